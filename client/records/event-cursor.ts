@@ -32,13 +32,19 @@ export interface PlacedEvent<T> extends NamedEvent<T> {
   readonly isLate?: boolean
 }
 
-/** Returns the cursor after an event; undefined if the listener has had it. `own` is the event's usual cursor. */
+/**
+ * Returns the cursor after an event; undefined if the listener has had it. `overdue` has the places of the failures
+ * that could still come when the event was read. The listener may have had some of them from another node.
+ */
 export function advanceCursor(
   cursor: EventCursor,
-  { place, isLate }: PlacedEvent<unknown>,
-  own: EventCursor,
+  { place, isLate }: Pick<PlacedEvent<unknown>, 'place' | 'isLate'>,
+  overdue: readonly EventPlace[],
 ): EventCursor | undefined {
-  if (comparePlaces(place, cursor.place) > 0) return own
+  const isOwed = (late: EventPlace): boolean =>
+    comparePlaces(late, place) < 0 && (comparePlaces(late, cursor.place) > 0 || cursor.owed.includes(late[1]))
+  if (comparePlaces(place, cursor.place) > 0)
+    return { place, owed: overdue.filter(isOwed).map(([, subject]) => subject) }
   if (!isLate || !cursor.owed.includes(place[1])) return undefined
   return { ...cursor, owed: cursor.owed.filter((subject) => subject !== place[1]) }
 }

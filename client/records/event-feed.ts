@@ -47,6 +47,7 @@ import {
   advanceCursor,
   comparePlaces,
   type EventCursor,
+  type EventPlace,
   type EventSelection,
   FIRST_CURSOR,
   formatCursor,
@@ -54,12 +55,15 @@ import {
   organiserName,
   type PlacedEvent,
 } from './event-cursor.ts'
-import { canEndCount, hasEndedByCountWork, listElectionEvents, owedFrom } from './events.ts'
+import { canEndCount, hasEndedByCountWork, listElectionEvents, placeOfLateFailure } from './events.ts'
 import { NetworkEvents, type UnsentEvent } from './network-events.ts'
 
 /** What has happened since the last read. */
 export interface EventBatch {
-  readonly events: readonly (PlacedEvent<NetworkEvent> & { readonly cursor: EventCursor })[]
+  readonly events: readonly (PlacedEvent<NetworkEvent> & {
+    readonly cursor: EventCursor
+    readonly overdue: readonly EventPlace[]
+  })[]
   /** The present turnouts. One that has not changed is the same object as in the last batch. */
   readonly turnouts: readonly NamedEvent<NetworkEvent>[]
 }
@@ -109,15 +113,11 @@ export class EventFeed {
       ([, { record, names, claimed }]) =>
         !exchangeIn(record.draft.questions) && this.#wants([...names, ...claimed]),
     )
-    const overdue = wanted.flatMap(([index, { record }]) => {
-      const from = owedFrom(record)
-      return from === undefined ? [] : { subject: index + 1, from }
-    })
-    const cursorAt = (place: EventCursor['place']): EventCursor => ({
-      place,
-      owed: overdue.filter(({ from }) => from <= place[0]).map(({ subject }) => subject),
-    })
-    if (this.#cursor === 'now') this.#cursor = cursorAt([header.time, LAST_SUBJECT, 0])
+    const overdue = wanted
+      .map(([index, { record }]) => placeOfLateFailure(record, index + 1))
+      .filter((place) => place !== undefined)
+    if (this.#cursor === 'now')
+      this.#cursor = advanceCursor(FIRST_CURSOR, { place: [header.time, LAST_SUBJECT, 0] }, overdue)!
 
     let cursor = this.#cursor
     const [since] = cursor.place
@@ -137,10 +137,15 @@ export class EventFeed {
     for (const one of placed.sort((a, b) => comparePlaces(a.place, b.place))) {
       const [time, subject] = one.place
       if (time > header.time) ahead.add(subject - 1)
-      const next = time > header.time ? undefined : advanceCursor(cursor, one, cursorAt(one.place))
+      const next = time > header.time ? undefined : advanceCursor(cursor, one, overdue)
       if (next === undefined) continue
       cursor = next
-      events.push({ ...one, cursor, event: { ...one.event, time, cursor: formatCursor(network, cursor) } })
+      events.push({
+        ...one,
+        cursor,
+        overdue,
+        event: { ...one.event, time, cursor: formatCursor(network, cursor) },
+      })
     }
 
     const stamp = { time: header.time, cursor: formatCursor(network, cursor) }
@@ -162,7 +167,8 @@ export class EventFeed {
   #follow(index: number, record: ElectionRecord): void {
     const { draft, ending, safeguards, administrator } = record
     const { corrects } = companionOf(record)
-    const poll = [pollIdIn(draft.uuid) ?? []].flat()
+    // A copy's uuid is free, so only its original says to which poll it belongs.
+    const poll = corrects === undefined ? [pollIdIn(draft.uuid) ?? []].flat() : []
     const isElectorate = ending === undefined || ending.electorates !== undefined
     const inherited = this.#ids.get(corrects ?? '') ?? []
     const ids = [draft.uuid, seriesIdIn(draft.uuid) ?? [], isElectorate ? poll : [], inherited].flat()

@@ -32,6 +32,7 @@ import {
   type Transaction,
 } from '../../core/ledger/index.ts'
 import type { ElectionEvent } from '../api.ts'
+import type { EventPlace } from './event-cursor.ts'
 
 /** An event with its time, and its rank among the election's events of that time. */
 export interface DatedEvent {
@@ -144,10 +145,12 @@ function earliestDeadlineOf(record: ElectionRecord): number {
   return closingOf(record) + maxWaitBeforeCountMsOf(record)
 }
 
-/** Returns the time that a late failure of this election would have; undefined if it cannot have one. */
-export function owedFrom(record: ElectionRecord): number | undefined {
+/** Returns the place that a late failure of this election would have; undefined if it cannot have one. */
+export function placeOfLateFailure(record: ElectionRecord, subject: number): EventPlace | undefined {
   // Registrars can still take their strikes back.
   const { paper: _, tickets: __, ...unstruck } = record
   const canFail = provisionsOf(record).leastBallots !== undefined && !canKeepTooFewBallotsSealed(unstruck)
-  return statusOf(record) === 'closed' && canFail ? earliestDeadlineOf(record) : undefined
+  return statusOf(record) === 'closed' && canFail
+    ? [earliestDeadlineOf(record), subject, RANKS.ended]
+    : undefined
 }

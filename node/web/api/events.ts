@@ -147,22 +147,20 @@ export class EventStreams {
     const log = this.#log
     let next = after === 'now' ? log.length : 0
     let cursor: EventCursor = after === 'now' ? (log.at(-1)?.cursor ?? FIRST_CURSOR) : after
-    let text = formatCursor(this.#network, cursor)
     let [read, ping] = [0, this.#pings]
     // A browser that is cut off before its first event resumes from this id.
-    yield Buffer.from(`retry: ${1000 * RETRY_AFTER_S}\nid: ${text}\n\n`)
+    yield Buffer.from(`retry: ${1000 * RETRY_AFTER_S}\nid: ${formatCursor(this.#network, cursor)}\n\n`)
 
     while (!call.isClosed) {
       const parts: Buffer[] = []
       const add = ({ event, names }: NamedEvent<NetworkEvent>): void => {
-        if (wants(names)) parts.push(frameOf(event, text))
+        if (wants(names)) parts.push(frameOf(event, formatCursor(this.#network, cursor)))
       }
       while (next < log.length && parts.length < LISTENER_PART_EVENTS) {
         const placed = log[next++]!
-        const advanced = advanceCursor(cursor, placed, placed.cursor)
+        const advanced = advanceCursor(cursor, placed, placed.overdue)
         if (advanced === undefined) continue
         cursor = advanced
-        text = cursor === placed.cursor ? placed.event.cursor : formatCursor(this.#network, cursor)
         add(placed)
       }
 

@@ -183,6 +183,17 @@ describe('the events of a network', () => {
     assert.deepEqual(await hear({ organiser }), ['stranger drafted', 'stranger failed'])
   })
 
+  it("do not take another poll's copy for an electorate, although its uuid looks so", async () => {
+    const recorded = aRecording()
+    const { chain } = recorded
+    const [first] = frozenPoll(chain, ends.electorateDrafts(chain, {}))
+    const poll = pollIdIn(ends.electorateDrafts(chain, {}, [{}, {}, {}])[0]!.uuid)!
+    ends.agreeOn(chain, first!, ends.CANCEL)
+    frozenWith(chain, aDraftWith({ provisions: {}, corrects: first! }, { uuid: `${poll}zz` }))
+    runUntil(chain, atSecond(11))
+    assert.equal(typesOf(await (await recorded.listen({ election: poll }))()), '')
+  })
+
   it('refuse a cursor of another network, a text that is no cursor, and peers without their protocol', async () => {
     const recorded = aRecording()
     extend(recorded.chain, [])

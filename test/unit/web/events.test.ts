@@ -12,8 +12,17 @@ import { type ConnectionLimits, LISTENERS } from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { sendFile } from '../../../node/web/static.ts'
 import { RecordedChain } from '../../support/client/listeners.ts'
+import { atSecond, frozenWith } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
 import { castVotes, decryptBy } from '../../support/ledger/endings.ts'
-import { aChain, anOpenElection, closeElection } from '../../support/ledger/ledger-builders.ts'
+import {
+  aChain,
+  anOpenElection,
+  closeElection,
+  extend,
+  runUntil,
+} from '../../support/ledger/ledger-builders.ts'
+import { fill, numberedDrafts } from '../../support/ledger/many-drafts.ts'
 
 interface Served {
   readonly streams: EventStreams
@@ -108,6 +117,33 @@ describe('api/events', () => {
       const resumed = reading(await open('after=now', { 'last-event-id': first[0]!.cursor }))
       assert.deepEqual(await resumed(3), later.slice(1))
       assert.equal(reads, 3)
+    })
+  })
+
+  it('does not repeat a late failure that the listener has had at another door', async () => {
+    const recorded = new RecordedChain(aChain())
+    const { chain } = recorded
+    const addDraft = (number: number): void =>
+      fill(chain, numberedDrafts(number, 1, { opensAt: atSecond(500), closesAt: atSecond(600) }))
+    const uuid = frozenWith(chain, aDraftWith({ provisions: { leastBallots: 3, releaseMs: 60_000 } }))
+    runUntil(chain, atSecond(10))
+    castVotes(chain, uuid, 0)
+    runUntil(chain, atSecond(20))
+    extend(chain, [], atSecond(75))
+    runUntil(chain, atSecond(81))
+    addDraft(0)
+
+    await serving(recorded, createEventFeed(await recorded.connect({})), async ({ streams, open }) => {
+      const live = reading(await open())
+      await live(5)
+      for (let second = 84; second < 140; second += 4) extend(chain, [], atSecond(second))
+      addDraft(1)
+      streams.afterBlock()
+      assert.equal((await live(1))[0]!.type, 'failed')
+
+      const [failed, ...rest] = (await (await recorded.listen())()).slice(3)
+      assert.equal(failed!.type, 'failed')
+      assert.deepEqual(await reading(await open(`after=${failed!.cursor}`))(2), rest)
     })
   })
 

@@ -37,11 +37,11 @@ for (const button of document.querySelectorAll<HTMLElement>('[data-prints]')) {
   button.addEventListener('click', () => print())
 }
 
-// A link to another tab can also press a button of this page, which the clerk then does not need.
-for (const link of document.querySelectorAll<HTMLElement>('[data-presses]')) {
-  const button = document.getElementById(link.dataset.presses ?? '')!
-  button.hidden = true
-  link.addEventListener('click', () => button.click())
+// Begin the download for which the desk has just recounted, but not again after "Back" or "Reload".
+const download = document.querySelector<HTMLAnchorElement>('[data-opens]')
+if (download) {
+  history.replaceState(null, '', location.href.replace(/&opens=[^&]*/, ''))
+  addEventListener('load', () => setTimeout(() => location.assign(download.href)))
 }
 
 // Focus the field that a button has added or moved.

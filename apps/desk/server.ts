@@ -456,10 +456,17 @@ async function takeForm(
 }
 
 function sendFile(reply: FastifyReply, { content, type, saveAs, policy }: DownloadResponse): void {
-  if (saveAs !== undefined) reply.header('content-disposition', `attachment; filename="${saveAs}"`)
+  if (saveAs !== undefined) reply.header('content-disposition', dispositionOf(saveAs, policy !== undefined))
   if (policy !== undefined) reply.header('content-security-policy', policy)
   const isWhole = typeof content === 'string' || content instanceof Uint8Array
   reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content))
+}
+
+/** Names a download as RFC 6266 says. Only a name of letters, digits and dashes needs no encoding. */
+function dispositionOf(name: string, isShown: boolean): string {
+  const plain = name.replace(/[^\w.-]/g, '_')
+  const exact = plain === name ? '' : `; filename*=UTF-8''${encodeURIComponent(name)}`
+  return `${isShown ? 'inline' : 'attachment'}; filename="${plain}"${exact}`
 }
 
 async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen): Promise<void> {

@@ -52,7 +52,7 @@ export function agreedActs(
   const ends = Object.entries({ release, totals, declare }).flatMap(([kind, act]) =>
     act === undefined ? [] : [describe(act, dated(act, t.kinds[kind as 'release' | 'totals' | 'declare']))],
   )
-  const changes = madeChanges(record).map((made) => describe(made, madeText(made, record.draft, locale)))
+  const changes = madeChanges(record).map((made) => describe(made, madeText(made, record, locale)))
   const unstrikes = (record.unstrikes ?? []).map((unstrike) =>
     describe(unstrike, dated(unstrike, t.kinds.unstrike)),
   )

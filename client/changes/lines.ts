@@ -15,10 +15,11 @@ import {
   type Withdrawal,
 } from '../../core/ledger/index.ts'
 import { waitLines } from './count.ts'
+import { isMeetingRoll } from './status.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
 
 type Questions = Pick<ElectionDraft, 'questions'>
-type Changed = Pick<ElectionRecord, 'draft' | 'course' | 'changes' | 'ending'>
+type Changed = Pick<ElectionRecord, 'draft' | 'companion' | 'roll' | 'course' | 'changes' | 'ending'>
 
 /**
  * Returns the name of the answer or list that withdraws. A list's candidate is followed by the list's name.
@@ -29,7 +30,18 @@ export function withdrawnName({ question, answer, candidate }: Withdrawal, { que
 }
 
 /** Names an act of the registrars, without saying whether it is made or only requested. */
-export function changeText(change: Act, draft: Questions, locale: ChangeLocale): string {
+export function changeText(change: Act, record: Changed, locale: ChangeLocale): string {
+  return actText(meaningOf(change, isMeetingRoll(record)), record.draft, locale)
+}
+
+/** An act as people know it. */
+export type MeantAct = Act | { readonly kind: 'end' }
+
+export function meaningOf(change: Act, isOfMeetingRoll: boolean): MeantAct {
+  return change.kind === 'cancel' && isOfMeetingRoll ? { kind: 'end' } : change
+}
+
+export function actText(change: MeantAct, draft: Questions, locale: ChangeLocale): string {
   const t = locale.changes.kinds
   switch (change.kind) {
     case 'move':
@@ -46,17 +58,17 @@ export function changeText(change: Act, draft: Questions, locale: ChangeLocale):
 }
 
 /** Describes a change that is made, with its time and reason. */
-export function madeText(made: MadeChange, draft: Questions, locale: ChangeLocale): string {
+export function madeText(made: MadeChange, record: Changed, locale: ChangeLocale): string {
   const t = locale.changes
   const change =
-    made.signers.length === 0 ? t.kinds.draftWithdrawal : changeText(made.request.change, draft, locale)
+    made.signers.length === 0 ? t.kinds.draftWithdrawal : changeText(made.request.change, record, locale)
   const time = changeTime(made.time, locale)
   return `${t.made({ time, change, hasBallot: made.hadBallot })} ${reasonLine(made, locale)}`
 }
 
 /** Returns a line for each change, the oldest first. */
 export function historyLines(record: Changed, locale: ChangeLocale): readonly string[] {
-  return madeChanges(record).map((made) => madeText(made, record.draft, locale))
+  return madeChanges(record).map((made) => madeText(made, record, locale))
 }
 
 /** Returns a line for each candidate who has withdrawn. The copy of an electorate lacks earlier reasons. */
@@ -64,8 +76,8 @@ export function withdrawalLines(record: Changed, locale: ChangeLocale): readonly
   const inherited = record.ending?.withdrawals ?? []
   const withdrawals = madeChanges(record).filter(({ request }) => request.change.kind === 'withdraw')
   return [
-    ...inherited.map((withdrawal) => changeText(withdrawal, record.draft, locale)),
-    ...withdrawals.map((made) => madeText(made, record.draft, locale)),
+    ...inherited.map((withdrawal) => changeText(withdrawal, record, locale)),
+    ...withdrawals.map((made) => madeText(made, record, locale)),
   ]
 }
 
@@ -80,7 +92,8 @@ export function courseLines(
   const t = locale.changes
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
-    const ofRegistrars = isCancelledAfterCount(record) ? t.course.voided : t.course.cancelled
+    const cancelled = isMeetingRoll(record) ? t.course.ended : t.course.cancelled
+    const ofRegistrars = isCancelledAfterCount(record) ? t.course.voided : cancelled
     const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : ofRegistrars
     return [sentence({ time: changeTime(cancellation.time, locale) }), reasonLine(cancellation, locale)]
   }

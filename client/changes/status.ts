@@ -8,11 +8,23 @@ import {
 } from '../../core/ledger/index.ts'
 import type { ChangeLocale } from './texts.ts'
 
+/** Whether a record is a meeting's roster with its roll. To cancel it ends the meeting, and counted motions stand. */
+export function isMeetingRoll(record: Pick<ElectionRecord, 'draft' | 'companion' | 'roll'>): boolean {
+  return isRoster(record) && record.roll !== undefined
+}
+
+/** Whether a record is the roster of a meeting that the registrars or its time have ended. */
+export function isPastMeeting(record: ElectionRecord): boolean {
+  return isMeetingRoll(record) && hasEndedWithoutResult(record)
+}
+
 /** Names the status in a few words. */
 export function stateText(record: ElectionRecord, { changes }: Pick<ChangeLocale, 'changes'>): string {
   const { states, stages } = changes
   // The ledger never opens a meeting's roster, so its status says nothing about the motions.
-  if (isRoster(record) && record.roll && isUpcoming(record)) return states.roster
+  if (isMeetingRoll(record) && isUpcoming(record)) return states.roster
+  if (isPastMeeting(record)) return states.over
+
   const { coming, counting, counted } = stages
   const tallied = record.ending === undefined ? counted : states.provisional
   const others = { draft: coming, frozen: coming, sorting: counting, decrypting: counting, tallied }

@@ -2,6 +2,7 @@
  * Converts transactions into *acts*, which say who did what in an election. Ballots are not listed as acts.
  * They are only counted, because the records must not show when a voter voted (T34).
  */
+
 import { toHex, unreachable } from '../../core/base/index.ts'
 import {
   allTrustees,
@@ -12,6 +13,7 @@ import {
   type Transaction,
   type TransactionOf,
 } from '../../core/ledger/index.ts'
+import { meaningOf } from '../changes/index.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { requestPhrase } from './changes.ts'
 import { type ActPhrase, entriesPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
@@ -28,6 +30,8 @@ export interface ActAuthors {
   readonly draft: ElectionDraft
   /** Whether the draft allows spare codes, so that not every entry of a roll is a voter. */
   readonly hasSpares?: boolean
+  /** Whether the election holds the roll of a meeting. */
+  readonly isMeeting?: boolean
 }
 
 /** Returns the act that a transaction represents. `id` is the transaction's id in hexadecimal. */
@@ -79,10 +83,10 @@ export function toAct(
         authors.genesis.nameOf(office, transaction.registrar, height) !== undefined
       // The administrator signs a succession if no registrar remains.
       const office = !holds('registrar') && holds('administrator') ? 'administrator' : 'registrar'
-      return act(office, transaction.registrar, ...describeRegistrarAct(transaction, authors.draft))
+      return act(office, transaction.registrar, ...describeRegistrarAct(transaction, authors))
     }
     case 'paperTotals': {
-      const [wording] = describeRegistrarAct(transaction, authors.draft)
+      const [wording] = describeRegistrarAct(transaction, authors)
       return act('registrar', transaction.registrar, wording, { number: transaction.number })
     }
     case 'ticketShuffle': {
@@ -149,13 +153,16 @@ function describeRollSignature({
   ]
 }
 
-function describeRegistrarAct(transaction: SignatureTransaction, draft: ElectionDraft): ActWording {
+function describeRegistrarAct(
+  transaction: SignatureTransaction,
+  { draft, isMeeting = false }: ActAuthors,
+): ActWording {
   const { act, isRetraction, terms } = signatureIn(transaction, draft.uuid)
   if (isStrikeOffAct(act)) return describeStrike(act, isRetraction)
 
   const request = terms && { request: { ...actFields(act), ...terms } }
   const { reason = '', elections = 1 } = terms ?? {}
-  const values = { elections, request: requestPhrase(act, reason, draft) }
+  const values = { elections, request: requestPhrase(meaningOf(act, isMeeting), reason, draft) }
 
   if (isRetraction) return [phrase('retraction', values), { kind: 'retraction', ...request }]
   if (act.kind === 'totals') {

@@ -2,20 +2,20 @@
 import {
   type ElectionDraft,
   type ElectionRecord,
-  type Act as LedgerAct,
   madeChanges,
   provisionsOf,
 } from '../../core/ledger/index.ts'
+import type { MeantAct } from '../changes/index.ts'
 import { answerNames } from '../rules/index.ts'
 import { type PhraseValue, phrase } from './phrases.ts'
 
 /** Names an act. The reason comes last, because it is the signer's own text. */
-export function requestPhrase(act: LedgerAct, reason: string, draft: ElectionDraft): PhraseValue {
+export function requestPhrase(act: MeantAct, reason: string, draft: ElectionDraft): PhraseValue {
   const request = describeRequest(act, draft)
   return reason === '' ? request : phrase('withReason', { request, reason: { statedReason: reason } })
 }
 
-function describeRequest(act: LedgerAct, { questions }: ElectionDraft): PhraseValue {
+function describeRequest(act: MeantAct, { questions }: ElectionDraft): PhraseValue {
   let request: PhraseValue = { change: act, questions }
   if (act.kind === 'unstrike')
     return phrase('withVoters', { request, voters: act.voters.length + act.tickets.length })

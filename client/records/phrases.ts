@@ -2,9 +2,9 @@
  * Words acts in any language. An act carries a *phrase*: the key of a message in `acts.json`, with the values
  * for that message. Its `text` is that phrase in English.
  */
-import type { Cause, ElectionDraft, Act as LedgerAct } from '../../core/ledger/index.ts'
+import type { Cause, ElectionDraft } from '../../core/ledger/index.ts'
 import { type CauseLocale, causeText, type StoredCause, storedCauseText } from '../causes/index.ts'
-import { type ChangeLocale, changeText, ENGLISH_CHANGES } from '../changes/index.ts'
+import { actText, type ChangeLocale, ENGLISH_CHANGES, type MeantAct } from '../changes/index.ts'
 import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { TEXTS as CAUSES } from '../compiled/causes.ts'
 
@@ -26,7 +26,7 @@ export type PhraseValue =
   | Cause
   | StoredCause
   | { readonly statedReason: string }
-  | { readonly change: LedgerAct; readonly questions: ElectionDraft['questions'] }
+  | { readonly change: MeantAct; readonly questions: ElectionDraft['questions'] }
   | { readonly items: readonly PhraseValue[]; readonly joinedBy: 'and' | 'before' }
 
 type ValuesOf<Message> = Message extends (values: infer V) => string
@@ -59,7 +59,7 @@ function phraseText(value: PhraseValue, locale: ActLocale): string {
   if (typeof value === 'string') return locale.name(value)
   if ('code' in value) return causeText(value, locale)
   if ('sentence' in value) return storedCauseText(value, locale)
-  if ('change' in value) return changeText(value.change, value, locale)
+  if ('change' in value) return actText(value.change, value, locale)
   if ('statedReason' in value) return locale.changes.reason({ reason: locale.name(value.statedReason) })
   if ('items' in value) {
     const [head = '', ...rest] = value.items.map((item) => phraseText(item, locale))

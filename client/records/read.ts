@@ -4,6 +4,7 @@
  * peers and merges their lists. It then checks against the election's certified state that no act is missing
  * (`missing-acts.ts`).
  */
+
 import { appendTo, equalBytes, refuse, toHex } from '../../core/base/index.ts'
 import {
   type Conviction,
@@ -23,6 +24,7 @@ import {
   MAX_BLOCKS_PER_REQUEST,
   type PeerName,
 } from '../../network/index.ts'
+import { isMeetingRoll } from '../changes/index.ts'
 import { errorOf } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
@@ -72,7 +74,10 @@ async function fetchActs(reader: ChainReader, uuid: string): Promise<FoundActs> 
   const convictions = validators.convictions.filter(({ height }) => height <= read.height)
   const genesis = await readGenesis(reader)
   const hasSpares = provisionsOf(read.record).spares !== undefined
-  const collection = createCollection({ genesis, draft: read.record.draft, hasSpares }, convictions)
+  const collection = createCollection(
+    { genesis, draft: read.record.draft, isMeeting: isMeetingRoll(read.record), hasSpares },
+    convictions,
+  )
 
   let missing: readonly string[] = []
   // Ask two peers first. If they leave out an act, ask more peers.

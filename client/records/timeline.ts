@@ -5,6 +5,7 @@
  * `core/ledger/` determine when. An event happens either with the last act that it requires, or in the first
  * block at or after a certain time.
  */
+
 import { assert, equalBytes, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import {
@@ -25,6 +26,7 @@ import {
   successionsOf,
 } from '../../core/ledger/index.ts'
 import { storedCause } from '../causes/index.ts'
+import { isMeetingRoll, meaningOf } from '../changes/index.ts'
 import type { CertifiedElection } from '../types.ts'
 import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing-acts.ts'
@@ -274,7 +276,13 @@ function agreedPhrase(
     default: {
       const usual = hadBallot ? 'tookBallot' : 'changed'
       const effect = act.kind === 'cancel' && isCancelledAfterCount(record) ? 'voided' : usual
-      return ['changed', phrase(effect, { names, request: requestPhrase(act, reason, record.draft) })]
+      return [
+        'changed',
+        phrase(effect, {
+          names,
+          request: requestPhrase(meaningOf(act, isMeetingRoll(record)), reason, record.draft),
+        }),
+      ]
     }
   }
 }

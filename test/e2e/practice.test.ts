@@ -101,7 +101,7 @@ describe("the desk's practice", () => {
         await assertMarkedMails(practice, election)
         assert.match((await practice.send('overview', { election, does: 'close' })).text, /See the result/)
         await practice.send('result', { election, does: 'recount' })
-        const report = await practice.open(`kept?election=${election}&file=report&open=yes`)
+        const report = await practice.open(`kept?election=${election}&file=report.html`)
         assert.match(report.text, /<strong>Practice: this is not a real election/)
 
         real = await restart()

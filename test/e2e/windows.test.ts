@@ -94,8 +94,8 @@ describe('psephos on Windows', () => {
 
         await browser.sign(await browser.open(`declare?election=${election}`))
         const recounted = await browser.send('result', { election, does: 'recount' })
-        assert.match(recounted.text, /recounted all electronic ballots \(3\)/)
-        const report = await browser.open(`kept?election=${election}&file=report&open=yes`)
+        assert.match(recounted.text, /recounted all electronic ballots/)
+        const report = await browser.open(`kept?election=${election}&file=report.html`)
         assert.match(report.text, /Report of an election/)
         const { bytes } = await browser.open(`kept?election=${election}&file=all`)
         const record = join(directory, 'election.bel')

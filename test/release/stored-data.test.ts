@@ -103,18 +103,15 @@ describe('the files of release 0.9', () => {
       assert.deepEqual([winners, withheld], [[], 'paper'])
     }))
 
-  it("prove a result by the desk's archive, and give commands the desk's register", () =>
+  it("prove a result by the desk's dossier, and give commands the desk's register", () =>
     inTown(async (stage) => {
-      for (const zip of ['archive', 'codes'])
-        for (const [name, bytes] of Object.entries(unzipSync(readFileSync(stage.path(`${zip}.zip`))))) {
-          mkdirSync(dirname(stage.path(`${zip}/${name}`)), { recursive: true })
-          writeFileSync(stage.path(`${zip}/${name}`), bytes, { mode: 0o600 })
-        }
+      for (const [name, bytes] of Object.entries(unzipSync(readFileSync(stage.path('codes.zip'))))) {
+        mkdirSync(dirname(stage.path(`codes/${name}`)), { recursive: true })
+        writeFileSync(stage.path(`codes/${name}`), bytes, { mode: 0o600 })
+      }
 
-      assert.equal((await stage.run<{ ballots: number }>('audit ./archive/election.bel')).ballots, 2)
-      await stage.run(
-        'verify ./archive/declaration.html --genesis ./archive/genesis.json --checkpoint ./checkpoint.json',
-      )
+      assert.equal((await stage.run<{ ballots: number }>('audit ./archive.zip')).ballots, 2)
+      await stage.run('verify ./archive.zip --genesis ./town/genesis.json --checkpoint ./checkpoint.json')
       const { plain } = JSON.parse(stage.read('ids.json'))
       const made = `./codes/${plain}`
       await stage.start(`start ${HOME}`)

@@ -1,24 +1,49 @@
 /**
- * Implements `psephos audit FILE.bel`. This file imports as little as possible until the audit's threads have
+ * Implements `psephos audit FILE`. This file imports as little as possible until the audit's threads have
  * started.
  */
 
-import { requireSound } from '../../office/audit/index.ts'
+import { statSync } from 'node:fs'
+import {
+  openArchives,
+  requireKind,
+  requireSound,
+  type TimedAudit,
+  withFile,
+} from '../../office/audit/index.ts'
+import { OfficeError, usageError } from '../../office/base/index.ts'
 import { type AuditOptions, auditFile } from '../../office/documents/index.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
 import { wordingOf } from '../wording.ts'
 
-/** Audits a file; fails with `audit-failed` if a check fails. */
+/** Audits an archive, or each one of a dossier; fails with `audit-failed` if a check fails. */
 export async function runAudit(file: string, options: AuditOptions, context: CommandContext): Promise<void> {
-  const audit = await auditFile(file, options, context)
-  const { report, summary } = audit
+  // A pipe can be read only once.
+  const isDossier =
+    statSync(file, { throwIfNoEntry: false })?.isFile() &&
+    withFile(file, (source) => requireKind(file, source, 'dossier', 'archive')) === 'dossier'
+  const archives = isDossier ? await openArchives(file) : [undefined]
+  if (archives.length === 0)
+    throw new OfficeError('wrong-file', `${file} has no archive; name the .bel file that came with it`)
+  if (archives.length > 1 && (options.html ?? options.hints ?? options.proofs) !== undefined)
+    throw usageError(
+      `--html, --hints and --proofs need one archive, but ${file} has ${archives.length}; unpack it`,
+    )
 
-  const { auditText } = await import('../../office/audit/index.ts')
-  const failed = report.checks.filter((check) => !check.ok)
-  // If no election can be read, the error tells a person all that the table would.
-  if (report.election !== '') context.say(auditText(audit, undefined, wordingOf(context)))
-  else if (failed.length > 1) context.say(inPipe(auditText(audit)))
-  context.end(summary)
-  requireSound(file, report)
+  const audits: TimedAudit[] = []
+  for (const archive of archives) {
+    const audit = await auditFile(file, options, context, archive)
+    const { auditText } = await import('../../office/audit/index.ts')
+    const { election, checks } = audit.report
+    if (audits.length > 0) context.say('')
+    // If no election can be read, the error tells a person all that the table would.
+    if (election !== '') context.say(auditText(audit, undefined, wordingOf(context)))
+    else if (checks.filter(({ ok }) => !ok).length > 1) context.say(inPipe(auditText(audit)))
+    audits.push(audit)
+  }
+
+  const members = audits.map(({ summary }) => summary)
+  context.end(members.length > 1 ? { ok: members.every(({ ok }) => ok), members } : members[0]!)
+  for (const [i, { report }] of audits.entries()) requireSound(archives[i]?.name ?? file, report)
 }

@@ -12,7 +12,7 @@ export function defineAuditing(program: Command): void {
   program
     .command('export')
     .network()
-    .summary('save the public record of an election as a file')
+    .summary('save the archive of an election')
     .description('write the Belenios archive of an election, whose last event a quorum has certified')
     .argument('<uuid>', 'the election, or a poll or series: then --out names a directory')
     .requiredOption('--out <file>', 'the archive; if there is an earlier archive, the new one must extend it')
@@ -47,7 +47,7 @@ election, which a quorum certified, shows that none is missing. Ballots are only
     .command('audit')
     .summary('check an archive: every proof, and the count')
     .description('verify every proof, every hash and the count of any Belenios archive (version 1, Ed25519)')
-    .argument('<file>', 'a .bel archive')
+    .argument('<file>', 'an archive (.bel), or a dossier (.zip) for each archive in it')
     .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
     .option('--proofs <file>', 'proofs of the decryptions (default: the .proofs file beside the archive)')
     .option('--hints <file>', 'hints of psephos export, for speed; wrong ones cannot make a check pass')
@@ -63,21 +63,26 @@ and no other party has to be trusted. An archive alone does not fully prove its 
   program
     .command('verify')
     .network()
-    .summary('export and audit in one step; check a declaration')
+    .summary('export and audit in one step; check a dossier')
     .description('fetch the certified record of an election, and run every check of audit on it')
-    .argument('<uuid>', 'the election; a poll or series for all its parts; or the file of a declaration')
+    .argument(
+      '<uuid>',
+      'the election; a poll or series for all its parts; or a dossier, declaration or archive',
+    )
     .option(
       '--archive <path>',
-      "with a declaration: also check that this archive, or export's directory, is its own",
+      'with a declaration: also check that this archive, dossier or directory is its own',
     )
     .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
     .explain(`
-A declaration (psephos records --declaration) is verified without a network: the validators' signatures in the
-file, against the genesis file, and every word and figure of its pages.
+A declaration is verified without a network: the validators' signatures in the file, against the genesis file,
+and every word and figure of its pages. In the desk's dossier (.zip), each archive is also matched with the
+declaration, and audited. Without a declaration, the command asks the network about an archive.
 
 If validators have joined or left, the command needs the network's checkpoint.json.`)
     .examples(
       'psephos verify UUID --genesis genesis.json --peer /dns4/votes.example/tcp/7001',
+      'psephos verify dossier.zip --genesis genesis.json',
       'psephos verify declaration.html --genesis genesis.json --archive election.bel',
     )
     .runs(async () => (await import('./verify.ts')).runVerify)

@@ -42,8 +42,8 @@ import { descriptionMessages, requireAddable } from '../../office/network/index.
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { wordingOf } from '../wording.ts'
-import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
 import { describePresentValidators, requireKnownValidators } from './known-validators.ts'
+import { type FileOptions, runVerifyFile } from './verify-file.ts'
 
 /** The JSON of a verification, and the first problem that it found. */
 interface Verified {
@@ -53,13 +53,9 @@ interface Verified {
   readonly record?: ElectionRecord
 }
 
-export async function runVerify(
-  id: string,
-  options: VerifyOptions & DeclarationOptions,
-  context: CommandContext,
-): Promise<void> {
+export async function runVerify(id: string, options: FileOptions, context: CommandContext): Promise<void> {
   // Ids have only letters and digits, unlike the path of a file.
-  if (/[./\\]/.test(id)) return runVerifyDeclaration(id, options, context)
+  if (/[./\\]/.test(id)) return runVerifyFile(id, options, context)
   if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
 
   const group = await withNetwork(options, context, ({ client }) => client.group(id))

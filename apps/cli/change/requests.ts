@@ -68,7 +68,7 @@ function listText(
   context: CommandContext,
 ): string {
   const made = madeChanges(record).flatMap((change) => [
-    oneLine(madeText(change, record.draft, ENGLISH_CHANGES)),
+    oneLine(madeText(change, record, ENGLISH_CHANGES)),
     ...outcomeLines(outcomeOf({ record, request: change.request }), genesis).map(indent),
   ])
   const asked = requests

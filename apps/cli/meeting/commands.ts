@@ -18,6 +18,16 @@ export function defineMeeting(program: Command): void {
   defineWording(meeting)
   defineActs(meeting)
 
+  meeting
+    .command('end')
+    .networkWithKey(REGISTRAR)
+    .description('end a meeting before its time; counted motions stand')
+    .argument(...ID)
+    .option('--reason <text>', 'the public reason; leave it out to join a request that waits')
+    .yes()
+    .timeout()
+    .examples(`psephos meeting end ID --reason "Agenda done" --key registrar.key ${NETWORK}`)
+    .runs(async () => (await import('./motions.ts')).runEnd)
   addDeclaring(
     meeting
       .command('declare')

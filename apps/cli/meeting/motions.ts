@@ -74,6 +74,13 @@ export async function runShow(
   )
 }
 
+/** Cancels the roster, which ends the meeting. */
+export async function runEnd(id: string, options: OfficeKeyOptions, context: CommandContext): Promise<void> {
+  // Any other id would cancel an election.
+  await withNetwork(options, context, ({ client }) => followMeeting(client, id))
+  await (await import('../change/new-request.ts')).runCancel(id, options, context)
+}
+
 export const runSign = createRunner('sign')
 export const runOpen = createRunner('open')
 export const runClose = createRunner('close')
@@ -147,7 +154,7 @@ function printMeeting(
   const current = currentMotion(motions)
   const isOver = hasEndedWithoutResult(roster.record)
   const rows = motions.map(({ record, stage }) => [record.draft.uuid, record.draft.name, stage])
-  context.say(oneLine(draft.name), ...(isOver ? ['The meeting is over.'] : []), '')
+  context.say(oneLine(draft.name), ...(isOver ? ['The meeting is over. Counted motions stand.'] : []), '')
   if (current === undefined) context.say('No motion has been worded.')
   else
     context.say(

@@ -5,6 +5,7 @@ import {
   type ElectionRecord,
   type ElectionStatus,
   type ElectionSummary,
+  hasEndedWithoutResult,
   isUpcoming,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -108,8 +109,11 @@ function meetingRow(
 ): ElectionListRow | undefined {
   const roster = listed.find(({ uuid }) => uuid === members[0]?.uuid)
   if (roster === undefined) return undefined
-  const wasHeld = statusOf(roster) === 'abandoned' && roster.roll !== undefined
-  return rowOf(wasHeld ? { ...roster, phase: 'tallied' } : meetingStanding(roster, listed))
+  const wasHeld = hasEndedWithoutResult(roster) && roster.roll !== undefined
+  const closesAt = roster.course?.cancelledAt ?? roster.closesAt
+  return rowOf(
+    wasHeld ? { ...roster, phase: 'tallied', course: {}, closesAt } : meetingStanding(roster, listed),
+  )
 }
 
 /** Returns a meeting's roster as if it were open once a motion has been. */

@@ -6,12 +6,18 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type CodedError, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import { administratorOf, companionOf, provisionsOf, type WithCompanion } from '../../../core/ledger/index.ts'
+import {
+  administratorOf,
+  companionOf,
+  hasResult,
+  provisionsOf,
+  type WithCompanion,
+} from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { vacanciesOf } from '../../office/acts/index.ts'
 import { canShowTimesIn, LETTERS_IN_FILE_MAX, machineTimeZone } from '../../office/base/index.ts'
 import { readTime } from '../../office/importing/index.ts'
-import { afterwardsFile, findFileGroups, isArchived, isRecounted, printedAt } from '../store/afterwards.ts'
+import { afterwardsFile, isArchived, isRecounted, printedAt } from '../store/afterwards.ts'
 import { loadDeletionDay } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
 import { accessOf, paperSetting } from '../store/draft.ts'
@@ -94,7 +100,7 @@ export async function loadElection(
       progress.isDelivered === true ||
       (progress.voters !== undefined &&
         progress.printed.length >= Math.ceil(progress.voters.voters / LETTERS_IN_FILE_MAX)),
-    isPutAway: papers ? (await findFileGroups(folder)).length === 0 : await isArchived(folder),
+    isPutAway: await isArchived(folder, together.some(hasResult)),
     paper: await loadPaperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??

@@ -1,98 +1,84 @@
-/** Collects an election's files for the town's archive. All these files are public. */
+/** Collects the stored files of a vote for its dossier. All these files are public. */
 import { createReadStream, existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { statusFileOf } from '../../../client/index.ts'
-import { utf8 } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { companionPath, proofsPath } from '../../office/audit/index.ts'
-import { streamZip, ZIP_BYTES_MAX, type ZippedFile } from '../../office/base/index.ts'
-import type { ElectionFolder } from '../store/election.ts'
+import { sumOf, toHex } from '../../../core/base/index.ts'
+import { ZIP_BYTES_MAX, type ZippedFile } from '../../office/base/index.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
-import type { DeskElection } from './load-election.ts'
-
-/** Returns the paths of the public record and the report. */
-export function recordFiles({ path }: ElectionFolder): { readonly report: string; readonly archive: string } {
-  return { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
-}
+import type { WholeVote } from './recount.ts'
 
 export interface PublicFile extends ZippedFile {
-  /** The name of the file's kind in an address, such as `report`. */
-  readonly id: string
   readonly bytes: number
 }
 
-/**
- * Returns the existing files that belong in the town's archive. The record and the report exist only after a
- * recount. `table` is the result as a spreadsheet.
- */
-export async function listPublicFiles(
-  { folder: desk }: Desk,
-  { folder, acceptedRoll }: DeskElection,
-  record: ElectionRecord,
-  table: Uint8Array,
-): Promise<readonly PublicFile[]> {
-  const { report, archive } = recordFiles(folder)
-  const roll = acceptedRoll && (await findRollFile(folder, acceptedRoll))
-  const status = existsSync(archive) ? statusFileOf(record) : undefined
+/** Maximum number of characters that a file's name takes from the name of its vote. */
+const NAME_CHARACTERS_MAX = 40
 
-  const files: readonly (PublicFile | undefined)[] = await Promise.all([
-    findOnDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
-    findOnDisk(
-      'superseded',
-      'superseded-declaration.html',
-      fileIn(folder.path, 'superseded-declaration.html'),
-    ),
-    findOnDisk('record', 'election.bel', archive),
-    findOnDisk('proofs', 'election.proofs', proofsPath(archive)),
-    findOnDisk('companion', 'election.companion', companionPath(archive)),
-    status && { id: 'status', name: 'election.status', bytes: status.length, content: [status] },
-    findOnDisk('report', 'report.html', report),
-    { id: 'table', name: 'result.xlsx', bytes: table.length, content: [table] },
-    roll === undefined ? undefined : findOnDisk('roll', 'roll.json', roll),
-    findOnDisk('network', 'genesis.json', desk.genesisPath),
-  ])
-  return files.filter((file) => file !== undefined)
+/** Names a download after its vote, such as `Town-council-ID.zip`. The id tells votes of one name apart. */
+export function downloadName({ name, id }: Pick<WholeVote, 'name' | 'id'>, ending: string): string {
+  const words =
+    [...name]
+      .slice(0, NAME_CHARACTERS_MAX)
+      .join('')
+      .match(/[\p{L}\p{N}\p{M}]+/gu) ?? []
+  return [...words, id].join('-') + ending
 }
 
-/** Returns the joint declaration and report of several ballot papers; nothing before their recount. */
-export async function listSeriesFiles({ path }: ElectionFolder): Promise<readonly PublicFile[]> {
-  const files = await Promise.all([
-    findOnDisk('declaration', 'declaration.html', fileIn(path, 'declaration.html')),
-    findOnDisk('report', 'report.html', fileIn(path, 'series-report.html')),
-  ])
-  return files.filter((file) => file !== undefined)
+export function fileOf(name: string, content: Uint8Array): PublicFile {
+  return { name, bytes: content.length, content: [content] }
+}
+
+/** Returns the files about the whole vote. */
+export function listVoteFiles({ folder }: Desk, { home, group }: WholeVote): Promise<readonly PublicFile[]> {
+  return findOnDisk({
+    'declaration.html': fileIn(home.path, 'declaration.html'),
+    'superseded-declaration.html': fileIn(home.path, 'superseded-declaration.html'),
+    'report.html': fileIn(home.path, group ? 'series-report.html' : 'report.html'),
+    'genesis.json': folder.genesisPath,
+  })
+}
+
+/** Returns the files about one election, apart from its report. */
+export async function listElectionFiles(part: WholeVote['counted'][number]): Promise<readonly PublicFile[]> {
+  const { path } = part.folder
+  const status = statusFileOf(part.record)
+  const files = await findOnDisk({
+    'election.bel': fileIn(path, 'election.bel'),
+    'election.proofs': fileIn(path, 'election.proofs'),
+    'election.companion': fileIn(path, 'election.companion'),
+    'roll.json': await findRollFile(path, toHex(part.record.roll!.hash)),
+  })
+  return status ? [...files, fileOf('election.status', status)] : files
 }
 
 /**
  * Finds the file that contains the roll with this hash. The hash must be checked, because the desk may have
  * stored a roll that was never accepted.
  */
-async function findRollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
+async function findRollFile(path: string, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), fileIn(path, 'roll-of-others.json')])
     if (existsSync(file) && (await rollHash(file, hash)) === hash) return file
   return undefined
 }
 
-async function findOnDisk(id: string, name: string, path: string): Promise<PublicFile | undefined> {
-  const stats = await stat(path).catch(() => undefined)
-  // The file is opened only when its content is read.
-  const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
-  return stats && { id, name, bytes: stats.size, content }
+/** Returns the files that exist, under the names that are the keys of `paths`. */
+export async function findOnDisk(paths: Record<string, string | undefined>): Promise<readonly PublicFile[]> {
+  const files: PublicFile[] = []
+  for (const [name, path = ''] of Object.entries(paths)) {
+    const stats = await stat(path).catch(() => undefined)
+    // The file is opened only when its content is read.
+    const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
+    if (stats) files.push({ name, bytes: stats.size, content })
+  }
+  return files
 }
 
-/**
- * Returns the files that go into the zip. Leaves out the public record if the total size would exceed the
- * limit for a zip file.
- */
-export function zippedFiles(files: readonly PublicFile[]): readonly PublicFile[] {
-  const bytes = files.reduce((sum, file) => sum + file.bytes, 0)
-  return bytes <= ZIP_BYTES_MAX ? files : files.filter(({ id }) => id !== 'record')
-}
-
-/** Packs the files into a zip, and adds `story` as `README.txt`. */
-export function zipWith(story: string, files: readonly PublicFile[]): AsyncIterable<Uint8Array> {
-  return streamZip([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
+/** Returns the archives, if the files are too large for one zip. */
+export function oversizedFiles(files: readonly PublicFile[]): readonly PublicFile[] {
+  return sumOf(files, ({ bytes }) => bytes) > ZIP_BYTES_MAX
+    ? files.filter(({ name }) => name.endsWith('.bel'))
+    : []
 }

@@ -1,9 +1,9 @@
-/** Fetches and recounts public records, and stores them with their reports. */
+/** Recounts a vote, and stores its archives, reports and declaration. */
 
-import { createReadStream } from 'node:fs'
-import { stat } from 'node:fs/promises'
-import { allRecords } from '../../../client/index.ts'
-import { statusOf } from '../../../core/ledger/index.ts'
+import { rm } from 'node:fs/promises'
+import { allRecords, currentRecords, type ElectionGroup, haveSameQuestions } from '../../../client/index.ts'
+import { sumOf } from '../../../core/base/index.ts'
+import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { auditFailure } from '../../office/audit/index.ts'
 import { makePrivateDirectory, partOf, type Reporter, replaceFile } from '../../office/base/index.ts'
@@ -14,111 +14,149 @@ import {
   savePublicRecord,
 } from '../../office/documents/index.ts'
 import type { NetworkConnection } from '../../office/network/index.ts'
-import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
+import { afterwardsFile, type ClosingSteps, isCurrent, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
-import type { DeskFolder } from '../store/folder.ts'
 import { hasMisprint, keepSuperseded } from '../store/superseded.ts'
-import { recordFiles } from './public-files.ts'
+import type { Desk } from './desk.ts'
+import type { DeskElection } from './desk-election.ts'
+import { recordsOf } from './members.ts'
 
-interface Recount {
-  readonly desk: DeskFolder
-  readonly folder: ElectionFolder
+/** The elections that share one declaration, report and dossier: a poll, a series, or a single one. */
+export interface WholeVote {
+  readonly id: string
+  readonly name: string
+  /** Undefined for a single election. */
+  readonly group: ElectionGroup | undefined
+  /** The folder with the declaration and the report. */
+  readonly home: ElectionFolder
+  /** The elections that have a result. */
+  readonly counted: readonly { readonly record: ElectionRecord; readonly folder: ElectionFolder }[]
+}
+
+export function wholeVoteOf({ folder: desk }: Pick<Desk, 'folder'>, election: DeskElection): WholeVote {
+  const known = election.group
+  const isJoint = known?.series || (known?.kind === 'poll' && haveSameQuestions(currentRecords(known)))
+  const group = isJoint ? known : undefined
+  const records = group ? allRecords(group) : recordsOf(election)
+  const { id, name } = group ?? { id: election.uuid, name: election.name }
+  const home = new ElectionFolder(desk, group && group.kind !== 'papers' ? records[0]!.draft.uuid : id)
+  const counted = records
+    .filter(({ result }) => result)
+    .map((record) => ({ record, folder: new ElectionFolder(desk, record.draft.uuid) }))
+  return { id, name, group, home, counted }
+}
+
+/** What this desk's last recount of a vote has found. */
+export interface RecountStanding {
+  /** The recounts of the counted elections, as far as they exist. */
+  readonly recounts: readonly NonNullable<ClosingSteps['record']>[]
+  /** Whether nothing has changed since. */
+  readonly isUpToDate: boolean
+  /** The first fault. */
+  readonly problem: string | undefined
+}
+
+export async function loadRecountStanding(vote: WholeVote): Promise<RecountStanding> {
+  const { group, home, counted } = vote
+  const steps = await Promise.all(counted.map(({ folder }) => afterwardsFile(folder).read()))
+  const { callsInJointReport = 0, statesInJointReport } = await afterwardsFile(home).read()
+  const hasJointReport =
+    group === undefined ||
+    (callsInJointReport === ((await countCalls(vote)) ?? 0) &&
+      allRecords(group).every((record) => statesInJointReport?.[record.draft.uuid] === stateOf(record)))
+
+  const recounts = steps.flatMap(({ record }) => record ?? [])
+  return {
+    recounts,
+    isUpToDate: hasJointReport && counted.every(({ record }, i) => isCurrent(steps[i]!, record)),
+    problem: recounts.find(({ problem }) => problem !== undefined)?.problem,
+  }
+}
+
+/** Adds up the calls about check numbers; undefined if this desk has counted none. */
+async function countCalls({ home, counted }: WholeVote): Promise<number | undefined> {
+  const folders = [home, ...counted.map(({ folder }) => folder).filter(({ uuid }) => uuid !== home.uuid)]
+  const steps = await Promise.all(folders.map((folder) => afterwardsFile(folder).read()))
+  return steps.some(({ calls }) => calls !== undefined) ? sumOf(steps, ({ calls = 0 }) => calls) : undefined
+}
+
+interface RecountOptions {
   readonly language: Texts['tag']
-  /** The number of calls about check numbers. */
-  readonly calls: number | undefined
-  /** The id of the poll with which the election is declared. */
-  readonly poll?: string | undefined
+  /** Whether voters call this desk about check numbers. Another desk that has counted no call states no number. */
+  readonly takesCalls: boolean
 }
 
-export async function recountElection(
-  { folder, language, calls, poll }: Recount,
-  connection: NetworkConnection,
-  reporter: Reporter,
-): Promise<CertifiedContent> {
-  // The election's folder does not exist yet if this desk was not involved in the election.
-  await makePrivateDirectory(folder.path)
-  if (await hasMisprint(folder, connection.trust)) {
-    await keepSuperseded(folder, 'declaration.html')
-    await keepSuperseded(folder, 'report.html')
-    // The clerk has yet to archive the corrected declaration.
-    await afterwardsFile(folder).set({ archivedAt: undefined })
-  }
-
-  const content = await savePublicRecord(
-    folder.uuid,
-    recordFiles(folder),
-    connection,
-    reporter,
-    language,
-    calls,
-  )
-  const { chain, board, problem } = content
-  const { record } = chain.records.read
-  if (statusOf(record) === 'declared') {
-    const declaration = await fetchDeclarationPage(poll ?? folder.uuid, connection, language)
-    await replaceFile(fileIn(folder.path, 'declaration.html'), declaration)
-  }
-
-  await afterwardsFile(folder).change((after) => ({
-    ...after,
-    record: { state: stateOf(record), ballots: board?.audit.ballots ?? 0, problem, language, calls },
-    // After corrected paper totals or further calls, the files in the town's archive are out of date.
-    archivedAt: isCurrent(after, record) ? after.archivedAt : undefined,
-  }))
-  return content
-}
-
-/** Recounts all ballot papers or motions, and writes their one report. Then throws if it has found a fault. */
-export async function recountSeries(
-  { desk, folder, language, calls }: Recount,
+/** Audits each counted election. A fault in one of them is stored, and any other fault is thrown. */
+export async function recountVote(
+  vote: WholeVote,
+  { language, takesCalls }: RecountOptions,
   connection: NetworkConnection,
   reporter: Reporter,
 ): Promise<void> {
-  const series = await connection.client.wholeGroup(folder.uuid)
-  if (series.series === undefined) return
+  const { id, group, home, counted } = vote
+  for (const folder of [home, ...counted.map((part) => part.folder)]) await prepareFolder(folder, connection)
+  const steps = counted.length + Number(group !== undefined)
+  const step = (i: number): Reporter => partOf(reporter, i / steps, (i + 1) / steps)
+  const none = takesCalls ? 0 : undefined
 
-  const counted = allRecords(series).filter(({ result }) => result !== undefined)
-  const step = (i: number): Reporter =>
-    partOf(reporter, i / (counted.length + 1), (i + 1) / (counted.length + 1))
+  // A recount counts as done once it is noted, so the declaration comes first.
+  if (counted.some(({ record }) => statusOf(record) === 'declared'))
+    await replaceFile(
+      fileIn(home.path, 'declaration.html'),
+      await fetchDeclarationPage(id, connection, language),
+    )
+
   const audited = new Map<string, CertifiedContent>()
-  for (const [i, { draft }] of counted.entries()) {
-    const memberFolder = new ElectionFolder(desk, draft.uuid)
-    const recount = { desk, folder: memberFolder, language, calls: undefined }
-    audited.set(draft.uuid, await recountElection(recount, connection, step(i)))
+  for (const [i, { record, folder }] of counted.entries()) {
+    const { uuid, path } = folder
+    const { calls = group?.series ? undefined : none } = await afterwardsFile(folder).read()
+    const files = { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
+    const content = await savePublicRecord(uuid, files, connection, step(i), language, calls)
+    const { board, problem } = content
+    audited.set(uuid, content)
+    await afterwardsFile(folder).change((after) => ({
+      ...after,
+      record: { state: stateOf(record), ballots: board?.audit.ballots ?? 0, problem, language, calls },
+      // After corrected paper totals or further calls, the stored dossier is out of date.
+      archivedAt: isCurrent(after, record) ? after.archivedAt : undefined,
+    }))
   }
+  if (group === undefined) return
 
+  const calls = (await countCalls(vote)) ?? none
   const { page, problem } = await groupReport(
-    series,
+    group,
     connection,
     step(counted.length),
     language,
     calls,
     audited,
   )
-
-  await makePrivateDirectory(folder.path)
-  const statesInJointReport = Object.fromEntries(
-    [...audited].map(([uuid, { chain }]) => [uuid, stateOf(chain.records.read.record)]),
-  )
-  const stored = Object.entries((await afterwardsFile(folder).read()).statesInJointReport ?? {})
+  const states = Object.fromEntries(allRecords(group).map((record) => [record.draft.uuid, stateOf(record)]))
+  const { statesInJointReport = {}, archivedAt } = await afterwardsFile(home).read()
+  const changed = Object.entries(statesInJointReport).filter(([uuid, state]) => state !== states[uuid])
   // The state of a declared result changes only if the stored report may miscount its quorum.
-  if (stored.some(([uuid, state]) => state.startsWith('declared') && state !== statesInJointReport[uuid]))
-    await keepSuperseded(folder, 'series-report.html')
+  if (changed.some(([, state]) => state.startsWith('declared')))
+    await keepSuperseded(home, 'series-report.html')
 
-  await replaceFile(fileIn(folder.path, 'series-report.html'), page)
-  if (counted.some((record) => statusOf(record) === 'declared')) {
-    const declaration = await fetchDeclarationPage(folder.uuid, connection, language)
-    await replaceFile(fileIn(folder.path, 'declaration.html'), declaration)
-  }
-  await afterwardsFile(folder).set({ callsInJointReport: calls, statesInJointReport })
-  if (problem !== undefined) throw auditFailure(problem)
+  await replaceFile(fileIn(home.path, 'series-report.html'), page)
+  await afterwardsFile(home).set({
+    callsInJointReport: calls,
+    statesInJointReport: states,
+    archivedAt: changed.length > 0 ? undefined : archivedAt,
+  })
+  if (problem !== undefined && ![...audited.values()].some((content) => content.problem))
+    throw auditFailure(problem)
 }
 
-export async function storedSeriesReport(
-  folder: ElectionFolder,
-): Promise<{ readonly time: number; readonly open: () => AsyncIterable<Uint8Array> } | undefined> {
-  const file = fileIn(folder.path, 'series-report.html')
-  const written = await stat(file).catch(() => undefined)
-  return written && { time: written.mtimeMs, open: () => createReadStream(file) }
+/** Creates the folder, which a desk without a part in the election lacks, and sets a misprint aside. */
+async function prepareFolder(folder: ElectionFolder, { trust }: NetworkConnection): Promise<void> {
+  await makePrivateDirectory(folder.path)
+  if (!(await hasMisprint(folder, trust))) return
+
+  await keepSuperseded(folder, 'declaration.html')
+  await keepSuperseded(folder, 'report.html')
+  await afterwardsFile(folder).set({ archivedAt: undefined })
+  await rm(fileIn(folder.path, 'declaration.html'))
 }

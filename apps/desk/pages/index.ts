@@ -53,8 +53,8 @@ import { strikePage } from './polling/strike.ts'
 import { unstrikePage } from './polling/unstrike.ts'
 import { entrancePage } from './practice/entrance.ts'
 import { operatorPage } from './practice/operator.ts'
-import { publicFilePage } from './results/archive-file.ts'
 import { archivingPage, destroyPage } from './results/archiving.ts'
+import { publicFilePage } from './results/downloads.ts'
 import { pollResultPage } from './results/poll-result.ts'
 import { resultPage } from './results/result.ts'
 import { totalsPage } from './results/totals.ts'
@@ -64,7 +64,6 @@ import { saveCodesPage } from './safekeeping/backup.ts'
 import { recoverPage } from './safekeeping/recover.ts'
 import { registerPage } from './safekeeping/register.ts'
 import { restorePage } from './safekeeping/restore.ts'
-import { seriesReportPage } from './series/report.ts'
 
 import { sparesPage } from './spares/page.ts'
 import { trialLetterPage } from './trial/letter.ts'
@@ -124,7 +123,6 @@ export const PAGES: readonly DeskPage[] = [
   successorPage,
   resultPage,
   pollResultPage,
-  seriesReportPage,
   archivingPage,
   destroyPage,
   publicFilePage,

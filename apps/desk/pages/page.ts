@@ -62,7 +62,7 @@ export function hasErrors(errors: FieldErrors): boolean {
 export interface DownloadResponse {
   readonly content: Uint8Array | string | AsyncIterable<Uint8Array>
   readonly type: string
-  /** The file name under which the browser saves the content; undefined to show the content instead. */
+  /** The file name under which the browser saves the content. Content with its own `policy` is shown first. */
   readonly saveAs?: string
   /** A content security policy that replaces the desk's default policy. */
   readonly policy?: string

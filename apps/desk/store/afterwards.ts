@@ -135,10 +135,10 @@ export async function findFileGroups({ path }: ElectionFolder): Promise<readonly
   return ids.filter((_, i) => paths[i]!.length > 0)
 }
 
-/** Whether the clerk has archived the public files and deleted all private ones. */
-export async function isArchived(folder: ElectionFolder): Promise<boolean> {
+/** Whether the clerk has stored the dossier, if there is one, and deleted all private files. */
+export async function isArchived(folder: ElectionFolder, hasDossier: boolean): Promise<boolean> {
   const { archivedAt } = await afterwardsFile(folder).read()
-  return archivedAt !== undefined && (await findFileGroups(folder)).length === 0
+  return (archivedAt !== undefined || !hasDossier) && (await findFileGroups(folder)).length === 0
 }
 
 /** Deletes a group of private files. After an interruption, {@link findFileGroups} still lists the group. */

@@ -32,6 +32,7 @@ import { findPriorCancellation } from './release/short-papers.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction } from './requests/plan.ts'
 import { electionName } from './requests/requests.ts'
 import {
+  affectedBy,
   type ChangeIntent,
   candidatesOf,
   groupForActs,
@@ -71,7 +72,10 @@ export async function planNamedChange(
   const named = groupForActs(await client.group(id))
   const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
 
-  const records = currentRecords(group)
+  const endsMeeting = change.kind === 'cancel' && currentRecords(group).some(isRoster)
+  const records = endsMeeting
+    ? affectedBy('cancel', await readGroupForActs(client, id), Date.now())
+    : currentRecords(group)
   if (change.kind === 'close' && mayRelease && isOnlyCountLeft(records))
     return planNamedRelease(session, id, reason)
   return planChange(records, resolveIntent(group, id, change), reason, key)

@@ -1,31 +1,97 @@
-/** Provides random access to files that might be too large to fit in memory. */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
+/** Opens archives and dossiers, and provides random access to files that might not fit in memory. */
+import { closeSync, fstatSync, openSync, readSync, statSync } from 'node:fs'
+import {
+  DOSSIER_BYTES_MAX,
+  type Dossier,
+  type DossierArchive,
+  type FileKind,
+  kindOfFile,
+  readDossier,
+} from '../../../client/archive/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { type ByteSource, createReadAhead } from '../../../core/election/audit/index.ts'
-import { OfficeError } from '../base/error.ts'
-import { unreadable } from '../base/files/read-write.ts'
+import { OfficeError, ofFile } from '../base/error.ts'
+import { readInput, unreadable } from '../base/files/read-write.ts'
+import { oneLine } from '../base/format/text.ts'
+import { ARCHIVE_BYTES_MAX } from '../base/limits.ts'
 
 /** How many bytes to read ahead. */
 const AHEAD_BYTES: number = 1024 * 1024
 
-/** The first bytes of a gzip file (RFC 1952), such as the download of the HTTP API. */
-const GZIP_START: readonly number[] = [0x1f, 0x8b, 0x08]
-
-/** Refuses a compressed archive, which would otherwise be judged as a damaged one. */
-export function requireUnpacked(path: string, archive: SharedArchive): void {
-  if (archive.length < GZIP_START.length) return
-  const start = sourceOfShared(archive).read(0, GZIP_START.length)
-  if (GZIP_START.every((byte, index) => start[index] === byte))
+/** Fails unless a file is of one of these kinds, because another would be judged as a damaged archive. */
+export function requireKind(path: string, file: ByteSource, ...wanted: readonly FileKind[]): FileKind {
+  const kind = kindOfFile(file)
+  if (wanted.includes(kind)) return kind
+  if (kind === 'gzip')
     throw new OfficeError(
       'file-malformed',
       `${path} is compressed; unpack it, and name the unpacked file: ${shell`gunzip ${path}`}`,
     )
+
+  const names = wanted.map((one) => KIND_NAMES[one]).join(' or ')
+  const advice = {
+    dossier: '. Unpack the dossier to get its election.bel',
+    declaration: `. To check the declaration: ${shell`psephos verify ${path} --genesis genesis.json`}`,
+    report: '. A report has no proof of its own',
+    archive: '',
+  }
+  throw new OfficeError('wrong-file', `${path} is ${KIND_NAMES[kind]}; name ${names}${advice[kind]}`)
 }
 
-/** Like {@link withFile}, but refuses a compressed archive. */
+const KIND_NAMES: Readonly<Record<FileKind, string>> = {
+  dossier: 'a dossier (.zip)',
+  declaration: 'a declaration (declaration.html)',
+  report: 'a report or another web page',
+  gzip: 'a compressed file',
+  archive: 'an archive (.bel)',
+}
+
+/** An archive with its path, and the files that a dossier has beside it. */
+export interface NamedArchive extends Partial<Pick<DossierArchive, 'proofs' | 'companion'>> {
+  readonly name: string
+  readonly archive: SharedArchive
+}
+
+export type OpenDossier = Omit<Dossier, 'archives'> & { readonly archives: readonly NamedArchive[] }
+
+/** Unpacks a dossier in memory. The names of its files begin with `path`. */
+export async function unpackDossier(path: string, zip: SharedArchive): Promise<OpenDossier> {
+  if (zip.length > DOSSIER_BYTES_MAX)
+    throw new OfficeError('file-too-large', `${path} has over 2 GiB; unpack it, and name its files`)
+  const { declarations, archives, others } = ofFile(
+    path,
+    await readDossier(sourceOfShared(zip).read(0, zip.length)),
+  )
+  const named = (name: string): string => `${path}/${oneLine(name)}`
+  return {
+    others: others.map((name) => oneLine(name)),
+    declarations: declarations.map(({ name, content }) => ({ name: named(name), content })),
+    archives: archives.map(({ name, content, ...beside }) => ({
+      ...beside,
+      name: named(name),
+      archive: content,
+    })),
+  }
+}
+
+/** Opens an archive, or those of a dossier. */
+export async function openArchives(path: string): Promise<readonly NamedArchive[]> {
+  const archive = await openInput(path)
+  const kind = requireKind(path, sourceOfShared(archive), 'dossier', 'archive')
+  return kind === 'archive' ? [{ name: path, archive }] : (await unpackDossier(path, archive)).archives
+}
+
+/** Opens a file of any size until the process ends, or reads a pipe. */
+export function openInput(path: string): Promise<SharedArchive> {
+  return statSync(path, { throwIfNoEntry: false })?.isFile()
+    ? openShared(path)
+    : readInput(path, ARCHIVE_BYTES_MAX)
+}
+
+/** Like {@link withFile}, but refuses the other kinds of files. */
 export function withArchiveFile<T>(path: string, use: (source: ByteSource) => T): T {
   return withFile(path, (source) => {
-    requireUnpacked(path, source.read(0, Math.min(source.length, GZIP_START.length)))
+    requireKind(path, source, 'archive')
     return use(source)
   })
 }

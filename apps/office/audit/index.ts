@@ -1,4 +1,5 @@
 /** The files of this room that other apps may use. */
+export { startAuditThreads } from './audit-threads.ts'
 export * from './companion.ts'
 export * from './export.ts'
 export * from './file-source.ts'

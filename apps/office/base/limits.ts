@@ -159,9 +159,6 @@ export const PROMPT_REQUEST_MS: number = 30 * 60_000
 
 /** Maximum size of the unpacked parts of a handover file: the backup of a million voters' codes. */
 export const HANDOVER_BYTES_MAX: number = 1024 * 1024 * 1024
-
-/** Maximum size of a declaration. Its proof has the votes of a large count, and the records of a whole poll. */
-export const DECLARATION_BYTES_MAX: number = 256 * 1024 * 1024
 /** Maximum size of a mapping's file: enough for the numbers of 100,000 rows that are left out. */
 export const MAPPING_BYTES_MAX: number = 1 << 20
 /** How long a program waits by default for its transaction to become final. */

@@ -26,9 +26,10 @@ import { choose, opened, resume } from './town/clicks.ts'
 
 /**
  * Maximum effort: the clicks and visible words of the first registrar, and the signatures of the second. One click
- * unlocks the key that encrypts the list of voters. The words have a margin, because dates differ in length.
+ * unlocks the key that encrypts the list of voters, and one confirms the printed declaration. The words have a
+ * margin, because dates differ in length.
  */
-const MAX_EFFORT = { clicks: 42, words: 3220, signatures: 4 }
+const MAX_EFFORT = { clicks: 43, words: 3220, signatures: 4 }
 
 const GIVEN = ['Ada', 'Ben', 'Cy', 'Dev', 'Eva', 'Finn', 'Gita', 'Hugo', 'Iris', 'Jonas']
 const MEMBERS = ['Ashgrove', 'Birch', 'Cole', 'Dunn'].flatMap((family) =>
@@ -165,10 +166,11 @@ async function declare({ pat, sam }: TownScene): Promise<void> {
 
   await reloadUntil(pat, 'Open the declaration')
   await (await opened(pat, 'Open the declaration')).close()
+  await pat.click('I have printed it')
   const report = await (await opened(pat, 'Open the report')).locator('body').innerText()
   assert.match(report, /Ida Frost, Leo Marsh, Una Pike Elected/)
   assert.match(report, /21 of 40.*accounts.*is carried.*Yes\s+20\b.*rule 12.*is carried.*Yes\s+14\b/s)
-  await saved(pat, 'Save the archive')
+  await saved(pat, 'Save the dossier')
 }
 
 function checkEffort({ pat, sam }: TownScene): void {

@@ -202,7 +202,7 @@ function drawBallotPapers(album: Album): Promise<void> {
     await album.openAll(await scene.restart(), scene.id, ['election', 'draft', 'change', 'result'])
 
     countPapers(scene)
-    await album.openAll(await scene.restart(), scene.id, ['declare', 'result', 'series-report'])
+    await album.openAll(await scene.restart(), scene.id, ['declare', 'result'])
   })
 }
 

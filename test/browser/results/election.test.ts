@@ -165,7 +165,7 @@ describe('the observers’ pages of an election', () => {
       /1 electronic ballot from somebody who also voted on paper.*no other ballot is missing/,
     )
     const saving = page.waitForEvent('download')
-    await page.getByRole('link', { name: 'Save the record' }).click()
+    await page.getByRole('link', { name: 'Save the archive' }).click()
     const file = await (await saving).path()
     assert.equal(auditArchive(new Uint8Array(readFileSync(file))).ok, true)
     // The network certifies that a file from elsewhere is the record.

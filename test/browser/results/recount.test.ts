@@ -6,6 +6,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { zipSync } from 'fflate'
 import type { Browser, Page } from 'playwright-core'
 import { concat } from '../../../core/base/index.ts'
 import { createHintMaker, openAudit } from '../../../core/election/audit/index.ts'
@@ -204,8 +205,24 @@ describe('the recount of a file in a page', () => {
     })
     await choose(new TextEncoder().encode('a letter to the editor'), async (page) => {
       await page.locator('.mistakes').waitFor()
-      assert.match(await page.locator('.mistakes').innerText(), /not the record of an election/)
+      assert.match(await page.locator('.mistakes').innerText(), /not the archive of an election/)
     })
+  })
+
+  it('takes a dossier, lets the visitor choose among its archives, and names a file of another kind', async () => {
+    const forged = aDecryptedRanking(2)
+    const files = {
+      '2/election.bel': forged.archive,
+      '2/election.proofs': encodeProofsFile(proofsOf(forged)),
+    }
+    const shows = (text: RegExp) => (page: Page) => page.getByText(text).first().waitFor()
+    await choose(zipSync({ 'election.bel': archive }), shows(/The file passed every check/))
+    await choose(zipSync({ '1/election.bel': archive, ...files }), async (page) => {
+      await page.locator('main p:not(.actions) button').nth(1).click()
+      await shows(/trustee 2: the proof of its factors does not verify/)(page)
+    })
+    const page = '<!DOCTYPE html><!--{"psephos":"declaration"}-->'
+    await choose(new TextEncoder().encode(page), shows(/This file is a declaration/))
   })
 
   it('says that something went wrong if the file vanishes', async () => {

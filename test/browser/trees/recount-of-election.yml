@@ -4,9 +4,9 @@
   - paragraph: The record has 1 ballot. Your device will download about SIZE from the servers.
   - paragraph:
     - button "Recount here"
-    - button "Save the record as a file"
+    - button "Save the archive"
   - heading "Recount a file" [level=2]
-  - paragraph: If somebody else gave you the record as a file, recount that file, so that you do not depend on these servers. Its name ends in .bel. The file stays on your device, and you do not need a connection. If you also got files that end in .proofs or .companion, choose all files together.
+  - paragraph: If somebody gave you a dossier (.zip) or an archive (.bel), recount that file, so that you do not depend on these servers. The file stays on your device, and you do not need a connection. If you also got files that end in .proofs or .companion, choose all files together.
   - text: Choose the file, or drop it here
   - button "Choose the file, or drop it here"
   - navigation "Other pages":

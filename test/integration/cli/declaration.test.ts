@@ -113,7 +113,7 @@ describe('the declaration of a result', () => {
       await fails(forged('<dd>2</dd>', '<dd>3</dd>'), /it says "3", but its proof gives "2"/)
       await fails(forged('.headline {', '.headline { display: none;'), /markup or style differs/)
       await fails(forged(/$/, '<p>Ada is mayor</p>'), /differs from its proof/)
-      await fails(forged(PROOF, ''), /it has no proof/)
+      await fails(forged(PROOF, ''), /wrong-file: .* is a report or another web page/)
       await succeeds(forged(/\n/g, '\r\n'))
     })
   })
@@ -203,7 +203,7 @@ describe('the declaration of a result', () => {
         await succeeds(offline(commands, file, '--archive', path('all.bel'))),
         /all.bel belongs to it/,
       )
-      await fails(offline(commands, file, '--archive', path('early.bel')), /is not the archive of this/)
+      await fails(offline(commands, file, '--archive', path('early.bel')), /is not the certified archive/)
       const archive = readFileSync(path('all.bel'), 'latin1')
       writeFileSync(path('forged.bel'), archive.replace('"result":[[2,1]]', '"result":[[1,2]]'), 'latin1')
       await fails(offline(commands, file, '--archive', path('forged.bel')), /is not its hash/)

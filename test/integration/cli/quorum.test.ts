@@ -247,7 +247,7 @@ describe('a desk with the files of release 0.7', () => {
       writeFileSync(join(own, 'afterwards.json'), JSON.stringify(steps))
       writeFileSync(join(own, 'series-report.html'), 'The former report')
 
-      await browser.send('series-report', { election: town.id })
+      await browser.send('result', { election: town.id })
       assert.equal(readFileSync(join(own, 'superseded-series-report.html'), 'utf8'), 'The former report')
     }))
 })

@@ -215,21 +215,18 @@ describe('the result at the desk', () => {
         /=Yes<\/bdi><svg[^>]*>(?:<\/?rect[^>]*>)+<\/svg><\/th><td[^>]*>0<\/td><td[^>]*>1<\/td><td[^>]*>1<\/td><td[^>]*>33\.3%/,
       )
       assert.match(page.text, /3 of 4 on the roll \(75\.0%\)/)
-      const table = await browser.open(`kept?election=${election}&file=table`)
-      assert.equal(table.headers['content-disposition'], 'attachment; filename="result.xlsx"')
+      const table = await browser.open(`kept?election=${election}&file=result.xlsx`)
+      assert.ok(table.headers['content-disposition']?.endsWith(`-${election}-result.xlsx"`))
 
       const recounted = await browser.send('result', { election, does: 'recount' })
-      assert.match(
-        recounted.text,
-        /recounted all electronic ballots \(1\)\. The result of these ballots is right/,
-      )
-      const report = await browser.open(`kept?election=${election}&file=report&open=yes`)
+      assert.match(recounted.text, /recounted all electronic ballots\. The result of these ballots is right/)
+      const report = await browser.open(`kept?election=${election}&file=report.html`)
       assert.match(report.text, /Report of an election.*On paper/s)
       assert.doesNotMatch(recounted.text, /write the report in English/)
       await browser.send('language', { language: 'de', place })
       assert.match((await browser.open(place)).text, /den Bericht auf Deutsch schreiben/)
       await browser.send('result', { election, does: 'recount' })
-      const german = await browser.open(`kept?election=${election}&file=report&open=yes`)
+      const german = await browser.open(`kept?election=${election}&file=report.html`)
       assert.match(german.text, /<html lang="de".*Bericht über eine Abstimmung.*Auf Papier/s)
       await browser.send('language', { language: 'en', place })
       const archive = new Uint8Array(readFileSync(join(folder, 'elections', election, 'election.bel')))
@@ -274,11 +271,7 @@ describe('the result of several groups at the desk', () => {
         /Yes<\/bdi><svg[^>]*>(?:<\/?rect[^>]*>)+<\/svg><\/th><td[^>]*>3<.*5 of 7 on the roll/s,
       )
       const one = await browser.send('result', { election: uuids[0]!, does: 'recount' })
-      assert.match(
-        one.text,
-        /recounted all electronic ballots \(2\)/,
-        'also at a desk that had no part in it',
-      )
+      assert.match(one.text, /recounted all electronic ballots/, 'also at a desk that had no part in it')
     }))
 })
 
@@ -349,14 +342,13 @@ describe('an election at the desk', () => {
       assert.match((await browser.open(place)).text, /no more files about the voters.*Deleted on/s)
       assert.match(
         (await browser.open(`election?election=${election}`)).text,
-        /Archive the election<.*>Done</,
+        /Keep and delete files<.*>Done</,
       )
     }))
 })
 
 /** The zip has all files that the town keeps, and nothing about people. */
 async function checkZip(reply: Awaited<ReturnType<DeskBrowser['open']>>, own: string): Promise<void> {
-  assert.match(reply.headers['content-disposition'] ?? '', /^attachment; filename="election-[\d-]+\.zip"$/)
   const files = unzipSync(new Uint8Array(reply.bytes))
   assert.deepEqual(Object.keys(files).sort(), [
     'README.txt',

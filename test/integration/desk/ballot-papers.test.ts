@@ -3,7 +3,6 @@
 import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { unzipSync } from 'fflate'
 import { utf8 } from '../../../core/base/index.ts'
 import { memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
 import {
@@ -135,11 +134,8 @@ describe('several ballot papers at the desk', () => {
         (await readdir(folder, { recursive: true })).filter((name) => /\.(?!json)/.test(name)),
         ['series-report.html'],
       )
-      assert.match(words(await browser.send('series-report', { election })), /The report was written/)
-      const archive = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
-      for (const name of ['report.html', '1/election.bel', '3/election.bel']) assert.ok(name in archive, name)
       assert.match(
-        words(await browser.open(`series-report?election=${election}&open=yes`)),
+        words(await browser.open(`kept?election=${election}&file=report.html`)),
         /Votes with a result: 3 of 3.*Mayor.*North&gt;.*South/,
       )
     }))

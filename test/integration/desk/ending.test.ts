@@ -1,6 +1,5 @@
 /** The end of an election at the desk: the release, the lot, the declaration, and successors. */
 import { strict as assert } from 'node:assert'
-import { unzipSync } from 'fflate'
 import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
@@ -371,20 +370,6 @@ describe('the declaration', () => {
       assert.deepEqual(await duePages(browser, election), ['declaration'])
       assert.match((await browser.send('declaration', { election })).text, /Announce the.*Open the report/s)
       assert.deepEqual(await duePages(browser, election), ['put-away'])
-    }))
-
-  it('is in the archive, and can be verified there', () =>
-    atADesk(async (scene) => {
-      const { browser, chain } = scene
-      const election = aCountedVote(scene, [2, 1])
-      agreeOn(chain, election, declaring())
-      assert.match((await browser.send('result', { election })).text, /It is final/)
-      const files = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
-      const text = Buffer.from(files['declaration.html']!).toString()
-      assert.equal(
-        (await verifyDeclaration(text, { genesis: chain.genesis, networkId: chain.networkId })).difference,
-        undefined,
-      )
     }))
 
   it('leaves a tie open only on request, and can have a remark', () =>

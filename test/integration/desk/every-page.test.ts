@@ -77,7 +77,7 @@ describe('every page of the desk', () => {
         await last.send('declaration', { election })
         await last.send('result', { election })
         assert.match((await last.open(`election?election=${election}`)).text, /Next: Archive/)
-        const report = await last.open(`kept?election=${election}&file=report&open=yes`)
+        const report = await last.open(`kept?election=${election}&file=report.html`)
         assert.match(report.text, /\d\d:\d\d \(Asia\/Kathmandu, UTC\+05:45\)/)
       },
       { timeZone, closesAt: new Date(Date.now() + 400_000).toISOString() },

@@ -4,7 +4,13 @@ import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { encryptHandover, openHandover } from '../../../apps/office/acts/handover.ts'
-import { isChange, pendingIn, requestId } from '../../../apps/office/network/queries/request-status.ts'
+import {
+  idOf,
+  isChange,
+  pendingIn,
+  requestId,
+  waitingActs,
+} from '../../../apps/office/network/queries/request-status.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { atADesk, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
@@ -108,19 +114,28 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'is cancelled together with its open motion',
+    'ends together with an open motion, unless that has got a ballot since the first signature',
     atAMeeting(async ({ id, roster, browser, word, act, run, path, record, vote }) => {
+      const end = (reason: string) =>
+        run('meeting', 'end', id, '--reason', reason, '--key', path('registrar 1.key'), '--yes')
       await word('Raise the dues?')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
-      assert.equal(vote(1, 0), true)
       assert.doesNotMatch((await browser.open('elections')).text, /In preparation/)
       assert.doesNotMatch((await browser.open(`election?election=${id}`)).text, /Election not found/)
-      await run('change', 'cancel', id, '--reason', 'Fire', '--key', path('registrar 1.key'), '--yes')
-      const preview = await browser.send('change', { election: roster, act: 'cancel', reason: 'Fire' })
-      await browser.send('change', { ...formFields(preview.text), does: 'sign', passphrase: PASSPHRASE })
-      await until('the meeting is cancelled', async () => record(0).course?.cancelledAt)
-      assert.match(preview.text, /Raise the dues\?<\/bdi>: 1/)
-      await until('the motion is cancelled', async () => record(1).course?.cancelledAt)
+      await end('Early')
+      assert.equal(vote(1, 0), true)
+      const request = idOf(waitingActs([record(0)])[0]!)
+      const late = await run('change', 'sign', id, request, '--key', path('registrar 2.key'), '--yes')
+      assert.match(late.stderr, /change-invalid: .*Raise the dues.* has ballots/)
+
+      for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'Fire')
+      await word('Sell the boat?')
+      const asked = await end('Fire')
+      assert.equal(asked.exitCode, 0, asked.stderr)
+      const preview = await browser.send('change', { election: roster, act: 'end', reason: 'Fire' })
+      assert.match(preview.text, /Applies to.*Sell the boat/s)
+      const { text } = await browser.sign(preview)
+      assert.ok(record(0).course?.cancelledAt && record(2).course?.cancelledAt, /<main.*/s.exec(text)![0])
       await until(
         'the members are to be told',
         async () => /Tell the voters/.exec((await browser.open(`election?election=${roster}`)).text)?.[0],

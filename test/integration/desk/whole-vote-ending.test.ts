@@ -88,7 +88,7 @@ describe('the end of several ballot papers', () => {
       assert.equal((await verifyDeclaration(file.text, chain)).difference, undefined)
       assert.ok((await verifyDeclaration(file.text.replace('2 / 3', '3 / 3'), chain)).difference)
       assert.match(shown(await browser.send('declaration', { election })), /Open the report/)
-      const report = shown(await browser.open(`series-report?election=${election}&open=yes`))
+      const report = shown(await browser.open(`kept?election=${election}&file=report.html`))
       assert.match(report, /4 of 4\. The vote at a glance.*Katherine Voss Elected A lot decided/)
       for (const shared of [/If plans change/g, /Declaration of the result\./g, /It is final/g])
         assert.equal(report.match(shared)?.length, 1, shared.source)

@@ -52,6 +52,11 @@ export const READERS: Readonly<Record<string, string>> = {
   'core/election/return-codes/key.ts openReturnShare': 'decodeTransaction',
   'core/election/return-codes/envelopes.ts openEnvelopes': 'verifyEnvelopes, parseOpeningText',
   'apps/office/audit/companion.ts readCompanion': 'decodeCompanion',
+  'apps/office/audit/file-source.ts openArchives': 'readDossier',
+  'apps/office/audit/file-source.ts openInput': 'nothing: it only opens a file',
+  'apps/office/documents/report/declared-archives.ts openArchivesAt': 'readDossier',
+  'apps/office/documents/report/declared-archives.ts readElectionId': 'auditArchive',
+  'apps/pages/results/recount/open-file.ts openFile': 'readDossier, readArchive',
   'apps/office/audit/proofs.ts readProofs': 'decodeProofsFile',
   'client/archive/declaration.ts readDeclarationProof':
     'decodeElectionProof, decodeGovernanceProof, decodeTransaction',

@@ -204,7 +204,7 @@ async function announce({ clerk, paper }: Scene): Promise<void> {
   await clerk.click(/^(?:Next: )?See and announce the result/)
   await clerk.click(/^Recount all/)
   await clerk.sees(/result of these ballots is right/)
-  const record = await saved(clerk, 'Save the archive')
+  const record = await saved(clerk, 'Save the dossier')
   const notice = await clerk.page.getByLabel('Text for the notice board and newspapers').inputValue()
   say(`the archive has ${(readFileSync(record).length / 1000).toFixed(0)} kB`)
   process.stdout.write(`\n${notice}\n`)

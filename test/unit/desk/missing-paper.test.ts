@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { tasksOf } from '../../../apps/desk/model/tasks/index.ts'
-import { describeGaps } from '../../../apps/desk/pages/results/poll-result.ts'
+import { describeGaps } from '../../../apps/desk/pages/results/tables.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import type { CountedMember } from '../../../client/index.ts'
 import { type ElectionRecord, electionCeremony } from '../../../core/ledger/index.ts'

@@ -1,5 +1,6 @@
 /** Says which changes a clerk can ask for now. */
 
+import { isMeetingRoll } from '../../../../client/changes/index.ts'
 import type { ElectionGroup } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
@@ -36,6 +37,7 @@ export const ACTS = {
   close: 'close',
   draft: 'cancel',
   cancel: 'cancel',
+  end: 'cancel',
   void: 'cancel',
 } as const
 
@@ -50,6 +52,7 @@ export function selectSubjects(
   // A meeting's end cannot move, and its motions are closed and corrected on the meeting's page.
   if (selectedRecords(group).some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct'))
     return []
+  if (act === (selectedRecords(group).some(isMeetingRoll) ? 'cancel' : 'end')) return []
   if (act === 'correct')
     return group.kind === 'poll' ? [] : selectSubjects(chooseEnding(group, snapshot), group, snapshot)
 

@@ -1,5 +1,6 @@
 /** The tasks after the vote. */
 
+import { isPastMeeting } from '../../../../client/changes/index.ts'
 import {
   type ElectionWithCeremony,
   mayHoldForWeights,
@@ -124,13 +125,13 @@ const putAway: TaskRule = (snapshot) => {
   const { slowest, files, now } = snapshot
   if (!files.hasDraft && !isRegistrar(snapshot)) return undefined
   const record = slowest?.record
-  if (record === undefined || !hasCountBegun(record))
+  if (record === undefined || !(hasCountBegun(record) || isPastMeeting(record)))
     return blocked('put-away', awaitsCount(record) ? 'no-result' : 'not-closed')
 
   // The voters' data must be deleted even if the result never becomes final. So wait for that only until
   // `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {
-    if (!hasResult(record)) return blocked('put-away', 'no-result')
+    if (!hasResult(record) && !isRoster(record)) return blocked('put-away', 'no-result')
     if (
       recordsOf(snapshot).some((member) => !hasEndedWithoutResult(member) && lacksRequiredPaperTotals(member))
     )

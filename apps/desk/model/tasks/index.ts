@@ -54,6 +54,7 @@ const AFTER_THE_END: readonly TaskId[] = [
   'declare-all',
   'declaration',
   'delete-codes',
+  'put-away',
 ]
 /** The tasks that remain for a registrar whose key is removed. */
 const WITHOUT_KEY: readonly TaskId[] = ['delete-codes', 'put-away', 'attendance']

@@ -122,6 +122,7 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
   const { texts } = request
   const t = texts.plans
   const end = form ? timeFrom(form, 'end') : fieldTime(proposeEnd(asking), zoneOfElection(records[0]!))
+  const reason = form?.text('reason') ?? (act === 'end' ? texts.meeting.reasons.usual : '')
   const options = candidates.map(({ id, wishes }) => {
     const { record, change } = wishes[0]!
     const { question } = record.draft.questions[change.question]!
@@ -134,7 +135,7 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
     ACTS[act] === 'move' &&
       timeFields(texts, { name: 'end', label: t.newEnd, hint: rangeText(asking), value: end }, errors),
     act === 'withdraw' && choices({ name: 'candidate', legend: t.candidate, value, options }, errors),
-    field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: form?.text('reason') ?? '' }, errors),
+    field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: reason }, errors),
     submitRow(texts.continue, 'check'),
   ]
 }

@@ -143,7 +143,7 @@ function historyHtml(
 ): Html {
   const rows = madeChanges(record).map((made) => {
     const names = words.format.names(registrarNames(record, made.signers, offices, made.time))
-    const line = lineHtml(madeText(made, record.draft, words))
+    const line = lineHtml(madeText(made, record, words))
     return names === ''
       ? line
       : withDetailBelow(line, `${translate(say.signing.signed, texts.tag)}: ${names}`)

@@ -93,7 +93,7 @@ export function requestHtml(
   const to = (does: string): string => linkTo('request', uuid, { request: id, does })
 
   return sheet([
-    subheading(lineHtml(changeText(asked.change, record.draft, words))),
+    subheading(lineHtml(changeText(asked.change, record, words))),
     asked.reason !== '' && paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((outcome) => outcome.record.draft.name))}`),
     paragraph(html`${translate(say.signing.signed, texts.tag)}: ${namesOf(signers)}`),

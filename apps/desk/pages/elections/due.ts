@@ -173,7 +173,7 @@ export async function subjectOf(
     return record.draft.uuid !== uuid && (kind === 'motion' || request.follows)
       ? html`${t.tasks[id]}: ${userText(record.draft.name)}`
       : undefined
-  const change = lineHtml(changeText(asked.change, record.draft, await loadChangeLocale(texts, record)))
+  const change = lineHtml(changeText(asked.change, record, await loadChangeLocale(texts, record)))
   if (id === 'requests') return html`${texts.plans.requests}: ${change}`
   return id === 'tell-voters' ? html`${t.tasks[id]}: ${change}` : change
 }

@@ -53,7 +53,7 @@ export interface ElectionPage {
 
 /** The pages of an election from before protocol version 6. They show, restore, archive and delete its files. */
 const READ_ONLY =
-  /^(result|series-report|declaration(-file)?|kept|put-away|destroy|attendance(-file)?|all-voters|rules|document|register|restore)$/
+  /^(result|declaration(-file)?|kept|put-away|destroy|attendance(-file)?|all-voters|rules|document|register|restore)$/
 
 /** The subjects of the visited elections, so that a progress page need not ask the network. */
 const subjects = new Map<string, PageSubject>()

@@ -1,6 +1,7 @@
 /** An election's one page: its state and turnout, the next step, and the ways to its voters, changes and result. */
 
 import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
+import { isPastMeeting } from '../../../../client/changes/index.ts'
 import { shortageOf } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import {
@@ -50,7 +51,7 @@ import { button, electionForm } from '../frame/fields.ts'
 import { goToPage, linkLine, linkToPage } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
-import { isPastMeeting, meetingDetour } from '../meeting/entries.ts'
+import { meetingDetour } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { drawSearchField } from '../polling/search.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
@@ -89,7 +90,7 @@ export const tasksPage: DeskPage = {
     const id = election.poll ?? election.voteId
     if (id !== uuid) return goToPage('election', id)
     const meeting = meetingDetour(election)
-    // The members of a cancelled meeting must still be told, and the results of a past one declared.
+    // The members of an ended meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting
 
@@ -131,12 +132,11 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
   const papers = await papersHtml(request, election, corrections)
 
   if (record && hasEndedWithoutResult(record)) {
-    const end =
-      isPastMeeting(record) && statusOf(record) !== 'cancelled'
-        ? linkLine('meeting', uuid, texts.ending.toMeeting)
-        : await (corrections.length > 0 && !isCancelledAfterCount(record)
-            ? courseHtml(request, record)
-            : drawEnded(request, election, record))
+    const end = isPastMeeting(record)
+      ? [await courseHtml(request, record), linkLine('meeting', uuid, texts.ending.toMeeting)]
+      : await (corrections.length > 0 && !isCancelledAfterCount(record)
+          ? courseHtml(request, record)
+          : drawEnded(request, election, record))
     return { title, back, body: [first, end, papers] }
   }
 

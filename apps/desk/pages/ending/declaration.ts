@@ -3,6 +3,8 @@
 import { fetchDeclarationPage as declarationFile } from '../../../office/documents/index.ts'
 import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { downloadName } from '../../model/public-files.ts'
+import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
 import { isToDo } from '../../model/tasks/index.ts'
 import { jointRecords } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
@@ -22,14 +24,11 @@ export const declarationFilePage: DeskPage = electionPage({
   show: async (request, election) => {
     const { texts, network } = request
     if (declaredAt(jointRecords(election.snapshot)) === 0) return unknownElection(request)
-    return printable(await declarationFile(declarationId(election), await network!.connection(), texts.tag))
+    const vote = wholeVoteOf(request, election)
+    const page = await declarationFile(vote.id, await network!.connection(), texts.tag)
+    return { ...printable(page), saveAs: downloadName(vote, '-declaration.html') }
   },
 })
-
-/** Returns the id under which the declaration of an election is printed: that of its poll or series, if any. */
-function declarationId({ uuid, group, joint }: DeskElection): string {
-  return group && (group.series || joint?.kind === 'poll') ? group.id : uuid
-}
 
 function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageResponse {
   const t = texts.ending
@@ -41,8 +40,8 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
     title,
     body: [
       lead(t.isDeclared),
-      paragraph(linkButton(file, t.print.open, 'primary', { ...NEW_TAB, 'data-presses': 'printed' })),
-      electionForm('declaration', uuid, submitRow(t.print.done, undefined, 'secondary', { id: 'printed' })),
+      paragraph(linkButton(file, t.print.open, 'primary', NEW_TAB)),
+      electionForm('declaration', uuid, submitRow(t.print.done, undefined, 'secondary')),
     ],
   }
 }
@@ -53,7 +52,7 @@ async function submit(request: DeskPageRequest, election: DeskElection): Promise
   const { uuid, snapshot } = election
   const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
   for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(printed)
-  if (!isToDo(snapshot, 'result')) return goToPage('election', uuid)
-  await beginRecount(request, election, 'put-away')
-  return goToPage('put-away', uuid)
+  if (!isToDo(snapshot, 'put-away')) return goToPage('election', uuid)
+  const { isUpToDate } = await loadRecountStanding(wholeVoteOf(request, election))
+  return isUpToDate ? goToPage('put-away', uuid) : beginRecount(request, election, 'put-away')
 }

@@ -16,7 +16,7 @@ import { idOf, requestsOf } from '../../../office/network/index.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
-import { recordsIn } from '../../model/members.ts'
+import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -27,7 +27,6 @@ import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { refuseStalePlan, signAct } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
-import { loadRecountProblem } from '../results/archive-file.ts'
 import { drawAcceptance } from './difference.ts'
 import {
   drawLotForm,
@@ -69,7 +68,11 @@ async function answerDeclaration(
     return messageScreen(title, t.ofRegistrars)
 
   const { isNotSound, isNotSoundStory } = texts.afterwards.result
-  if (await loadRecountProblem(request, recordsIn(due)))
+  const vote = wholeVoteOf(request, election)
+  const counted = vote.counted.filter(({ folder }) =>
+    due.some(({ record }) => record.draft.uuid === folder.uuid),
+  )
+  if ((await loadRecountStanding({ ...vote, counted })).problem !== undefined)
     return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
 
   const asked = pendingRequestsFor('declare', records, election)

@@ -78,7 +78,7 @@ async function answerSuccession(
     const options = offers.map((one) => ({
       value: one.key,
       text: userText(one.to),
-      hint: html`${changeText(one.act, slowest.record.draft, words)}: ${userText(one.from)}`,
+      hint: html`${changeText(one.act, slowest.record, words)}: ${userText(one.from)}`,
     }))
     const fields = [choices({ name: 'seat', legend: t.who, options }, errors), submitRow(texts.continue)]
     return { title, errors, body: electionForm('successor', uuid, fields) }

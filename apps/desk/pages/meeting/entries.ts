@@ -1,19 +1,10 @@
 /** Leads from the tasks of a meeting's elections to the meeting's page. */
 
-import {
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  isMeetingMotion,
-  isRoster,
-} from '../../../../core/ledger/index.ts'
+import { isPastMeeting } from '../../../../client/changes/index.ts'
+import { isMeetingMotion } from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { goToPage } from '../frame/patterns.ts'
 import type { RedirectResponse } from '../page.ts'
-
-/** Whether a record is the roster of a meeting that had its roll and is over. */
-export function isPastMeeting(record: ElectionRecord): boolean {
-  return isRoster(record) && hasEndedWithoutResult(record) && record.roll !== undefined
-}
 
 /** Leads from a motion or a past meeting to the meeting's page, because neither has tasks of its own. */
 export function meetingDetour({ slowest, group }: DeskElection): RedirectResponse | undefined {

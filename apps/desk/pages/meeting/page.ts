@@ -16,7 +16,7 @@ import {
   planMotion,
   viewMotionRequests,
 } from '../../../office/acts/index.ts'
-import { userText } from '../../../office/base/index.ts'
+import { say, userText } from '../../../office/base/index.ts'
 import { requestsOf } from '../../../office/network/index.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/index.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
@@ -55,6 +55,7 @@ import {
 import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
+import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
@@ -230,6 +231,7 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
   const { letters } = await rosterFolder(request, meeting).progress.read()
   const page = letters?.page ?? (await presentSettings(request)).page[0]
   const { series } = await loadResults(texts.tag)
+  const isOver = hasEndedWithoutResult(meeting.roster.record)
   const hall = `results.html#${meeting.id}/hall`
 
   return [
@@ -237,10 +239,12 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
       page !== undefined && URL.canParse(page)
         ? link(new URL(hall, page).href, series.hall, NEW_TAB)
         : withDetail(series.hall, hall),
-      hasEndedWithoutResult(meeting.roster.record)
-        ? link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away'])
-        : link(linkIn(meeting, 'spares'), t.changes),
-      link(linkIn(meeting, 'series-report'), texts.afterwards.result.wholeReport),
+      !isOver && link(linkIn(meeting, 'spares'), t.changes),
+      (isOver || meeting.motions.some(({ stage }) => stage === 'decided')) &&
+        link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away']),
+      !isOver &&
+        (await officesIn(request, meeting)).includes('registrar') &&
+        link(linkIn(meeting, 'change', { act: 'end' }), translate(say.request.acts.end, texts.tag)),
       link(linkIn(meeting, 'meeting'), texts.lookAgain),
     ]),
     await drawMotionsFile(request, meeting),

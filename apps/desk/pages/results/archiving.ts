@@ -1,8 +1,9 @@
 /**
- * The pages on which the clerk archives an election's public files and deletes the private ones. Only the
+ * The pages on which the clerk saves a vote's dossier and deletes the private files. Only the
  * voting codes can be deleted before the voting is over.
  */
 
+import { isPastMeeting } from '../../../../client/changes/index.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import {
   closingOf,
@@ -11,22 +12,16 @@ import {
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
 import { type Html, say } from '../../../office/base/index.ts'
-import { declaredAt } from '../../model/ending.ts'
+import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { ownRecord, recordsOf } from '../../model/members.ts'
+import { recordsIn } from '../../model/members.ts'
+import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
 import { findFoldersToClear, findGroupsLeft } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { findTask, isToDo } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
-import { jointRecords } from '../../model/tasks/task.ts'
-import {
-  afterwardsFile,
-  type ClosingSteps,
-  contestDay,
-  destroyFileGroup,
-  isCurrent,
-} from '../../store/afterwards.ts'
-import type { ElectionFolder } from '../../store/election.ts'
+import { afterwardsFile, type ClosingSteps, contestDay, destroyFileGroup } from '../../store/afterwards.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import type { FileGroupId } from '../../store/files.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
@@ -46,7 +41,6 @@ import { button, electionForm, field, foldedFields, hidden } from '../frame/fiel
 import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
-import { isPastMeeting } from '../meeting/entries.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -63,10 +57,12 @@ export const archivingPage: DeskPage = electionPage({
   path: 'put-away',
   show: drawArchiving,
   actions: {
-    archived: ({ now }, election) => remember(election, { archivedAt: now }),
-    undo: (_, election) => remember(election, { archivedAt: undefined }),
+    archived: (request, election) => markStored(request, election, request.now),
+    undo: (request, election) => markStored(request, election, undefined),
     until: setContestDay,
   },
+  readsAnew: true,
+  submit: (request, election, form) => beginRecount(request, election, 'put-away', form.does),
 })
 
 /**
@@ -131,19 +127,14 @@ async function drawArchiving(
   const t = texts.afterwards.putAway
   const record = slowest?.record
   const common = { title: texts.elections.tasks['put-away'], errors }
-  if (!isOver(record)) return messageScreen(common, stillNeeded(request, election))
-
   const after = await afterwardsFile(folder).read()
+  const keeping = await drawKeeping(request, election, after)
+  if (!isOver(record)) return { ...common, body: [keeping, paragraph(stillNeeded(request, election))] }
+
   return {
     ...common,
     body: [
-      recordsOf(election).some(({ result }) => result) && [
-        paragraph(link(`${linkTo('result', election.uuid)}#notice`, texts.afterwards.result.announce)),
-        declaredAt(jointRecords(election.snapshot)) > 0 &&
-          paragraph(link(linkTo('declaration-file', election.uuid), texts.ending.print.open, NEW_TAB)),
-        heading(t.keep),
-        await drawKeeping(request, election, after),
-      ],
+      keeping,
       heading(t.destroy),
       await drawDeletions(request, election, record, after, errors),
       details(t.elsewhere, [list(t.elsewhereList), partiesHtml(request, election)]),
@@ -166,7 +157,10 @@ async function drawKeeping(
 ): Promise<PageContent> {
   const { texts } = request
   const t = texts.afterwards.putAway
-  const record = ownRecord(election)
+  const { uuid } = election
+  const vote = wholeVoteOf(request, election)
+  if (vote.counted.length === 0) return undefined
+
   const { archivedAt } = after
   const mark =
     archivedAt === undefined
@@ -176,8 +170,13 @@ async function drawKeeping(
           button(t.notArchived, 'undo', 'plain'),
         ]
   return [
-    await drawRecount(request, election, paragraph(t.keepStory)),
-    record && isCurrent(after, record) && electionForm('put-away', election.uuid, mark),
+    election.kind !== 'meeting' &&
+      paragraph(link(`${linkTo('result', uuid)}#notice`, texts.afterwards.result.announce)),
+    declaredAt(recordsIn(vote.counted)) > 0 &&
+      paragraph(link(linkTo('declaration-file', uuid), texts.ending.print.open, NEW_TAB)),
+    heading(t.keep),
+    await drawRecount(request, election, 'put-away', paragraph(t.keepStory)),
+    (await loadRecountStanding(vote)).isUpToDate && electionForm('put-away', uuid, mark),
   ]
 }
 
@@ -229,8 +228,14 @@ async function drawDeletions(
   ])
 }
 
-async function remember({ folder }: DeskElection, changes: Partial<ClosingSteps>): Promise<undefined> {
-  await afterwardsFile(folder).set(changes)
+/** Notes when the clerk stored the dossier. The electorates of a poll have one dossier. */
+async function markStored(
+  { folder }: DeskPageRequest,
+  election: DeskElection,
+  archivedAt: number | undefined,
+): Promise<undefined> {
+  for (const id of folderIdsOf(election))
+    await afterwardsFile(new ElectionFolder(folder, id)).set({ archivedAt })
 }
 
 async function setContestDay(
@@ -241,7 +246,8 @@ async function setContestDay(
   const until = form.text('until')
   if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
     return drawArchiving(request, election, { until: request.texts.afterwards.putAway.noDay })
-  return remember(election, { contestUntil: until })
+  await afterwardsFile(election.folder).set({ contestUntil: until })
+  return undefined
 }
 
 async function confirmDeletion(
@@ -289,10 +295,8 @@ async function destroy(
   for (const folder of await findFoldersToClear(request, election))
     await destroyFileGroup(folder, id, request.now)
   // The next step is the recount, which signs and deletes nothing, so it needs no click of its own.
-  if (id === 'codes' && !election.reading.problem && isToDo(election.snapshot, 'provisional')) {
-    await beginRecount(request, election, 'result')
-    return goToPage('result', election.uuid)
-  }
+  if (id === 'codes' && !election.reading.problem && isToDo(election.snapshot, 'provisional'))
+    return beginRecount(request, election, 'result')
   const isArchiving = id !== 'codes' || findTask(election.snapshot, 'put-away')?.obstacle === undefined
   return goToPage(isArchiving ? 'put-away' : 'election', election.uuid)
 }

@@ -1,59 +1,26 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
-import {
-  addFigures,
-  asResult,
-  countGroup,
-  currentRecords,
-  type GroupResult,
-  gapOf,
-} from '../../../../client/index.ts'
+import { asResult, countGroup, currentRecords, type GroupResult } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
-import type { Texts } from '../../../locales/compiled/desk.ts'
 import { otherQuestionsMessage } from '../../../office/network/index.ts'
-import { publicText, votersTexts } from '../../languages.ts'
+import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
-import { zipWith } from '../../model/public-files.ts'
-import { loadFigures } from '../../store/afterwards.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import { linkButton, panelOf, paragraph } from '../frame/components.ts'
-import { savedFile } from '../frame/downloads.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { messageScreen } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { writeRecountFiles } from './recount-files.ts'
+import { loadPollFigures } from './downloads.ts'
 import { announcementHtml } from './result.ts'
-import { noticeText, oneLine, resultTable, summaryHtml } from './tables.ts'
+import { describeGaps, noticeText, summaryHtml } from './tables.ts'
 
 export const pollResultPage: DeskPage = { path: 'poll-result', show }
-
-/**
- * Returns warnings about a poll's electorates (groups of voters). The warnings name each electorate that has
- * no result, lacks the totals of its paper ballots, or has a different description from the first electorate.
- */
-export function describeGaps(
-  texts: Texts,
-  { members: electorates, otherDescriptions }: Pick<GroupResult, 'members' | 'otherDescriptions'>,
-): readonly string[] {
-  const t = texts.afterwards.result
-  const silent = electorates.filter((one) => gapOf(one) === 'result')
-  const unfinished = electorates.filter((one) => gapOf(one) === 'paper')
-  const names = (some: typeof electorates): string => formatOf(texts).names(some.map(({ name }) => name))
-  return [
-    ...(silent.length === 0 ? [] : [t.withoutGroups({ groups: names(silent) })]),
-    ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
-    ...(otherDescriptions === undefined
-      ? []
-      : [t.otherDescriptions({ names: formatOf(texts).names(otherDescriptions) })]),
-  ].map(oneLine)
-}
 
 async function show(request: DeskPageRequest): Promise<PageResponse> {
   const { texts, network, query } = request
@@ -76,7 +43,7 @@ async function show(request: DeskPageRequest): Promise<PageResponse> {
 async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<PageResponse> {
   const { id } = poll
   const records = currentRecords(poll)
-  const { texts, query } = request
+  const { texts } = request
   const t = texts.afterwards.result
   if (poll.otherQuestions !== undefined)
     return {
@@ -84,12 +51,8 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
       body: panelOf([translate(otherQuestionsMessage(poll.otherQuestions), texts.tag)]),
     }
 
-  const electorates = records.map((record) =>
-    loadFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
-  )
-  const sum = addFigures(await Promise.all(electorates))
-  if (sum === undefined) return messageScreen(t.ofAll, t.notYet)
-  const figures = { ...sum, uuid: id, name: poll.name }
+  const figures = await loadPollFigures(request, poll)
+  if (figures === undefined) return messageScreen(t.ofAll, t.notYet)
 
   const { page } = await presentSettings(request)
   const voterTexts = await votersTexts(request)
@@ -105,21 +68,13 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
   ]
 
   const parts = [notice, ...warnings]
-  if (query.file !== undefined) {
-    const table = await resultTable(texts, figures, describeGaps(texts, poll))
-    const files = [
-      { id: 'table', name: 'result.xlsx', bytes: table.length, content: [table] },
-      ...writeRecountFiles(figures),
-    ]
-    return savedFile('result.zip', zipWith(publicText(request, voterTexts, parts.join('\n\n')), files), 'zip')
-  }
-
+  const table = linkTo('kept', records[0]!.draft.uuid, { file: 'result.xlsx' })
   return {
     title: t.ofAll,
     body: [
       panelOf(describeGaps(texts, poll)),
       await summaryHtml(texts, figures),
-      paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'all' }), t.saveTable, 'secondary')),
+      paragraph(linkButton(table, t.saveTable, 'secondary')),
       announcementHtml(request, voterTexts, { parts, page: 'poll-result', query: { poll: id } }),
     ],
   }

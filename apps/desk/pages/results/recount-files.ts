@@ -3,17 +3,14 @@ import type { ElectionFigures } from '../../../../client/index.ts'
 import { type DecidedQuestion, decide } from '../../../../client/verdict/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { createBallotWriters, formatBudgetFile, isBudget } from '../../../office/documents/index.ts'
-import type { PublicFile } from '../../model/public-files.ts'
+import { fileOf, type PublicFile } from '../../model/public-files.ts'
 
 /** Writes each question's files, such as `question-1.blt`. */
-export function writeRecountFiles(
-  figures: ElectionFigures,
-): readonly (PublicFile & { readonly content: readonly [Uint8Array] })[] {
+export function writeRecountFiles(figures: ElectionFigures): readonly PublicFile[] {
   return decide(figures).questions.flatMap((question, i) =>
-    Object.entries(createWriters(question, figures)).map(([ending, write]) => {
-      const [name, bytes] = [`question-${i + 1}.${ending}`, utf8(write())]
-      return { id: name, name, bytes: bytes.length, content: [bytes] as const }
-    }),
+    Object.entries(createWriters(question, figures)).map(([ending, write]) =>
+      fileOf(`question-${i + 1}.${ending}`, utf8(write())),
+    ),
   )
 }
 

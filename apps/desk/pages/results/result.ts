@@ -13,7 +13,6 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   closingOf,
-  countLeftOutBallots,
   type ElectionRecord,
   hasEndedWithoutResult,
   votersOnPaper,
@@ -23,12 +22,14 @@ import { overviewPaper } from '../../../office/acts/index.ts'
 import { type Html, html, userText } from '../../../office/base/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
+import { declaredAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { ownRecord, recordsOf } from '../../model/members.ts'
-import { recountElection, recountSeries } from '../../model/recount.ts'
+import { ownRecord, recordsIn } from '../../model/members.ts'
+import { loadRecountStanding, recountVote, wholeVoteOf } from '../../model/recount.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
-import { findTask, isToDo, type TaskId, tasksOf } from '../../model/tasks/index.ts'
-import { afterwardsFile, isCurrent, loadFigures, stateOf } from '../../store/afterwards.ts'
+import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
+import { printsDigits } from '../../model/tasks/return-codes.ts'
+import { loadFigures } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { loneWarnings } from '../elections/custody.ts'
@@ -45,24 +46,24 @@ import {
   section,
   subheading,
 } from '../frame/components.ts'
-import { electionForm, readyText } from '../frame/fields.ts'
+import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { callsOf } from '../return-codes/calls.ts'
-import { drawDownloads, loadRecountProblem } from './archive-file.ts'
+import { drawDownloads } from './downloads.ts'
 import { loadTableLocale, noticeText, oneLine, resultHtml, resultsTableHtml, summaryHtml } from './tables.ts'
 
 export const resultPage: DeskPage = electionPage({
   path: 'result',
   show,
-  submit: (request, election) => beginRecount(request, election, 'result'),
+  readsAnew: true,
+  submit: (request, election, form) => beginRecount(request, election, 'result', form.does),
 })
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
-  const { texts, query } = request
+  const { texts } = request
   const { uuid, snapshot, papers } = election
   const t = texts.afterwards.result
   const record = ownRecord(election)
@@ -72,7 +73,6 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
     const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
     return { title: t.title, body: [paragraph(why), task && awaitedHtml(request, election, task)] }
   }
-  if (query.file !== undefined) return goToPage('kept', uuid, { file: query.file })
 
   const records = papers ? currentRecords(papers) : [record!]
   const figures = await Promise.all(
@@ -102,7 +102,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
         ? [drawPaperGap(texts, election, record), await summaryHtml(texts, figures[0]!)]
         : await drawPapers(texts, uuid, records, figures),
       figures.some(Boolean) && [
-        await drawRecount(request, election, drawOnward(texts, election)),
+        await drawRecount(request, election, 'result', drawOnward(texts, election)),
         announcementHtml(request, voterTexts, { parts, page: 'result', query: { election: uuid } }),
       ],
     ],
@@ -174,26 +174,24 @@ function drawOnward(texts: Texts, election: DeskElection): PageContent {
   return task && actions(linkButton(addressOf(election, task)!, texts.elections.tasks[task.id]))
 }
 
-/** Offers to recount the public records, or says how the recount ended. A sound result also gets `onward`. */
+/**
+ * Offers to recount the vote, or says how the recount ended, on the page at `path`. A declared result always has
+ * its downloads, which recount first if they must. A declared or sound result also gets `onward`.
+ */
 export async function drawRecount(
   request: DeskPageRequest,
   election: DeskElection,
+  path: string,
   onward?: PageContent,
 ): Promise<PageContent> {
-  const { texts, folder } = request
+  const { texts, query } = request
   const t = texts.afterwards.result
-  const records = recordsOf(election).filter(({ result }) => result)
-  const recounts = await Promise.all(
-    records.map(({ draft }) => afterwardsFile(new ElectionFolder(folder, draft.uuid)).read()),
-  )
-  const ballots = formatOf(texts).number(
-    records.reduce((sum, record) => sum + record.ballots - countLeftOutBallots(record), 0),
-  )
+  const vote = wholeVoteOf(request, election)
+  const records = recordsIn(vote.counted)
+  const { recounts, isUpToDate, problem } = await loadRecountStanding(vote)
   const drawButton = (text: string, kind?: 'secondary'): Html =>
-    electionForm('result', election.uuid, submitRow(text, 'recount', kind))
+    electionForm(path, election.uuid, submitRow(text, 'recount', kind))
 
-  const isOutdated = !recounts.every((after, i) => isCurrent(after, records[i]!))
-  const problem = await loadRecountProblem(request, records)
   if (problem !== undefined)
     return [
       section({ class: 'mistakes' }, [
@@ -202,34 +200,24 @@ export async function drawRecount(
         details(texts.details, paragraph(problem, { lang: 'en', class: 'exact' })),
       ]),
       await drawDownloads(request, election),
-      isOutdated && paragraph(t.recountAgain),
-      drawButton(t.recountNow({ ballots }), 'secondary'),
+      !isUpToDate && paragraph(t.recountAgain),
+      drawButton(t.recountNow, 'secondary'),
     ]
-
-  const {
-    calls = 0,
-    callsInJointReport = 0,
-    statesInJointReport,
-  } = await afterwardsFile(election.folder).read()
-  const lacksJointReport =
-    election.papers &&
-    (calls !== callsInJointReport ||
-      records.some((record) => statesInJointReport?.[record.draft.uuid] !== stateOf(record)))
-  // Printing the declaration also recounts.
-  if (isOutdated && onward && isToDo(election.snapshot, 'declaration')) return onward
-  if (lacksJointReport || isOutdated)
+  if (isUpToDate)
     return [
-      paragraph(recounts.some(({ record }) => record) ? t.recountAgain : t.recountStory),
-      drawButton(t.recountNow({ ballots })),
+      paragraph(records.some(isUnproven) ? t.isUnproven : t.isSound),
+      onward,
+      await drawDownloads(request, election, query.opens),
+      recounts.some(({ language }) => language !== texts.tag) && drawButton(t.inThisLanguage, 'secondary'),
     ]
+  if (declaredAt(records) === 0)
+    return [paragraph(recounts.length > 0 ? t.recountAgain : t.recountStory), drawButton(t.recountNow)]
 
-  return [
-    paragraph((records.some(isUnproven) ? t.isUnproven : t.isSound)({ ballots })),
-    onward,
-    await drawDownloads(request, election),
-    recounts.some(({ record }) => record!.language !== texts.tag) &&
-      drawButton(t.inThisLanguage, 'secondary'),
-  ]
+  const downloads = actions(
+    button(t.openReport, 'report.html', 'secondary'),
+    button(texts.afterwards.putAway.saveAll, 'all', 'secondary'),
+  )
+  return [onward, electionForm(path, election.uuid, downloads)]
 }
 
 /**
@@ -241,19 +229,20 @@ function isUnproven(record: ElectionRecord): boolean {
   return proven < record.decryptions.length && record.draft.questions.some(isNumbers)
 }
 
-/** Starts a recount, as the background work of the page at `path`. A meeting's report covers all its motions. */
+/** Starts a recount as the background work of the page at `path`, and leads there. `opens` names a download. */
 export async function beginRecount(
-  { network, work, texts, folder: desk }: DeskPageRequest,
+  request: DeskPageRequest,
   election: DeskElection,
   path: string,
-): Promise<undefined> {
-  const { uuid, folder, joint, kind } = election
-  if (kind === 'election' && !ownRecord(election)?.result) return
-
-  const run = kind === 'election' ? recountElection : recountSeries
-  const poll = joint?.kind === 'poll' ? joint.id : undefined
-  const recount = { desk, folder, language: texts.tag, calls: await callsOf(election), poll }
-  await work.begin(linkTo(path, uuid), (reporter) =>
-    network!.whileSending(reporter, async (connection) => run(recount, connection, reporter)),
-  )
+  opens = '',
+): Promise<PageResponse> {
+  const { network, work, texts } = request
+  const { uuid, snapshot } = election
+  const vote = wholeVoteOf(request, election)
+  const options = { language: texts.tag, takesCalls: printsDigits(snapshot) }
+  if (vote.counted.length > 0)
+    await work.begin(linkTo(path, uuid), (reporter) =>
+      network!.whileSending(reporter, (connection) => recountVote(vote, options, connection, reporter)),
+    )
+  return goToPage(path, uuid, ['all', 'report.html'].includes(opens) ? { opens } : {})
 }

@@ -4,6 +4,8 @@ import type { CountPart } from '../../../../client/counting/index.ts'
 import { paragraphs } from '../../../../client/drawing/index.ts'
 import {
   type ElectionFigures,
+  type GroupResult,
+  gapOf,
   inChoiceOrder,
   lacksPaperTotals,
   rowName,
@@ -197,4 +199,25 @@ function noticeLines(texts: Texts, { columns, rows, notes }: VotesTable, sum: nu
     return more.length === 0 ? line : `${line} (${formatOf(texts).names(more)})`
   })
   return [...lines, ...notes]
+}
+
+/**
+ * Returns warnings about a poll's electorates (groups of voters). The warnings name each electorate that has
+ * no result, lacks the totals of its paper ballots, or has a different description from the first electorate.
+ */
+export function describeGaps(
+  texts: Texts,
+  { members: electorates, otherDescriptions }: Pick<GroupResult, 'members' | 'otherDescriptions'>,
+): readonly string[] {
+  const t = texts.afterwards.result
+  const silent = electorates.filter((one) => gapOf(one) === 'result')
+  const unfinished = electorates.filter((one) => gapOf(one) === 'paper')
+  const names = (some: typeof electorates): string => formatOf(texts).names(some.map(({ name }) => name))
+  return [
+    ...(silent.length === 0 ? [] : [t.withoutGroups({ groups: names(silent) })]),
+    ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
+    ...(otherDescriptions === undefined
+      ? []
+      : [t.otherDescriptions({ names: formatOf(texts).names(otherDescriptions) })]),
+  ].map(oneLine)
 }

@@ -13,7 +13,7 @@ import { hasLettersLeft } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { hasDigits, printsDigits } from '../../model/tasks/return-codes.ts'
+import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { electionPage, type FormAction } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, list, paragraph, stack } from '../frame/components.ts'
@@ -21,7 +21,6 @@ import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { isSinglePaper } from '../series/parts.ts'
 
 const PATH = 'calls'
 
@@ -35,16 +34,6 @@ export const callsPage: DeskPage = electionPage({
 export function callsLink({ digits }: Texts, { uuid, snapshot }: DeskElection): Html | undefined {
   if (!hasDigits(snapshot)) return undefined
   return buttonLine(PATH, uuid, digits.calls.title, 'secondary')
-}
-
-/**
- * Returns the number of calls for the report. Voters call the printer, so another desk that has counted none
- * states no number. Calls about several ballot papers are only in their joint report.
- */
-export async function callsOf({ folder, snapshot }: DeskElection): Promise<number | undefined> {
-  if (isSinglePaper(snapshot)) return undefined
-  const { calls } = await afterwardsFile(folder).read()
-  return calls ?? (printsDigits(snapshot) ? 0 : undefined)
 }
 
 async function show({ texts }: DeskPageRequest, election: DeskElection): Promise<PageResponse> {

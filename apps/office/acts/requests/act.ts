@@ -3,7 +3,7 @@
  * reason and the signatures. A planner adds the parts of its own kind as `ChangePlan.view`.
  */
 
-import { changeText } from '../../../../client/changes/index.ts'
+import { changeText, isMeetingRoll } from '../../../../client/changes/index.ts'
 import { recordFigures, turnoutOf } from '../../../../client/index.ts'
 import {
   awaitsCount,
@@ -81,18 +81,20 @@ function viewChange(plan: AnyPlan): Partial<View> {
   // The ledger lets one request ask for different things in its elections, so none stands for the others.
   const names: Part = (_, locale) => {
     const texts = requests.map(({ record, request }) =>
-      changeText(request.change, record.draft, inZoneOf(record, locale)),
+      changeText(request.change, record, inZoneOf(record, locale)),
     )
     if (new Set(texts).size === 1) return texts[0]!
     return texts.map((text, i) => `${locale.name(requests[i]!.record.draft.name)}: ${text}`)
   }
   if (plan.act === 'retraction') return { title: say.request.retract, parts: [names, listSubjects(plan)] }
 
-  const acts = requests.flatMap((part) => (plan.act === 'draft-withdrawal' ? 'draft' : (actOf(part) ?? [])))
+  const asked = requests.flatMap((part) => (plan.act === 'draft-withdrawal' ? 'draft' : (actOf(part) ?? [])))
+  // The end of a meeting includes the cancellation of its motions without ballots.
+  const acts = asked.includes('end') ? asked.filter((one) => one !== 'cancel') : asked
   const [act] = acts
   if (act === undefined) return { parts: [names, listSubjects(plan)] }
 
-  const isOfVoting = acts.some((one) => one !== 'draft' && one !== 'void')
+  const isOfVoting = acts.some((one) => !['draft', 'void', 'end'].includes(one))
   // A sum would count a voter once for each ballot paper.
   const turnouts = requests.map(({ record }) => {
     const { roll } = turnoutOf(recordFigures(record))
@@ -149,6 +151,7 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
   const { change } = request
   const isOnHold = awaitsCount(record)
   if (change.kind === 'cancel' && hasResult(record)) return 'void'
+  if (change.kind === 'cancel' && isMeetingRoll(record)) return 'end'
 
   // A reason must not make the cancellation of several papers look like the correction of one.
   const isOfMeeting = isRoster(record) || isMeetingMotion(record)

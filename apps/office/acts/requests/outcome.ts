@@ -25,7 +25,7 @@ type Names = Pick<CertifiedGenesis, 'nameOf'>
 export function requestLines({ record, request }: AnyRequested, genesis: Names): readonly string[] {
   const { change, reason } = request
   return [
-    changeText(change, record.draft, ENGLISH_CHANGES),
+    changeText(change, record, ENGLISH_CHANGES),
     ...detailLines(change, record, genesis),
     ...(reason === '' ? [] : [ENGLISH_CHANGES.changes.reason({ reason })]),
   ].map(oneLine)

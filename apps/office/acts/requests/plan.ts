@@ -3,6 +3,7 @@
  * a draft. `act.ts` shows these plans.
  */
 
+import { isMeetingRoll } from '../../../../client/changes/index.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { groupBy, toHex } from '../../../../core/base/index.ts'
 import {
@@ -87,6 +88,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
   requireCurrent(recordsIn(requests))
+  if (act === 'change') requireNoBallotsLost(requests)
   const hasCallers = requests.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
   const earlierEnd: Problem = { code: 'earlier-end', message: say.returnCodes.earlierEnd }
 
@@ -109,6 +111,16 @@ export function changePlan<A extends WholeAct = PlanChange>(
     leftOut: [],
     fulfilled: [],
   }
+}
+
+/** Refuses to end a meeting together with a motion that has ballots, because its signers read that motions stand. */
+function requireNoBallotsLost(requests: readonly AnyRequested[]): void {
+  const cancelled = requests.flatMap(({ record, request }) =>
+    request.change.kind === 'cancel' ? record : [],
+  )
+  const voted = cancelled.find(({ ballots }) => ballots > 0)
+  if (voted && cancelled.some(isMeetingRoll))
+    throw new Refusal('change-invalid', say.request.motionFirst({ name: voted.draft.name }))
 }
 
 /** Adds the elections that a plan does not reach, with a problem for each. */

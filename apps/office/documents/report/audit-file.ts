@@ -18,7 +18,13 @@ import { delayJit } from '../../../../node/system/index.ts'
 import type { Language } from '../../../locales/index.ts'
 import { allocateShared, startAuditThreads } from '../../audit/audit-threads.ts'
 import { readCompanion } from '../../audit/companion.ts'
-import { openShared, requireUnpacked, type SharedArchive, sourceOfShared } from '../../audit/file-source.ts'
+import {
+  type NamedArchive,
+  openShared,
+  requireKind,
+  type SharedArchive,
+  sourceOfShared,
+} from '../../audit/file-source.ts'
 import { readProofs } from '../../audit/proofs.ts'
 import type { TimedAudit } from '../../audit/timed-audit.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
@@ -45,10 +51,12 @@ export interface AuditOptions {
  */
 const READ_WHOLE_BYTES: number = 64 * 1024 * 1024
 
+/** Audits the archive at `file`, or else one that is `unpacked` from that dossier. */
 export async function auditFile(
   file: string,
   options: AuditOptions,
   reporter: Reporter,
+  unpacked?: NamedArchive,
 ): Promise<TimedAudit> {
   const { html, hints } = options
   if (html !== undefined) await requireFree(html)
@@ -56,19 +64,19 @@ export async function auditFile(
 
   const about = statSync(file, { throwIfNoEntry: false })
   const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
-  const size = about?.size ?? 0
+  const size = unpacked?.archive.length ?? about?.size ?? 0
   const threads = startAuditThreads(size, options.threads, true)
   const allocate = threads.count > 0 ? allocateShared : undefined
 
   const readArchive = async (): Promise<SharedArchive> => {
     const read = await (isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate))
-    requireUnpacked(file, read)
+    requireKind(file, sourceOfShared(read), 'archive')
     return read
   }
   const [archive, proofs, companion, { runTimedAudit }] = await Promise.all([
-    readArchive(),
-    readProofs(file, options.proofs),
-    readCompanion(file),
+    unpacked?.archive ?? readArchive(),
+    unpacked && options.proofs === undefined ? unpacked.proofs : readProofs(file, options.proofs),
+    unpacked ? unpacked.companion : readCompanion(file),
     import('../../audit/timed-audit.ts'),
   ]).catch((error: unknown) => {
     threads.stop()

@@ -11,6 +11,7 @@
  * Layout 4 is layout 3 without the direction marks of names, for which the earlier layouts have U+FFFD.
  */
 
+import { DECLARATION_BYTES_MAX, DECLARATION_OPENING } from '../../../../client/archive/index.ts'
 import {
   allRecords,
   type CertifiedGenesis,
@@ -52,7 +53,6 @@ import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
 import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { DECLARATION_BYTES_MAX } from '../../base/limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { requireAddable, requireSameQuestions } from '../../network/queries/other-questions.ts'
 import { statusText } from '../../network/queries/request-status.ts'
@@ -80,7 +80,6 @@ const FILE = objectShape({
 })
 type Stated = Parameters<typeof FILE.write>[0]
 
-const OPENING = '<!--{"psephos":"declaration"'
 const CLOSING = '-->'
 
 /**
@@ -155,7 +154,7 @@ export interface VerifiedDeclaration {
 
 /** Verifies the text of a declaration offline. Throws if its proof fails. Safe to call with hostile input. */
 export async function verifyDeclaration(file: string, trust: TrustRoot): Promise<VerifiedDeclaration> {
-  const start = file.lastIndexOf(OPENING)
+  const start = file.lastIndexOf(DECLARATION_OPENING)
   const json = start < 0 ? '' : file.slice(start + '<!--'.length, file.lastIndexOf(CLOSING))
   requireKnownLayout(json)
   const stated = decodeJson(FILE, json, DECLARATION_BYTES_MAX)

@@ -1,45 +1,62 @@
-/** Checks that archives are those of a declaration. An audit then shows whether their counts are right. */
-import { createReadStream, readdirSync, statSync } from 'node:fs'
+/** Checks that archives are those of certified records. An audit then shows whether their counts are right. */
+import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createBoardCheck } from '../../../../client/index.ts'
-import { arrivingParts } from '../../../../core/election/index.ts'
+import { archiveParts, type ByteSource } from '../../../../core/election/index.ts'
 import { archiveTimestamp, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { withArchiveFile } from '../../audit/file-source.ts'
+import { type NamedArchive, openArchives, sourceOfShared } from '../../audit/file-source.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { loadArchiveFacts } from './archive.ts'
 
-export interface DeclaredArchive {
-  readonly election: string
-  readonly archive: string
+export interface MatchedArchive extends NamedArchive {
+  /** Undefined if the archive is that of none of the records. */
+  readonly record: ElectionRecord | undefined
+}
+
+export function isDirectory(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
+}
+
+/** Opens an archive, or those of a dossier or directory. */
+export async function openArchivesAt(path: string): Promise<readonly NamedArchive[]> {
+  if (!isDirectory(path)) return openArchives(path)
+  const names = readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.bel'),
+  )
+  return (await Promise.all(names.sort().map((name) => openArchives(join(path, name))))).flat()
+}
+
+/** Returns the uuid of an archive's election; undefined if that cannot be read. */
+export function readElectionId({ archive }: NamedArchive): string | undefined {
+  return loadArchiveFacts(sourceOfShared(archive)).election?.uuid
 }
 
 /**
- * Checks that the file at `path` is the archive of one of the records, or that the directory has an archive of
- * each. Fails with `other-board`.
+ * Finds each archive's record, and checks that it has the certified board. Fails with `other-board`, also if no
+ * archive fits, or if `needsAll` and a record has none. `path` names the archives together.
  */
-export async function checkArchives(
+export function matchArchives(
   path: string,
+  archives: readonly NamedArchive[],
   records: readonly ElectionRecord[],
-): Promise<readonly DeclaredArchive[]> {
-  const isDirectory = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
-  const names = isDirectory ? readdirSync(path).filter((name) => name.endsWith('.bel')) : []
-
-  const matched: DeclaredArchive[] = []
-  for (const archive of isDirectory ? names.sort().map((name) => join(path, name)) : [path]) {
-    const uuid = withArchiveFile(archive, loadArchiveFacts).election?.uuid
+  needsAll: boolean,
+): readonly MatchedArchive[] {
+  const matched = archives.map((named) => {
+    const uuid = readElectionId(named)
     const record = records.find(({ draft }) => draft.uuid === uuid)
-    if (record === undefined) continue
-    const fault = await findBoardFault(archive, record)
-    if (fault !== undefined) throw otherBoard(`${archive} is not the archive of this declaration: ${fault}`)
-    matched.push({ election: record.draft.uuid, archive })
-  }
+    const fault = record && findBoardFault(sourceOfShared(named.archive), record)
+    if (fault !== undefined)
+      throw otherBoard(`${named.name} is not the certified archive of its election: ${fault}`)
+    return { ...named, record }
+  })
 
-  if (!isDirectory && matched.length === 0)
+  const missing = records.filter((record) => !matched.some((archive) => archive.record === record))
+  const { name = '', uuid } = missing[0]?.draft ?? {}
+  if (needsAll && uuid)
+    throw otherBoard(`${path} has no archive of ${oneLine(name)} (${uuid}); name all archives with --archive`)
+  if (missing.length === records.length)
     throw otherBoard(`${path} is not the archive of an election in this declaration`)
-  const missing = records.find(({ draft }) => !matched.some(({ election }) => election === draft.uuid))
-  if (isDirectory && missing !== undefined)
-    throw otherBoard(`${path} has no archive of ${oneLine(missing.draft.name)} (${missing.draft.uuid})`)
   return matched
 }
 
@@ -47,9 +64,9 @@ function otherBoard(message: string): OfficeError {
   return new OfficeError('other-board', message)
 }
 
-async function findBoardFault(archive: string, record: ElectionRecord): Promise<string | undefined> {
+function findBoardFault(archive: ByteSource, record: ElectionRecord): string | undefined {
   const check = createBoardCheck(record.board!, archiveTimestamp(record))
-  for await (const part of arrivingParts(createReadStream(archive))) {
+  for (const part of archiveParts(archive)) {
     const taken = part.ok ? check.take(part.value) : part
     if (!taken.ok) return taken.error.detail
   }

@@ -5,7 +5,7 @@
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { companionNote } from '../../audit/companion.ts'
-import { requireUnpacked } from '../../audit/file-source.ts'
+import { requireKind, sourceOfShared } from '../../audit/file-source.ts'
 import { requireSound } from '../../audit/require-sound.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
@@ -36,7 +36,7 @@ export async function printBallots(
 
   // Read first, because the audit of an archive that is too large takes minutes.
   const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
-  requireUnpacked(file, bytes)
+  requireKind(file, sourceOfShared(bytes), 'archive')
   const { report, companion: checked } = await auditFile(file, {}, reporter)
   requireSound(file, report)
 

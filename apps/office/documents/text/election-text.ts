@@ -2,7 +2,7 @@
  * Describes a certified election as text and as JSON, including the parties that the election is waiting for.
  */
 
-import { awaitedLines } from '../../../../client/changes/index.ts'
+import { awaitedLines, isPastMeeting } from '../../../../client/changes/index.ts'
 import { custodyLines, holderText } from '../../../../client/custody/index.ts'
 import { votesText } from '../../../../client/format/index.ts'
 import {
@@ -217,7 +217,7 @@ export function electionText(
     ['uuid', draft.uuid],
     ['name', draft.name],
     ['organiser', companionOf(record).appearance?.organiser?.name],
-    ['phase', phaseText(record)],
+    ['phase', isPastMeeting(record) ? 'ended' : phaseText(record)],
     ['waiting', waitingText(read)],
     ['files', filesText(record)],
     ['exchange', exchangeText(draft)],
@@ -234,7 +234,7 @@ export function electionText(
           ? describePendingRolls(record)
           : 'none was accepted',
     ],
-    ['ballots', describeTurnout(record, decision, wording)],
+    ['ballots', isPastMeeting(record) ? undefined : describeTurnout(record, decision, wording)],
     ['paper', paperText(record, wording, time)],
     ['result', finalityLines(decision, ENGLISH_VERDICTS).join(' ') || undefined],
     ['certified', `at height ${height}, ${localTime(time)}`],

@@ -1,6 +1,6 @@
 /** Describes the members of a poll or series and their results, for a terminal and as JSON. */
 
-import { courseLines } from '../../../../client/changes/index.ts'
+import { courseLines, isPastMeeting } from '../../../../client/changes/index.ts'
 import { loneRegistrarLines } from '../../../../client/custody/index.ts'
 import {
   type CertifiedElection,
@@ -114,7 +114,11 @@ export function seriesText({ name, series, members }: ElectionGroup, genesis: Ce
 function standingLines(read: ElectionWithCeremony): readonly string[] {
   const { record } = read
   const { uuid } = record.draft
-  if (isRoster(record)) return [`${uuid}, the list of members`]
+  if (isRoster(record))
+    return [
+      `${uuid}, the list of members`,
+      ...(isPastMeeting(record) ? courseLines(record, ENGLISH_CHANGES) : []),
+    ]
   const voters = eligibleOf(record)?.voters
   const turnout =
     voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`

@@ -31,7 +31,7 @@ export function requestsText(
 
 export function requestText(request: SignatureRequest, genesis: CertifiedGenesis): string {
   const { kind, record, asked, awaited, missing, deadline, follows } = request
-  const act = asked ? changeText(asked.change, record.draft, ENGLISH_CHANGES) : ACTS[kind]
+  const act = asked ? changeText(asked.change, record, ENGLISH_CHANGES) : ACTS[kind]
   if (missing === 0) return oneLine(`${act} is signed; ${FOLLOW_UPS[follows!]}, unless that is done.`)
 
   const names = namesOf(genesis, 'registrar', awaited).join(', ') || 'no registrar'

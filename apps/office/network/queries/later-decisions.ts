@@ -119,7 +119,7 @@ export function describeDecisions(decisions: readonly Decision[], locale: Change
   const t = locale.changes
   const lines = decisions.map((decision) =>
     'made' in decision
-      ? madeText(decision.made, decision.record.draft, locale)
+      ? madeText(decision.made, decision.record, locale)
       : t.made({ time: changeTime(decision.time, locale), change: t.kinds[decision.kind], hasBallot: false }),
   )
   return [...new Set(lines)]

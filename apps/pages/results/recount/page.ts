@@ -10,6 +10,7 @@ import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import type { ObserverNetwork } from '../network.ts'
 import type { ObserverLocale } from '../parts.ts'
 import { checkMissing, type DownloadedArchive, loadArchive } from './load.ts'
+import { drawOpened, openFile } from './open-file.ts'
 import { type DownloadLinks, drawOutcome, type RecountOutcome } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
@@ -102,8 +103,13 @@ export function openRecount({ words: locale, frame, network, problem, record }: 
       show({ ...recounted, download, isWhole, record: certified.record })
     })
 
-  const recountFile = (archive: File, { companion, ...extraFiles }: ExtraFiles): Promise<void> =>
+  const recountFile = (file: Blob, beside: ExtraFiles): Promise<void> =>
     runWithProgress(async (onProgress, signal) => {
+      const opened = await openFile(file, beside)
+      if (typeof opened === 'string' || opened.length > 1)
+        return frame.show(() => drawOpened(locale(), opened, recountFile, () => start()))
+
+      const { archive, companion, name: _, ...extraFiles } = opened[0]!
       const recounted = {
         ...(await timed(recount(archive, { onProgress, signal, ...extraFiles }))),
         companion: companion && (await readCompanion(companion)),

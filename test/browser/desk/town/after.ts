@@ -65,6 +65,7 @@ export async function print({ pat, town, screens }: TownScene): Promise<void> {
   assert.equal((await verifyDeclaration(file, town.trust)).difference, undefined)
   assert.match(await sheet.locator('body').innerText(), /Pat Lane.*Sam Reed/s)
   screens.faults.push(...(await axeViolations(sheet)))
+  await pat.click('I have printed it')
   for (const tab of [sheet, await opened(pat, 'Open the report')]) {
     await screens.onPaper(tab)
     const text = await tab.locator('body').innerText()

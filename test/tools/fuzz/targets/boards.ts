@@ -1,7 +1,10 @@
 /** Boards as archives: the container, the board in it, what an auditor and a client make of it. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { zipSync } from 'fflate'
+import { OfficeError, orFail } from '../../../../apps/office/base/error.ts'
 import { createBoardCheck } from '../../../../client/archive/board-check.ts'
+import { readDossier } from '../../../../client/archive/files.ts'
 import { ok, refuse } from '../../../../core/base/index.ts'
 import { archiveDirectory, writeArchive } from '../../../../core/election/archive/archive.ts'
 import { encodeTar } from '../../../../core/election/archive/tar.ts'
@@ -10,7 +13,7 @@ import { pack, rehashed, unpack } from '../../../support/election/archive-files.
 import { decodeTar } from '../../../support/election/whole-tar.ts'
 import { ROOT } from '../../../support/source/source-files.ts'
 import { recordings } from '../recordings.ts'
-import { ofBytes, ofText } from '../target.ts'
+import { declaredLater, ofBytes, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
 
 /** An archive of the official tool. */
@@ -39,6 +42,17 @@ export function archives(): readonly FuzzTarget[] {
       { name: 'archive, unread', covers: 'core/election/archive/archive.ts archiveDirectory', samples },
       archiveDirectory,
     ),
+    {
+      name: 'dossier',
+      covers: ['client/archive/files.ts readDossier'],
+      form: 'ssz',
+      samples: [zipSync({ 'README.txt': small.subarray(0, 9), '1/election.bel': small }, { mtime: 1e12 })],
+      take: (input) =>
+        declaredLater(OfficeError, async () => {
+          orFail(await readDossier(input))
+          return undefined
+        }),
+    },
     audit(),
     exported(),
     ofBytes(

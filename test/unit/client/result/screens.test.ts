@@ -1,8 +1,8 @@
 /** The verdict at the desk, in its notice and files, in the report and on the observers' page. */
 import assert from 'node:assert/strict'
-import { describeGaps } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { writeRecountFiles } from '../../../../apps/desk/pages/results/recount-files.ts'
 import {
+  describeGaps,
   noticeText,
   resultHtml,
   resultTable,
@@ -35,7 +35,7 @@ async function screensOf(figures: ElectionFigures): Promise<readonly string[]> {
 
 function download(figures: ElectionFigures, name: string): string | undefined {
   const answer = writeRecountFiles(figures).find((file) => file.name === name)
-  return answer && fromUtf8(answer.content[0])
+  return answer && fromUtf8((answer.content as Uint8Array[])[0]!)
 }
 
 describe('the screens of a result', () => {

@@ -1,0 +1,129 @@
+/** The two downloads at the end of a vote: the report, and the dossier with all public files. */
+
+import {
+  addFigures,
+  countGroup,
+  currentRecords,
+  type ElectionFigures,
+  type ElectionGroup,
+} from '../../../../client/index.ts'
+import { utf8 } from '../../../../core/base/index.ts'
+import { closingOf } from '../../../../core/ledger/index.ts'
+import { streamZip } from '../../../office/base/index.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import {
+  downloadName,
+  fileOf,
+  findOnDisk,
+  listElectionFiles,
+  listVoteFiles,
+  oversizedFiles,
+  type PublicFile,
+} from '../../model/public-files.ts'
+import { loadRecountStanding, type WholeVote, wholeVoteOf } from '../../model/recount.ts'
+import { loadFigures } from '../../store/afterwards.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import { fileIn } from '../../store/files.ts'
+import { electionPage, unknownElection } from '../elections/election-page.ts'
+import { actions, link, linkButton, list, NEW_TAB, type PageContent, paragraph } from '../frame/components.ts'
+import { printable, savedFile } from '../frame/downloads.ts'
+import { formatOf } from '../frame/format.ts'
+import { goToPage } from '../frame/patterns.ts'
+import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
+import { writeRecountFiles } from './recount-files.ts'
+import { describeGaps, resultTable } from './tables.ts'
+
+/** Downloads the dossier (`file=all`), or one of its files. */
+export const publicFilePage: DeskPage = electionPage({
+  path: 'kept',
+  show: async (request, election) => {
+    const { query, texts } = request
+    const vote = wholeVoteOf(request, election)
+    const { isUpToDate, problem } = await loadRecountStanding(vote)
+    // Only a table needs no recount. The evidence of a fault stays in reach.
+    const isReady = isUpToDate || problem !== undefined || query.file === 'result.xlsx'
+    if (vote.counted.length === 0 || !isReady) return goToPage('result', election.uuid)
+
+    const files = await collectFiles(request, vote)
+    if (query.file === 'all') {
+      const { result, putAway } = texts.afterwards
+      const ended = formatOf(texts).time(Math.max(...vote.counted.map(({ record }) => closingOf(record))))
+      const saveAs = downloadName(vote, '.zip')
+      const story = problem
+        ? [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
+        : putAway.readMe({ election: vote.name, ended, file: saveAs })
+      const apart = oversizedFiles(files)
+      const zipped = [fileOf('README.txt', utf8(story.replaceAll('\n', '\r\n'))), ...files]
+      return savedFile(saveAs, streamZip(zipped.filter((file) => !apart.includes(file))), 'zip')
+    }
+
+    const file = files.find(({ name }) => name === query.file)
+    if (file === undefined) return unknownElection(request)
+    const saveAs = downloadName(vote, `-${file.name.replace('/', '-')}`)
+    const content = streamOf(file.content)
+    return file.name === 'report.html' ? { ...printable(content), saveAs } : savedFile(saveAs, content)
+  },
+})
+
+/**
+ * Draws the two downloads. The browser begins the one that `opens` names. An archive that is too
+ * large for the dossier gets a link of its own.
+ */
+export async function drawDownloads(
+  request: DeskPageRequest,
+  election: DeskElection,
+  opens?: string,
+): Promise<PageContent> {
+  const { result, putAway } = request.texts.afterwards
+  const addressOf = (file: string): string => linkTo('kept', election.uuid, { file })
+  const drawLink = (file: string, text: string, more = {}): PageContent =>
+    linkButton(addressOf(file), text, 'secondary', { ...more, 'data-opens': opens === file && 'yes' })
+  const apart = oversizedFiles(await collectFiles(request, wholeVoteOf(request, election)))
+  return [
+    actions(drawLink('report.html', result.openReport, NEW_TAB), drawLink('all', putAway.saveAll)),
+    apart.length > 0 && [
+      list(apart.map(({ name }) => link(addressOf(name), name))),
+      paragraph(putAway.tooLarge),
+    ],
+  ]
+}
+
+/** Collects the public files. Each election of a poll or series has a numbered folder. */
+async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<readonly PublicFile[]> {
+  const { texts } = request
+  const { group, counted } = vote
+  const tablesOf = async (figures: ElectionFigures, gaps?: readonly string[]): Promise<PublicFile[]> => [
+    fileOf('result.xlsx', await resultTable(texts, figures, gaps)),
+    ...writeRecountFiles(figures),
+  ]
+
+  const files = [...(await listVoteFiles(request, vote))]
+  for (const [i, part] of counted.entries()) {
+    const own = [
+      ...(await listElectionFiles(part)),
+      ...(await tablesOf(await loadFigures(part.folder, part.record))),
+      ...(group ? await findOnDisk({ 'report.html': fileIn(part.folder.path, 'report.html') }) : []),
+    ]
+    files.push(...own.map((file) => (group ? { ...file, name: `${i + 1}/${file.name}` } : file)))
+  }
+  if (group?.kind !== 'poll') return files
+
+  const sum = await loadPollFigures(request, group)
+  return sum ? [...files, ...(await tablesOf(sum, describeGaps(texts, await countGroup(group))))] : files
+}
+
+/** Adds up the electorates of a poll; undefined if none has a result. */
+export async function loadPollFigures(
+  { folder }: DeskPageRequest,
+  poll: Pick<ElectionGroup, 'id' | 'name' | 'members'>,
+): Promise<ElectionFigures | undefined> {
+  const parts = currentRecords(poll).map((record) =>
+    loadFigures(new ElectionFolder(folder, record.draft.uuid), record),
+  )
+  const sum = addFigures(await Promise.all(parts))
+  return sum && { ...sum, uuid: poll.id, name: poll.name }
+}
+
+async function* streamOf(content: PublicFile['content']): AsyncGenerator<Uint8Array> {
+  yield* content
+}

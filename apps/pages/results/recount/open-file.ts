@@ -1,0 +1,68 @@
+/** Finds the archives in the file that a visitor has chosen. */
+import {
+  DECLARATION_BYTES_MAX,
+  DOSSIER_BYTES_MAX,
+  type FileKind,
+  kindOfFile,
+  readDossier,
+} from '../../../../client/archive/index.ts'
+import { fromUtf8, jsonOf } from '../../../../core/base/index.ts'
+import { archiveParts, sourceOf } from '../../../../core/election/index.ts'
+import { button, element, userText } from '../../parts/element.ts'
+import type { PageScreen } from '../../parts/frame.ts'
+import type { ObserverLocale } from '../parts.ts'
+import type { ExtraFiles } from './start.ts'
+
+type OpenedFile = FileKind | readonly (ExtraFiles & { readonly archive: Blob; readonly name?: string })[]
+
+/** Returns the archive, or those of a dossier; or else the kind of the file. */
+export async function openFile(file: Blob, beside: ExtraFiles): Promise<OpenedFile> {
+  const read = async (bytes: number): Promise<Uint8Array> =>
+    new Uint8Array(await file.slice(0, bytes).arrayBuffer())
+  const kindOf = async (bytes: number): Promise<FileKind> => kindOfFile(sourceOf(await read(bytes)))
+  const kind = await kindOf(16)
+  if (kind === 'archive') return [{ ...beside, archive: file }]
+  if (kind === 'report') return kindOf(DECLARATION_BYTES_MAX)
+  if (kind !== 'dossier') return kind
+
+  const dossier = await readDossier(await read(DOSSIER_BYTES_MAX))
+  if (!dossier.ok || dossier.value.archives.length === 0) return kind
+  const blobOf = (bytes: Uint8Array): Blob => new Blob([bytes as BlobPart])
+  return dossier.value.archives.map(({ name, content, proofs, companion }) => ({
+    name: nameIn(content) ?? name,
+    archive: blobOf(content),
+    proofs: proofs && blobOf(proofs),
+    companion: companion && blobOf(companion),
+  }))
+}
+
+/** Returns the name that an archive's first file, the election, claims. */
+function nameIn(archive: Uint8Array): string | undefined {
+  for (const part of archiveParts(sourceOf(archive)))
+    if (part.ok && part.value.kind === 'data') {
+      const { name } = Object(jsonOf(fromUtf8(part.value.content) ?? ''))
+      return typeof name === 'string' ? name : undefined
+    }
+  return undefined
+}
+
+/** Lets the visitor choose one of several archives, or says which other file to choose. */
+export function drawOpened(
+  { texts: { recount } }: ObserverLocale,
+  opened: OpenedFile,
+  choose: (archive: Blob, beside: ExtraFiles) => Promise<void>,
+  again: () => void,
+): PageScreen {
+  const content =
+    typeof opened === 'string'
+      ? [element('h2', {}, recount.otherFile({ kind: opened })), element('p', {}, recount.notARecordAdvice)]
+      : opened.map(({ archive, name = '', ...beside }) =>
+          element(
+            'p',
+            {},
+            element('button', { type: 'button', onclick: () => choose(archive, beside) }, userText(name)),
+          ),
+        )
+  const back = element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' }))
+  return { title: recount.fileHeading, body: [...content, back] }
+}

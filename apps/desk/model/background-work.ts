@@ -25,7 +25,6 @@ export interface WorkState {
 
 export class BackgroundWork {
   readonly #standings = new Map<string, WorkState>()
-  readonly #shown = new WeakSet<WorkState>()
   readonly #running = new Set<Promise<void>>()
   readonly #stop = new AbortController()
 
@@ -63,18 +62,9 @@ export class BackgroundWork {
     return this.#standings.get(pageUrl)
   }
 
-  /** Returns the failure of a page's most recent work, and notes that the clerk has seen it. */
-  showFailure(pageUrl: string): WorkState | undefined {
-    const last = this.at(pageUrl)
-    if (last?.state !== 'failed') return undefined
-    this.#shown.add(last)
-    return last
-  }
-
-  /** Forgets the failures that the clerk has seen in an election, because a change may have removed their cause. */
-  forgetShownFailures(uuid: string): void {
-    for (const [pageUrl, last] of this.#standings)
-      if (pageUrl.includes(uuid) && this.#shown.has(last)) this.#standings.delete(pageUrl)
+  /** Forgets how a page's work has ended, because its input has changed. */
+  forget(pageUrl: string): void {
+    if (!this.isRunningAt(pageUrl)) this.#standings.delete(pageUrl)
   }
 
   isRunningAt(pageUrl: string): boolean {

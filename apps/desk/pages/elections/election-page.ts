@@ -75,11 +75,8 @@ export function electionPage(page: ElectionPage): DeskPage {
     const does = form.does
     const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
     if (readsAnew) request.network?.forgetAll()
-    const answerPage: ElectionPage['show'] = async (local, election) => {
-      const answer = (await action?.(local, election, form)) ?? goToPage(path, uuid)
-      if ('goTo' in answer) request.work.forgetShownFailures(uuid)
-      return answer
-    }
+    const answerPage: ElectionPage['show'] = async (local, election) =>
+      (await action?.(local, election, form)) ?? goToPage(path, uuid)
     return withElection(request, uuid, path, answerPage, true)
   }
 

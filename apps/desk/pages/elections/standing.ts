@@ -58,8 +58,7 @@ export async function standingHtml(
 ): Promise<PageContent> {
   const { texts } = request
   const state = stateText(record, await loadChangeLocale(texts, record))
-  const motions = isRoster(record) ? jointRecords(election).slice(1) : []
-  const date = !awaitsCount(record) && statusText(texts, meetingStanding(record, motions))
+  const date = !awaitsCount(record) && statusText(texts, withMotions(election, record))
   return [
     paragraph(html`${strong(state)} ${date || undefined}`, { id: 'state' }),
     turnoutHtml(texts, election),
@@ -67,8 +66,13 @@ export async function standingHtml(
   ]
 }
 
+function withMotions(election: DeskElection, record: ElectionRecord): ElectionRecord {
+  return isRoster(record) ? meetingStanding(record, jointRecords(election).slice(1)) : record
+}
+
 /** Returns the time that {@link standingHtml} names. */
-export function standingTime(election: DeskElection, record: ElectionRecord): number | undefined {
+export function standingTime(election: DeskElection, shown: ElectionRecord): number | undefined {
+  const record = withMotions(election, shown)
   if (awaitsCount(record)) return latestCountStartOf(waitingRecord(election, record))
   if (record.course?.awaitsOpening) return undefined
   return isUpcoming(record) ? record.draft.opensAt : closingOf(record)

@@ -28,8 +28,8 @@ export function workingScreen({ texts, work }: DeskPageRequest, pageUrl: string)
 
 /** Draws the error of the last background work that the page at the URL `pageUrl` started. */
 export function workReport({ texts, work, now, query }: DeskPageRequest, pageUrl: string): Html | undefined {
-  const last = work.showFailure(pageUrl)
-  if (last === undefined) return undefined
+  const last = work.at(pageUrl)
+  if (last?.state !== 'failed') return undefined
   return section({ class: 'mistakes', tabindex: '-1' }, [
     heading(texts.failedAt({ time: formatOf(texts).recentTime(last.since, now) })),
     errorHtml(texts, last.error, query.election),

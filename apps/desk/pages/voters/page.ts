@@ -13,6 +13,7 @@ import {
   formatAddressLines,
   isPrinted,
   listWarnings,
+  openColumns,
   requiredScale,
   statedScale,
   VOTER_MAPPING,
@@ -174,14 +175,20 @@ function refuseFineVotes(current: ListImport, scale: bigint): DeskScreen {
   }
 }
 
-/** Returns the columns that decide the ballot papers. Until a draft names one, each candidate counts. */
+/** Returns the columns that decide the ballot papers. Until a draft names one, several may. */
 async function findWardHeadings(
   { papers, folder }: DeskElection,
   list: VoterList,
 ): Promise<readonly string[]> {
   if (papers) return audienceColumns(papers.series)
   const named = (await folder.draft.read()).paperHeads?.flatMap(({ column }) => column || [])
-  return named?.length === 0 ? wardColumns(list).map(({ heading }) => heading) : (named ?? [])
+  if (named?.length !== 0) return named ?? []
+
+  // A column such as "Deceased" must keep its warning.
+  const marks = openColumns(list.layout).flatMap(({ column, isMark }) =>
+    isMark ? list.layout.headings[column] : [],
+  )
+  return wardColumns(list).flatMap(({ heading }) => (marks.includes(heading) ? [] : heading))
 }
 
 /** Maximum number of rows and of names that the page shows. */
@@ -249,7 +256,10 @@ async function drawPreview(
     drawSample(texts, list),
     drawTableLinks(texts, uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: format.names(foreignNames) })),
-    layout.headings.length > 1 && [heading(texts.columns.understood), drawMeanings(texts, layout, wards)],
+    layout.headings.length > 1 && [
+      heading(texts.columns.understood),
+      drawMeanings(texts, layout, papers || wards.length === 1 ? wards : []),
+    ],
     panelOf([...new Set(warnings)]),
     allotment && allotmentHtml(texts, papers.series, allotment),
     !allotment?.faults.length &&
@@ -350,6 +360,7 @@ async function acceptList(
   const voters = { file: offered.file, options: { mapping }, voters: list.voters.length }
 
   await rememberColumns(request.folder, 'voters', list.layout)
+  request.work.forget(linkTo('compare', uuid))
   // The list replaces the codes and their roll, unless another registrar has signed that roll.
   if (mayReplaceRoll(snapshot) && !isCosigned(snapshot))
     return showCodesSigning(request, election, form, voters)

@@ -46,6 +46,17 @@ describe('the desks of two registrars', () => {
       const browser = await second.restart()
       const cut = await browser.post('compare', { election, passphrase, file: file.subarray(0, -1) })
       assert.match(cut.text, /is damaged/)
+
+      await bringList(browser, election, LIST.replace('Cy', 'Di'))
+      await browser.post('compare', { election, file })
+      const mismatch = /class="mistakes".*but without a code/s
+      assert.match((await browser.open(`compare?election=${election}`)).text, mismatch)
+      await bringList(browser, election, LIST)
+      assert.doesNotMatch(
+        (await browser.open(`compare?election=${election}`)).text,
+        /class="mistakes"|without a code/,
+      )
+
       const preview = await browser.post('compare', { election, file })
       assert.match(preview.text, /Voters: 3.*last signature.*vote for people who do not/s)
       assert.equal(recordOf(chain, election).roll?.voters, undefined)

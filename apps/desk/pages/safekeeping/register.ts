@@ -42,6 +42,7 @@ async function drawRegister(
   const { uuid, slowest } = election
   const t = texts.safekeeping.register
   const title = texts.elections.tasks.register
+  if (isDeleted(election)) return { title, body: paragraph(texts.voters.deleted) }
   const toRestore = taskLink(texts, 'restore', uuid)
   if (!(await holdsRegister(request, election)))
     return {
@@ -76,7 +77,7 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
   const editions = await loadEditions(request, election)
   const hasRegister = await holdsRegister(request, election)
   const hasCodes = (await Promise.all(editions.map(holdsCodes))).includes(true)
-  const parts = files.roll === undefined ? [] : partNames(election)
+  const parts = files.roll === undefined || isDeleted(election) ? [] : partNames(election)
   const registers = [
     ...parts.map((name, i) => linkOf('roll', name, i > 0 ? { register: 1 } : {})),
     ...(hasRegister ? [linkOf('register', t.registers, { plain: 'registers' })] : []),
@@ -88,7 +89,7 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
   return {
     title: texts.plainFiles,
     body: [
-      list(openings),
+      isDeleted(election) ? paragraph(texts.voters.deleted) : list(openings),
       registers.length > 0 && [paragraph(texts.codes.registerStory), list(registers)],
       hasCodes && [paragraph(t.codesStory), list([linkOf('register', t.codes, { plain: 'codes' })])],
       (files.paper?.sent ?? 0) > 0 && [
@@ -97,6 +98,10 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
       ],
     ],
   }
+}
+
+function isDeleted({ snapshot }: DeskElection): boolean {
+  return snapshot.files.safekeeping?.register === 'deleted'
 }
 
 async function holdsRegister(request: DeskPageRequest, election: DeskElection): Promise<boolean> {

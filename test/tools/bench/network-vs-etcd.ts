@@ -6,7 +6,7 @@
  * In each of `--rounds`, both run for a minute at the highest rate that they keep up. etcd's own measurement
  * finds its rate (`etcdctl check perf --load=xl`: 1,000 clients, at most 15,000 writes a second). New daemons are
  * offered `--rate`, after a warm-up. If they fall behind, other new daemons are offered a little less than the
- * first ones finalised, and so on. Needs Debian's
+ * first ones finalised, and so on. Then new daemons are offered that rate without a warm-up. Needs Debian's
  * packages etcd-server and etcd-client.
  *
  * `batches` offers a fixed rate for `--seconds`, to this build and the release in turn.
@@ -37,6 +37,8 @@ const LEAD_S = 3
 const READY_TRIES = 60
 /** How long etcd's measurement runs. */
 const RACE_S = 60
+/** How long new daemons are measured without a warm-up. */
+const COLD_S = 30
 /** Daemons keep up a rate if they finalise this share of it, and 95% of the ballots within this time. */
 const KEPT_UP = { share: 0.98, p95Ms: 3000 } as const
 
@@ -49,9 +51,11 @@ export async function run(report: BenchReporter, { rate, rounds }: BenchOptions)
 
   const writes: number[] = []
   const tries: Figures[] = []
+  const colds: number[] = []
   for (let round = 0; round < rounds; round++) {
     writes.push(await withEtcd(writesPerSecond))
     for await (const figures of lowerRateUntilKeptUp(rate)) tries.push(figures)
+    colds.push(await castOnColdDaemons(tries.at(-1)!.rate))
   }
 
   const kept = tries.filter(hasKeptUp)
@@ -66,6 +70,10 @@ export async function run(report: BenchReporter, { rate, rounds }: BenchOptions)
       note: `for ${RACE_S} s${isHighest ? '' : '; a higher --rate may be kept up, too'}`,
     },
   )
+  report('network-vs-etcd.cold', median(colds), 'a second', {
+    against: ['the warm rate', middle((figures) => figures.window.finalisedPerSecond)],
+    note: `in the first ${COLD_S} s after a start`,
+  })
   report(
     'network-vs-etcd.p95',
     middle((figures) => figures.window.fromDue.p95 ?? Number.NaN),
@@ -151,6 +159,17 @@ function castOnNewDaemons(build: Build, { rate, seconds }: Due): Promise<Figures
   }
   return withCachedNetwork(first + ballotsNeeded(due), (network, ballots) =>
     withDaemons(network, (daemons) => measure(daemons, ballots), programOf(build)),
+  )
+}
+
+/** Returns how many ballots a second become final right after the daemons' start. */
+function castOnColdDaemons(rate: number): Promise<number> {
+  const due = { rate, seconds: COLD_S, warmUp: 0 }
+  return withCachedNetwork(ballotsNeeded(due), (network, ballots) =>
+    withDaemons(
+      network,
+      async (daemons) => (await cast(daemons, { ...due, ballots })).window.finalisedPerSecond,
+    ),
   )
 }
 

@@ -77,7 +77,10 @@ describe('the signature under paper totals', () => {
     withClosedVote(async (scene) => {
       await signAsSecond(scene, 'Eva', 'Fay')
       const page = await count(scene, 'Eva', 'Fay')
-      assert.match(words(page), /sheet: .* Yes 1 .*Eva.*Fay.* 3 3 2 2 .*nobody can be struck off.*is then final/)
+      assert.match(
+        words(page),
+        /sheet: .* Yes 1 .*Eva.*Fay.* 3 3 2 2 .*nobody can be struck off.*is then final/,
+      )
       await scene.browser.sign(page)
       assert.deepEqual(progressIn(scene), [2, 0, 2, 1])
     }))

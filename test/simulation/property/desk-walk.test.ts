@@ -245,9 +245,10 @@ class Walk {
     const given = madeChanges(ledger.recordOf(chain, uuid)).some(({ request }) => 'spare' in request.change)
     for (const code of [...voters.filter(() => this.#pick([true, false])), ...(given ? spares : [])]) {
       const yes = this.#pick([0, 0, 1])
-      const answers = [questions[0]!.answers.map((_, i) => Number(i === yes))]
+      const question = questions[0]!
+      const answers = [question.answers.map((_, i) => Number(i === yes))]
       const belenios = ledger.beleniosOf(chain, uuid)
-      const full = questions[0]!.blank ? [[0, ...answers[0]!]] : answers
+      const full = 'blank' in question && question.blank ? [[0, ...answers[0]!]] : answers
       const ballot = ledger.cast(
         unwrap(createBallot(belenios, credentialSecret(uuid, code), full, this.#random)),
       )

@@ -25,8 +25,7 @@ import {
 } from './layout/layout.ts'
 import { cutTo } from './layout/wrap.ts'
 import { withRemedy } from './remedies.ts'
-import type { Wording } from './wording.ts'
-import { FOR_PERSON, FOR_SCRIPTS } from './wording.ts'
+import { FOR_PERSON, FOR_SCRIPTS, type Wording } from './wording.ts'
 
 const ERASE_LINE = '\r\x1b[K'
 

@@ -2,12 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
-import { aChain, aGenesis, keyOf } from '../../support/ledger/ledger-builders.ts'
+import { aChain, aGenesis, anOpenElection, keyOf } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
 describe("a vote's page at the desk", () => {
   for (const [kind, hold] of Object.entries({
+    'an election': anOpenElection,
     'a poll': (...[chain]: Parameters<typeof aTalliedPoll>) => aTalliedPoll(chain).id,
   }))
     it(`offers the lines for ${kind} as text, with the validators' web addresses`, async () => {

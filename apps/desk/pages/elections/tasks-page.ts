@@ -62,6 +62,7 @@ import { papersHtml } from './papers.ts'
 import { drawPoll } from './poll.ts'
 import { findQuorum, standingHtml, standingTime } from './standing.ts'
 import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes, staleHtml, taskLink } from './task-parts.ts'
+import { drawWidgetLines } from './widget.ts'
 
 /** The obstacles that no step of this clerk removes. The page names them, although it lists no blocked task. */
 const LASTING_OBSTACLES: readonly TaskObstacle[] = [
@@ -166,6 +167,7 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
         election,
         others.filter((task) => !isOpen(task) && !isResult(task)),
       ),
+      record && (await drawWidgetLines(request, election.voteId)),
     ],
   }
 }

@@ -34,6 +34,7 @@ import {
 import { recordsIn } from '../../model/members.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { saveMotions } from '../../store/motions.ts'
+import { drawWidgetLines } from '../elections/widget.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -248,6 +249,7 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
       link(linkIn(meeting, 'meeting'), texts.lookAgain),
     ]),
     await drawMotionsFile(request, meeting),
+    await drawWidgetLines(request, meeting.id),
     keyring.until !== undefined &&
       electionForm('meeting', meeting.roster.record.draft.uuid, button(t.lock, 'lock', 'secondary')),
   ]

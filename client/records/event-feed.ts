@@ -22,6 +22,7 @@ import {
   isOpenOrAwaitingCount,
   isTransactionProved,
   type KnownRecord,
+  openingOf,
   pollIdIn,
   seriesIdIn,
   statusOf,
@@ -74,6 +75,8 @@ interface Followed {
   readonly names: readonly string[]
   /** The id of the poll that its uuid claims. Any administrator can draft such a uuid. */
   readonly claimed: readonly string[]
+  /** The time of the block from which the record was read. */
+  readonly readAt: number
   /** A block time at which the feed saw that the election had not ended, or 0. */
   liveAt: number
   countEnd?: number
@@ -149,8 +152,7 @@ export class EventFeed {
     }
 
     const stamp = { time: header.time, cursor: formatCursor(network, cursor) }
-    // A record from a later block would put its turnout before its opening.
-    if (header.height === this.#highest) for (const [, followed] of wanted) updateTurnout(followed, stamp)
+    for (const [, followed] of wanted) updateTurnout(followed, stamp)
     const turnouts = wanted.flatMap(([, { record, names, turnout }]) =>
       turnout && isOpenOrAwaitingCount(record) && this.#wants(names) ? turnout : [],
     )
@@ -164,7 +166,7 @@ export class EventFeed {
     return { events, turnouts }
   }
 
-  #follow(index: number, record: ElectionRecord): void {
+  #follow(index: number, record: ElectionRecord, readAt: number): void {
     const { draft, ending, safeguards, administrator } = record
     const { corrects } = companionOf(record)
     // A copy's uuid is free, so only its original says to which poll it belongs.
@@ -177,7 +179,14 @@ export class EventFeed {
       this.#copiedAt.set(corrects, safeguards.draftedAt)
 
     const names = [...ids, organiserName(toHex(administrator))]
-    this.#followed.set(index, { liveAt: 0, ...this.#followed.get(index), record, names, claimed: poll })
+    this.#followed.set(index, {
+      liveAt: 0,
+      ...this.#followed.get(index),
+      record,
+      readAt,
+      names,
+      claimed: poll,
+    })
   }
 
   #placeEvents(
@@ -227,7 +236,7 @@ export class EventFeed {
     this.#highest = head.header.height
     for (const [index, known] of value.changed) {
       this.#known[index] = known
-      this.#follow(index, known.record)
+      this.#follow(index, known.record, head.header.time)
     }
     return { ...value, header: head.header }
   }
@@ -256,10 +265,14 @@ function awaitsDeclaration(record: ElectionRecord): boolean {
 }
 
 function updateTurnout(followed: Followed, stamp: Pick<NetworkEvent, 'time' | 'cursor'>): void {
-  const { record, names, turnout } = followed
+  const { record, readAt, names, turnout } = followed
+  // A record from a later block must not put its turnout before its opening.
+  if (!isOpenOrAwaitingCount(record) || openingOf(record) > stamp.time) return
+
   const [voted, voters] = [record.voted, eligibleOf(record)?.voters ?? 0]
-  if (isOpenOrAwaitingCount(record) && (turnout?.event.voted !== voted || turnout.event.voters !== voters))
-    followed.turnout = { names, event: { type: 'turnout', voted, voters, ...describe(record), ...stamp } }
+  if (turnout?.event.voted === voted && turnout.event.voters === voters) return
+  const time = Math.max(stamp.time, readAt)
+  followed.turnout = { names, event: { type: 'turnout', voted, voters, ...describe(record), ...stamp, time } }
 }
 
 /** Returns a feed of all events since the genesis. */

@@ -7,10 +7,9 @@
  * - The count ends in the block of its last transaction, which the caller looks up.
  * - An election that fails in its key ceremony or amid its count gets the time by which it would have failed
  *   anyway, or that of its copy's draft. A draft from before protocol version 4 gets the time of its opening.
- * - If the validators cannot compute a large count of protocol version 4, it fails at the time of its closing.
- *   Only a listener that starts before that time gets this event.
  * - An election with too few ballots fails at a deadline that outages and other members can delay. Its event has
  *   the earliest such time, and is *late*. Until it comes, cursors name the election as owed.
+ * - A large count of protocol version 4 that the validators cannot compute is late too, with the time of its closing.
  */
 import { equalBytes, present } from '../../core/base/index.ts'
 import {
@@ -136,7 +135,7 @@ function listChangeEvents(
 function dateFailure(record: ElectionRecord, countEnd: number): Pick<DatedEvent, 'time' | 'isLate'> {
   const { board, course, ending } = record
   if (board === undefined) return { time: course?.awaitsOpening ? closingOf(record) : openingOf(record) }
-  if (ending === undefined) return { time: Math.max(countEnd, closingOf(record)) }
+  if (ending === undefined) return { time: Math.max(countEnd, closingOf(record)), isLate: !!record.review }
   if (ending.cause?.code === 'countGivenUp') return { time: madeChanges(record).at(-1)!.time }
   return ending.count ? { time: ending.count.failsAt } : { time: earliestDeadlineOf(record), isLate: true }
 }
@@ -147,10 +146,15 @@ function earliestDeadlineOf(record: ElectionRecord): number {
 
 /** Returns the place that a late failure of this election would have; undefined if it cannot have one. */
 export function placeOfLateFailure(record: ElectionRecord, subject: number): EventPlace | undefined {
+  const status = statusOf(record)
+  if (record.ending === undefined) {
+    const isAwaitingCount = record.mixing && (status === 'on-hold' || status === 'sorting')
+    const isInReview = record.review && status === 'decrypting'
+    return isAwaitingCount || isInReview ? [closingOf(record), subject, RANKS.ended] : undefined
+  }
+
   // Registrars can still take their strikes back.
   const { paper: _, tickets: __, ...unstruck } = record
   const canFail = provisionsOf(record).leastBallots !== undefined && !canKeepTooFewBallotsSealed(unstruck)
-  return statusOf(record) === 'closed' && canFail
-    ? [earliestDeadlineOf(record), subject, RANKS.ended]
-    : undefined
+  return status === 'closed' && canFail ? [earliestDeadlineOf(record), subject, RANKS.ended] : undefined
 }

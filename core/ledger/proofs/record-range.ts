@@ -79,6 +79,7 @@ export interface KnownRecord {
 }
 
 export interface RecordRange {
+  /** In the order of the list, so that an original comes before its copy. */
   readonly changed: ReadonlyMap<number, { readonly root: Uint8Array; readonly record: ElectionRecord }>
   /** The position at which the next range begins; undefined at the end of the list. */
   readonly next: number | undefined
@@ -99,9 +100,9 @@ export function verifyRecordRange(
     return verified.ok ? ok({ changed, next: undefined, decisionsHash: undefined }) : verified
   }
 
-  for (const { index, isTurnout, bytes } of updates) {
+  for (const [i, { index, isTurnout, bytes }] of updates.entries()) {
     const record = isTurnout ? applyTurnout(known[index]?.record, bytes) : decodeRecord(bytes)
-    if (!record.ok || index < from || index >= end || changed.has(index))
+    if (!record.ok || index <= (updates[i - 1]?.index ?? from - 1) || index >= end)
       return refuse('bad-proof', `the record at place ${index} is malformed or out of place`)
     changed.set(index, { record: record.value, root: hashElectionRecordCached(record.value) })
   }

@@ -14,7 +14,7 @@ import { aChange, changeOffices, upgradeTo } from '../../support/ledger/governan
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 import { fill, numberedDrafts } from '../../support/ledger/many-drafts.ts'
 import { aTalliedMix } from '../../support/ledger/mixing-builders.ts'
-import { aClosedCount, workInTurn } from '../../support/ledger/review-builders.ts'
+import { aClosedCount, aFinding, workInTurn } from '../../support/ledger/review-builders.ts'
 
 const { extend, runUntil } = ledger
 const uuidOf = (seed: string): string => createUuid(ledger.seededRandom(seed))
@@ -99,6 +99,26 @@ describe('the events of a network', () => {
     assert.deepEqual(heard, ['0 of 3', '2 of 3', 'closed'])
   })
 
+  it('have a turnout although a block comes between two ranges, but none before its opening', async () => {
+    const recorded = aRecording()
+    const { chain } = recorded
+    fill(chain, numberedDrafts(0, RANGE_RECORDS, { opensAt: atSecond(500), closesAt: atSecond(600) }))
+    frozenWith(chain, aDraftWith({ provisions: {} }))
+    const listenWhile = async (second: number): Promise<readonly NetworkEvent[]> => {
+      const records = (proof: RecordRangeProof): RecordRangeProof => {
+        if (proof.end === RANGE_RECORDS) extend(chain, [], atSecond(second))
+        return proof
+      }
+      return (await recorded.listen({ after: 'now' }, [{ records }]))()
+    }
+
+    assert.deepEqual(await listenWhile(10), [])
+    assert.deepEqual(
+      (await listenWhile(11)).map(({ type, time }) => [type, time]),
+      [['turnout', atSecond(11)]],
+    )
+  })
+
   it('have each upgrade, and the elections of an old protocol version', async () => {
     const recorded = aRecording({ protocolVersion: 3 })
     const { chain } = recorded
@@ -140,6 +160,21 @@ describe('the events of a network', () => {
       typesOf(await (await recorded.listen())()),
       'drafted drafted failed opened closed failed joined',
     )
+  })
+
+  it('have the failure of a large count of protocol version 4, although later events came first', async () => {
+    const count = aClosedCount(4)
+    const recorded = new RecordedChain(count.chain)
+    fill(count.chain, numberedDrafts(0, 1, { opensAt: atSecond(500), closesAt: atSecond(600) }))
+    const read = await recorded.listen()
+    const { cursor } = (await read()).at(-1)!
+
+    extend(
+      count.chain,
+      [1, 2, 3].map((number) => aFinding(count, number)),
+    )
+    for (const listener of [read, await recorded.listen({ after: cursor })])
+      assert.deepEqual([await listener(), await listener()].map(typesOf), ['failed', ''])
   })
 
   it('close a meeting whose roster is cancelled', async () => {
@@ -262,6 +297,18 @@ describe('a peer that lies to a listener', () => {
       assert.equal(typesOf(await withHonest()), 'drafted drafted turnout')
       assert.equal(recorded.warnings.filter((line) => line.includes('is left out')).length, 2)
     })
+
+  it('cannot keep a copy out of a filter by sending it before its original', async () => {
+    const recorded = aRecording()
+    const { chain } = recorded
+    const uuid = frozenWith(chain, aDraftWith({ provisions: {} }))
+    ends.agreeOn(chain, uuid, ends.CANCEL)
+    extend(chain, [draftBy(chain, aDraftWith({ provisions: {}, corrects: uuid }, { uuid: uuidOf('copy') }))])
+
+    const liar: PeerLies = { records: changing((updates) => updates.toReversed()) }
+    const read = await recorded.listen({ election: uuid }, [liar, {}])
+    assert.equal(typesOf(await read()), 'drafted cancelled drafted')
+  })
 
   it('is caught in a later range of a long list', async () => {
     const recorded = aRecording()

@@ -57,6 +57,8 @@ export class EventStreams {
   #reads = 0
   #pings = 0
   #isStale = true
+  /** Whether the last read has failed, so that the log may be old. */
+  #hasFailed = false
   #reading: Promise<void> | undefined
 
   /** `feed` has all events from the genesis on. */
@@ -101,8 +103,8 @@ export class EventStreams {
     if (releaseSlot === undefined) return createUnavailableResponse()
     call.onClose(releaseSlot)
     call.isListener = true
-    if (this.#listeners.size === 0) await this.#catchUp()
-    if (this.#reads === 0) return createUnavailableResponse()
+    if (this.#listeners.size === 0 || this.#hasFailed) await this.#catchUp()
+    if (this.#hasFailed) return createUnavailableResponse()
 
     this.#listeners.set(call, () => undefined)
     call.onClose(() => {
@@ -120,6 +122,7 @@ export class EventStreams {
       while (this.#isStale) {
         this.#isStale = false
         const { events, turnouts } = await this.#feed.read()
+        this.#hasFailed = false
         for (const placed of events) this.#log.push(placed)
         const read = ++this.#reads
         const numbered = turnouts.map((turnout) => [turnout, this.#turnouts.get(turnout) ?? read] as const)
@@ -131,6 +134,7 @@ export class EventStreams {
       .catch((error) => {
         // A fault here must not end the thread, which also serves the voters.
         if (!(error instanceof PsephosError)) this.#onFault(error)
+        this.#hasFailed = true
         this.#isStale = true
       })
       .finally(() => {

@@ -8,7 +8,8 @@
  *    the longest idle always went, each voter of a crowd would lose the connection just before the next request.
  * 2. A full port takes the connection of a listener to events, or else one from the host that has most. Listeners
  *    do not make a port crowded.
- * 3. If too many requests run in parallel, the host that has most of them loses its busiest connection.
+ * 3. If too many requests run in parallel, a connection with several listeners goes. Otherwise the host that has
+ *    most of them loses its busiest connection.
  *
  * No rule closes a connection on which the node works on a ballot.
  *
@@ -94,7 +95,7 @@ export class ConnectionTable {
     else call.abort()
 
     if (this.#parallelCalls > this.#limits.maxParallelCalls) {
-      const busiest = this.#findBusiestConnection()
+      const busiest = this.#findListener(({ calls }) => calls.size > 1) ?? this.#findBusiestConnection()
       if (busiest === undefined) call.abort()
       else this.#evict(busiest)
     }
@@ -102,7 +103,9 @@ export class ConnectionTable {
     if (!call.isClosed) handler(call)
     if (call.isListener) {
       this.#listening.add(connection)
-      call.onClose(() => this.#listening.delete(connection))
+      call.onClose(() => {
+        if (![...connection.calls].some(({ isListener }) => isListener)) this.#listening.delete(connection)
+      })
     }
     return call
   }
@@ -193,21 +196,18 @@ export class ConnectionTable {
     assert(largest !== undefined, 'a full port has a host with connections')
     const hasMore = largest.connections.size > entry.connections.size + 1
     const evictable =
-      this.#findListener(isOverShare ? host : undefined) ?? this.#findEvictableConnection(largest, hasMore)
+      this.#findListener((other) => !isOverShare || other.host === host) ??
+      this.#findEvictableConnection(largest, hasMore)
     if (evictable === undefined) return false
 
     this.#evict(evictable)
     return true
   }
 
-  /** Returns the oldest connection that only listens: that of a host, or of any. */
-  #findListener(host: string | undefined): WebConnection | undefined {
+  /** Returns the oldest connection that only listens, among those that are wanted. */
+  #findListener(isWanted: (connection: WebConnection) => boolean): WebConnection | undefined {
     for (const connection of this.#listening)
-      if (
-        (host ?? connection.host) === connection.host &&
-        [...connection.calls].every((call) => call.isListener)
-      )
-        return connection
+      if (isWanted(connection) && [...connection.calls].every((call) => call.isListener)) return connection
     return undefined
   }
 

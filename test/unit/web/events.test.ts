@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
 import { createInterface } from 'node:readline'
 import { setImmediate as turn } from 'node:timers/promises'
+import { PsephosError } from '../../../client/error.ts'
 import { createEventFeed, type EventFeed } from '../../../client/records/event-feed.ts'
 import type { NetworkEvent } from '../../../client/records/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -155,6 +156,23 @@ describe('api/events', () => {
       assert.deepEqual(new Set(share.map(({ statusCode }) => statusCode)), new Set([200]))
       assert.equal((await open()).statusCode, 503)
       assert.equal((await open('', { 'x-host': 'other' })).statusCode, 200)
+    })
+  })
+
+  it('takes no listener while the node cannot read its newest block', async () => {
+    const { recorded, uuid, feed } = await anElection()
+    let isBehind = false
+    const read = () => (isBehind ? Promise.reject(new PsephosError('no-peer', 'catching up')) : feed.read())
+    await serving(recorded, { read }, async ({ streams, open }) => {
+      await open()
+      isBehind = true
+      castVotes(recorded.chain, uuid, 0)
+      streams.afterBlock()
+      assert.equal((await open('after=now')).statusCode, 503)
+
+      isBehind = false
+      const [turnout] = await reading(await open('after=now'))(1)
+      assert.equal(turnout!.type === 'turnout' && turnout!.voted, 1)
     })
   })
 

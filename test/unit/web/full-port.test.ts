@@ -7,25 +7,31 @@ import { CONNECTION_LIMITS } from '../../../node/web/limits.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 /**
- * Returns a function that connects to a port with this many connections, and makes a request if it has a URL.
+ * Returns a function that connects to a port with this many connections, and makes a request for each URL.
  */
 function aPort(
   maxConnections: number,
   crowdedIdleMs = MAX_WAIT_MS,
-): (host: string, url?: string) => { readonly destroyed: boolean } {
+): (host: string, ...urls: readonly (string | undefined)[]) => { readonly destroyed: boolean } {
   const table = new ConnectionTable(
-    { ...CONNECTION_LIMITS, maxConnections, crowdedIdleMs, crowdedReadingMs: MAX_WAIT_MS },
+    {
+      ...CONNECTION_LIMITS,
+      maxConnections,
+      maxParallelCalls: 3,
+      crowdedIdleMs,
+      crowdedReadingMs: MAX_WAIT_MS,
+    },
     (call) => {
       call.hasBallot = call.url === '/cast'
       call.isListener = call.url === '/events'
       if (call.url === '/over') call.abort()
     },
   )
-  return (remoteAddress, url) => {
+  return (remoteAddress, ...urls) => {
     const socket = Object.assign(new PassThrough(), { remoteAddress })
     const connection = table.accept(socket as unknown as Socket, 1)
     const wire = { method: 'POST', headers: {}, body: socket, output: socket, respond() {}, reset() {} }
-    if (url !== undefined) table.dispatchRequest(connection!, { ...wire, url })
+    for (const url of urls) if (url !== undefined) table.dispatchRequest(connection!, { ...wire, url })
     return socket
   }
 }
@@ -49,6 +55,13 @@ describe('a full port', () => {
     const held = ['/watch', undefined, '/watch'].map((url) => connect('127.0.0.1', url))
     const sockets = [...held, connect('192.0.2.1', '/events'), connect('127.0.0.1')]
     assert.equal(sockets.map(({ destroyed }) => Number(destroyed)).join(''), '00010')
+  })
+
+  it('takes the parallel requests of listeners first, even for a host that has more', () => {
+    const connect = aPort(8)
+    const listeners = [connect('192.0.2.1', '/events'), connect('192.0.2.2', '/events', '/events')]
+    const sockets = [...listeners, connect('192.0.2.3', '/a', '/b', '/c', '/d')]
+    assert.equal(sockets.map(({ destroyed }) => Number(destroyed)).join(''), '010')
   })
 
   it('gives a host on another machine only half of its connections', () => {

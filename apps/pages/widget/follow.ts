@@ -24,6 +24,8 @@ import { connectOnce } from './network.ts'
 
 /** Maximum number of rankings or grades that a visitor of another site downloads and counts. */
 const BALLOTS_MAX = 10_000
+/** How old a block may be by the visitor's clock before it counts as an outage. A network rests for ten minutes. */
+const MAX_BLOCK_AGE_MS = 1_200_000
 
 export interface WidgetAttributes {
   readonly network: string
@@ -65,8 +67,10 @@ export async function follow(
         throw new PsephosError('unknown-election', `another organiser has drafted ${id}`)
       if (signal.aborted) break
       reading = { site, genesis, group }
-      show({ reading })
-      if (group !== undefined && !canChange(group)) break
+      const isFinal = group !== undefined && !canChange(group)
+      const isOld = !isFinal && Date.now() - genesis.time > MAX_BLOCK_AGE_MS
+      show(isOld ? { reading, problem: 'outage' } : { reading })
+      if (isFinal) break
 
       watch ??= new ElectionWatch(reader, 'record', genesis.height)
       const subjects = [id, ...(group?.members ?? []).map(({ read }) => read.record.draft.uuid)]

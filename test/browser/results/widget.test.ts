@@ -5,6 +5,7 @@ import { encodeCheckpointFile, NO_CHANGES } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile, memberUuid } from '../../../core/ledger/index.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { shiftNow } from '../../support/browser/clock.ts'
 import { axeViolations } from '../../support/browser/screen.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
@@ -56,6 +57,7 @@ describe('<psephos-result>', () => {
     const tags = ids.map((id) => `<psephos-result network="${network}" election="${id}"></psephos-result>`)
     const { page } = await aBrowser({ browser }, { viewport: { width: 320, height: 700 } })
     try {
+      await page.addInitScript(shiftNow, chain.state.head.time - Date.now())
       await page.goto(site.publish(OWN_SCRIPT + tags.join('')))
       await visit(page, stopPeers)
     } finally {
@@ -86,6 +88,16 @@ describe('<psephos-result>', () => {
       await assertFits(page)
       await stopPeers()
       await untilShown(page, /may be out of date.*0 of 2 have voted/s)
+    })
+  })
+
+  it('marks a vote that can still change, if the newest block that the nodes show is old', () => {
+    const chain = aChain()
+    return showing(chain, [openWithCodes(chain, {}, { name: 'Pool' })], async (page) => {
+      await untilShown(page, /^Pool/)
+      await page.evaluate(shiftNow, 3_600_000)
+      await setAttribute(page, 'lang', 'en')
+      await untilShown(page, /may be out of date.*Pool/s)
     })
   })
 

@@ -280,6 +280,26 @@ describe('psephos meeting', () => {
     }),
   )
 
+  for (const isNamed of [true, false])
+    it(
+      `is not ended after a motion ${isNamed ? 'of the request' : 'outside the request'} has opened`,
+      meeting(async ({ id, run, runAt, path, word, act, vote, record }) => {
+        const keyOf = (registrar: number): string[] => ['--key', path(`registrar ${registrar}.key`)]
+        if (isNamed) await word('Raise the dues?')
+        await run('meeting', 'end', id, '--reason', 'Done', '--yes', ...keyOf(1))
+        // The vote begins while the second registrar reads the question.
+        const ask = async (): Promise<string> => {
+          if (!isNamed) await word('Raise the dues?')
+          for (const registrar of [2, 1, 2] as const) await act(registrar, 'open', 1)
+          assert.ok(vote(1, 0))
+          return 'yes'
+        }
+        const { stderr } = await runAt({ ask }, 'meeting', 'end', id, ...keyOf(2))
+        assert.deepEqual([statusOf(record(0)), statusOf(record(1))], ['frozen', 'open'])
+        assert.match(stderr, /change-invalid: .*First let this motion be counted/)
+      }),
+    )
+
   it('limits the number of codes times motions', () => {
     requireRoom(MOTION_CREDENTIALS_MAX / 50, 50)
     assert.throws(() => requireRoom(MOTION_CREDENTIALS_MAX / 50 + 1, 50), /allow 49 motions/)

@@ -114,19 +114,18 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'ends together with an open motion, unless that has got a ballot since the first signature',
-    atAMeeting(async ({ id, roster, browser, word, act, run, path, record, vote }) => {
+    'ends together with a motion, unless that has opened since the first signature',
+    atAMeeting(async ({ id, roster, browser, word, act, run, path, record }) => {
       const end = (reason: string) =>
         run('meeting', 'end', id, '--reason', reason, '--key', path('registrar 1.key'), '--yes')
       await word('Raise the dues?')
+      await end('Early')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
       assert.doesNotMatch((await browser.open('elections')).text, /In preparation/)
       assert.doesNotMatch((await browser.open(`election?election=${id}`)).text, /Election not found/)
-      await end('Early')
-      assert.equal(vote(1, 0), true)
       const request = idOf(waitingActs([record(0)])[0]!)
       const late = await run('change', 'sign', id, request, '--key', path('registrar 2.key'), '--yes')
-      assert.match(late.stderr, /change-invalid: .*Raise the dues.* has ballots/)
+      assert.match(late.stderr, /change-invalid: .*Raise the dues.* is open/)
 
       for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'Fire')
       await word('Sell the boat?')

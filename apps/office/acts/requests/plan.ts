@@ -13,6 +13,7 @@ import {
   hasEndedWithoutResult,
   hasResult,
   isBeforeClosing,
+  isBeforeCount,
   isMeetingMotion,
   isPlanChange,
   isSameRegistrarAct,
@@ -23,6 +24,7 @@ import {
   provisionsOf,
   requestId,
   resultFigures,
+  takesBallots,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -88,7 +90,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
   requireCurrent(recordsIn(requests))
-  if (act === 'change') requireNoBallotsLost(requests)
+  if (act === 'change' && findEndedMeeting(requests)) requireMotionsOver(recordsIn(requests))
   const hasCallers = requests.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
   const earlierEnd: Problem = { code: 'earlier-end', message: say.returnCodes.earlierEnd }
 
@@ -113,14 +115,15 @@ export function changePlan<A extends WholeAct = PlanChange>(
   }
 }
 
-/** Refuses to end a meeting together with a motion that has ballots, because its signers read that motions stand. */
-function requireNoBallotsLost(requests: readonly AnyRequested[]): void {
-  const cancelled = requests.flatMap(({ record, request }) =>
-    request.change.kind === 'cancel' ? record : [],
-  )
-  const voted = cancelled.find(({ ballots }) => ballots > 0)
-  if (voted && cancelled.some(isMeetingRoll))
-    throw new Refusal('change-invalid', say.request.motionFirst({ name: voted.draft.name }))
+/** Returns the roster of the meeting that these requests end. */
+function findEndedMeeting(requests: readonly AnyRequested[]): ElectionRecord | undefined {
+  return recordsIn(requests.filter(({ request }) => request.change.kind === 'cancel')).find(isMeetingRoll)
+}
+
+/** Refuses a meeting's end if a motion has ballots or can get one, because the signers read that motions stand. */
+function requireMotionsOver(motions: Records): void {
+  const voted = motions.find((record) => record.ballots > 0 || takesBallots(record))
+  if (voted) throw new Refusal('change-invalid', say.request.motionFirst({ name: voted.draft.name }))
 }
 
 /** Adds the elections that a plan does not reach, with a problem for each. */
@@ -309,6 +312,13 @@ export async function signChange(
 ): Promise<readonly AnyStatus[]> {
   const { act, requests, group } = plan
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
+  // A motion can have opened since the plan was made, also one that the request does not name.
+  const roster = act === 'change' && findEndedMeeting(requests)
+  if (roster)
+    requireMotionsOver(
+      currentRecords(await session.client.wholeGroup(roster.draft.uuid)).filter(isBeforeCount),
+    )
+
   if (act === 'draft-withdrawal' && requests.length > 0) {
     await withdrawDrafts(session, recordsIn(requests), requests[0]!.request.reason)
     return []

@@ -3,6 +3,7 @@
  */
 
 import { strict as assert } from 'node:assert'
+import { CONTEST_MS } from '../../../apps/desk/limits.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import {
@@ -20,7 +21,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony } from '../../../core/ledger/index.ts'
 import { published } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
-import { agreeOn, declaring, RELEASE } from '../../support/ledger/endings.ts'
+import { agreeOn, CANCEL, declaring, RELEASE } from '../../support/ledger/endings.ts'
 import {
   aChain,
   aDecryption,
@@ -147,6 +148,21 @@ describe('the tasks of an election', () => {
       return dueTasks(aSituation(chain, { voters: 3 })).map(({ id }) => id)
     })
     assert.deepEqual(due, [['totals'], ['provisional', 'declare']])
+  })
+
+  it('ask to delete the personal data of a cancelled or abandoned election', () => {
+    for (const isCancelled of [true, false]) {
+      const chain = aChain()
+      const signRoll = published(chain, DRAFT)
+      if (isCancelled) {
+        extend(chain, [signRoll(1), signRoll(2)])
+        agreeOn(chain, DRAFT.uuid, CANCEL)
+      } else extend(chain, [], DRAFT.opensAt)
+      const dueAt = (now: number, isPutAway = false): boolean =>
+        dueTasks(aSituation(chain, { isPutAway }, { now })).some(({ id }) => id === 'put-away')
+      const day = DRAFT.closesAt + CONTEST_MS
+      assert.deepEqual([dueAt(day - 1), dueAt(day), dueAt(day, true)], [false, true, false])
+    }
   })
 
   it('ask for no other signatures if one registrar is enough', () => {

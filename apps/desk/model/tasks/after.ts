@@ -1,6 +1,5 @@
 /** The tasks after the vote. */
 
-import { isPastMeeting } from '../../../../client/changes/index.ts'
 import {
   type ElectionWithCeremony,
   mayHoldForWeights,
@@ -17,6 +16,7 @@ import {
   hasCountBegun,
   hasEndedWithoutResult,
   hasResult,
+  isBeforeCount,
   isRoster,
   lacksRequiredPaperTotals,
   missingDecryptions,
@@ -125,11 +125,11 @@ const putAway: TaskRule = (snapshot) => {
   const { slowest, files, now } = snapshot
   if (!files.hasDraft && !isRegistrar(snapshot)) return undefined
   const record = slowest?.record
-  if (record === undefined || !(hasCountBegun(record) || isPastMeeting(record)))
+  if (record === undefined || isBeforeCount(record))
     return blocked('put-away', awaitsCount(record) ? 'no-result' : 'not-closed')
 
-  // The voters' data must be deleted even if the result never becomes final. So wait for that only until
-  // `CONTEST_MS` after voting closes.
+  // The voters' data must be deleted even if the result never becomes final, or the election was cancelled. So
+  // wait only until `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {
     if (!hasResult(record) && !isRoster(record)) return blocked('put-away', 'no-result')
     if (

@@ -1,4 +1,9 @@
-/** Tells the kinds of files that the end of a vote leaves, and reads the desk's dossier. All input is hostile. */
+/**
+ * Tells the kinds of files that the end of a vote leaves, and reads the desk's dossier. All input is hostile.
+ *
+ * Remaining risks: a crafted zip can give another program other files than those that its directory lists here.
+ * So only the result that `psephos verify` prints is proved, and an unpacked declaration needs its own check.
+ */
 import { type CodedError, ok, type Result, reasonOf, refuse } from '../../core/base/index.ts'
 import type { ByteSource } from '../../core/election/index.ts'
 

@@ -4,6 +4,7 @@
  */
 
 import { statSync } from 'node:fs'
+import { shell } from '../../../core/base/index.ts'
 import {
   openArchives,
   requireKind,
@@ -42,6 +43,13 @@ export async function runAudit(file: string, options: AuditOptions, context: Com
     else if (checks.filter(({ ok }) => !ok).length > 1) context.say(inPipe(auditText(audit)))
     audits.push(audit)
   }
+
+  if (isDossier)
+    context.say(
+      '',
+      "Only the archives were checked, and not the dossier's reports, tables or declaration.",
+      `To check the declaration: ${shell`psephos verify ${file} --genesis genesis.json`}`,
+    )
 
   const members = audits.map(({ summary }) => summary)
   context.end(members.length > 1 ? { ok: members.every(({ ok }) => ok), members } : members[0]!)

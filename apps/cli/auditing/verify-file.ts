@@ -128,6 +128,7 @@ export async function runVerifyFile(
       ...describeUnchecked(unchecked),
     )
 
+  const unproved = [...unchecked, ...matched.flatMap(({ name, record }) => (record ? [] : name))]
   context.end({
     ok: !forged,
     declaration: main.name,
@@ -135,7 +136,7 @@ export async function runVerifyFile(
     isVerdictCorrected,
     results: views,
     archives: archivesJson(matched),
-    ...(unchecked.length > 0 && { unchecked }),
+    ...(unproved.length > 0 && { unchecked: unproved }),
   })
   if (forged)
     throw new OfficeError(

@@ -239,6 +239,7 @@ async function verifyDownloads(
   }
   const audited = succeeded(await runCommand(['audit', dossier]))
   assert.equal(audited.match(/All checks passed: 3 ballots/g)?.length, uuids.length)
+  assert.match(audited, /Only the archives were checked/)
   assert.match((await offline(desk, 'verify', report)).stderr, /wrong-file: .* is a report.*name a dossier/)
   assert.match(
     (await runCommand(['audit', declaration])).stderr,
@@ -294,6 +295,9 @@ async function verifyForgeries(desk: DeskScene, dossier: string, other: string):
     [{ 'declaration.html': declaration!, 'election.bel': files['2/election.bel']! }, undefined],
   ] as const)
     assert.equal(await codeOf(content), code)
+  assert.equal(await codeOf({ ...files, '9/election.bel': stranger }), undefined)
+  const added = JSON.parse((await offline(desk, 'verify', pathIn(desk, 'copy.zip'), '--json')).stdout)
+  assert.match(added.unchecked.at(-1), /9\/election\.bel$/)
   assert.equal(await codeOf(undeclared, '--peer', desk.peer), undefined)
   assert.equal(await codeOf({ ...undeclared, '2/election.bel': archive }, '--peer', desk.peer), 'other-board')
   assert.match(

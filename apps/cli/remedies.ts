@@ -28,6 +28,8 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'show-turnout': "psephos meeting show --json has each motion's turnout",
   'repeat-draft': 'To do so, repeat psephos election draft with the same file',
   'save-unencrypted': 'At that desk, open the task "Pass on the register", and save the unencrypted files',
+  'verify-declaration': ({ path }) =>
+    shell`To check the declaration: psephos verify ${String(path)} --genesis genesis.json`,
   // Lists
   'choose-encoding': ({ spellings }) =>
     'For a list of voters or ballots, you can name the encoding instead: ' +

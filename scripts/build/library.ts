@@ -2,7 +2,7 @@
  * Bundles the library's entry points (`exports` in package.json) and their dependencies into
  * `dist/library/node/` and `dist/library/browser/`. All entry points for a platform share one copy of each
  * module, so that a value created by one entry point can be passed to any other. `program.ts` bundles
- * `psephos/office`.
+ * `psephos/office`. Each platform has its own entry points, so that the library need not detect it.
  */
 
 import { mkdir, readFile, writeFile } from 'node:fs/promises'

@@ -3,6 +3,10 @@
  * The file names of these assets contain a hash of their content. The build is reproducible on any machine
  * and in any directory. `manifest.json` names the release and lists the files' hashes, so that anybody can
  * check the files that a server delivers.
+ *
+ * A plain vote loads four files, and a fifth for a language other than English, because a request costs a node more
+ * than its bytes. So the page contains its style and icon, and `site.json` contains the genesis file. The content
+ * security policy allows that style by its hash, and pictures in `data:` addresses.
  */
 import { createHash } from 'node:crypto'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'

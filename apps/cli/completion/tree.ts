@@ -1,4 +1,9 @@
-/** Describes what the Tab key can complete in each command, in the same way for all shells. */
+/**
+ * Describes what the Tab key can complete in each command, in the same way for all shells.
+ *
+ * The scripts contain all commands. Of the libraries for commander, `@bomb.sh/tab` starts Node.js at each press of
+ * Tab, and `@gutenye/commander-completion-carapace` needs another program.
+ */
 import { type Argument, type Command, Help, type Option } from 'commander'
 
 /** The value of an option or an argument. Tab offers nothing for the kind `text`. */

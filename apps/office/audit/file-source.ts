@@ -10,6 +10,7 @@ import {
 } from '../../../client/archive/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { type ByteSource, createReadAhead } from '../../../core/election/audit/index.ts'
+import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../base/error.ts'
 import { readInput, unreadable } from '../base/files/read-write.ts'
 import { oneLine } from '../base/format/text.ts'
@@ -31,11 +32,14 @@ export function requireKind(path: string, file: ByteSource, ...wanted: readonly 
   const names = wanted.map((one) => KIND_NAMES[one]).join(' or ')
   const advice = {
     dossier: '. Unpack the dossier to get its election.bel',
-    declaration: `. To check the declaration: ${shell`psephos verify ${path} --genesis genesis.json`}`,
+    declaration: '',
     report: '. A report has no proof of its own',
     archive: '',
   }
-  throw new OfficeError('wrong-file', `${path} is ${KIND_NAMES[kind]}; name ${names}${advice[kind]}`)
+  const remedy = kind === 'declaration' ? 'verify-declaration' : undefined
+  throw new Refusal('wrong-file', `${path} is ${KIND_NAMES[kind]}; name ${names}${advice[kind]}`, remedy, {
+    path,
+  })
 }
 
 const KIND_NAMES: Readonly<Record<FileKind, string>> = {

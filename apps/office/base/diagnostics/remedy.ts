@@ -19,6 +19,7 @@ export type Remedy =
   | 'show-turnout'
   | 'repeat-draft'
   | 'save-unencrypted'
+  | 'verify-declaration'
   // Lists
   | 'choose-encoding'
   | 'choose-sheet'

@@ -1,7 +1,8 @@
 /**
  * Reads, changes and replaces a file, so that no change is lost if several tasks or processes do so at once.
  *
- * Node.js has no file locks, and the desk's download has no native code. So a writer takes these steps:
+ * Node.js has no file locks, and the desk's download has no native code. Libraries such as `proper-lockfile`
+ * can let two writers in after a stale lock. So a writer takes these steps:
  * 1. It creates a *claim*: an empty file with a unique name, in the same directory.
  * 2. It lists the directory. If it sees another claim, it deletes its own, waits, and begins again.
  * 3. It reads the file, writes the new content into its claim, and renames the claim to the file.

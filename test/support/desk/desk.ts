@@ -42,6 +42,8 @@ export interface DeskReply {
   readonly bytes: Uint8Array
   /** The page that was shown in the end, relative to the others. */
   readonly page: string
+  /** Whether a progress page came first. */
+  readonly hasWaited?: true
 }
 
 /** Pages that are no part of the desk: letters and reports to print, and the voters' page. */
@@ -121,7 +123,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const reply = await follow(await watch.get(page, get), page)
     if (reply.status !== 202) return reply
     await wait(LOOK_MS)
-    return open(address, page)
+    return { ...(await open(address, page)), hasWaited: true }
   }
   const post: DeskBrowser['send'] = async (page, fields) => {
     const data = new FormData()

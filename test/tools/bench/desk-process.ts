@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline'
 import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
-import { aBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
 import { privateKeyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { cpuMsOf, PSEPHOS } from './daemons.ts'
 
@@ -28,22 +28,28 @@ export async function makeFolder(
   return folder
 }
 
-/** Starts a desk, and returns a page with the desk's processor time for it. */
-export async function measurePage(
+/** Runs `use` while a desk runs. */
+export async function withDesk<T>(
   folder: string,
-  path: string,
-): Promise<DeskReply & { readonly cpuMs: number }> {
+  use: (browser: DeskBrowser, pid: number) => Promise<T>,
+): Promise<T> {
   const [command = '', ...args] = PSEPHOS
   const child = spawn(command, [...args, 'desk', folder, '--json'], { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
     const [line] = (await once(createInterface({ input: child.stdout }), 'line')) as [string]
-    const browser = await aBrowser((JSON.parse(line) as { url: string }).url)
-    const before = await cpuMsOf(child.pid!)
-    const reply = await browser.open(path)
-    if (reply.status !== 200) throw new Error(`${path}: ${reply.text}`)
-    return { ...reply, cpuMs: (await cpuMsOf(child.pid!)) - before }
+    return await use(await aBrowser((JSON.parse(line) as { url: string }).url), child.pid!)
   } finally {
     const ended = once(child, 'exit')
     if (child.kill('SIGINT')) await ended
   }
+}
+
+/** Starts a desk, and returns a page with the desk's processor time for it. */
+export function measurePage(folder: string, path: string): Promise<DeskReply & { readonly cpuMs: number }> {
+  return withDesk(folder, async (browser, pid) => {
+    const before = await cpuMsOf(pid)
+    const reply = await browser.open(path)
+    if (reply.status !== 200) throw new Error(`${path}: ${reply.text}`)
+    return { ...reply, cpuMs: (await cpuMsOf(pid)) - before }
+  })
 }

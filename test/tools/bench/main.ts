@@ -103,6 +103,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { voters: 140_000, rounds: 3 },
     load: () => import('./strikes.ts'),
   },
+  doors: {
+    what: 'each command, page and call of an election with --voters, a tenth and a hundredth of them',
+    options: { voters: 50_000 },
+    load: () => import('./doors.ts'),
+  },
   validators: {
     what: 'what a block costs each of many daemons, beside four daemons',
     options: { validators: 10, seconds: 15 },

@@ -129,7 +129,7 @@ async function make(directory: string, voters: number): Promise<StrikeNetwork> {
 }
 
 /** Returns one of about 760,000 names, by a hash of the index. */
-function nameOf(index: number): string {
+export function nameOf(index: number): string {
   const hash = Math.imul(index + 1, 0x9e3779b1) >>> 0
   const spell = (from: number, count: number): string =>
     Array.from({ length: count }, (_, i) => SYLLABLES[Math.floor(hash / 15 ** (from + i)) % 15])

@@ -1,0 +1,89 @@
+/**
+ * The processor time and memory of each step of one election (`doors-election.ts`), with `--voters`, and before that
+ * with a tenth and a hundredth of them if these are at least 500. Each figure's reference is the next smaller size.
+ *
+ * A step's time is that of its process and of the validator together. Its memory is the peak of its process during
+ * the step; for an HTTP route, that is the validator. A command and a library call start a process of their own.
+ */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { residentMemory } from './daemons.ts'
+import { holdElection, type Stopwatch } from './doors-election.ts'
+import type { Used } from './measured.ts'
+import type { BenchOptions, BenchReporter } from './report.ts'
+
+/** With fewer voters, the weights of the few online ballots could show a vote, and the release is refused. */
+const VOTERS_MIN = 500
+
+interface Step extends Used {
+  readonly voters: number
+}
+
+export async function run(report: BenchReporter, { voters: most }: BenchOptions): Promise<void> {
+  const smaller = [most / 100, most / 10].map(Math.round).filter((voters) => voters >= VOTERS_MIN)
+  const steps = new Map<string, readonly Step[]>()
+
+  for (const voters of [...smaller, most])
+    await holdElection(voters, (node) =>
+      createStopwatch(node, (name, used, notes) => {
+        const earlier = steps.get(name) ?? []
+        steps.set(name, [...earlier, { ...used, voters }])
+        const [first, last] = [earlier[0], earlier.at(-1)]
+        const growth = first !== last && `${(used.cpuMs / first!.cpuMs).toFixed(1)} x ${first!.voters} voters`
+        report(`doors.${voters}.${name}.time`, used.cpuMs, 'ms of processor', {
+          ...(last && { against: [`${last.voters} voters`, last.cpuMs] }),
+          note: [growth, ...notes].filter(Boolean).join('; '),
+        })
+        report(`doors.${voters}.${name}.memory`, used.peak, 'MB', {
+          ...(last && { against: [`${last.voters} voters`, last.peak] }),
+        })
+      }),
+    )
+}
+
+function createStopwatch(
+  node: number,
+  record: (name: string, used: Used, notes: readonly (string | false)[]) => void,
+): Stopwatch {
+  return {
+    async child(name, work) {
+      const before = exactCpuMsOf(node)
+      const ended = await work()
+      const nodeMs = exactCpuMsOf(node) - before
+      record(name, { ...ended, cpuMs: ended.cpuMs + nodeMs }, [`validator: ${nodeMs.toFixed(0)} ms`])
+      return ended.answer
+    },
+
+    async server(name, pid, work) {
+      // Linux then measures the peak anew.
+      writeFileSync(`/proc/${pid}/clear_refs`, '5')
+      const [ownBefore, nodeBefore] = [exactCpuMsOf(pid), exactCpuMsOf(node)]
+      const answer = await work()
+      const nodeMs = pid === node ? 0 : exactCpuMsOf(node) - nodeBefore
+      const used = { cpuMs: exactCpuMsOf(pid) - ownBefore + nodeMs, peak: (await residentMemory(pid)).peak }
+      record(name, used, [
+        pid !== node && `validator: ${nodeMs.toFixed(0)} ms`,
+        'hasWaited' in answer && 'shows progress',
+      ])
+      return answer
+    },
+  }
+}
+
+/** The last reading of each process's threads, so that a thread still counts after its end. */
+const threadTimes = new Map<number, Map<string, number>>()
+
+/** Unlike `cpuMsOf`, which counts in steps of 10 ms, suits a single page. */
+function exactCpuMsOf(pid: number): number {
+  const times = threadTimes.get(pid) ?? new Map<string, number>()
+  threadTimes.set(pid, times)
+  for (const thread of readdirSync(`/proc/${pid}/task`))
+    try {
+      times.set(
+        thread,
+        Number.parseFloat(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8')) / 1e6,
+      )
+    } catch {
+      // The thread has just ended.
+    }
+  return [...times.values()].reduce((sum, ms) => sum + ms)
+}

@@ -233,6 +233,20 @@ function drawReturnCodes(album: Album): Promise<void> {
   )
 }
 
+function drawPaperTotals(album: Album): Promise<void> {
+  return withSpares(
+    async (scene) => {
+      const { uuid: election, browser, chain } = scene
+      await bringList(browser, election, LIST)
+      await signRoll(scene)
+      scene.open()
+      closeElection(chain, election)
+      await album.open(await scene.restart(), `totals?election=${election}`)
+    },
+    { paper: true },
+  )
+}
+
 function drawEnrolment(album: Album): Promise<void> {
   return withEnrolmentClerk({ access: 'hidden' }, ({ browser, place }) =>
     album.openAll(browser, place.election, ['election', 'enrolment', 'missing', 'exchanged']),
@@ -265,6 +279,7 @@ const SCENES = [
   drawDrafts,
   drawOneElection,
   drawReturnCodes,
+  drawPaperTotals,
   drawBallotPapers,
   drawShortPaper,
   drawMeeting,

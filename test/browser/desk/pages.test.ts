@@ -86,7 +86,13 @@ describe('the pages of the desk', () => {
       const typist = new Typist(browser)
       const visits = planVisits(await drawPages(typist))
       site = await serveVisits(visits)
-      for (const control of ['draft paste-', 'voters pasted', 'letters page', 'mail-server host'])
+      for (const control of [
+        'draft paste-',
+        'voters pasted',
+        'letters page',
+        'mail-server host',
+        'totals ballots',
+      ])
         assert.ok(typist.tried.has(control), control)
 
       const page = await browser.newPage({ viewport: { width: 360, height: 800 }, reducedMotion: 'reduce' })

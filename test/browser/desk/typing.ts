@@ -50,7 +50,8 @@ export class Typist {
       })
 
       for (const [name, { value, isKept }] of Object.entries(typed)) {
-        const expected = isKept ? value : before[name]?.value
+        // A password's field may have been out of sight before.
+        const expected = isKept ? value : (before[name]?.value ?? '')
         if (after[name]?.value !== expected)
           this.faults.push(`${address}: ${name} has "${after[name]?.value}" instead of "${expected}"`)
       }

@@ -194,6 +194,11 @@ export const API_QUEUES = {
 } as const
 /** Maximum number of listeners to `api/events`. At the limit, a newcomer displaces one of the host that has most. */
 export const LISTENERS = { atOnce: 2048, atOncePerHost: 64, waiting: 0, waitingPerHost: 0 } as const
+/**
+ * Maximum number of listeners that are woken at once, and the pause after them. Their thread also serves the voters,
+ * and needs about 30 ms for a thousand writes. A round of all listeners takes 0.4 seconds.
+ */
+export const LISTENER_TURN = { listeners: 40, pauseMs: 8 } as const
 /** How long a listener gets nothing at most: less than `silenceMs`, and than the time limits of proxies. */
 export const LISTENER_PING_MS = 20_000
 /** Maximum number of past events that are sent to a listener before it has read the earlier ones. */

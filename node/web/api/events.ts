@@ -20,7 +20,7 @@ import {
 import { RequestQueue } from '../../system/request-queue.ts'
 import type { HttpCall } from '../connections/call.ts'
 import { DATA_HEADERS } from '../headers.ts'
-import { LISTENER_PART_EVENTS, LISTENER_PING_MS, LISTENERS, RETRY_AFTER_S } from '../limits.ts'
+import { LISTENER_PART_EVENTS, LISTENER_PING_MS, LISTENER_TURN, LISTENERS, RETRY_AFTER_S } from '../limits.ts'
 import type { RpcOutcome } from '../rpc.ts'
 import { type ApiResponse, createErrorResponse, createUnavailableResponse } from './routes.ts'
 
@@ -51,6 +51,9 @@ export class EventStreams {
   readonly #slots = new RequestQueue(LISTENERS)
   /** Each listener's function that ends its wait. */
   readonly #listeners = new Map<HttpCall, () => void>()
+  /** The listeners that wait for their turn to get news, the earliest first. */
+  readonly #due = new Set<HttpCall>()
+  #nextTurn: NodeJS.Timeout | undefined
   readonly #log: EventBatch['events'][number][] = []
   /** The present turnouts, with the number of the read that brought each. */
   #turnouts = new Map<NamedEvent<NetworkEvent>, number>()
@@ -144,7 +147,21 @@ export class EventStreams {
   }
 
   #wakeListeners(): void {
-    for (const wake of this.#listeners.values()) wake()
+    for (const call of this.#listeners.keys()) this.#due.add(call)
+    if (this.#nextTurn === undefined) this.#wakeFirstDue()
+  }
+
+  /** Wakes a few listeners. Each gets all its news at once, so more blocks cause no more writes. */
+  #wakeFirstDue(): void {
+    const { listeners, pauseMs } = LISTENER_TURN
+    this.#nextTurn = this.#due.size > 0 ? setTimeout(() => this.#wakeFirstDue(), pauseMs).unref() : undefined
+
+    let woken = 0
+    for (const call of this.#due) {
+      if (woken++ === listeners) break
+      this.#due.delete(call)
+      this.#listeners.get(call)?.()
+    }
   }
 
   async *#listen(call: HttpCall, { after, wants }: EventSelection): AsyncGenerator<Uint8Array> {

@@ -9,7 +9,7 @@ import { createEventFeed, type EventFeed } from '../../../client/records/event-f
 import type { NetworkEvent } from '../../../client/records/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { EventStreams } from '../../../node/web/api/events.ts'
-import { type ConnectionLimits, LISTENERS } from '../../../node/web/limits.ts'
+import { type ConnectionLimits, LISTENER_TURN, LISTENERS } from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { sendFile } from '../../../node/web/static.ts'
 import { RecordedChain } from '../../support/client/listeners.ts'
@@ -157,6 +157,33 @@ describe('api/events', () => {
       assert.equal((await open()).statusCode, 503)
       assert.equal((await open('', { 'x-host': 'other' })).statusCode, 200)
     })
+  })
+
+  it('writes to a few listeners in each turn of the event loop, until all have the news', async () => {
+    const { recorded, uuid, feed } = await anElection()
+    let batch = await feed.read()
+    const streams = new EventStreams(
+      { read: async () => batch },
+      toHex(recorded.chain.networkId),
+      assert.ifError,
+    )
+    const served = new Set<number>()
+    const count = 20 * LISTENER_TURN.listeners + 1
+    for (let i = 0; i < count; i++) {
+      const stream = async (_: unknown, parts: AsyncIterable<Uint8Array>): Promise<void> => {
+        for await (const part of parts) if (String(part).includes('"voted":1')) served.add(i)
+      }
+      void streams.serve(`host ${i}`, { url: '/', headers: {}, onClose() {}, stream } as never)
+    }
+
+    castVotes(recorded.chain, uuid, 0)
+    await turn()
+    batch = await feed.read()
+    streams.afterBlock()
+    for (let before = 0; before < count; before = served.size) {
+      await turn()
+      assert.ok(served.size - before < count)
+    }
   })
 
   it('takes no listener while the node cannot read its newest block', async () => {

@@ -2,9 +2,10 @@
  * Measures the listeners to events.
  *
  * - Listeners: `--voters` of them hold `api/events` at one of four daemons, with TLS, from a process of their own.
- *   Meanwhile voters cast `--rate` ballots a second at the pages of all four. The delay counts from the time of a
- *   turnout's block, which its proposer reads before the block is final. The receipts are compared with those before
- *   the listeners came and after they left. One further listener never reads, and is there throughout.
+ *   Meanwhile voters cast `--rate` ballots a second at the pages of all four. The delay counts from the time of
+ *   the first block whose turnout the listener lacked. Its proposer reads that time before the block is final.
+ *   The receipts are compared with those before the listeners came and after they left. One further listener never
+ *   reads, and is there throughout.
  * - Catching up: the bytes of all responses that a new client gets from two nodes until it has every event of
  *   `aged-network.ts`, beside the bytes of that chain's blocks. `--scale` is the network's age in percent.
  */
@@ -34,7 +35,7 @@ export async function run(report: BenchReporter, options: BenchOptions): Promise
   await runCatchUp(report, options)
 }
 
-/** Prints `events.delay`, `events.receipts`, `events.memory`, `events.stuck` and what has failed. */
+/** Prints `events.delay`, `events.receipts`, `events.cpu`, `events.memory`, `events.stuck` and what has failed. */
 export function runListeners(report: BenchReporter, options: BenchOptions): Promise<void> {
   const spare = WARM_UP_S.reduce((sum, warmUp) => sum + options.rate * (warmUp + options.seconds), 0)
   return withNetwork({ validators: 4, spare }, (network) =>
@@ -85,6 +86,10 @@ async function listen(
   report('events.receipts', during.fromDue.p95!, 'ms', {
     against: ['without listeners', (p95Before + p95After) / 2],
     note: `p95; ${Math.round(p95Before)} ms before them, ${Math.round(p95After)} ms after`,
+  })
+  report('events.cpu', during.serversMs, 'ms', {
+    against: ['without listeners', after.serversMs],
+    note: 'of all daemons, for each voter',
   })
   reportFailed(report, 'events', [before, during, after])
   report('events.memory', memory, 'MB', {

@@ -89,6 +89,15 @@ export async function loadEdits(
   return { edits, isLocked }
 }
 
+/** Forgets the edits of forms that are sent. Edits that wait for the passphrase stay, because the forms lacked them. */
+export async function forgetEdits(keeper: Keeper, forms: readonly string[]): Promise<void> {
+  const { edits, isLocked } = await loadEdits(keeper, forms)
+  await changeUnsent(
+    keeper.folder.path,
+    ({ form, name }) => forms.includes(form) && (!isLocked || edits[form]?.[name] !== undefined),
+  )
+}
+
 function stepFor(...registrars: readonly Uint8Array[]): HandoverStep {
   return { networkId: new Uint8Array(32), election: '', step: 'unsent', registrars }
 }

@@ -71,6 +71,8 @@ describe('the input of an unsent form', () => {
         page = await open('voters')
         assert.doesNotMatch(await page.content(), /Quill/)
         assert.deepEqual(await newViolationsOf(page), [])
+        // A form that is sent without the list does not erase it.
+        await press(page, 'Save')
         await press(page, 'Unlock your key', 'link')
         await page.locator('#passphrase').fill(PASSPHRASE)
         await press(page, 'Continue')

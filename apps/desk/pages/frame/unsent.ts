@@ -1,7 +1,6 @@
 /** Passes the edits of unsent forms between `keep-input.ts` in the browser and `model/unsent.ts`. */
 import { html } from '../../../office/base/index.ts'
-import { type FormEdits, keepEdits, loadEdits, takeTurn } from '../../model/unsent.ts'
-import { changeUnsent } from '../../store/unsent.ts'
+import { type FormEdits, forgetEdits, keepEdits, loadEdits, takeTurn } from '../../model/unsent.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo, type PageResponse } from '../page.ts'
 import { block, link, paragraph, stack } from './components.ts'
@@ -19,7 +18,7 @@ export async function takeEdits(request: DeskPageRequest, form: SubmittedForm): 
  * own forms then stand for that form, too.
  */
 export async function settleEdits(
-  { folder }: DeskPageRequest,
+  request: DeskPageRequest,
   form: SubmittedForm,
   answer: PageResponse,
 ): Promise<PageResponse> {
@@ -29,7 +28,7 @@ export async function settleEdits(
 
   takeTurn(form.text('unsent-by'), Infinity)
   // The form has done its work, even if the disk is full now.
-  await changeUnsent(folder.path, (control) => sent.split(' ').includes(control.form)).catch(() => {})
+  await forgetEdits(request, sent.split(' ')).catch(() => {})
   return answer
 }
 

@@ -11,7 +11,7 @@ import { inEnglish, type ReportLocale } from './locale.ts'
 export function checksSection(audit: AuditReport, locale: ReportLocale): Html {
   const t = locale.texts.checks
   const { what, outcome } = locale.results.recount
-  return html`<p><strong>${outcomeText(audit, locale)}</strong> ${t.story({ ballots: audit.ballots })}</p>
+  return html`<p><strong>${outcomeText(audit, locale)}</strong> ${t.story}</p>
     <table class="checks"><caption>${t.caption}</caption>
     <thead><tr><th scope="col">${t.number}</th><th scope="col">${what}</th><th scope="col">${outcome}</th></tr></thead>
     <tbody>${audit.checks.map((check) => checkRow(check, locale))}</tbody></table>`

@@ -195,7 +195,8 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
   const canAdd =
     isRegistrar(snapshot) && records.some((record) => takesVoterChanges(record) && givesCodes(record))
   const hasOwnRegister = isRegistrar(snapshot) && acceptedRoll !== undefined && acceptedRoll === files.roll
-  const mayList = hasOwnRegister && hasCountBegun(snapshot.slowest?.record)
+  const mayList =
+    hasOwnRegister && files.safekeeping?.register !== 'deleted' && hasCountBegun(snapshot.slowest?.record)
 
   return [
     canAdd && paragraph(link(`${linkTo('spares', uuid)}#person`, texts.spares.add)),

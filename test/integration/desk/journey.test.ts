@@ -194,7 +194,10 @@ async function holdMeeting([desk]: Desks, roster: string, skipTo: SkipTo): Promi
   assert.doesNotMatch(shown(await browser.open('elections')), /Cancelled/)
   for (const text of told) {
     assert.match(text, /Counted motions stand/)
-    assert.doesNotMatch(text, /No ballot|Cancel(led|lation)|none counting|(:|phase) +cancelled/)
+    assert.doesNotMatch(
+      text,
+      /No ballot|Tell the voters|Cancel(led|lation)|none counting|(:|phase) +cancelled/,
+    )
   }
   return { lists: [roster], uuids: [uuid] }
 }
@@ -252,6 +255,7 @@ async function deleteData({ folder }: DeskScene, browser: DeskBrowser, { lists }
   await browser.send('put-away', { election: lists[0]!, does: 'archived' })
   for (const election of lists) {
     for (const what of ['codes', 'register', 'lists']) await browser.send('destroy', { election, what })
+    assert.doesNotMatch((await browser.open(`all-voters?election=${election}`)).text, /href="attendance/)
     const left = readdirSync(join(folder, 'elections', election), { recursive: true, encoding: 'utf8' })
     assert.deepEqual(
       left.filter((name) => /voters|credentials\.|register/.test(name)),

@@ -16,7 +16,7 @@ import {
   planMotion,
   viewMotionRequests,
 } from '../../../office/acts/index.ts'
-import { say, userText } from '../../../office/base/index.ts'
+import { html, say, userText } from '../../../office/base/index.ts'
 import { requestsOf } from '../../../office/network/index.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/index.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
@@ -100,7 +100,7 @@ async function drawMeeting(
   const above = [
     network!.silentSince !== undefined && panel(texts.errors['no-peer']),
     workReport(request, pageUrl),
-    isOver && paragraph(hall.over),
+    isOver ? paragraph(hall.over) : drawEndRequest(request, meeting),
     motion && [
       heading(`${hall.motion({ number: motion.number })} · ${stages[motion.stage]}`),
       await drawMotion(texts, motion),
@@ -130,6 +130,15 @@ async function drawMeeting(
       await moreLinks(request, meeting),
     ],
   }
+}
+
+/** Leads to a request to end the meeting, because the other registrars stay on this page. */
+function drawEndRequest({ texts, now }: DeskPageRequest, meeting: MeetingProceedings): PageContent {
+  const { record } = meeting.roster
+  const requests = requestsOf([record], now, [record, ...recordsIn(meeting.motions)])
+  if (!requests.some(({ asked, missing }) => asked?.change.kind === 'cancel' && missing > 0)) return undefined
+  const end = link(linkIn(meeting, 'changes'), translate(say.request.acts.end, texts.tag))
+  return panel(html`${texts.plans.requests}: ${end}`)
 }
 
 /** Asks for what the clerk must give once: the passphrase, and then the file of the motions. */

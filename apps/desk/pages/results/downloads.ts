@@ -8,7 +8,7 @@ import {
   type ElectionGroup,
 } from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
-import { closingOf } from '../../../../core/ledger/index.ts'
+import { closingOf, membershipOf } from '../../../../core/ledger/index.ts'
 import { streamZip } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {
@@ -88,7 +88,7 @@ export async function drawDownloads(
   ]
 }
 
-/** Collects the public files. Each election of a poll or series has a numbered folder. */
+/** Collects the public files. Each election of a poll or series has a numbered folder, and a motion keeps its number. */
 async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<readonly PublicFile[]> {
   const { texts } = request
   const { group, counted } = vote
@@ -104,7 +104,8 @@ async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<
       ...(await tablesOf(await loadFigures(part.folder, part.record))),
       ...(group ? await findOnDisk({ 'report.html': fileIn(part.folder.path, 'report.html') }) : []),
     ]
-    files.push(...own.map((file) => (group ? { ...file, name: `${i + 1}/${file.name}` } : file)))
+    const number = group?.kind === 'meeting' ? membershipOf(part.record)!.number : i + 1
+    files.push(...own.map((file) => (group ? { ...file, name: `${number}/${file.name}` } : file)))
   }
   if (group?.kind !== 'poll') return files
 

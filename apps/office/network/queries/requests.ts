@@ -15,9 +15,11 @@ import {
   findNamedCodeMaker,
   findRegistrarActError,
   hasEnded,
+  hasResult,
   isBeforeClosing,
   isDraft,
   isMeetingMotion,
+  isRoster,
   lacksCodeMakerRollSignature,
   lacksRequiredPaperTotals,
   lacksReturnKey,
@@ -178,7 +180,7 @@ function listChangeRequests(
     record,
     asked,
     ...signaturesOf(record, signers, requestDeadline(asked, [record])),
-    follows: followUpOf(record, asked.change),
+    follows: followUpOf(record, asked.change, group),
   })
 
   return [
@@ -251,10 +253,16 @@ function listDueActs(
   return (['totals', 'release', 'declare'] as const).filter((kind) => isDue[kind])
 }
 
-function followUpOf(record: ElectionRecord, change: PlanChange): SignatureRequest['follows'] {
+function followUpOf(
+  record: ElectionRecord,
+  change: PlanChange,
+  group: readonly ElectionRecord[],
+): SignatureRequest['follows'] {
   // The hall follows the motions by itself, and the meeting's roster has the same changes of voters.
   if (isMeetingMotion(record)) return undefined
   if ('spare' in change) return 'spare-letter'
+  // Members need no notice of the end of a meeting in which they have voted.
+  if (change.kind === 'cancel' && isRoster(record) && group.some(hasResult)) return undefined
   // An election without a roll has no voters yet.
   return record.roll && ['move', 'cancel', 'withdraw'].includes(change.kind) ? 'tell-voters' : undefined
 }

@@ -99,7 +99,7 @@ describe('a meeting at the desk', () => {
   )
 
   it(
-    'takes a motion whose majority counts abstentions',
+    'takes a motion whose majority counts abstentions, but no quorum above the members',
     atAMeeting(async (scene) => {
       const { browser, roster, sees } = scene
       await takeSeat(scene)
@@ -107,6 +107,9 @@ describe('a meeting at the desk', () => {
       const base = { 'majority-1-1-base': 'of valid votes', 'majority-1-1-abstentions': 'yes' }
       const share = { 'majority-1-1': 'typedMoreThan', 'majority-1-1-amount': '1/2' }
       const fields = { ...empty, ...share, ...base, question: 'Raise the dues?' }
+      const quorum = { quorum: 'typedNumber', 'quorum-amount': '5' }
+      const refused = await browser.send('motion', { ...fields, ...quorum })
+      assert.match(refused.text, /The quorum is 5, but all voters together reach only 4/)
       const { status, text } = await browser.send('motion', fields)
       assert.notEqual(status, 422, /<main.*/s.exec(text)?.[0])
       await sees(/also counting abstentions/)
@@ -115,7 +118,7 @@ describe('a meeting at the desk', () => {
 
   it(
     'ends together with a motion, unless that has opened since the first signature',
-    atAMeeting(async ({ id, roster, browser, word, act, run, path, record }) => {
+    atAMeeting(async ({ id, roster, browser, sees, word, act, run, path, record }) => {
       const end = (reason: string) =>
         run('meeting', 'end', id, '--reason', reason, '--key', path('registrar 1.key'), '--yes')
       await word('Raise the dues?')
@@ -131,6 +134,7 @@ describe('a meeting at the desk', () => {
       await word('Sell the boat?')
       const asked = await end('Fire')
       assert.equal(asked.exitCode, 0, asked.stderr)
+      await sees(/not yet in force: <a [^>]*>End the meeting/)
       const preview = await browser.send('change', { election: roster, act: 'end', reason: 'Fire' })
       assert.match(preview.text, /Applies to.*Sell the boat/s)
       const { text } = await browser.sign(preview)

@@ -100,7 +100,7 @@ describe('the review of a draft', () => {
       await review(scene, ORIGINAL)
       await bringList(scene.browser, ORIGINAL, 'Name\nAda\nBen\nCy\n')
       const refused = await review(scene, ORIGINAL, { quorum: 'at least 4 voters' })
-      assert.match(refused.text, /The quorum is 4, but the list has only 3 voters/)
+      assert.match(refused.text, /class="panel".*The quorum is 4, but all voters together reach only 3/s)
       assert.doesNotMatch(refused.text, /name="plan"/)
 
       const { text } = await review(scene, ORIGINAL, { questions, quorum: 'at least 3 voters' })

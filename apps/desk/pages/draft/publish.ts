@@ -20,7 +20,7 @@ import { draftDocumentLink } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { rulesLink } from '../elections/rules.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, IN_ENGLISH, list, type PageContent, paragraph } from '../frame/components.ts'
+import { details, IN_ENGLISH, largePanel, list, type PageContent, paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { goToPage, linkLine, linkToPage, submitRow } from '../frame/patterns.ts'
@@ -109,12 +109,12 @@ function checkMinimum({ content }: PublicationPlan, voters = Infinity): readonly
 
 export function drawRejection(
   texts: Texts,
-  { obstacle, detail }: Pick<ExchangePlanRejection, 'obstacle' | 'detail'>,
+  { obstacle, detail, words }: Pick<ExchangePlanRejection, 'obstacle' | 'detail' | 'words'>,
 ): PageContent {
+  if (words) return largePanel(drawMessage(texts, words))
   const reason = paragraph(texts.reasons.draft[obstacle ?? 'other'])
   const exact = paragraph(detail, { ...IN_ENGLISH, class: 'exact' })
-  // The network knows no list of voters, and would take such a quorum.
-  return [obstacle !== 'quorum' && paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
+  return [paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
 }
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */

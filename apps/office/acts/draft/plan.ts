@@ -180,9 +180,11 @@ function findQuorumFault(
   if (listed === undefined || poll) return undefined
   const places = papers && list && allot(papers.series, list).places
   return content.drafts
-    .map((draft, i) =>
-      checkQuorum(rulesIn(draft), places?.[i]?.map((k) => listed[k]!) ?? listed, listedScale),
-    )
+    .map((draft, i) => {
+      const weights = places?.[i]?.map((k) => listed[k]!) ?? listed
+      const totalWeight = weights.reduce((sum, weight) => sum + weight, 0n)
+      return checkQuorum(rulesIn(draft), { voters: weights.length, totalWeight }, listedScale)
+    })
     .find((check) => !check.ok)
 }
 

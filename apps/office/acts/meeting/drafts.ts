@@ -20,6 +20,7 @@ import {
   companionOf,
   draftedAt,
   type ElectionRecord,
+  eligibleOf,
   memberUuid,
   provisionsOf,
   seriesId,
@@ -29,6 +30,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { readDraft } from '../../importing/drafts/draft-file.ts'
+import { checkQuorum } from '../../importing/drafts/eligible.ts'
 import { readRuled } from '../../importing/drafts/rules.ts'
 import { MEETING_FIELDS } from '../../importing/drafts/schema.ts'
 import { attachCompanion } from '../../importing/drafts/translations.ts'
@@ -120,6 +122,8 @@ export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWor
       weightScale: companionOf(record).rules?.weightScale,
     }),
   )
+  const members = eligibleOf(record)
+  if (members) orFail(checkQuorum(rules, members, BigInt(rules?.weightScale ?? 1)))
 
   const draft = {
     ...buildDraftWithCurrentOfficers(record),

@@ -8,9 +8,8 @@ import { type CodedError, ok, type Result, refuse } from '../../../../core/base/
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { Refusal, type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import type { ExchangeFields } from './exchange-field.ts'
-import type { ExchangePlanRejection } from './exchange-plan.ts'
 import { writtenVotes } from './shares.ts'
 
 /** Returns `eligible` for a list of voters, whose weights are multiplied by `scale`. */
@@ -66,7 +65,7 @@ export function checkEligible(
 export function requireEligible(
   record: ElectionRecord,
   listed: readonly bigint[] = [],
-  refusal?: Refusal,
+  error?: Refusal,
 ): void {
   const { rules } = companionOf(record)
   if (record.roll !== undefined || rules === undefined || !dependsOnEligible(rules)) return
@@ -75,32 +74,27 @@ export function requireEligible(
   const { questions, quorum } = rules
   const countsWeight = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
   if (eligible && eligible.people >= listed.length && (!countsWeight || eligible.weight >= weight)) return
-  throw refusal ?? new Refusal('eligible-missing', say.eligibleUnstated)
+  throw error ?? new Refusal('eligible-missing', say.eligibleUnstated)
 }
 
 function hasWeights({ weights = [] }: ExchangeFields): boolean {
   return (Array.isArray(weights) ? weights : Object.keys(weights)).some((weight) => Number(weight) !== 1)
 }
 
-/** Refuses a fixed quorum that all these voters together cannot reach. Their weights are multiplied by `scale`. */
+/** Refuses a fixed quorum that all voters of a roll together cannot reach. Its weight is multiplied by `scale`. */
 export function checkQuorum(
   rules: ElectionRules | undefined,
-  listed: readonly bigint[],
+  { voters, totalWeight }: { readonly voters: number; readonly totalWeight: bigint },
   scale = 1n,
-): Result<undefined, ExchangePlanRejection> {
+): Result<undefined, RefusalData<'draft-invalid'>> {
   const { quorum, weightScale = 1, eligible } = rules ?? {}
   if (typeof quorum?.needs !== 'number') return ok(undefined)
-  const weight = Number((listed.reduce((sum, votes) => sum + votes, 0n) * BigInt(weightScale)) / scale)
   const isByWeight = quorum.counts === 'weights'
   const total = isByWeight
-    ? Math.max(weight, eligible?.weight ?? 0)
-    : Math.max(listed.length, eligible?.people ?? 0)
+    ? Math.max(Number((totalWeight * BigInt(weightScale)) / scale), eligible?.weight ?? 0)
+    : Math.max(voters, eligible?.people ?? 0)
   if (quorum.needs <= total) return ok(undefined)
 
-  const [needs, all] = [quorum.needs, total].map((votes) => writtenVotes(votes, isByWeight ? weightScale : 1))
-  const has = isByWeight
-    ? `all voters together have a weight of only ${all}`
-    : `the list has only ${all} voters`
-  const detail = `The quorum is ${needs}, but ${has}. Lower the quorum, or complete the list.`
-  return { ok: false, error: { code: 'draft-invalid', detail, obstacle: 'quorum' } }
+  const write = (votes: number): string => `${writtenVotes(votes, isByWeight ? weightScale : 1)}`
+  return refusal('draft-invalid', say.publish.highQuorum({ needs: write(quorum.needs), all: write(total) }))
 }

@@ -3,7 +3,7 @@
  * are split by weight. Each weight gets one exchange, and by default also a reserve exchange. See `core/election/exchange/exchange.ts`.
  */
 
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_TICKETS } from '../../../../core/election/index.ts'
 import {
   type ElectionDraft,
@@ -13,6 +13,7 @@ import {
   type Parameters,
   reserveFault,
 } from '../../../../core/ledger/index.ts'
+import type { RefusalData } from '../../base/diagnostics/refusal.ts'
 import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, HAND_SIGNING_MS } from '../../base/limits.ts'
 import { weightIn } from '../voters/weights.ts'
 import { readTimeField } from './draft-file.ts'
@@ -63,9 +64,9 @@ export interface ElectionWithExchange {
  * The part of a refused draft that the administrator must change. The clerk's desk uses this value to explain
  * the refusal in the clerk's language.
  */
-type Obstacle = 'weights' | 'times' | 'quorum'
+type Obstacle = 'weights' | 'times'
 
-export type ExchangePlanRejection = CodedError<'draft-invalid'> & { readonly obstacle?: Obstacle }
+export type ExchangePlanRejection = RefusalData<'draft-invalid'> & { readonly obstacle?: Obstacle }
 
 function refusePlan(obstacle: Obstacle, detail: string): Result<never, ExchangePlanRejection> {
   return { ok: false, error: { code: 'draft-invalid', detail, obstacle } }

@@ -12,7 +12,7 @@ describe('a fixed quorum with decimal weights', () => {
         for (const [amount, outcome] of [
           ['1,000', /two meanings/],
           ['1.001', /two meanings/],
-          ['500', /weight of only 1\.0000\./],
+          ['500', /together reach only 1\.0000\./],
           ['500/1000', /at least 0\.500 votes/],
         ] as const) {
           const draft = {

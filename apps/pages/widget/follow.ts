@@ -55,16 +55,18 @@ export async function follow(
 ): Promise<void> {
   let reading: WidgetReading | undefined
   let watch: ElectionWatch | undefined
+  let lastCause = ''
   signal.addEventListener('abort', () => watch?.release())
   while (!signal.aborted) {
     try {
-      if (!isUuid(id)) throw new PsephosError('unknown-election', `"${id}" is not the id of an election`)
+      if (!isUuid(id))
+        throw new PsephosError('unknown-election', `election="${id}" is not the id of an election`)
       const { reader, site } = await connectOnce(network)
       // Reads never go back, so the group is at least as new as this height.
       const genesis = await readGenesis(reader)
       const group = await unlessUnknown(readCurrentGroup(reader, id))
       if (group && organiser !== null && organiser !== toHex(allRecords(group)[0]!.administrator))
-        throw new PsephosError('unknown-election', `another organiser has drafted ${id}`)
+        throw new PsephosError('unknown-election', `organiser="${organiser}" has not drafted this election`)
       if (signal.aborted) break
       reading = { site, genesis, group }
       const isFinal = group !== undefined && !canChange(group)
@@ -81,6 +83,10 @@ export async function follow(
       const problem = classifyProblem(error)
       if (problem !== 'outage') reading = undefined
       show({ reading, problem })
+      const cause = error instanceof Error ? error.message : String(error)
+      // biome-ignore lint/suspicious/noConsole: the site's programmer needs the cause. Browsers log an outage anyway
+      if (problem !== 'outage' && cause !== lastCause) console.warn(`<psephos-result> ${id}: ${cause}`)
+      lastCause = cause
       watch?.release()
       await new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
     }

@@ -41,9 +41,9 @@ export function defineElement(loaders: TextLoaders): void {
           this.#root.replaceChildren(element('div', attributes, ...drawState(locale, state)))
       }
       void show({})
-      const network = this.getAttribute('network') ?? ''
-      const election = this.getAttribute('election') ?? ''
-      void follow({ network, election, organiser: this.getAttribute('organiser') }, signal, show)
+      const read = (name: string): string | undefined => this.getAttribute(name)?.trim()
+      const [network = '', election = ''] = [read('network'), read('election')]
+      void follow({ network, election, organiser: read('organiser') ?? null }, signal, show)
     }
 
     disconnectedCallback(): void {

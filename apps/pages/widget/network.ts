@@ -38,9 +38,13 @@ export function connectOnce(attribute: string): Promise<WidgetNetwork> {
 }
 
 async function open(attribute: string): Promise<WidgetNetwork> {
-  const [id = '', ...addresses] = attribute.trim().split(/\s+/)
+  const [id = '', ...addresses] = attribute.split(/\s+/)
   const peers = [...new Set(addresses.flatMap((address) => normaliseWebAddress(address) ?? []))]
-  if (peers.length === 0) throw new PsephosError('wrong-network', 'write network="ID ADDRESS ADDRESS…"')
+  if (!/^[0-9a-f]{64}$/.test(id) || peers.length === 0)
+    throw new PsephosError(
+      'wrong-network',
+      `network="${attribute}" needs an id of 64 hexadecimal digits, then web addresses, with spaces between them`,
+    )
 
   const stop = new AbortController()
   const timer = setTimeout(() => stop.abort(), FILES_WAIT_MS)

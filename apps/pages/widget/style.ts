@@ -3,7 +3,8 @@ import { RESULT_STYLE } from '../../../client/drawing/index.ts'
 
 /** The element's own width decides its layout, because it can stand in a narrow column. */
 export const STYLE: string = `${RESULT_STYLE.replaceAll('@media screen and', '@container')}
-:host { display: block; inline-size: 100%; container-type: inline-size }
+:host { display: block; box-sizing: border-box; inline-size: 100%; container-type: inline-size;
+  color: var(--psephos-text, inherit); background: var(--psephos-background, transparent) }
 :host([hidden]) { display: none }
 [dir] {
   --ink: currentColor; --quiet: currentColor; --border: #8a8a8a;
@@ -11,8 +12,7 @@ export const STYLE: string = `${RESULT_STYLE.replaceAll('@media screen and', '@c
   --accent: var(--psephos-accent, #2f7fc1);
   --line: var(--psephos-line, #8a8a8a80);
 }
-:host > div { color: var(--psephos-text, inherit); background: var(--paper); line-height: 1.4; text-align: start;
-  overflow-wrap: anywhere }
+:host > div { line-height: 1.4; text-align: start; overflow-wrap: anywhere }
 a { color: inherit }
 p { margin-block: 0 .35em }
 .name { font-size: 1.3em; font-weight: 700; line-height: 1.2 }

@@ -119,22 +119,34 @@ describe('<psephos-result>', () => {
       await setAttribute(page, 'lang', 'ar')
       await untilShown(page, /تحقق متصفحك.*Your browser has verified/s)
       await assertFits(page)
+      const box = await page.evaluate(`{
+        const one = document.querySelector('psephos-result')
+        one.style.cssText = 'padding: 16px; --psephos-background: rgb(1, 2, 3)'
+        Array.of(one.parentElement.offsetWidth - one.offsetWidth, getComputedStyle(one).backgroundColor)
+      }`)
+      assert.deepEqual(box, [0, 'rgb(1, 2, 3)'])
       const loaded = await page.evaluate(() => performance.getEntries().map(({ name }) => name))
       assert.equal(loaded.filter((name) => name === new URL('/genesis.json', page.url()).href).length, 1)
     })
   })
 
-  it('adds up a poll, and shows nothing of it for another organiser or network', () => {
+  it('adds up a poll, and shows nothing of it for a wrong attribute, which it names in the console', () => {
     const chain = aChain()
     return showing(chain, [aTalliedPoll(chain).id], async (page) => {
+      const assertRefused = async (name: string, value: string, cause: RegExp): Promise<void> => {
+        const logged = page.waitForEvent('console', (message) => message.type() === 'warning')
+        await setAttribute(page, name, value)
+        assert.match((await logged).text(), cause)
+        await untilShown(page, NOT_FOUND)
+      }
       await untilShown(page, /Yes\s+6\s.*No\s+3\s/s)
-      await setAttribute(page, 'organiser', toHex(keyOf('administrator 2')))
-      await untilShown(page, NOT_FOUND)
-      await setAttribute(page, 'organiser', toHex(keyOf('administrator 1')))
+      await assertRefused('organiser', toHex(keyOf('administrator 2')), /organiser="\w+" has not drafted/)
+      await setAttribute(page, 'organiser', ` ${toHex(keyOf('administrator 1'))}\n`)
       await untilShown(page, /Published by administrator 1/)
       const network = await page.locator('psephos-result').getAttribute('network')
-      await setAttribute(page, 'network', network!.replace(/^\w+/, '0'.repeat(64)))
-      await untilShown(page, NOT_FOUND)
+      await assertRefused('network', network!.replace(/^\w+/, '0'.repeat(64)), /no network with the id 0{64}/)
+      await assertRefused('network', network!.replace(/^\w+/, ''), /network=".*" needs an id/)
+      await assertRefused('election', 'Pool', /election="Pool" is not the id/)
     })
   })
 

@@ -63,14 +63,15 @@ function defineEvents(light: Command): void {
       '--after <cursor>',
       'the cursor of the last event that was handled, or "now" (default: all events)',
     )
-    .option('--election <id>', 'only the events of this election, poll or series')
+    .option('--election <id>', 'only the events of this election, poll, series or meeting')
     .option(
       '--organiser <key>',
       "only the events of the elections that this administrator's public key drafted",
     )
     .explain(`
 The client derives the events from certified state, so no peer can invent one. It downloads no ballots. The
-programmers' guide lists the types of events.`)
+types are drafted, opened, turnout, changed, closed, counted, declared, cancelled, failed, joined, left and
+upgraded.`)
     .examples('psephos light events --genesis genesis.json --after now')
     .runs(async () => (await import('./light.ts')).runLightEvents)
 }

@@ -22,7 +22,8 @@ import {
   verifyForkFile,
 } from '../../../client/index.ts'
 import type { EventOptions } from '../../../client/records/index.ts'
-import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
+import { durationText, fromHex, isoTime, shell, toHex } from '../../../core/base/index.ts'
+import { isUuid } from '../../../core/election/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
 import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
 import { openLevelDatabase, StorageError } from '../../../storage/index.ts'
@@ -147,6 +148,7 @@ export async function runLightEvents(
   const signal = context.signal()
   await withLight(options, context, async ({ client }) => {
     try {
+      await warnOfUnknownFilters(client, options, context)
       for await (const event of client.events({ ...options, signal })) if (!context.emit(event)) return
     } catch (error) {
       if (error instanceof RangeError)
@@ -156,6 +158,25 @@ export async function runLightEvents(
       throw error
     }
   })
+}
+
+/** Warns of a filter that matches nothing yet, because a typing error would look like a quiet network. */
+async function warnOfUnknownFilters(
+  client: Client,
+  { election, organiser }: EventOptions,
+  context: CommandContext,
+): Promise<void> {
+  if (election !== undefined && isUuid(election)) {
+    const group = await asResult(client.group(election))
+    if (!group.ok && group.error.code === 'unknown-election')
+      context.warn(`found no election with the id ${election}; waiting until it is drafted`)
+  }
+
+  const key = organiser?.length === 64 ? fromHex(organiser) : undefined
+  if (key === undefined) return
+  const genesis = await asResult(client.genesis())
+  if (genesis.ok && genesis.value.nameOf('administrator', key) === undefined)
+    context.warn(`found no administrator with the key ${organiser}; waiting until one joins`)
 }
 
 export async function runLightBlock(

@@ -2,13 +2,17 @@ import { strict as assert } from 'node:assert'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { encodeForkFile, openLightStore } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { openWithCodes } from '../../support/client/voters-with-codes.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import { aChain, keyOf } from '../../support/ledger/ledger-builders.ts'
 import { forkOf } from '../../support/light/adversaries/two-faced.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../support/light/chain.ts'
-import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+import { type CommandRun, runCommand, runCommandIn } from '../../support/processes/command-line.ts'
 
 const chain = aLightChain({
   length: 20,
@@ -90,6 +94,33 @@ describe('psephos light show', () => {
       ])
       await database.close()
       assert.match((await show()).stderr, /^error: store-damaged: .*begins again from the genesis file/)
+    }))
+})
+
+describe('psephos light events', () => {
+  it('warns of a filter only if it matches nothing yet', () =>
+    inTemporaryDirectory(async (directory) => {
+      const town = aChain()
+      const uuid = openWithCodes(town, {})
+      const genesis = join(directory, 'genesis.json')
+      writeFileSync(genesis, genesisFile(town.genesis))
+      const peer = await aWebPeer(town.networkId, () => viewOf(town))
+      const firstLine = async (...filter: string[]): Promise<string> => {
+        const stop = new AbortController()
+        const stream = { write: (text: string) => stop.abort(text) }
+        const args = ['light', 'events', '--genesis', genesis, '--peer', peer.address, ...filter]
+        await runCommandIn({ stdout: stream, stderr: stream, signal: () => stop.signal }, args)
+        return stop.signal.reason
+      }
+
+      try {
+        const organiser = toHex(keyOf('administrator 1'))
+        assert.match(await firstLine('--election', uuid, '--organiser', organiser), /^\{"type":"drafted"/)
+        assert.match(await firstLine('--election', `${uuid}x`), /^warning: found no election/)
+        assert.match(await firstLine('--organiser', 'a'.repeat(64)), /^warning: found no administrator/)
+      } finally {
+        await peer.stop()
+      }
     }))
 })
 

@@ -101,6 +101,8 @@ class Walk {
   /** The clerks and elections whose register is deleted. */
   readonly #deleted = new Set<string>()
   #crawled = ''
+  /** Whether a motion was signed before a voter changed. These clerks cancel nothing, so it must lapse. */
+  #hasOutdatedMotion = false
 
   constructor(kind: Kind, seed: number, first: DeskScene, second: DeskScene, skipTo: SkipTo) {
     this.#kind = kind
@@ -173,7 +175,7 @@ class Walk {
     const isSettled = tasks.every(({ about }) => !/Print the letters|Strike off/.test(about))
     const isLively =
       this.#kind === 'meeting'
-        ? records.length > 2 && records.slice(1).every(hasEnded)
+        ? this.#hasOutdatedMotion || (records.length > 2 && records.slice(1).every(hasEnded))
         : open.every(({ voted }) => voted > 0) && (open.length === 0 || people.changed.length > 0)
 
     const steps: readonly (readonly [weight: number | boolean, name: string, () => unknown])[] = [
@@ -332,6 +334,7 @@ class Walk {
       if ((offer.form || !page.page.includes('?')) && (await isOver())) return
       offer = stepsOn(page).find((step) => !pressed.has(keyOf(step)))
     }
+    this.#hasOutdatedMotion ||= page.text.includes(TEXTS.errors['motion-outdated'])
     assert.ok(isMeeting, `the task stays listed, and ${page.page} says: ${wordsIn(visibleHtml(page.text))}`)
   }
 

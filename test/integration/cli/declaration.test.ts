@@ -111,7 +111,10 @@ describe('the declaration of a result', () => {
       assert.match(proved, /decides for Ben/)
       assert.doesNotMatch(proved, /Every word/)
       await fails(forged('<dd>2</dd>', '<dd>3</dd>'), /it says "3", but its proof gives "2"/)
-      await fails(forged('.headline {', '.headline { display: none;'), /markup or style differs/)
+      await fails(
+        forged('.headline {', '.headline { display: none;'),
+        /markup or style differs.*verify the dossier/s,
+      )
       await fails(forged(/$/, '<p>Ada is mayor</p>'), /differs from its proof/)
       await fails(forged(PROOF, ''), /wrong-file: .* is a report or another web page/)
       await succeeds(forged(/\n/g, '\r\n'))

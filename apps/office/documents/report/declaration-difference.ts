@@ -26,7 +26,11 @@ export function describeDifference(file: string, drawn: string, timeZone: string
   const shown = passages(found)
   const right = passages(proved)
   const at = [...right, ''].findIndex((passage, i) => passage !== (shown[i] ?? ''))
-  if (at < 0) return 'its markup or style differs from that of a declaration'
+  if (at < 0)
+    return (
+      'its markup or style differs from that of a declaration. A browser also changes the markup when it saves ' +
+      'a complete page, so verify the dossier (.zip) if you have it'
+    )
   const quoted = (passage = ''): string => `"${oneLine(passage).slice(0, 200)}"`
   return `it says ${quoted(shown[at])}, but its proof gives ${quoted(right[at])}`
 }

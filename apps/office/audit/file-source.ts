@@ -19,15 +19,20 @@ import { ARCHIVE_BYTES_MAX } from '../base/limits.ts'
 /** How many bytes to read ahead. */
 const AHEAD_BYTES: number = 1024 * 1024
 
+/** Refuses a compressed file, which would otherwise be judged as a damaged one. Returns the kind of any other. */
+export function requireUnpacked(path: string, file: ByteSource): Exclude<FileKind, 'gzip'> {
+  const kind = kindOfFile(file)
+  if (kind !== 'gzip') return kind
+  throw new OfficeError(
+    'file-malformed',
+    `${path} is compressed; unpack it, and name the unpacked file: ${shell`gunzip ${path}`}`,
+  )
+}
+
 /** Fails unless a file is of one of these kinds, because another would be judged as a damaged archive. */
 export function requireKind(path: string, file: ByteSource, ...wanted: readonly FileKind[]): FileKind {
-  const kind = kindOfFile(file)
+  const kind = requireUnpacked(path, file)
   if (wanted.includes(kind)) return kind
-  if (kind === 'gzip')
-    throw new OfficeError(
-      'file-malformed',
-      `${path} is compressed; unpack it, and name the unpacked file: ${shell`gunzip ${path}`}`,
-    )
 
   const names = wanted.map((one) => KIND_NAMES[one]).join(' or ')
   const advice = {

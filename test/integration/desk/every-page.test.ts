@@ -76,7 +76,7 @@ describe('every page of the desk', () => {
         const last = await scene.restart()
         await last.send('declaration', { election })
         await last.send('result', { election })
-        assert.match((await last.open(`election?election=${election}`)).text, /Next: Archive/)
+        assert.match((await last.open(`election?election=${election}`)).text, /Next: Keep and delete files/)
         const report = await last.open(`kept?election=${election}&file=report.html`)
         assert.match(report.text, /\d\d:\d\d \(Asia\/Kathmandu, UTC\+05:45\)/)
       },

@@ -22,7 +22,7 @@ describe('the page that declares', () => {
       assert.match(shown(asking), /without a struck-off voter: 1.*Void the result/s)
       assert.match((await answer(asking, { acceptance: '' })).text, /id="acceptance-mistake"/)
       const preview = await answer(await answer(asking, { acceptance: 'A missed tick' }), { 'place-1': '1' })
-      assert.match(shown(preview), /Haddad Provisional.*Voss dropped out, by the lot.*A missed tick/s)
+      assert.match(shown(preview), /Haddad Provisional.*Order by lot: Haddad, Voss.*A missed tick/s)
       await browser.sign(preview)
       const { act, reason } = recordOf(chain, election).requests!.waiting[0]!
       assert.deepEqual(act, { ...act, acceptsDifference: true, lots: [{ question: 0, order: [1, 0] }] })

@@ -205,7 +205,7 @@ async function drawExample(
     mailingForm(mails, mailing, [
       hidden('seen', await loadSeenVersion(request, mails, mailing)),
       secretPrompt(request, server, errors),
-      submitRow(`${wordParts(view.action, locale)}`, 'send'),
+      submitRow(`${wordParts(view.title, locale)}`, 'send'),
     ]),
   ])
 }

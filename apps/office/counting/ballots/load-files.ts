@@ -8,7 +8,7 @@ import type { MistakeRule } from '../../../../core/election/counting/index.ts'
 import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { loadArchiveStatus } from '../../audit/archive-status.ts'
 import { companionNote, readCompanion } from '../../audit/companion.ts'
-import { requireKind, sourceOfShared } from '../../audit/file-source.ts'
+import { requireUnpacked, sourceOfShared } from '../../audit/file-source.ts'
 import { loadPollSize } from '../../audit/poll-size.ts'
 import { OfficeError, ofFile, usageError } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
@@ -58,7 +58,7 @@ export async function loadFiles(
   const opened: Input[] = []
   for (const file of files) {
     const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
-    requireKind(file, sourceOfShared(bytes), 'archive')
+    requireUnpacked(file, sourceOfShared(bytes))
     const path = await realpath(file).catch(() => file)
     if (opened.some((input) => input.path === path))
       throw usageError(`${file} is given twice, so its ballots would count twice; give it once`)

@@ -69,8 +69,10 @@ describe('spare codes at the desk', () => {
     withSpares(async (scene) => {
       const { uuid: election, save, path } = scene
       let { browser } = scene
-      const codes = (uuid: string, name: string): readonly string[] =>
-        codesIn(plainCodes(scene.folder, uuid, name))
+      // A voting link repeats its code.
+      const codes = (uuid: string, name: string): readonly string[] => [
+        ...new Set(codesIn(plainCodes(scene.folder, uuid, name))),
+      ]
       await bring(browser, election)
       await browser.send('codes', { election, passphrase })
       await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)

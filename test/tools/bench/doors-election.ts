@@ -47,6 +47,9 @@ const QUESTIONS = Array.from({ length: 10 }, (_, i) => ({
   majority: 'more than 1/2 of valid votes',
 }))
 
+/** How long the online ballots take to arrive. */
+const CASTING_S = 5
+
 /** Calls a method of the built library. A file with JSON has the arguments. */
 const CALL = `
 import { readFileSync } from 'node:fs'
@@ -258,7 +261,10 @@ async function writeLetters({ town, first, at, command }: Scene): Promise<void> 
 
 async function vote(scene: Scene): Promise<void> {
   const { uuid, voters, first, at, save, command, call, get, home, signer } = scene
-  const [credentials, online] = [codesFile(scene, 'credentials.csv'), Math.ceil(voters.length / 50)]
+  const [credentials, online] = [
+    codesFile(scene, 'credentials.csv'),
+    CASTING_S * Math.ceil(voters.length / 50 / CASTING_S),
+  ]
   const ballots = at('load.ballots')
   await command(
     'load prepare',
@@ -271,7 +277,7 @@ async function vote(scene: Scene): Promise<void> {
     ballots,
     ...home,
   )
-  const pace = ['--rate', `${Math.ceil(online / 4)}`, '--seconds', `${online / Math.ceil(online / 4)}`]
+  const pace = ['--rate', `${online / CASTING_S}`, '--seconds', `${CASTING_S}`]
   await command('load run', uuid, '--ballots', ballots, ...pace, '--warm-up', '0', ...home)
 
   const [code, credential] = codesIn(credentials).slice(online)
@@ -372,10 +378,10 @@ async function countVotes(scene: Scene): Promise<void> {
       [`invalid-${i}`]: '0',
     })
   const { text } = await first.open('totals', 'totals')
+  // This signature also releases the count.
   await first.sign('totals-sign', await first.post('totals-plan', 'totals', { ...typed, seen: seenIn(text) }))
   await call('Registrar', 'planRelease', uuid)
   await first.open('tasks-closed', 'election')
-  await first.sign('release-sign', await first.open('release', 'release'))
   await watch.server('validator.count', town.nodes.get(0)!.pid, async () => {
     await command('election release', uuid, '--yes', ...signer)
     return town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)

@@ -14,7 +14,9 @@ export function startThread(
   options: Pick<WorkerOptions, 'resourceLimits'> = {},
 ): Worker {
   const url = typeof program === 'string' ? new URL(`./${program}.${IS_SOURCE ? 'ts' : 'js'}`, from) : program
-  if (!IS_SOURCE) return new Worker(url, { ...options, workerData })
+  // A thread inherits the options of `node`, and one of them makes it refuse every file.
+  const hasInputType = process.execArgv.some((option) => option.startsWith('--input-type'))
+  if (!IS_SOURCE) return new Worker(url, { ...options, workerData, ...(hasInputType && { execArgv: [] }) })
 
   const loader = JSON.stringify(new URL('../../../scripts/import-bundled.js', import.meta.url))
   const start = `import(${loader}).then(({ importBundled }) => importBundled(${JSON.stringify(url)}))`

@@ -5,6 +5,7 @@
  * - a file of the entries that voters made with `credentials enrol` and handed in
  */
 
+import { hash } from 'node:crypto'
 import { join } from 'node:path'
 import { fromHex, present } from '../../../../core/base/index.ts'
 import {
@@ -17,6 +18,7 @@ import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
+import { createReadCache } from '../../base/files/read-cache.ts'
 import { readBytesAs, readInput } from '../../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { readList } from '../../importing/tables/read.ts'
@@ -78,9 +80,15 @@ export async function readRegister(uuid: string, file: string): Promise<readonly
   return (await readRegisterFile(uuid, file)).people
 }
 
+/** One act asks for a register several times, and a desk for each act. Only equal bytes give the same result. */
+const cache = createReadCache<{ register?: RegisterFile }>()
+
 /** Like {@link readRegister}, but the result also has a method that checks who wrote the register. */
 export async function readRegisterFile(uuid: string, file: string): Promise<RegisterFile> {
   const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
+  const known = await cache.read([], async () => ({}), hash('sha256', bytes))
+  if (known.register !== undefined) return known.register
+
   const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
@@ -113,7 +121,11 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   if (!lines.ok) throw invalid(lines.error.detail)
   // Do not put the cell into the error, because it may be a private credential.
   if (badLine !== undefined) throw invalid(`line ${badLine}: there is no valid credential`)
-  return toRegisterFile(lines.value as readonly RegisterEntry[], seal || undefined)
+
+  const register = toRegisterFile(lines.value as readonly RegisterEntry[], seal || undefined)
+  // With entries or private credentials, the result depends on `uuid`.
+  if (entries === undefined && !lines.value.some((line) => line?.isSecret)) known.register = register
+  return register
 }
 
 /** Returns undefined if the line has no valid credential. The entry holds nothing else of the file. */

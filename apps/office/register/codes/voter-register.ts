@@ -1,7 +1,7 @@
 /** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
 
 import type { CertifiedElection } from '../../../../client/index.ts'
-import { equalBytes, fromHex, present, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, fromHex, memoize, present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import {
   currentCredential,
@@ -119,12 +119,12 @@ export async function loadVoterRegister<P extends PaperRegister>(
       if (issueOf(read.record, credentialOf())) spent.add(number)
 
   const added = await loadAddedVoters(registers)
-  const everybody = [...joint.people, ...added]
-  const find = finderOf(everybody)
+  const everybody = withAdded(joint.people, added)
+  const { find, mapCodes } = indexPeople(everybody)
   const elections: ElectionCodes[] = []
   for (const { read, register } of registers.papers) {
     const paperFile = register === registers.all ? joint : await readRegisterFile('', register)
-    const people = [...paperFile.people, ...(await loadAddedVoters(registers, { read, register }))]
+    const people = withAdded(paperFile.people, await loadAddedVoters(registers, { read, register }))
     const hasOwnLetters = paperFile.spares.some(({ secret }) => secret !== joint.spares[0]?.secret)
     // New letters repeat the spent numbers, so the changes before the copy would look half made.
     const spares = paperFile.spares.filter(
@@ -134,8 +134,7 @@ export async function loadVoterRegister<P extends PaperRegister>(
       record: read.record,
       hasOwnLetters,
       spares: new Map(spares.map(({ number, credentialOf }) => [number, credentialOf()])),
-      firsts: new Map(people.map((person) => [personKey(find(person) ?? person), person.credentialOf()])),
-      owners: new Map(people.map((person) => [toHex(person.credentialOf()), find(person) ?? person])),
+      ...mapCodes(people),
     })
   }
 
@@ -181,6 +180,27 @@ export async function loadVoterRegister<P extends PaperRegister>(
     personIn,
   }
 }
+
+type People = readonly RegisterEntry[]
+
+/** Keeps the array if no voter was added, so that its index stays valid. */
+function withAdded(people: People, added: People): People {
+  return added.length === 0 ? people : [...people, ...added]
+}
+
+const indexPeople = memoize((everybody: People) => {
+  const find = finderOf(everybody)
+  const mapCodes = memoize((people: People): Pick<ElectionCodes, 'firsts' | 'owners'> => {
+    const [firsts, owners] = [new Map<string, Uint8Array>(), new Map<string, ListedPerson>()]
+    for (const person of people) {
+      const [owner, credential] = [find(person) ?? person, person.credentialOf()]
+      firsts.set(personKey(owner), credential)
+      owners.set(toHex(credential), owner)
+    }
+    return { firsts, owners }
+  })
+  return { find, mapCodes }
+})
 
 function credentialOn({ record, firsts }: ElectionCodes, person: ListedPerson): Uint8Array | undefined {
   const first = firsts.get(personKey(person))

@@ -1,14 +1,23 @@
 /** One spare letter serves one person, across ballot papers, copies and registers that come later. */
 
 import { strict as assert } from 'node:assert'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readRegisterFile } from '../../../../apps/office/register/codes/register.ts'
 import { loadVoterRegister } from '../../../../apps/office/register/codes/voter-register.ts'
+import { createCredential } from '../../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { generated, type PapersScene, succeeded, withPapers } from '../../../support/desk/ballot-papers.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 import { aSignature } from '../../../support/ledger/changes.ts'
-import { aPreparation, aRoll, extend, QUESTIONS, recordOf } from '../../../support/ledger/ledger-builders.ts'
+import {
+  aPreparation,
+  aRoll,
+  extend,
+  QUESTIONS,
+  recordOf,
+  seededRandom,
+} from '../../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
 
 interface Town extends PapersScene {
@@ -66,6 +75,29 @@ async function giveFirstSpare(
   const request = { change, reason: 'Lost', expiresAt: closesAt }
   for (const registrar of registrars) extend(chain, [aSignature(chain, uuid, registrar, request)])
 }
+
+describe('a register that is read again', () => {
+  const readTwice = (first: string, second: string) =>
+    inTemporaryDirectory(async (directory) => {
+      const read = (uuid: string, line: string) => {
+        writeFileSync(join(directory, 'register.csv'), `name,credential\n${line}\n`)
+        return readRegisterFile(uuid, join(directory, 'register.csv'))
+      }
+      return [await read('BoathouseVote1', first), await read('BoathouseVote2', second)] as const
+    })
+  const key = 'ab'.repeat(32)
+
+  it('is parsed anew only if its bytes differ', async () => {
+    assert.equal(...(await readTwice(`Ada,${key}`, `Ada,${key}`)))
+    assert.equal((await readTwice(`Ada,${key}`, `Ben,${key}`))[1].people[0]!.name, 'Ben')
+  })
+
+  it('gives each election its own credential for a secret code', async () => {
+    const line = `Ada,${createCredential(seededRandom('code'))}`
+    const [first, second] = await readTwice(line, line)
+    assert.notDeepEqual(first.people[0]!.credentialOf(), second.people[0]!.credentialOf())
+  })
+})
 
 describe('a spare letter', () => {
   it('stays with its voter when the only paper that gave it out is corrected', () =>

@@ -1,15 +1,18 @@
 /** A small JSON file that several pages read and change. */
 
 import { createHash } from 'node:crypto'
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import * as z from 'zod'
 import { assert, unicodeJson, utf8 } from '../../../core/base/index.ts'
-import { changeFile, OfficeError } from '../../office/base/index.ts'
-import { FORM_BYTES_MAX } from '../limits.ts'
+import { changeFile, createReadCache, OfficeError } from '../../office/base/index.ts'
+import { FORM_BYTES_MAX, SMALL_FILE_BYTES_MAX } from '../limits.ts'
 import { readDeskFile } from './small-files.ts'
 
 export const STRINGS: z.ZodArray<z.ZodString> = z.array(z.string())
 export const STRINGS_BY_NAME: z.ZodRecord<z.ZodString, z.ZodString> = z.record(z.string(), z.string())
+
+/** The last large file. Each page reads the list of paper voters several times. */
+const cache = createReadCache<object>()
 
 export class JsonFile<T extends object> {
   readonly path: string
@@ -31,6 +34,13 @@ export class JsonFile<T extends object> {
   }
 
   async read(): Promise<T> {
+    const isLarge =
+      existsSync(this.path) &&
+      (statSync(this.path, { throwIfNoEntry: false })?.size ?? 0) > SMALL_FILE_BYTES_MAX
+    return isLarge ? (cache.read([this.path], () => this.#readAnew()) as Promise<T>) : this.#readAnew()
+  }
+
+  async #readAnew(): Promise<T> {
     const json = existsSync(this.path)
       ? unicodeJson(await readDeskFile(this.path, this.#bytesMax))
       : this.#first
@@ -48,10 +58,12 @@ export class JsonFile<T extends object> {
   async change(update: (content: T) => T): Promise<T> {
     let next: T | undefined
     await changeFile(this.path, async () => {
-      next = update(await this.read())
+      next = update(await this.#readAnew())
       return this.#readable(next)
     })
 
+    // A new file can get the number, size and time of an earlier one.
+    cache.forget()
     assert(next !== undefined, 'a change that succeeds has called its update')
     return next
   }

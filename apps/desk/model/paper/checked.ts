@@ -8,18 +8,22 @@
  * can forge such a code for any of them.
  */
 
-import { toHex } from '../../../../core/base/index.ts'
+import { memoize, toHex } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type ListedPerson, nameKey } from '../../../office/importing/index.ts'
 import { readPaperCode } from '../../../office/register/index.ts'
 import type { KnownVoter } from '../../store/paper.ts'
+
+const indexByCredential = memoize(
+  (people: readonly KnownVoter[]) => new Map(people.map((person) => [person.credential, person])),
+)
 
 /** Returns the voters that this desk cannot check, because their names come only from another registrar. */
 export function uncheckedAmong(
   voters: readonly KnownVoter[],
   people: readonly KnownVoter[] = [],
 ): readonly KnownVoter[] {
-  const byCredential = new Map(people.map((person) => [person.credential, person]))
+  const byCredential = indexByCredential(people)
   return voters.filter(({ name, about, credential, code, source }) => {
     const known = byCredential.get(credential)
     const isScanned = code !== undefined && source === undefined

@@ -1,4 +1,5 @@
 /** Searches for voters by name, voter number or address. */
+import { memoize } from '../../../../core/base/index.ts'
 import {
   ADDRESS_PARTS,
   headingsOf,
@@ -66,11 +67,13 @@ export function findPeople<T extends Pick<KnownVoter, 'name' | 'about'>>(
 ): readonly T[] {
   const words = searchWords(text)
   if (words.length === 0) return []
-  return people.filter(({ name, about }) => {
-    const key = `${searchKey(name)} ${searchKey(about)}`
-    return words.every((word) => key.includes(word))
-  })
+  const keys = searchKeysOf(people)
+  return people.filter((_, i) => words.every((word) => keys[i]!.includes(word)))
 }
+
+const searchKeysOf = memoize((people: readonly Pick<KnownVoter, 'name' | 'about'>[]) =>
+  people.map(({ name, about }) => `${searchKey(name)} ${searchKey(about)}`),
+)
 
 /** Matches the first two groups of a voting code, or a whole code without hyphens. */
 const CODE = /^[1-9A-HJ-NP-Za-km-z]{5}[-\s][1-9A-HJ-NP-Za-km-z]{6}(?=[-\s]|$)|^[1-9A-HJ-NP-Za-km-z]{22}$/

@@ -67,8 +67,8 @@ export async function storeList(
 /** The ending of a list that has no file name. */
 export const PASTED = '.pasted.csv'
 
-/** Caches the last list, because a long one takes seconds to read. */
-const cache = createReadCache<ListView>()
+/** The last list of each kind, because a long one takes seconds to read. */
+const caches = { voters: createReadCache<ListView>(), paper: createReadCache<ListView>() }
 
 export async function viewList(
   { path }: ElectionFolder,
@@ -80,7 +80,7 @@ export async function viewList(
   if (list.bytes !== undefined) return viewOf(list.bytes, options)
   const read = async (): Promise<ListView> =>
     viewOf(await readInput(join(path, file), VOTERS_BYTES_MAX), options)
-  return cache.read([join(path, file)], read, options)
+  return caches[file.startsWith('paper') ? 'paper' : 'voters'].read([join(path, file)], read, options)
 }
 
 /** Whether a list can be read. The clerk may have deleted its file. */

@@ -4,7 +4,8 @@
  * No state shows who has voted electronically: that list needs a stated reason (`polling/attendance.ts`).
  * Reminders are left out too, because one of them goes only to people who have not voted.
  */
-import { LETTERS_IN_FILE_MAX } from '../../../office/base/index.ts'
+import { memoize } from '../../../../core/base/index.ts'
+import { createReadCache, LETTERS_IN_FILE_MAX } from '../../../office/base/index.ts'
 import {
   type ListedVoter,
   type VoterList,
@@ -13,10 +14,11 @@ import {
 } from '../../../office/importing/index.ts'
 import type { MailRecord } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { loadPaperElectorate, registerOf } from '../../model/paper/people.ts'
+import { type DeskElectorate, loadPaperElectorate, registerOf } from '../../model/paper/people.ts'
 import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
+import { fileIn } from '../../store/files.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { paperFileOf } from '../../store/paper.ts'
 
@@ -47,31 +49,42 @@ export interface VoterRow {
   readonly person?: RegisteredVoter
 }
 
-const prepared = new WeakMap<VoterList, readonly VoterRow[]>()
-
 /** Returns the rows of a list without states. */
-export function listRows(list: VoterList): readonly VoterRow[] {
-  const rows =
-    prepared.get(list) ??
-    warningsByVoter(list).map((doubts, i) => toRow(list.voters[i]!, doubts, list.lines[i]))
-  prepared.set(list, rows)
-  return rows
-}
+export const listRows: (list: VoterList) => readonly VoterRow[] = memoize((list) =>
+  warningsByVoter(list).map((doubts, i) => toRow(list.voters[i]!, doubts, list.lines[i])),
+)
 
 function toRow(voter: VoterRow['voter'], doubts: readonly VoterWarning[], line?: number): VoterRow {
   const { name, id, email, others = [] } = voter
   return { voter, line, doubts, states: [], key: searchKey([name, id, email, ...others].join(';')) }
 }
 
+/** The rows of each electorate, until a state changes. Clerks search and turn pages far more often. */
+const cache = createReadCache<WeakMap<DeskElectorate, readonly VoterRow[]>>()
+
 /** Returns the rows of the accepted list with their states, and then the people whom only the register knows. */
 export async function loadRows(election: DeskElection, list?: VoterList): Promise<readonly VoterRow[]> {
-  const rows = list ? listRows(list) : []
-  const { people, absent = [] } = (await loadPaperElectorate(election)) ?? {}
-  if (people === undefined) {
+  const electorate = await loadPaperElectorate(election)
+  if (electorate === undefined) {
     const states = findCommonStates(election)
-    return rows.map((row) => ({ ...row, states }))
+    return (list ? listRows(list) : []).map((row) => ({ ...row, states }))
   }
 
+  const { folder, progress, snapshot } = election
+  const files = [fileIn(folder.path, 'paper.json'), fileIn(folder.path, 'mail.jsonl')]
+  const version = [progress.printed, await registerOf(election), logsIn(snapshot), list === undefined]
+  const known = await cache.read(files, async () => new WeakMap(), version)
+  const rows = known.get(electorate) ?? (await buildRows(election, electorate, list))
+  known.set(electorate, rows)
+  return rows
+}
+
+async function buildRows(
+  election: DeskElection,
+  { people, absent }: DeskElectorate,
+  list: VoterList | undefined,
+): Promise<readonly VoterRow[]> {
+  const rows = list ? listRows(list) : []
   const mails = await mailLogOf(election.folder).read()
   const findStates = await loadStateFinder(election, mails)
   const matches = list ? matchPeople(people, list) : []
@@ -170,8 +183,8 @@ export function marksOf({ doubts, states }: VoterRow): readonly VoterMark[] {
 }
 
 /** Counts the voters with each mark that occurs. */
-export function countMarks(rows: readonly VoterRow[]): ReadonlyMap<VoterMark, number> {
+export const countMarks: (rows: readonly VoterRow[]) => ReadonlyMap<VoterMark, number> = memoize((rows) => {
   const counts = new Map<VoterMark, number>()
   for (const row of rows) for (const mark of marksOf(row)) counts.set(mark, (counts.get(mark) ?? 0) + 1)
   return counts
-}
+})

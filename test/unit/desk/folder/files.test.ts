@@ -5,6 +5,7 @@ import { mkdir, mkdtemp, rm, symlink } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as z from 'zod'
+import { SMALL_FILE_BYTES_MAX } from '../../../../apps/desk/limits.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
 import { JsonFile } from '../../../../apps/desk/store/json-file.ts'
@@ -23,6 +24,16 @@ describe('a JSON file of the desk', () => {
       await file.change(() => ({ text: 'b' }))
       for (const text of ['é'.repeat(50), '']) await assert.rejects(file.change(() => ({ text })))
       assert.deepEqual(await file.read(), { text: 'b' })
+    }))
+
+  it('parses a large file once, until it changes', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = new JsonFile(join(directory, 'file.json'), z.object({ text: z.string() }), { text: '' })
+      for (const text of ['a', 'b'].map((letter) => letter.repeat(SMALL_FILE_BYTES_MAX))) {
+        await file.set({ text })
+        assert.deepEqual(await file.read(), { text })
+        assert.equal(await file.read(), await file.read())
+      }
     }))
 })
 

@@ -230,6 +230,7 @@ function listHtml(
   items: readonly string[],
   draw: (item: string) => Html,
 ): Html {
+  if (items.length === 1) return draw(items[0]!)
   const parts = new Intl.ListFormat(language.tag, { type: kind }).formatToParts(items)
   return html`${parts.map(({ type, value }) => (type === 'element' ? draw(value) : trustedText(value)))}`
 }
@@ -248,14 +249,14 @@ function trustedText(text: string): Html {
  */
 function drawQrCode(text: string): Html {
   const rows = encodeQR(text, 'raw', { ecc: 'quartile', border: 4 })
-  const runs = rows.flatMap((row, y) =>
-    [
-      ...row
-        .map((isDark) => (isDark ? '#' : ' '))
-        .join('')
-        .matchAll(/#+/g),
-    ].map(({ index, 0: run }) => `M${index} ${y}h${run.length}v1h-${run.length}z`),
-  )
+  const runs: string[] = []
+  for (const [y, row] of rows.entries())
+    for (let x = row.indexOf(true); x !== -1; ) {
+      // The border ends each run.
+      const end = row.indexOf(false, x)
+      runs.push(`M${x} ${y}h${end - x}v1h-${end - x}z`)
+      x = row.indexOf(true, end)
+    }
   const size = rows.length
   return html`<svg viewBox="0 0 ${size} ${size}" aria-hidden="true"><path d="${runs.join('')}"/></svg>`
 }

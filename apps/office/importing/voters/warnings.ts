@@ -1,5 +1,6 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
 
+import { memoize } from '../../../../core/base/index.ts'
 import { someOf, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../tables/headings.ts'
 import { asciiDigits } from '../tables/numbers.ts'
@@ -63,7 +64,7 @@ export function cellWarnings({ unclear }: VoterList): readonly TranslatableMessa
   return unclear === undefined ? [] : [(t) => t.list.unclearCells({ cells: someOf(t, unclear, cellName) })]
 }
 
-function findDoubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonly Place[]>> {
+const findDoubtfulPlaces = memoize((list: VoterList): Readonly<Record<LineDoubt, readonly Place[]>> => {
   const emails = collectColumns(list, 'email')
   const broken = emails.flatMap((cells) =>
     cells.flatMap((text, i) =>
@@ -83,7 +84,7 @@ function findDoubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonl
     commented: findCommentedRows(rows).map(placeOf),
     tooWide: rows.filter((row) => countExtraCells(row, list.layout.heading) > 0).map(placeOf),
   }
-}
+})
 
 /** Returns the warnings that letters to these voters would cause; none if the list is not meant for post. */
 export function checkPostalAddresses(

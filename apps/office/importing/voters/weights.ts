@@ -27,6 +27,8 @@ const NUMBER_MAX = 10n ** 15n
 
 /** Reads numbers that are not negative. A unit is ignored if every cell has it. */
 export function readWeights(cells: readonly string[], sign?: DecimalSign): Result<WeightColumn, WeightFault> {
+  if (cells.every((cell) => /^\d{1,9}$/.test(cell))) return ok({ weights: cells.map(BigInt), scale: 1n })
+
   const hasOneUnit = new Set(cells.map((cell) => UNIT.exec(cell)?.[0].trim())).size === 1
   const texts = cells.map(
     (cell) => expandExponent(normaliseSigns(hasOneUnit ? withoutUnit(cell) : cell)) ?? cell,

@@ -280,7 +280,7 @@ async function vote(scene: Scene): Promise<void> {
   const pace = ['--rate', `${online / CASTING_S}`, '--seconds', `${CASTING_S}`]
   await command('load run', uuid, '--ballots', ballots, ...pace, '--warm-up', '0', ...home)
 
-  const [code, credential] = codesIn(credentials).slice(online)
+  const [code, credential] = [...new Set(codesIn(credentials))].slice(online)
   const answers = QUESTIONS.map(() => [1, 0])
   const files = ['--credential', save('code.txt', code), '--answers', save('answers.json', answers)]
   const receipt = ['--receipt', at('receipt.json'), '--keep', at('kept')]

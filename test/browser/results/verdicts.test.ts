@@ -109,7 +109,7 @@ describe('verdicts on the observers’ page', () => {
     }
     for (const other of [{}, { 'a.companion': Buffer.from(companion.replace('"needs":3', '"needs":2')) }]) {
       const text = await recounted({ ...other, ...files })
-      assert.match(text, /Choose it together with the record.*rules are missing/s)
+      assert.match(text, /Choose it together with the archive.*rules are missing/s)
       assert.doesNotMatch(text, /Winner/)
     }
     assert.match(

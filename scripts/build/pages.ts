@@ -14,6 +14,7 @@ import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
 import { brotliCompress } from 'node:zlib'
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild'
+import { minify } from 'oxc-minify'
 import { LANGUAGES } from '../../apps/locales/languages.ts'
 import { WITH_DRAWING_STYLES } from './drawing-styles.ts'
 import { fewFiles, NEXT_STAGE, type PageStages, withoutFacades } from './few-files.ts'
@@ -62,6 +63,8 @@ const WITHOUT_LIBP2P: Plugin = {
   },
 }
 const STYLE = 'apps/pages/style.css'
+/** The oldest supported browsers. */
+const BROWSERS = ['es2022', 'safari16.4', 'chrome110']
 
 /**
  * Builds `dist/pages/`, and returns the paths of the bundled source files. The pages share no scripts,
@@ -119,7 +122,7 @@ async function buildWidget(): Promise<Metafile> {
 
   const modules = widgetModules(outputOf(metafile, 'widget-main'), [...code.values()].join())
   const loader = await bundle({ widget: 'widget:loader' }, [modules], { ...names, entryNames: '[name]' })
-  await Promise.all([...code, ...loader.files].map(([name, text]) => writeFile(join(TARGET, name), text)))
+  await writeFiles([...code, ...loader.files])
   return metafile
 }
 
@@ -162,8 +165,7 @@ async function bundle(
     charset: 'utf8',
     format: 'esm',
     platform: 'browser',
-    // The oldest supported browsers.
-    target: ['es2022', 'safari16.4', 'chrome110'],
+    target: BROWSERS,
     // Paths affect the hashes in the file names. Without this option, the hashes would differ if
     // `node_modules` is a symbolic link.
     preserveSymlinks: true,
@@ -174,8 +176,7 @@ async function bundle(
     write: false,
     metafile: true,
   })
-  // esbuild can write an empty chunk, and WebKit fails to import an empty module over HTTP/2.
-  return { files: new Map(outputFiles.map(({ path, text }) => [basename(path), text || ';\n'])), metafile }
+  return { files: new Map(outputFiles.map(({ path, text }) => [basename(path), text])), metafile }
 }
 
 interface Head {
@@ -198,9 +199,21 @@ async function writePage(name: string, files: ReadonlyMap<string, string>, head:
     // the files with the network client's code.
     preloads: later.map((part) => `<link rel="modulepreload" href="${part}">`).join('\n'),
   })
-  await Promise.all(
-    [...files, [name, html] as const].map(([file, text]) => writeFile(join(TARGET, file), text)),
-  )
+  await writeFiles([...files, [name, html]])
+}
+
+/** Writes files into `dist/pages/`. A second minifier makes esbuild's compressed scripts 4% smaller. */
+async function writeFiles(files: readonly (readonly [name: string, text: string])[]): Promise<void> {
+  for (const [name, text] of files)
+    await writeFile(join(TARGET, name), name.endsWith('.js') ? await shrinkScript(name, text) : text)
+}
+
+async function shrinkScript(name: string, text: string): Promise<string> {
+  const options = { module: true, compress: { target: BROWSERS }, codegen: { legalComments: 'eof' } } as const
+  const { code, errors } = await minify(name, text, options)
+  if (errors.length > 0) throw new Error(`${name}: ${errors[0]!.message}`)
+  // A chunk can be empty, and WebKit fails to import an empty module over HTTP/2.
+  return code || ';\n'
 }
 
 /** Reads a template of `apps/pages/`, and fills in the icon and these values. */

@@ -47,5 +47,5 @@ export function streamEvents(
 
 function explainNoPeer(error: unknown): never {
   if (!(error instanceof PsephosError) || error.code !== 'no-peer') throw error
-  throw new PsephosError('no-peer', `${error.message}. Events need a node that runs psephos 0.10 or later`)
+  throw new PsephosError('no-peer', `${error.message}. If a node does run, check that it has psephos 0.10 or later`)
 }

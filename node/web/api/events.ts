@@ -86,6 +86,10 @@ export class EventStreams {
   /** Streams events until the listener leaves, or returns the response that refuses it. */
   async serve(host: string, call: HttpCall): Promise<RpcOutcome | ApiResponse> {
     const query = new URLSearchParams(call.url.split('?')[1])
+    // A misspelt filter would give the events of all elections.
+    if ([...query.keys()].some((name) => !['after', 'election', 'organiser'].includes(name)))
+      return createErrorResponse('invalid-parameter', 'give only "after", "election" and "organiser"')
+
     const after = call.headers['last-event-id']
     let selection: EventSelection
     try {

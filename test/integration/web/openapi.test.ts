@@ -140,6 +140,7 @@ describe('the OpenAPI document', () => {
             ['/api/blocks/0.json', 400],
             ['/api/validators/9999.json', 404],
             ['/api/events?after=17', 400],
+            ['/api/events?organizer=a', 400],
             ['/api/events', 405, { method: 'POST' }],
             ['/missing.js', 404],
             [question, 200, { method: 'POST', body: encodeUuid(uuids[0]!) }],

@@ -47,6 +47,8 @@ const QUESTIONS = Array.from({ length: 10 }, (_, i) => ({
   majority: 'more than 1/2 of valid votes',
 }))
 
+/** With fewer online ballots, a weight could show a vote, and the release is refused. */
+const ONLINE_MIN = 50
 /** How long the online ballots take to arrive. */
 const CASTING_S = 5
 
@@ -263,7 +265,7 @@ async function vote(scene: Scene): Promise<void> {
   const { uuid, voters, first, at, save, command, call, get, home, signer } = scene
   const [credentials, online] = [
     codesFile(scene, 'credentials.csv'),
-    CASTING_S * Math.ceil(voters.length / 50 / CASTING_S),
+    CASTING_S * Math.ceil(Math.max(ONLINE_MIN, voters.length / 50) / CASTING_S),
   ]
   const ballots = at('load.ballots')
   await command(

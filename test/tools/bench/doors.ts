@@ -11,7 +11,6 @@ import { holdElection, type Stopwatch } from './doors-election.ts'
 import type { Used } from './measured.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
 
-/** With fewer voters, the weights of the few online ballots could show a vote, and the release is refused. */
 const VOTERS_MIN = 500
 
 interface Step extends Used {

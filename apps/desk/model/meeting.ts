@@ -53,7 +53,7 @@ export async function readMeetingId(network: NetworkCache, uuid: string): Promis
   return { value: group.id }
 }
 
-export function seatIn({ folder, keyring }: Desk, { id }: MeetingProceedings): Seat {
+export function seatIn({ folder, keyring }: Desk, { id }: Pick<MeetingProceedings, 'id'>): Seat {
   const seats = SEATS.get(folder) ?? new Map<string, Seat>()
   const seat = seats.get(id) ?? { keyring: keyring.separate(UNLOCKED_MS) }
   SEATS.set(folder, seats.set(id, seat))

@@ -118,7 +118,7 @@ describe('a meeting at the desk', () => {
 
   it(
     'ends together with a motion, unless that has opened since the first signature',
-    atAMeeting(async ({ id, roster, browser, sees, word, act, run, path, record }) => {
+    atAMeeting(async ({ id, roster, browser, press, sees, word, act, run, path, record }) => {
       const end = (reason: string) =>
         run('meeting', 'end', id, '--reason', reason, '--key', path('registrar 1.key'), '--yes')
       await word('Raise the dues?')
@@ -135,9 +135,10 @@ describe('a meeting at the desk', () => {
       const asked = await end('Fire')
       assert.equal(asked.exitCode, 0, asked.stderr)
       await sees(/not yet in force: <a [^>]*>End the meeting/)
+      await press('unlock', { passphrase: PASSPHRASE })
       const preview = await browser.send('change', { election: roster, act: 'end', reason: 'Fire' })
       assert.match(preview.text, /Applies to.*Sell the boat/s)
-      const { text } = await browser.sign(preview)
+      const { text } = await browser.sign(preview, '')
       assert.ok(record(0).course?.cancelledAt && record(2).course?.cancelledAt, /<main.*/s.exec(text)![0])
       await until(
         'the members are to be told',
@@ -265,7 +266,10 @@ describe('a meeting at the desk', () => {
         (await browser.open(`publish?election=${await aDraftAtTheDesk(browser)}`)).text,
         /type="password"/,
       )
+      const end = () => browser.post('change', { election: roster, act: 'end', reason: 'Done' })
+      assert.doesNotMatch((await end()).text, /type="password"/)
       await browser.send('lock', {})
+      assert.match((await end()).text, /type="password"/)
       await sees(/Unlock for this meeting/)
     }),
   )

@@ -2,11 +2,12 @@
 
 import { type AnyPlan, actOf, REQUEST_ACT } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { seatIn } from '../../model/meeting.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { type ActSigning, signAct } from '../frame/signing.ts'
 import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 
-export function changeSigningPage(
+export async function changeSigningPage(
   request: DeskPageRequest,
   election: DeskElection,
   signing: Pick<ActSigning<AnyPlan>, 'plan' | 'path' | 'fields' | 'more'>,
@@ -24,8 +25,12 @@ export function changeSigningPage(
   const isOfPaper = election.group?.kind === 'papers' && election.papers === undefined
   const isCorrection = plan.act === 'change' && actOf(plan.requests[0]!) === 'correct'
   const next = isCorrection || isOfPaper ? linkTo('election', election.voteId) : back[0]
+
+  // A key that is unlocked for a meeting also signs its end. Changes of voters need the codes, which it does not open.
+  const seat = election.group?.kind === 'meeting' && page === 'changes' && seatIn(request, election.group)
+  const keyring = seat && (await seat.keyring.key(plan.office)) ? seat.keyring : request.keyring
   return signAct(
-    request,
+    { ...request, keyring },
     { ...signing, act: REQUEST_ACT, fields: { ...fields, election: election.uuid }, back, next },
     form,
   )

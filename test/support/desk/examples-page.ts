@@ -59,6 +59,7 @@ export async function examplesPage(language: string, text: string): Promise<stri
     electionFileForm: f.electionFileForm('keys', text, send),
     hidden: f.hidden('seen', text),
     hiddenFields: f.hiddenFields({ kept: text }),
+    hiddenNonce: f.hiddenNonce('nonce', text),
     button: f.postForm('keys', c.actions(f.button(text, 'a', 'secondary'), f.button(text, 'b', 'plain'))),
     rowButton: f.postForm('keys', f.rowButton(text, `${text} 1`)),
     field: f.field({ name: 'name', label: text, hint: text, value: text, lines: 2 }, errors),

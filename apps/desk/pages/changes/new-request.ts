@@ -29,7 +29,7 @@ import { actPage } from '../elections/election-page.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { drawMessage, errorText } from '../frame/errors.ts'
-import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
+import { button, choices, electionForm, field, hidden, hiddenFields, PROPOSED } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
@@ -135,7 +135,7 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
     ACTS[act] === 'move' &&
       timeFields(texts, { name: 'end', label: t.newEnd, hint: rangeText(asking), value: end }, errors),
     act === 'withdraw' && choices({ name: 'candidate', legend: t.candidate, value, options }, errors),
-    field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: reason }, errors),
+    field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: reason, ...PROPOSED }, errors),
     submitRow(texts.continue, 'check'),
   ]
 }

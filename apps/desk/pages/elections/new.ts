@@ -14,7 +14,7 @@ import { loadPrinters } from '../draft/provision-fields.ts'
 import { loadCopySource } from '../draft/source.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { lead, list, paragraph, quiet } from '../frame/components.ts'
-import { button, checkbox, hidden, postForm } from '../frame/fields.ts'
+import { button, checkbox, hidden, hiddenNonce, postForm } from '../frame/fields.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo, type PageResponse } from '../page.ts'
 
@@ -58,7 +58,7 @@ export const newElectionPage: DeskPage = {
  * Draws a hidden field with a new election's id, so that submitting the form twice creates only one election.
  */
 export function newId(name = 'election'): ReturnType<typeof hidden> {
-  return hidden(name, createUuid(systemRandom))
+  return hiddenNonce(name, createUuid(systemRandom))
 }
 
 /** Says what a copy will have, and asks about the list of voters. */
@@ -78,19 +78,15 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
 
   return {
     ...frame,
-    body: postForm(
-      'new',
-      [
-        lead(userText(source.name || texts.elections.unnamed)),
-        paragraph(t.story),
-        !source.isOwn && paragraph(t.fromNetwork),
-        newId(),
-        hidden('from', from),
-        hasList && checkbox('voters', t.voters({ count: voters.voters }), false),
-        submitRow(t.make),
-      ],
-      { 'data-form': `copy-${folder.uuid}` },
-    ),
+    body: postForm('new', [
+      lead(userText(source.name || texts.elections.unnamed)),
+      paragraph(t.story),
+      !source.isOwn && paragraph(t.fromNetwork),
+      newId(),
+      hidden('from', from),
+      hasList && checkbox('voters', t.voters({ count: voters.voters }), false),
+      submitRow(t.make),
+    ]),
   }
 }
 

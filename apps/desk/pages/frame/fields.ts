@@ -25,7 +25,7 @@ export function postForm(to: string, content: PageContent, more: TagAttributes =
   const fields = stack(content)
   const id = versionOf([
     to,
-    fields.text.match(/<input type="hidden".*?>/gs),
+    fields.text.match(/<input type="hidden" name=.*?>/gs),
     /name="does" value="[^"]*/.exec(fields.text),
   ])
   return html`<form method="post" action="${to}" novalidate${attributesOf({ 'data-form': id, ...more })}>
@@ -50,6 +50,11 @@ export function electionFileForm(to: string, uuid: string, content: PageContent)
 
 export function hidden(name: string, value: string): Html {
   return html`<input type="hidden" name="${name}" value="${typed(value)}">`
+}
+
+/** Draws a hidden field whose value differs at each visit. It is no part of the form's id. */
+export function hiddenNonce(name: string, value: string): Html {
+  return html`<input type="hidden" data-nonce name="${name}" value="${value}">`
 }
 
 export function hiddenFields(values: Readonly<Record<string, string>>): Html {
@@ -93,6 +98,9 @@ export const COUNT = { type: 'number', more: { class: 'short' } } as const
 
 /** The attributes of a field for an id or an address, which the browser must not complete or correct. */
 export const VERBATIM: TagAttributes = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }
+
+/** The kind of field whose proposed text depends on the language. Typed text comes back even if the proposal differs. */
+export const PROPOSED = { more: { 'data-proposed': true } } as const
 
 /** The kind of field for an id that an operator reads aloud. */
 export const DICTATED = { lines: 2, more: { ...VERBATIM, class: 'id' } } as const

@@ -72,7 +72,9 @@ export function keepInput(form: HTMLFormElement, source: HTMLElement): void {
   const fields = [...new Set(controls.map(({ name }) => name))].map((name) => {
     const group = controls.filter((control) => control.name === name)
     const drawn = readValue(group, true)
-    const [before = drawn, typed = drawn] = Object.hasOwn(stored, name) ? stored[name]! : []
+    const [earlier = drawn, typed = drawn] = Object.hasOwn(stored, name) ? stored[name]! : []
+    // A proposal in another language is no newer fact.
+    const before = !isAnswer && 'proposed' in group[0]!.dataset ? drawn : earlier
     // The clerk can type before this script has loaded.
     const isOffered = !isAnswer && before === drawn && typed !== drawn && readValue(group) === drawn
     const base = isAnswer ? before : drawn

@@ -40,7 +40,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { button, field, hidden } from '../frame/fields.ts'
+import { button, field, hidden, PROPOSED } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
@@ -154,7 +154,7 @@ async function drawEditor(
     isSilent && panel(withLink(t.noPage, linkTo('letters', election.uuid), t.toLetters)),
     mailingForm(mails, mailing, [
       hidden('before', versionOf(settings.texts[mailing] ?? null)),
-      field({ name: 'subject', label: t.subject, value: typed('subject') }, errors),
+      field({ name: 'subject', label: t.subject, value: typed('subject'), ...PROPOSED }, errors),
       field(
         {
           name: 'text',
@@ -162,6 +162,7 @@ async function drawEditor(
           hint: mailing === 'codes' ? t.codeHint : mailing === 'cast' ? t.cast.hint : t.textHint,
           value: typed('text'),
           lines: 20,
+          ...PROPOSED,
         },
         errors,
       ),

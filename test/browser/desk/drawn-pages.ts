@@ -1,6 +1,7 @@
 /** Draws the pages of the desk on chains in memory, in all phases of an election. */
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
 import { startDesk } from '../../../apps/desk/index.ts'
 import { PAGES } from '../../../apps/desk/pages/index.ts'
 import { TEMPLATES } from '../../../apps/desk/store/draft.ts'
@@ -24,23 +25,28 @@ import {
   PASSPHRASE as passphrase,
   requestPage,
 } from '../../support/desk/desk.ts'
-import { aDraftAtTheDesk, FORM_STEPS, formFields } from '../../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk, FORM_STEPS, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
+import { aClosedVote, paperLine, replaceRegistrar } from '../../support/desk/ending.ts'
 import { withEnrolmentClerk } from '../../support/desk/enrolment-clerk.ts'
 import { examplesPage } from '../../support/desk/examples-page.ts'
-import { bringList } from '../../support/desk/registrar.ts'
+import { pressButton } from '../../support/desk/lists.ts'
+import { ELECTION, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
+import { bringList, strike, takeOver } from '../../support/desk/registrar.ts'
 import { aCouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
 import { LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
-import { agreeOn, declaring } from '../../support/ledger/endings.ts'
+import { someEvidence } from '../../support/enrolment/server-evidence.ts'
+import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import {
   aDecryption,
   aPreparation,
   aRoll,
   closeElection,
   extend,
+  runUntil,
 } from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting } from '../../support/office/meeting.ts'
-import type { Typist } from './typing.ts'
+import type { Asking, Typist } from './typing.ts'
 
 export interface DrawnPage {
   readonly path: string
@@ -129,6 +135,34 @@ class Album {
     if (page.includes('?')) await this.#typist.visit(browser.folder!, page, text)
     return text
   }
+
+  /** Sends a form that changes nothing, and tries the form that answers it. */
+  async ask(browser: DeskBrowser, path: string, asking: Asking): Promise<void> {
+    await this.#typist.visit(browser.folder!, path, await this.post(browser, path, asking), asking)
+  }
+}
+
+/** Walks through the questions about a list that has many lines, a sum, and doubtful numbers of votes. */
+async function drawMapping(album: Album, browser: DeskBrowser, election: string): Promise<void> {
+  const address = `voters?election=${election}`
+  const press = async (does: string, typed = {}): Promise<void> => {
+    await pressButton(browser, await browser.open(address), does, typed)
+    await album.open(browser, address)
+  }
+  const lines = Array.from(
+    { length: 40 },
+    (_, i) => `Voter ${i};${i === 0 ? '1.250' : 2};${i % 2 ? 'North' : 'South'}`,
+  )
+  await album.post(browser, 'voters', {
+    election,
+    does: 'bring',
+    pasted: ['Name;Votes;Ward', ...lines, 'Total;1328;'].join('\n'),
+  })
+  await press('columns', { 'line-42': 'skip' })
+  await press('votes', { weighted: 'yes' })
+  await press('decimals', { decimalSign: ',' })
+  await press('to-rows')
+  await press('discard')
 }
 
 function drawDrafts(album: Album): Promise<void> {
@@ -141,6 +175,17 @@ function drawDrafts(album: Album): Promise<void> {
       for (const step of FORM_STEPS) await album.open(browser, `draft?election=${election}&step=${step}`)
       await album.open(browser, `publish?election=${election}`)
     }
+
+    const { election, press } = await anEditor(scene)
+    const ballot = `draft?election=${election}&step=ballot`
+    await album.open(browser, `draft?election=${election}&into=de`)
+    await press('add-question', { lists: 'papers', template: 'one' })
+    await press('abstain-2')
+    await album.open(browser, ballot)
+    await drawMapping(album, browser, election)
+    await bringList(browser, election, WARD_LIST)
+    await album.open(browser, ballot)
+    await album.open(browser, `new?from=${election}`)
 
     // Mistakes in forms.
     await album.post(browser, 'new-meeting', formFields((await browser.open('new-meeting')).text))
@@ -161,7 +206,7 @@ function drawOneElection(album: Album): Promise<void> {
     async (scene) => {
       const { uuid: election, browser, chain } = scene
       await album.openAll(browser, election, ['election', 'draft', 'voters'])
-      await album.post(browser, 'voters', { election, pasted: 'A;B\nAda;1\nBen;2\nCy;3' })
+      await album.post(browser, 'voters', { election, does: 'bring', pasted: 'A;B\nAda;1\nBen;2\nCy;3' })
       await bringList(browser, election, LIST)
       await album.openAll(browser, election, ['voters', 'all-voters', 'codes', 'compare'])
       await signRoll(scene)
@@ -169,7 +214,8 @@ function drawOneElection(album: Album): Promise<void> {
       scene.open()
       const voting = await scene.restart()
       await album.post(voting, 'letters', { election, ...LETTER_SETTINGS })
-      for (const search of ['a', 'Ben']) await album.post(voting, 'all-voters', { election, search })
+      await album.post(voting, 'all-voters', { election, search: 'a' })
+      await album.ask(voting, 'all-voters', { election, search: 'Ben' })
       await album.open(voting, `register?election=${election}&view=plain`)
       const found = await album.post(voting, 'paper', { election, does: 'find', name: 'a' })
       const voter = /name="voter" value="(\w+)"/.exec(found)![1]!
@@ -188,6 +234,71 @@ function drawOneElection(album: Album): Promise<void> {
     },
     { closesAt: new Date(Date.now() + 400_000).toISOString() },
   )
+}
+
+function drawMails(album: Album): Promise<void> {
+  return withMail(
+    'Name,Email\nAda,ada@club.example\nBen,ben@club.example\n',
+    {},
+    async ({ browser, server }) => {
+      const notice = { election: ELECTION, mailing: 'notice' }
+      await browser.send('mail-server', settingsOf(server))
+      await album.open(browser, `mailing?election=${ELECTION}&mailing=notice`)
+      const example = await album.post(browser, 'mailing', {
+        ...notice,
+        does: 'text',
+        subject: 'Vote',
+        text: 'Soon',
+      })
+      await album.post(browser, 'mailing', { ...notice, does: 'send', seen: formFields(example).seen! })
+      const found = await album.post(browser, 'all-voters', { election: ELECTION, search: 'Ada' })
+      await album.ask(browser, 'mail-voter', { ...notice, voter: formFields(found).voter! })
+    },
+  )
+}
+
+function drawLot(album: Album): Promise<void> {
+  return atADesk(async ({ browser, chain }) => {
+    const election = aClosedVote(chain, {}, [1, 1])
+    decryptBy(chain, election)
+    await album.open(browser, `declare?election=${election}`)
+  })
+}
+
+function drawHalfStrike(album: Album): Promise<void> {
+  return atADesk(async ({ browser, chain }) => {
+    const election = aClosedVote(chain, { paper: true, release: true, releaseMs: 600_000_000 }, [1, 1])
+    await takeOver(browser, election, paperLine(0))
+    await strike(browser, election, { trust: 'yes' })
+    await album.open(browser, `retract-strike?election=${election}`)
+  })
+}
+
+function drawSuccessor(album: Album): Promise<void> {
+  return atADesk(async ({ browser, chain }) => {
+    const election = aClosedVote(chain, { release: true }, [2, 1])
+    replaceRegistrar(chain, 'registrar 2', 'registrar 3')
+    await album.open(browser, `successor?election=${election}&own=yes`)
+  })
+}
+
+function drawFailedCount(album: Album): Promise<void> {
+  return atADesk(async ({ browser, chain }) => {
+    const election = aClosedVote(chain, { paper: false, countMs: 5000 }, [2, 1])
+    runUntil(chain, chain.state.head.time + 6000)
+    await album.open(browser, `election?election=${election}`)
+  })
+}
+
+function drawChanges(album: Album): Promise<void> {
+  return atADesk(async ({ browser, chain }) => {
+    extend(chain, [], Date.now())
+    const election = await aDraftAtTheDesk(browser, { 'has-latest': 'yes', 'has-withdrawals': 'yes' })
+    await browser.send('publish', { election, name: WRITTEN.name, passphrase })
+    for (const act of ['move', 'withdraw'])
+      await album.open(browser, `change?election=${election}&act=${act}`)
+    await album.ask(browser, 'network', { present: 'mistyped' })
+  })
 }
 
 function drawBallotPapers(album: Album): Promise<void> {
@@ -211,9 +322,11 @@ function drawMeeting(album: Album): Promise<void> {
     ({ browser, chain }) =>
       inAMeeting(chain, async ({ roster: election, motions }) => {
         await album.openAll(browser, election, ['election', 'draft', 'meeting'])
+        await album.open(browser, `change?election=${election}&act=end`)
         await album.post(browser, 'meeting', { election, does: 'unlock', passphrase })
         await album.post(browser, 'meeting', { election, does: 'bring', motions: readFileSync(motions) })
-        await album.open(browser, `motion?election=${election}`)
+        for (const kind of ['motion', 'persons'])
+          await album.open(browser, `motion?election=${election}&kind=${kind}`)
       }),
     { registrar: 'registrar 2' },
   )
@@ -248,9 +361,11 @@ function drawPaperTotals(album: Album): Promise<void> {
 }
 
 function drawEnrolment(album: Album): Promise<void> {
-  return withEnrolmentClerk({ access: 'hidden' }, ({ browser, place }) =>
-    album.openAll(browser, place.election, ['election', 'enrolment', 'missing', 'exchanged']),
-  )
+  return withEnrolmentClerk({ access: 'hidden' }, async ({ browser, place, bring, exchanges }) => {
+    await album.openAll(browser, place.election, ['election', 'enrolment', 'missing', 'exchanged'])
+    await bring(await someEvidence(place, ['ada'], Date.now() + 3_600_000, 'registrar 1', exchanges))
+    await album.open(browser, `enrolment?election=${place.election}`)
+  })
 }
 
 function drawEmptyDesk(album: Album): Promise<void> {
@@ -265,6 +380,14 @@ function drawEmptyDesk(album: Album): Promise<void> {
   })
 }
 
+function drawDeskWithoutKeys(album: Album): Promise<void> {
+  return atADesk(async ({ folder, restart }) => {
+    rmSync(join(folder, 'keys'), { recursive: true })
+    const browser = await restart()
+    for (const path of ['reply', 'key?office=registrar']) await album.open(browser, path)
+  })
+}
+
 function drawShortPaper(album: Album): Promise<void> {
   return atADesk(async ({ browser, chain }) => {
     const vote = aCouncilVote(chain)
@@ -276,13 +399,21 @@ function drawShortPaper(album: Album): Promise<void> {
 
 const SCENES = [
   drawEmptyDesk,
+  drawDeskWithoutKeys,
   drawDrafts,
+  drawMails,
+  // The reason of a change is tried first at a meeting, where the desk proposes one.
+  drawMeeting,
+  drawChanges,
+  drawLot,
+  drawHalfStrike,
+  drawSuccessor,
+  drawFailedCount,
   drawOneElection,
   drawReturnCodes,
   drawPaperTotals,
   drawBallotPapers,
   drawShortPaper,
-  drawMeeting,
   drawEnrolment,
 ]
 

@@ -11,6 +11,19 @@ import { Typist } from './typing.ts'
 /** The number of pages that are also opened in other languages. */
 const LONGEST = byDepth(3, 6)
 
+/** Controls whose names the sources compute, so that `listUntried` cannot find them. */
+const COMPUTED = [
+  'declare place-',
+  'draft paste-',
+  'draft ward---',
+  'letters page',
+  'mail-server host',
+  'spares person',
+  'totals ballots',
+  'voters column--',
+  'voters value--',
+]
+
 interface Visit {
   readonly name: string
   readonly html: string
@@ -86,14 +99,8 @@ describe('the pages of the desk', () => {
       const typist = new Typist(browser)
       const visits = planVisits(await drawPages(typist))
       site = await serveVisits(visits)
-      for (const control of [
-        'draft paste-',
-        'voters pasted',
-        'letters page',
-        'mail-server host',
-        'totals ballots',
-      ])
-        assert.ok(typist.tried.has(control), control)
+      assert.deepEqual(typist.listUntried(), [], 'no scene draws these controls')
+      for (const control of COMPUTED) assert.ok(typist.tried.has(control), control)
 
       const page = await browser.newPage({ viewport: { width: 360, height: 800 }, reducedMotion: 'reduce' })
       const faults = typist.faults

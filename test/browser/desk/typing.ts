@@ -1,20 +1,43 @@
-/** Types into every control of a page at a copy of a desk, restarts that desk, and looks for the input. */
-import { cpSync, readFileSync } from 'node:fs'
+/** Types into every control of a page at a copy of a desk, restarts that desk in German, and looks for the input. */
+import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Browser, Page } from 'playwright-core'
+import type { Browser, BrowserContext, Page } from 'playwright-core'
 import { startDesk } from '../../../apps/desk/index.ts'
+import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { openTab } from '../../support/browser/clerk.ts'
-import { aBrowser } from '../../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 
 /** The controls that must not come back: secrets, searches, confirmations, and those of signing pages. */
 const FORGOTTEN =
-  '[type=password], [name=code], [name=returned], [name=trust], [name=complete], [name=acceptance], ' +
-  'form:has([type=search], [name=plan]) *, form[action=replace-key] [type=checkbox]'
+  '[type=password], [name=code], [name=returned], [name=trust], [name=complete], [name=settled], ' +
+  '[name=acceptance], form:has([type=search], [name=plan]) *, form[action=replace-key] [type=checkbox]'
+
+const SOURCES = join(import.meta.dirname, '../../../apps/desk/pages')
+
+/** Finds the name of a control in a source, up to its first computed part, and the control's other settings. */
+const CONTROL =
+  /\bcheckbox\(['`]([\w-]+)|\{\s+name: ['`]([\w-]+)\S*\s+((?:label|legend|\.\.\.).*?)\s\}[,)\n]/gs
+const UNTYPED = /'(?:file|password)'|PICTURE_FILE|OTHER_PASSPHRASE/
+
+/** The fields of a form that only asks for another form, which has no address of its own. */
+export type Asking = Readonly<Record<string, string>>
+
+/** Returns the controls of a page's forms that are posted, as `action name` without numbers. */
+function listControls(html: string): readonly string[] {
+  const forms = html
+    .slice(html.indexOf('<main'))
+    .matchAll(/<form method="post" action="([\w-]+).*?<\/form>/gs)
+  return [...forms].flatMap(([form, action]) =>
+    [...form.matchAll(/<(?:input(?! type="(?:hidden|file|password)")|textarea|select)[^>]* name="([^"]+)/g)]
+      .filter(([, name]) => name !== 'username')
+      .map(([, name]) => `${action} ${name!.replace(/\d+/g, '')}`),
+  )
+}
 
 export class Typist {
   readonly faults: string[] = []
-  /** The controls that were tried, as `path name` without numbers. */
+  /** The controls that were tried, as `action name` without numbers. */
   readonly tried = new Set<string>()
   readonly #browser: Browser
 
@@ -22,29 +45,55 @@ export class Typist {
     this.#browser = browser
   }
 
-  /** Tries the page at `address`, if its `html` has a control that no earlier page had. */
-  async visit(folder: string, address: string, html: string): Promise<void> {
-    const { size } = this.tried
-    const main = html.slice(html.indexOf('<main'))
-    for (const [, name] of main.matchAll(
-      /<(?:input(?! type="(?:hidden|file|password)")|textarea|select)[^>]* name="([^"]+)/g,
-    ))
-      if (name !== 'username') this.tried.add(`${address.split('?')[0]} ${name!.replace(/\d+/g, '')}`)
-    if (this.tried.size === size) return
+  /** Returns the controls that the sources of the pages name, and that were not tried. */
+  listUntried(): readonly string[] {
+    const files = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
+    return files
+      .filter((file) => file.endsWith('.ts'))
+      .flatMap((file) => {
+        const source = readFileSync(join(SOURCES, file), 'utf8')
+        // A source that names no action can draw for any form.
+        const actions = [...source.matchAll(/(?:Form\(\s*|^const PATH = )'([\w-]+)/gm)]
+        const path = actions.map(([, action]) => action).join('|') || '.*'
+        return [...source.matchAll(CONTROL)]
+          .filter(([, , , settings = '']) => !UNTYPED.test(settings))
+          .map(([, box, name = box]) => name)
+          .filter((name) => !FORGOTTEN.includes(`[name=${name}]`))
+          .filter((name) => ![...this.tried].some((one) => one.match(`^(?:${path}) ${name}-*(?:date)?$`)))
+          .map((name) => `${file} ${name}`)
+      })
+  }
 
+  /** Tries the page at `address`, or its answer to `asking`, if the `html` has a control that no earlier page had. */
+  async visit(folder: string, address: string, html: string, asking?: Asking): Promise<void> {
+    const untried = listControls(html).filter((control) => !this.tried.has(control))
+    if (untried.length === 0) return
+    for (const control of untried) this.tried.add(control)
+
+    const open = async (context: BrowserContext, browser: DeskBrowser): Promise<Page> => {
+      const election = /^motion\?election=(\w+)/.exec(address)?.[1]
+      if (election) await browser.post('meeting', { election, does: 'unlock', passphrase: PASSPHRASE })
+      const page = await openTab(context, browser, asking ? 'network' : address)
+      if (asking) await Promise.all([page.waitForEvent('load'), page.evaluate(sendForm, { address, asking })])
+      return page
+    }
     await inTemporaryDirectory(async (copy) => {
       cpSync(folder, copy, { recursive: true, filter: (path) => !path.endsWith('open-desk.html') })
-      const { before, typed } = await this.#atDesk(copy, address, async (page) => {
+      const { before, typed } = await this.#atDesk(copy, open, async (page) => {
+        const drawn = listControls(await page.content())
+        for (const control of untried)
+          if (!drawn.includes(control)) this.faults.push(`${control} is missing at the copy of the desk`)
         const before = await page.evaluate(readControls, FORGOTTEN)
         await page.evaluate(typeEverywhere)
         await page.waitForFunction(() => (window as { pending?: number }).pending === 0)
         return { before, typed: await page.evaluate(readControls, FORGOTTEN) }
       })
-      const after = await this.#atDesk(copy, address, async (page) => {
+      await (await DeskFolder.open(copy)).settings.set({ language: 'de' })
+      const after = await this.#atDesk(copy, open, async (page) => {
         const shown = await page.evaluate(readControls, FORGOTTEN)
         if (/^(mail-|spares|paper)/.test(address) && JSON.stringify(shown).match(/Typed (?!pasted)/))
           this.faults.push(`${address}: a form about a voter is filled without a click`)
-        const buttons = page.locator('form p.unsent button').getByText('Bring back')
+        const buttons = page.locator('form p.unsent button:has(+ button)')
         while ((await buttons.count()) > 0) await buttons.first().dispatchEvent('click')
         return page.evaluate(readControls, FORGOTTEN)
       })
@@ -52,7 +101,8 @@ export class Typist {
       for (const [name, { value, isKept }] of Object.entries(typed)) {
         // A password's field may have been out of sight before.
         const expected = isKept ? value : (before[name]?.value ?? '')
-        if (after[name]?.value !== expected)
+        // A draft stores a share in lower case.
+        if (after[name]?.value.toLowerCase() !== expected.toLowerCase())
           this.faults.push(`${address}: ${name} has "${after[name]?.value}" instead of "${expected}"`)
       }
       const stored = readFileSync(join(copy, 'unsent.json'), { encoding: 'utf8', flag: 'a+' })
@@ -60,17 +110,29 @@ export class Typist {
     })
   }
 
-  async #atDesk<T>(folder: string, address: string, use: (page: Page) => Promise<T>): Promise<T> {
+  async #atDesk<T>(
+    folder: string,
+    open: (context: BrowserContext, browser: DeskBrowser) => Promise<Page>,
+    use: (page: Page) => Promise<T>,
+  ): Promise<T> {
     const [desk, context] = await Promise.all([startDesk({ folder }), this.#browser.newContext()])
     try {
       const browser = await aBrowser(desk.url)
       await browser.open('unlock?next=network')
-      return await use(await openTab(context, browser, address))
+      return await use(await open(context, browser))
     } finally {
       await context.close()
       await desk.stop()
     }
   }
+}
+
+/** Runs in a page, and leaves it by sending a form. */
+function sendForm({ address, asking }: { address: string; asking: Asking }): void {
+  const form = Object.assign(document.createElement('form'), { method: 'post', action: address })
+  for (const [name, value] of Object.entries(asking))
+    form.append(Object.assign(document.createElement('input'), { name, value }))
+  document.body.appendChild(form).submit()
 }
 
 /** Runs in a page, and returns the value of each control by its form and its name. */

@@ -47,5 +47,8 @@ export function streamEvents(
 
 function explainNoPeer(error: unknown): never {
   if (!(error instanceof PsephosError) || error.code !== 'no-peer') throw error
-  throw new PsephosError('no-peer', `${error.message}. If a node does run, check that it has psephos 0.10 or later`)
+  throw new PsephosError(
+    'no-peer',
+    `${error.message}. If a node does run, check that it has psephos 0.10 or later`,
+  )
 }

@@ -33,6 +33,7 @@ describe('a meeting', () => {
       )
     await signs('close ID 2')
     await chair.sees('is carried')
+    await signs('end ID --reason Done')
     await chair.runs('psephos meeting declare ID --key registrar-1.key --home DIR', AGREE)
     await chair.sees('declared')
   })

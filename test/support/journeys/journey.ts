@@ -18,7 +18,7 @@ export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
     list(`election withdraw, change replace, change proxy, change add, change remove, change cancel,
     election copy, credentials copy, roll carry`),
   meeting: list(`meeting draft, meeting prepare, meeting word, meeting sign, meeting cancel, meeting open,
-    meeting close, meeting declare`),
+    meeting close, meeting end, meeting declare`),
   exchange: list('credentials tickets, credentials exchange, roll exchange'),
   'return-codes': list('roll return-key'),
   'log-in': list(`enrolment key, enrolment check, enrolment run, enrolment status, enrolment export,

@@ -150,11 +150,7 @@ export type Effect =
   | { readonly type: 'refuse'; readonly validator: number; readonly reason: CodedError<MessageRefusalCode> }
 
 export type MessageRefusalCode =
-  | 'wrong-height'
-  | 'not-the-proposer'
-  | 'unjustified-proposal'
-  | 'unjustified-round-change'
-  | 'round-too-far'
+  'wrong-height' | 'not-the-proposer' | 'unjustified-proposal' | 'unjustified-round-change' | 'round-too-far'
 
 export interface HeightOptions {
   readonly height: number

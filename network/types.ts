@@ -135,14 +135,7 @@ export interface Transport {
 export const BUSY_LOADING = 'busy: this node is reading ended elections'
 
 export type NetworkErrorCode =
-  | 'unreachable'
-  | 'timeout'
-  | 'too-large'
-  | 'refused'
-  | 'aborted'
-  | 'address-in-use'
-  | 'malformed'
-  | 'stopped'
+  'unreachable' | 'timeout' | 'too-large' | 'refused' | 'aborted' | 'address-in-use' | 'malformed' | 'stopped'
 export class NetworkError extends Error {
   override readonly name = 'NetworkError'
   readonly code: NetworkErrorCode

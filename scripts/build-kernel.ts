@@ -12,7 +12,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { KERNEL_KINDS, type KernelKind } from '../core/crypto/kernel/kinds.ts'
-import { allowRelaxedVectors } from '../core/crypto/kernel/relaxed-vectors.ts'
 
 const ROOT = join(import.meta.dirname, '..')
 const OPTIONS = [
@@ -51,8 +50,6 @@ export async function compileKernel(
   more: readonly string[] = [],
   entry = 'index.ts',
 ): Promise<Uint8Array<ArrayBuffer>> {
-  // Enable relaxed SIMD, because tests and benchmarks run the compiled binary in this same process.
-  if (kind === 'fused') allowRelaxedVectors()
   const isQuick = more.includes(HARDLY_OPTIMISED)
   const directory = await mkdtemp(join(tmpdir(), 'psephos-kernel-'))
   try {

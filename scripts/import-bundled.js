@@ -47,7 +47,7 @@ async function bundle(program, place) {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     banner: { js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);" },
     external: Object.keys(dependencies),
     plugins: [OWN_URLS],

@@ -32,7 +32,7 @@ function withoutTypes(sourcefile, source) {
   const { transformSync } = createRequire(import.meta.url)('esbuild')
   const { code } = transformSync(source, {
     loader: 'ts',
-    target: 'node20.19',
+    target: 'node26',
     sourcefile,
     sourcemap: 'inline',
     sourcesContent: false,

@@ -2,7 +2,7 @@
  * Creates the pictures of the README and the guides from the real pages. Each file in `scripts/pictures/`,
  * except `studio.ts`, is a scene that runs when it is imported.
  *
- * Run it with `npm run build && npx tsx scripts/pictures.ts [SCENE...]`. It needs Chromium.
+ * Run it with `npm run build && node scripts/pictures.ts [SCENE...]`. It needs Chromium.
  */
 import { readdir } from 'node:fs/promises'
 import { basename } from 'node:path'

@@ -10,8 +10,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 
 const root = join(import.meta.dirname, '..')
-const run = (script) =>
-  execFileSync(process.execPath, ['--import', 'tsx/esm', script], { cwd: root, stdio: 'inherit' })
+const run = (script) => execFileSync(process.execPath, [script], { cwd: root, stdio: 'inherit' })
 
 if (process.env.npm_command !== 'ci' && !existsSync(join(root, 'dist'))) {
   if (!existsSync(join(root, 'node_modules/esbuild'))) {

@@ -13,14 +13,7 @@
  *   network.
  */
 export type StorageErrorCode =
-  | 'closed'
-  | 'failed'
-  | 'damaged'
-  | 'missing'
-  | 'locked'
-  | 'full'
-  | 'wrong-schema'
-  | 'wrong-network'
+  'closed' | 'failed' | 'damaged' | 'missing' | 'locked' | 'full' | 'wrong-schema' | 'wrong-network'
 
 /**
  * A storage failure. `message` says what is wrong, where, and what an operator can do; `cause` is the

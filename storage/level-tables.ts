@@ -201,7 +201,7 @@ function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly
   const cursor = new Cursor(block.subarray(0, entriesEnd))
   const entries: BlockEntry[] = []
   const wholeKeyOffsets = new Set([0])
-  for (let key = Buffer.alloc(0); !cursor.isAtEnd; ) {
+  for (let key = Buffer.alloc(0); !cursor.isAtEnd;) {
     const start = cursor.offset
     const [sharedBytes, unsharedBytes, valueBytes] = [
       cursor.readVarint(),

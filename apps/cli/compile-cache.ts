@@ -1,5 +1,5 @@
 /**
- * Enables Node's compile cache (Node.js 22.8 and later), which makes later runs start faster.
+ * Enables Node's compile cache, which makes later runs start faster.
  *
  * By default, Node keeps the cache in the shared temporary directory. Another user could plant code there,
  * and a process that holds keys would run it. So psephos uses the folder `psephos` in the user's own cache
@@ -21,13 +21,12 @@ const OTHERS_WRITE = 0o022
  * controls the cache.
  */
 export function enableCompileCache(): void {
-  const { enableCompileCache: enable } = nodeModule as { enableCompileCache?: (directory: string) => unknown }
   const { NODE_COMPILE_CACHE, NODE_DISABLE_COMPILE_CACHE } = process.env
-  if (enable === undefined || NODE_COMPILE_CACHE || NODE_DISABLE_COMPILE_CACHE !== undefined) return
+  if (NODE_COMPILE_CACHE || NODE_DISABLE_COMPILE_CACHE !== undefined) return
 
   try {
     const folder = createPrivateFolder(cacheDirectory())
-    if (folder !== undefined) enable(folder)
+    if (folder !== undefined) nodeModule.enableCompileCache(folder)
   } catch {
     // Ignore errors, because psephos also works without the cache.
   }

@@ -2,7 +2,7 @@
 import { setFlagsFromString } from 'node:v8'
 
 /**
- * The size of each half of V8's young generation, in MB. Node.js 24 takes 32, which costs a busy daemon 100 MB more
+ * The size of each half of V8's young generation, in MB. Node.js takes more, which costs a busy daemon 100 MB more
  * and saves no processor time.
  */
 const YOUNG_GENERATION = '--max-semi-space-size=8'
@@ -19,7 +19,7 @@ export function collectWithoutHelpers(): void {
  * Makes the GNU C library return freed buffers of 2 MB or more to the system, such as the lists of a count.
  * By default, it raises that size up to 32 MB. With a smaller size, each block and each batch of ballots
  * would need new pages from the system. All threads also share one arena, so that a count's threads reuse the
- * memory that others have freed. The systemd unit and the container image have it too, for Node.js 20.
+ * memory that others have freed. The systemd unit and the container image have it too, for a start with descriptors.
  */
 export const GLIBC_TUNABLES =
   'glibc.malloc.mmap_threshold=2097152:glibc.malloc.trim_threshold=8388608:glibc.malloc.arena_max=1'
@@ -31,7 +31,7 @@ export function daemonEnvironment(): NodeJS.ProcessEnv {
 
 /**
  * Replaces this process by one with the settings above, which can only be given at a start. It keeps its id and its
- * standard streams, but would lose other descriptors. Does nothing before Node.js 22.15.
+ * standard streams, but would lose other descriptors.
  */
 export function restartWithMemorySettings(): void {
   const { execPath, execArgv, argv, env } = process
@@ -39,6 +39,9 @@ export function restartWithMemorySettings(): void {
   const hasDescriptors = process.channel !== undefined || argv.some((argument) => argument.includes('/fd/'))
   if (isSized || hasDescriptors || process.platform !== 'linux') return
 
-  const { execve } = process as { execve?: (file: string, args: readonly string[], env: object) => never }
-  execve?.(execPath, [process.argv0, YOUNG_GENERATION, ...execArgv, ...argv.slice(1)], daemonEnvironment())
+  process.execve?.(
+    execPath,
+    [process.argv0, YOUNG_GENERATION, ...execArgv, ...argv.slice(1)],
+    daemonEnvironment(),
+  )
 }

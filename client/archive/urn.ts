@@ -295,7 +295,7 @@ async function readLeftOut(
 
   const check: PeerQuery<LeftOut>['check'] = async (first, peer) => {
     const leftOut = new Map<number, ArchivedBallot>()
-    for (let from = 0; leftOut.size < countLeftOutBallots(record); ) {
+    for (let from = 0; leftOut.size < countLeftOutBallots(record);) {
       const chunks = from === 0 ? first : await reader.peers.collect(peer, pageAt(from))
       const page = checkPage(chunks, { uuid, from, ballots })
       if (!page.ok) return page

@@ -46,7 +46,7 @@ export async function* readOldBlocks(
   reader: ChainReader,
   { from, count }: BlocksRequest,
 ): AsyncGenerator<VerifiedBlock> {
-  for (let next = from; next < from + count; ) {
+  for (let next = from; next < from + count;) {
     const blocks = await readBlockBatch(reader, { from: next, count: from + count - next })
     yield* blocks
     next += blocks.length

@@ -94,7 +94,7 @@ export async function fetchSelection(
   if (newest > NEWEST_MAX) return fetchWholeList(reader)
 
   const pages: ProvedValue<ElectionListPage>[] = []
-  for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
+  for (let from = 0; from < Number.POSITIVE_INFINITY;) {
     let isRefused = false
     const fallBack = async (): Promise<never> => {
       isRefused = true
@@ -193,7 +193,7 @@ async function fetchLive(
   long: LongList,
 ): Promise<readonly ProvenElection[] | undefined> {
   const byPlace = new Map<number, ProvenElection>()
-  for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
+  for (let from = 0; from < Number.POSITIVE_INFINITY;) {
     const answered = await queryCertified(reader, buildPageQuery(reader, LIVE_FROM + from), READ_PEERS)
     if (!rulesOutHiding(reader, answered)) return undefined
     const answers = credibleResponses(reader, answered)
@@ -215,7 +215,7 @@ async function fetchLive(
  */
 async function scanForLive(reader: ChainReader, long: LongList): Promise<readonly ProvenElection[]> {
   const live: ProvenElection[] = []
-  for (let next = 0; ; ) {
+  for (let next = 0; ;) {
     const from = long.live.find((place) => place >= next) ?? Math.max(next, long.scanned - 1)
     const { value } = await queryNewest(reader, buildPageQuery(reader, from))
     live.push(...value.entries.filter(isLive))

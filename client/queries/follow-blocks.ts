@@ -20,7 +20,7 @@ export async function* followBlocks(
   const sync = async (): Promise<TrustedHead> => orThrow(await reader.light.sync(signal && { signal })).head
   let head = await unlessEnded(sync)
 
-  for (let height = from ?? Math.max(1, head.height); ; ) {
+  for (let height = from ?? Math.max(1, head.height); ;) {
     for (let pauseMs = FOLLOW_PAUSE_MS; head.height < height; pauseMs = POLL_INTERVAL_MAX_MS) {
       await reader.sleep(pauseMs)
       head = await patiently(sync)

@@ -88,7 +88,7 @@ async function* followGroup(
   const waitForChange = async (): Promise<void> => {
     const outdated = () => [...reads].filter(([uuid, { height }]) => watch.changedAt(uuid) > height)
     const isDue = (): boolean => watch.changedAt() > searchedAt || outdated().length > 0
-    for (const known = group; hasSameRecords(known, group); ) {
+    for (const known = group; hasSameRecords(known, group);) {
       await watch.next({ subjects: [id, ...reads.keys()], pauseMs: FOLLOW_PAUSE_MS, isDue })
       // A wait that ends without news may have missed any change.
       for (const [uuid] of isDue() ? outdated() : [...reads]) reads.delete(uuid)

@@ -38,14 +38,7 @@ export interface MeetingMotion extends CertifiedElection {
 
 /** `keying` waits for the trustees' key. `lapsed` ended without a result and without a cancellation. */
 export type MotionStage =
-  | 'unsigned'
-  | 'keying'
-  | 'ready'
-  | 'open'
-  | 'counting'
-  | 'decided'
-  | 'cancelled'
-  | 'lapsed'
+  'unsigned' | 'keying' | 'ready' | 'open' | 'counting' | 'decided' | 'cancelled' | 'lapsed'
 
 /**
  * Reads a meeting, with corrected copies in the places of their originals. Of the motions that had ended in

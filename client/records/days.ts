@@ -81,7 +81,7 @@ async function fetchBallotsBefore(
   before: { readonly height: number; readonly ballots: number },
   upTo: number,
 ): Promise<number | undefined> {
-  for (let end = upTo; end > before.height; ) {
+  for (let end = upTo; end > before.height;) {
     if (upTo - end >= QUIET_BLOCKS_MAX) return undefined
     const from = Math.max(before.height, end - MAX_BLOCKS_PER_REQUEST)
     let last: Uint8Array | undefined

@@ -214,7 +214,7 @@ export class EventFeed {
   /** Brings all records up to date. Returns the oldest header that certified some of them. */
   async #readRecords(): Promise<{ header: BlockHeader; decisionsHash: Uint8Array | undefined }> {
     const oldest = await this.#readRange(0)
-    for (let { next } = oldest; next !== undefined; ) ({ next } = await this.#readRange(next))
+    for (let { next } = oldest; next !== undefined;) ({ next } = await this.#readRange(next))
     return oldest
   }
 

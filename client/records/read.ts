@@ -168,7 +168,7 @@ async function collectBlocks(
   const { uuid } = record.draft
   const liars = new Set<PeerName>()
 
-  for (let from = 1; from <= last; ) {
+  for (let from = 1; from <= last;) {
     const { named, upTo } = await readHeights(reader, { uuid, from }, peers)
     const isWanted = (height: number): boolean =>
       height <= last && !collection.has(height) && !named.get(height)!.every((peer) => liars.has(peer))

@@ -10,8 +10,7 @@ import type { PhraseWithText } from './phrases.ts'
  * that is published during the election.
  */
 export type ActTransaction =
-  | ElectionAct
-  | Extract<Transaction, { readonly kind: 'draft' | 'evidence' | 'request' }>
+  ElectionAct | Extract<Transaction, { readonly kind: 'draft' | 'evidence' | 'request' }>
 
 /**
  * The kind of an act: either the kind of its transaction, or an event that follows from the ledger's rules

@@ -189,7 +189,7 @@ class Delivery {
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
 
-    for (let waves = 0; ; ) {
+    for (let waves = 0; ;) {
       signal?.throwIfAborted()
       const fork = light.forkError()
       if (fork !== undefined) throw errorOf(fork)

@@ -1,4 +1,4 @@
-/** Small operations on lists and maps that Node.js 20 and older browsers lack. */
+/** Small operations on lists and maps that older browsers lack. */
 
 /** Adds up numbers, or the amounts of other items. */
 export function sumOf(items: Iterable<number>): number

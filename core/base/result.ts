@@ -3,8 +3,7 @@
  * `error.code` is one of a fixed set of strings.
  */
 export type Result<T, E extends { readonly code: string }> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: E }
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: E }
 
 /** A refusal: `code` is stable and meant for programs, `detail` is one sentence for people. */
 export interface CodedError<C extends string = string> {

@@ -3,8 +3,8 @@
  * this file calls `process.getBuiltinModule` instead. In a browser, the noble library creates signatures and
  * `signatures.ts` verifies them.
  *
- * In the folders for pure code, only four files use Node.js modules: this file, `core/base/sha256.ts`, and
- * `relaxed-vectors.ts` and `wide-kernel.ts` in `core/crypto/kernel`. These modules affect only speed, never
+ * In the folders for pure code, only three files use Node.js modules: this file, `core/base/sha256.ts`, and
+ * `core/crypto/kernel/wide-kernel.ts`. These modules affect only speed, never
  * results. For this file, there are two reasons:
  * - RFC 8032 signing is deterministic, so OpenSSL and noble create the same signature.
  * - For every signature that passes `isStrictSignature`, OpenSSL gives the same answer as `verifyEquation` in

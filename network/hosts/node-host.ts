@@ -1,6 +1,4 @@
 /** Creates hosts for Node.js, with TCP, WebSockets and gossip. */
-// Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
-import './polyfills.ts'
 import { tcp } from '@libp2p/tcp'
 import { explainStartError } from '../errors.ts'
 import { FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_SOCKETS, UPGRADE_TIMEOUT_MS } from '../limits.ts'

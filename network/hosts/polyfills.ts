@@ -1,6 +1,6 @@
 /**
- * Polyfills two functions that libp2p calls but older JavaScript engines lack: `Promise.withResolvers` (added
- * in Chrome 119, Safari 17.4 and Node.js 22) and `AbortSignal.any` (added in Chrome 116 and Safari 17.4).
+ * Polyfills two functions that libp2p calls but older browsers lack: `Promise.withResolvers` (added
+ * in Chrome 119 and Safari 17.4) and `AbortSignal.any` (added in Chrome 116 and Safari 17.4).
  * Each is defined only if it is missing, and behaves as its standard describes. Import this file before
  * libp2p.
  */

@@ -66,7 +66,7 @@ export function planBlockRequests(view: FetchView): readonly FetchRange[] {
     !view.hasArrived(height) && !underWay.some(({ from, to }) => from <= height && height < to)
   // The window moves by whole batches. Otherwise each imported block would cause a request for one more.
   const last = Math.min(head - (head % SYNC_BATCH_BLOCKS) + SYNC_WINDOW_BLOCKS, view.end - 1)
-  for (let from = head + 1; from <= last; ) {
+  for (let from = head + 1; from <= last;) {
     if (!isWanted(from)) {
       from++
       continue

@@ -16,15 +16,7 @@ export interface HomeOwner {
 let acting: (HomeOwner & { readonly named: readonly string[] }) | undefined
 
 type IdCalls =
-  | 'getuid'
-  | 'geteuid'
-  | 'getegid'
-  | 'getgroups'
-  | 'setuid'
-  | 'seteuid'
-  | 'setgid'
-  | 'setegid'
-  | 'setgroups'
+  'getuid' | 'geteuid' | 'getegid' | 'getgroups' | 'setuid' | 'seteuid' | 'setgid' | 'setegid' | 'setgroups'
 type PosixProcess = Required<Pick<NodeJS.Process, IdCalls>> & { initgroups(uid: number, gid: number): void }
 
 function requirePosixProcess(): PosixProcess {

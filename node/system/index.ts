@@ -27,7 +27,6 @@ export {
   SILENT,
 } from './log/logger.ts'
 export { collectGarbageIfCountLarge, keepHeapSmall } from './process/garbage-collection.ts'
-export { delayJit, endJitDelayAfterTransactions } from './process/jit-delay.ts'
 export {
   createServiceStopHandle,
   rethrowAsNodeError,

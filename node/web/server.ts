@@ -198,7 +198,7 @@ async function startWebThread(
 
   let failure = new Error('the thread of the web pages ended')
   const ended = new Promise<Error>((resolve) => {
-    worker.once('error', (error) => {
+    worker.once('error', (error: Error) => {
       failure = error
     })
     worker.once('exit', () => {

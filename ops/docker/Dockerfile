@@ -5,14 +5,14 @@
 # The image has Node.js, the compiled program and what it depends on at the versions of package-lock.json.
 
 # The build uses the full image, because the wide kernel needs its C compiler.
-FROM node:24.21.0-bookworm AS build
+FROM node:26.15.1-bookworm AS build
 WORKDIR /psephos
 # npm ci needs the source, because it compiles the translations.
 COPY . .
 RUN npm ci --no-audit --no-fund
 RUN npm run build && npm prune --omit=dev --no-audit --no-fund
 
-FROM node:24.21.0-bookworm-slim
+FROM node:26.15.1-bookworm-slim
 WORKDIR /psephos
 COPY --from=build /psephos/package.json ./
 COPY --from=build /psephos/node_modules ./node_modules

@@ -5,7 +5,7 @@ import type { Metafile } from 'esbuild'
 export const ROOT: string = join(import.meta.dirname, '../..')
 
 /** The oldest supported version of Node.js. */
-export const NODE_TARGET = 'node20.19'
+export const NODE_TARGET = 'node26'
 
 /** Packages that are not bundled, because they contain a native binary for each platform. */
 export const EXTERNAL: string[] = ['classic-level', '@chainsafe/hashtree']

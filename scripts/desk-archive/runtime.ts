@@ -21,7 +21,7 @@ export interface RuntimeSource {
   readonly report: (line: string) => void
   /** How long the server may stay silent before the download fails. */
   readonly silenceMs?: number
-  /** Maximum size of a download in bytes. The downloads of Node.js 24 are up to 60 MB. */
+  /** Maximum size of a download in bytes. */
   readonly bytesMax?: number
 }
 

@@ -19,7 +19,7 @@ export interface TargetSystem {
 }
 
 /** The version of Node.js in the desk's archives and the Debian package. */
-export const VERSION = 'v24.22.2'
+export const VERSION = 'v26.15.1'
 
 /** The URL of the folder with the official downloads of this Node.js release. */
 export const RELEASE: string = `https://nodejs.org/dist/${VERSION}`
@@ -34,14 +34,14 @@ export const SYSTEMS: Readonly<Record<string, TargetSystem>> = {
     program: 'program',
     node: UNIX,
     file: `node-${VERSION}-linux-x64.tar.gz`,
-    sha256: '361718c444e49af2ca5a110c83ba6a8901143f23ab285ebbef0341f391f482a9',
+    sha256: '1866b4e5a0116e006cdffd40c32980429760613406df18fa5e8900efd0a662cd',
   },
   windows: {
     template: 'windows',
     program: 'program',
     node: { path: 'node.exe', name: 'node.exe' },
     file: `node-${VERSION}-win-x64.zip`,
-    sha256: 'ca1bff5d8ead13c9f2ea404a176db46bd430704d5b5113734049fa365e7799e2',
+    sha256: 'd2547f11d5f9b9d227c73ae32ce7c47ea9acfdf1fe77421268909c5e0c37de1e',
   },
   mac: {
     template: 'mac',
@@ -49,7 +49,7 @@ export const SYSTEMS: Readonly<Record<string, TargetSystem>> = {
     node: UNIX,
     architecture: 'arm64',
     file: `node-${VERSION}-darwin-arm64.tar.gz`,
-    sha256: 'aa9549349e47dffaa42dcf95d6e06ade8c4bdafc980979883b88767670df385a',
+    sha256: '61736b6519adcc3142aba5a7cffe0763cd750f96b58a27ea4c95f109d9fe6515',
   },
   'mac-intel': {
     template: 'mac',
@@ -57,6 +57,6 @@ export const SYSTEMS: Readonly<Record<string, TargetSystem>> = {
     node: UNIX,
     architecture: 'x86_64',
     file: `node-${VERSION}-darwin-x64.tar.gz`,
-    sha256: 'd5e336d588c45be0c37dbd52cc29895593009ca4997a77a1fd02815131ed0e52',
+    sha256: 'e03baed9ebdf74d98987bff133984d3546458ace517fe6669c6e995ff0c61a32',
   },
 }

@@ -6,14 +6,7 @@ import { OPERATIONS } from './operations.ts'
 import type { JsonSchema } from './schema-tables.ts'
 
 export type RouteTag =
-  | 'Results'
-  | 'Chain'
-  | 'Events'
-  | 'Health'
-  | 'Pages'
-  | 'Clients'
-  | 'Certificates'
-  | 'Enrolment'
+  'Results' | 'Chain' | 'Events' | 'Health' | 'Pages' | 'Clients' | 'Certificates' | 'Enrolment'
 
 export interface RouteBody {
   readonly content?: Readonly<Record<string, { readonly schema?: JsonSchema }>>

@@ -136,7 +136,7 @@ Version: ${version}
 Architecture: amd64
 Maintainer: ${MAINTAINER}
 Installed-Size: ${kibibytes}
-Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, passwd
+Depends: libatomic1, libc6 (>= 2.28), libgcc-s1, libstdc++6, passwd
 Recommends: iproute2, tpm2-tools, tzdata
 Suggests: bash-completion
 Section: net

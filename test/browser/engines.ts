@@ -167,7 +167,7 @@ async function overSocket(port: number): Promise<SendDriverCommand> {
   const socket = connect(port, '127.0.0.1')
   const waiting = new Map<number, (error: Refused | null, result: unknown) => void>()
   let received = Buffer.alloc(0)
-  socket.on('data', (part) => {
+  socket.on('data', (part: Buffer) => {
     received = Buffer.concat([received, part])
     for (;;) {
       const start = received.indexOf(':') + 1

@@ -11,9 +11,9 @@ export async function makePageOlder(page: Page): Promise<void> {
   })
 }
 
-/** The script to run before the page's first one. tsx marks functions with their names by one of its own. */
+/** The script to run before the page's first one. */
 export function olderBrowser(): string {
-  return `(() => { const __name = (it) => it; (${makeOlder})() })()`
+  return `(${makeOlder})()`
 }
 
 /**

@@ -56,7 +56,6 @@ describe('the headers of the pages', () => {
 
   /** Runs code in the page, and returns what part of the policy it violates. */
   const refusalOf = async (code: string): Promise<string> => {
-    // As text, because tsx marks functions inside another one.
     const violated = page.evaluate<string>(
       `new Promise((resolve) =>
         document.addEventListener('securitypolicyviolation', (event) => resolve(event.violatedDirective), { once: true }))`,

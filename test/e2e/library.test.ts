@@ -10,7 +10,6 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { build } from 'esbuild'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -59,8 +58,7 @@ function aProject(directory: string): Readonly<Record<'hook' | 'voter' | 'page',
 
 /** What a program prints. */
 async function outputOf(program: string, ...words: readonly string[]): Promise<string> {
-  const loader = pathToFileURL(join(ROOT, 'node_modules/tsx/dist/loader.mjs')).href
-  return (await run(process.execPath, ['--import', loader, program, ...words], LIMIT)).stdout
+  return (await run(process.execPath, [program, ...words], LIMIT)).stdout
 }
 
 /** Runs the guide's first program until its webhook refuses an event of this type. Returns what the webhook got. */

@@ -4,7 +4,7 @@
  *
  *     ls *.xlsx *.xlsm *.ods | xargs -d '\n' -n 200 soffice --headless --convert-to fods --outdir shown
  *
- * Then run `npx tsx test/interop/compare-workbooks.ts FOLDER`. The names must differ before the extension.
+ * Then run `node test/interop/compare-workbooks.ts FOLDER`. The names must differ before the extension.
  *
  * LibreOffice recalculates some formulas and pivot tables, and cannot open zips with unusual names. Convert
  * such a file from the copy that `freeze-workbook.ts` makes. Convert an .ods file with decimal commas in a

@@ -2,7 +2,7 @@
  * Copies .xlsx files so that LibreOffice shows their stored results (see `compare-workbooks.ts`). A copy has
  * no formulas and no pivot tables, and its parts have their declared names. Values and formats stay.
  *
- *     npx tsx test/interop/freeze-workbook.ts TO_FOLDER FILE...
+ *     node test/interop/freeze-workbook.ts TO_FOLDER FILE...
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'

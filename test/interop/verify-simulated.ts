@@ -1,7 +1,7 @@
 /**
  * Gives the archives of simulated elections to the official tool and to the plain verifier.
  *
- *     npx tsx test/interop/verify-simulated.ts SEEDS [FROM [PROFILE]]
+ *     node test/interop/verify-simulated.ts SEEDS [FROM [PROFILE]]
  *
  * Exits with 1 if one of them refuses an archive.
  */

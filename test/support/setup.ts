@@ -6,18 +6,16 @@ import { rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { collectWithoutHelpers } from '../../apps/cli/memory.ts'
-import { delayJit } from '../../node/system/process/jit-delay.ts'
 import { buildLocales } from '../../scripts/build/locales.ts'
 import { memoizeScrypt } from './basics/memoized-scrypt.ts'
 
 // The source imports the compiled translations, which are not in git.
 await buildLocales()
 
-// Like a busy daemon, tests have no spare core for V8's helper threads. These settings and the larger young
-// generation in `.mocharc.json` save about a fifth of a scenario's processor time.
-delayJit('daemon')
+// Like a busy daemon, tests have no spare core for V8's helper threads. `.mocharc.json` also gives them a larger
+// young generation.
 collectWithoutHelpers()
 
 memoizeScrypt()

@@ -336,7 +336,7 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
 async function waitForEnd(client: Client, id: string, context: CommandContext): Promise<void> {
   for (const { draft } of selectedRecords(await client.group(id)).filter((record) => !isRoster(record))) {
     let shownCause = ''
-    for (let read = await client.election(draft.uuid); !hasEnded(read.record); ) {
+    for (let read = await client.election(draft.uuid); !hasEnded(read.record);) {
       const why = whyNoResult(read)
       if (why !== shownCause) context.progress(why)
       shownCause = why

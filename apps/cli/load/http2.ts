@@ -87,7 +87,7 @@ export class Http2Session implements HttpSession {
 
   receive(bytes: Buffer): void {
     const head = this.#head
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       while (this.#arrived < FRAME_HEAD_BYTES && at < bytes.length) head[this.#arrived++] = bytes[at++]!
       if (this.#arrived < FRAME_HEAD_BYTES) break
       const [type, id] = [head[3]!, head.readUInt32BE(5)]

@@ -168,7 +168,7 @@ class Waiting {
 
   take(ballots: BallotList): readonly number[] {
     const batch: number[] = []
-    for (let bytes = 0; this.length > 0 && batch.length < LOAD_BATCH_BALLOTS; ) {
+    for (let bytes = 0; this.length > 0 && batch.length < LOAD_BATCH_BALLOTS;) {
       const ballot = this.#ballots[this.#from]!
       const { bytes: encoded, accelerator } = ballots.at(ballot)!
       bytes += encoded.length + (accelerator?.length ?? 0)

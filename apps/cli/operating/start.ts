@@ -11,13 +11,7 @@ import {
   type PassphraseProvider,
 } from '../../../node/home/index.ts'
 import { startDaemon } from '../../../node/index.ts'
-import {
-  createLogger,
-  delayJit,
-  endJitDelayAfterTransactions,
-  type LogLevel,
-  type RootLogger,
-} from '../../../node/system/index.ts'
+import { createLogger, type LogLevel, type RootLogger } from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { createDaemonLog } from '../daemon-log.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
@@ -57,8 +51,6 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
   collectWithoutHelpers()
-  delayJit('daemon')
-  endJitDelayAfterTransactions(daemon)
 
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home

@@ -19,7 +19,7 @@ import {
   serverAddress,
 } from '../../office/hosting/index.ts'
 import type { CommandContext } from '../context.ts'
-import { type Wording, wordingOf } from '../wording.ts'
+import type { Wording } from '../wording.ts'
 
 /** Maximum length of an HTTP header's value in the output. */
 const VALUE_LENGTH = 300
@@ -50,12 +50,6 @@ export async function runPagesCheck(
 
   context.say(servers.map((server) => serverText(server, release, context)).join('\n\n'))
   if (differences.length > 0) context.say('', ...differences)
-  for (const { address } of servers.filter((server) => server.isUnlikeBrowser))
-    context.warn(
-      `${wordingOf(context, 'stderr').stress('not checked')}: what ${address} sends to browsers. ` +
-        'It compresses that with Zstandard, so the command ' +
-        'compared another answer. Repeat the check with Node.js 22.15 or newer',
-    )
   if (ok) context.say('', WHAT_IT_SHOWS)
   context.end({ ok, release, servers, differences })
   if (ok) return

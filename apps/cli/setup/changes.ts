@@ -14,15 +14,7 @@ import { isPassphraseStored } from './store-passphrase.ts'
 import { areBackupsInstalled, isActive, isServiceInstalled } from './systemd.ts'
 
 export type SetupChange =
-  | 'keys'
-  | 'settings'
-  | 'token'
-  | 'passphrase'
-  | 'network'
-  | 'service'
-  | 'start'
-  | 'restart'
-  | 'backup'
+  'keys' | 'settings' | 'token' | 'passphrase' | 'network' | 'service' | 'start' | 'restart' | 'backup'
 
 export interface Drift {
   /** What a run of setup changes. */

@@ -374,7 +374,7 @@ async function prepareBallot(
  */
 async function isChallenged({ commitment }: PreparedBallot, { terminal }: CommandContext): Promise<boolean> {
   if (terminal === undefined) return true
-  for (let question = `Write the commitment ${commitment} down. Then type cast or challenge: `; ; ) {
+  for (let question = `Write the commitment ${commitment} down. Then type cast or challenge: `; ;) {
     const answer = (await terminal.ask(question, 'shown')).trim().toLowerCase()
     if (answer === 'cast' || answer === 'challenge') return answer === 'challenge'
     question = 'Type cast or challenge (Ctrl+C: neither): '

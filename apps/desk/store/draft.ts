@@ -79,8 +79,7 @@ interface ListsQuestion extends RuleFields, Omit<DraftPresentation, 'answers'> {
 
 /** A question as `draft.json` stores it. */
 export type DraftQuestion =
-  | ((Omit<PlainQuestion, 'answers'> | Omit<CountedQuestion, 'answers'>) & DraftPresentation)
-  | ListsQuestion
+  ((Omit<PlainQuestion, 'answers'> | Omit<CountedQuestion, 'answers'>) & DraftPresentation) | ListsQuestion
 
 /** Returns a question's answers, or its party lists. */
 export function answersOf(question: DraftQuestion): readonly DraftAnswer[] {

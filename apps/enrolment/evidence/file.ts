@@ -88,7 +88,7 @@ export async function writeEvidence(
   const hash = createHash('sha256')
   let entries = 0
   const encodeLine = (value: unknown): string => {
-    // Escape U+2028 and U+2029: Node.js 24 reads them as line ends, and a voter can put them into an entry.
+    // Escape U+2028 and U+2029: Node.js reads them as line ends, and a voter can put them into an entry.
     const json = JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
     const text = `${json}\n`
     hash.update(text)

@@ -79,7 +79,7 @@ export function withAcceptedRolls(
 
   // Repeat until no further roll is identified. To work out who is on one group's roll, we may first need to
   // know who is on another group's roll.
-  for (let before = -1; named.size > before; ) {
+  for (let before = -1; named.size > before;) {
     before = named.size
     for (const [election, hash] of accepted) {
       const roll = named.get(election) ?? identifyRoll(election, hash)

@@ -42,15 +42,10 @@ function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): numb
   return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
 }
 
-/**
- * Starts the worker threads. Set `isOnlyTask` if the process exits after the audit. The threads then call
- * `delayJit`, which affects the whole process.
- */
-export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTask = false): AuditThreads {
+/** Starts the worker threads. */
+export function startAuditThreads(archiveBytes: number, cores?: number): AuditThreads {
   const count = threadsFor(archiveBytes, cores)
-  const workers = Array.from({ length: count }, () =>
-    startThread('audit-worker', import.meta.url, isOnlyTask),
-  )
+  const workers = Array.from({ length: count }, () => startThread('audit-worker', import.meta.url))
   const ended = workers.map((worker) => {
     return new Promise((resolve) => {
       worker.on('error', resolve)

@@ -3,11 +3,10 @@
  * until none are left. `psephos export` uses the same worker to compute hints, which make later audits
  * faster.
  */
-import { parentPort, workerData } from 'node:worker_threads'
+import { parentPort } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'
 import { arithmetic } from '../../../core/crypto/index.ts'
 import { createHintMaker, findBadCredential, rollAt } from '../../../core/election/audit/index.ts'
-import { delayJit } from '../../../node/system/index.ts'
 import {
   type AuditRequest,
   type AuditResponse,
@@ -20,7 +19,6 @@ import { createTaskExaminer } from './task-examiner.ts'
 
 const port = parentPort
 assert(port !== null, 'this file is run as a thread')
-if (workerData === true) delayJit('audit')
 // Load and self-test the curve arithmetic while the main thread is still opening the archive.
 arithmetic()
 

@@ -137,7 +137,7 @@ export function fileSource(
 function readAt(path: string, file: number, at: number, length: number): Uint8Array<ArrayBuffer> {
   // The memory need not be cleared first, because all of it is overwritten.
   const bytes = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer)
-  for (let done = 0; done < length; ) {
+  for (let done = 0; done < length;) {
     let count: number
     try {
       count = readSync(file, bytes, done, length - done, at + done)

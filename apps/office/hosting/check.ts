@@ -34,8 +34,6 @@ export interface ServerReport {
   /** The changes of validators in the checkpoint that the pages use. */
   readonly changes?: readonly ShownChange[]
   readonly differences: readonly ReleaseDifference[]
-  /** Set if this Node.js could not decode what browsers get, so that another answer was compared. */
-  readonly isUnlikeBrowser?: true
 }
 
 /**
@@ -127,7 +125,6 @@ async function compare(
   const ownName = await loadOwnRelease()
   const isOther = manifest !== undefined && release !== ownName
   return {
-    ...(faults.some((fault) => fault.isUnlikeBrowser) && { isUnlikeBrowser: true }),
     ...present({ release }),
     site,
     ...(changes && { changes }),
@@ -176,13 +173,7 @@ async function compareFiles(
 function compareFile({ name, content, headers }: SiteFile, answer: PageFileResponse): FileMismatch {
   if (answer.status !== 200) return { name, is: 'missing', headers: [] }
   const isSame = answer.content !== undefined && equalBytes(answer.content, content)
-  const unlike = answer.isUnlikeBrowser && { isUnlikeBrowser: true }
-  return {
-    name,
-    is: isSame ? 'same' : 'other',
-    headers: findHeaderErrors(headers, answer.headers),
-    ...unlike,
-  }
+  return { name, is: isSame ? 'same' : 'other', headers: findHeaderErrors(headers, answer.headers) }
 }
 
 /**

@@ -17,7 +17,6 @@ export interface FileMismatch {
   readonly name: string
   readonly is: 'missing' | 'other' | 'same'
   readonly headers: readonly HeaderError[]
-  readonly isUnlikeBrowser?: boolean
 }
 
 /** The consequence if a header is missing or too weak, by header name. */

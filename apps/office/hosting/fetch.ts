@@ -27,19 +27,17 @@ export interface PageFileResponse {
   readonly elsewhere?: URL
   /** The body; undefined for a redirect, or if it is longer than the limit. */
   readonly content?: Uint8Array | undefined
-  /** Whether the file had to be asked for again without Zstandard, which today's browsers accept. */
-  readonly isUnlikeBrowser?: boolean
 }
 
 /** Maximum number of redirects within a site. Browsers give up at a similar number. */
 const REDIRECTS_MAX = 10
 
-/** The content codings that this version of Node.js can decode. Zstandard came with 22.15. */
-const DECODERS: ReadonlyMap<string, (() => Transform) | undefined> = new Map([
+/** The content codings that browsers decode. */
+const DECODERS = new Map<string, () => Transform>([
   ['gzip', zlib.createUnzip],
   ['deflate', zlib.createUnzip],
   ['br', zlib.createBrotliDecompress],
-  ['zstd', (zlib as { createZstdDecompress?: () => Transform }).createZstdDecompress],
+  ['zstd', zlib.createZstdDecompress],
 ])
 
 const TLS_AGENT = new https.Agent({ keepAlive: true })
@@ -75,14 +73,8 @@ function isRedirect(status: number): boolean {
 }
 
 /** Sends one request. It does not use `fetch`, which replaces `Sec-Fetch-Mode` with a value of its own. */
-async function ask(
-  url: URL,
-  bytesMax: number,
-  signal: AbortSignal,
-  withoutZstd = false,
-): Promise<PageFileResponse> {
-  const sent = { ...browserHeaders(url), ...(withoutZstd && { 'Accept-Encoding': 'gzip, deflate, br' }) }
-  const { status, received, response } = await send(url, sent, signal)
+async function ask(url: URL, bytesMax: number, signal: AbortSignal): Promise<PageFileResponse> {
+  const { status, received, response } = await send(url, browserHeaders(url), signal)
   const headers = new Headers()
   for (const [name, values = []] of Object.entries(received))
     for (const value of [values].flat()) headers.append(name, value)
@@ -93,12 +85,7 @@ async function ask(
     return { status, headers, url }
   }
 
-  const coding = headers.get('content-encoding')?.toLowerCase() ?? ''
-  const decoder = DECODERS.get(coding)
-  if (coding === 'zstd' && decoder === undefined && !withoutZstd) {
-    response.destroy()
-    return { ...(await ask(url, bytesMax, signal, true)), isUnlikeBrowser: true }
-  }
+  const decoder = DECODERS.get(headers.get('content-encoding')?.toLowerCase() ?? '')
   // An error of either stream ends the reading below.
   const body = decoder === undefined ? response : pipeline(response, decoder(), () => {})
   return { status, headers, url, content: await readAtMost(body, bytesMax) }

@@ -76,7 +76,7 @@ export async function sendMailing(job: MailingJob, { pause, stop }: StopSignals)
   const pass = new Pass(job, stop)
   const pacer = new MailPacer(server, password)
   try {
-    for (let i = 0; i < waiting.length; ) {
+    for (let i = 0; i < waiting.length;) {
       const connection = await pacer.nextTurn(signal)
       if (connection === undefined) return
       if ((await pass.send(connection, waiting[i]!)) !== 'lost') i++
@@ -95,7 +95,7 @@ export async function sendPatiently(
   ends: StopSignals,
   onWait: (retry: AbortController | undefined) => void,
 ): Promise<void> {
-  for (let busy: OfficeError | undefined; ; ) {
+  for (let busy: OfficeError | undefined; ;) {
     const job = await loadJob(busy)
     const readHandedAt = async (): Promise<number> => (await job.book.read()).handedAt(job.mailing)
     const handedAt = await readHandedAt()

@@ -24,11 +24,10 @@ let context: SecureContext | undefined
 export function loadSecureContext(): SecureContext {
   if (context !== undefined) return context
 
-  // This function came with Node.js 22.15. It also reads the stores of Windows and macOS.
-  const { getCACertificates: list } = tls as { getCACertificates?: (store: string) => string[] }
   const { NODE_EXTRA_CA_CERTS, CURL_CA_BUNDLE, SSL_CERT_FILE } = process.env
   const certificates = [
-    ...(list ? ['default', 'system'].flatMap((store) => list(store)) : tls.rootCertificates),
+    ...tls.getCACertificates('default'),
+    ...tls.getCACertificates('system'),
     ...[NODE_EXTRA_CA_CERTS, CURL_CA_BUNDLE, SSL_CERT_FILE, ...SYSTEM_BUNDLES].flatMap(readCertificates),
   ]
 

@@ -9,7 +9,6 @@ import { POINT_BYTES } from '../group.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
 import type { KernelKind, WideFunctions } from './kinds.ts'
 import { MAX_KERNEL_BYTES, MAX_KEY_TABLES } from './limits.ts'
-import { allowRelaxedVectors } from './relaxed-vectors.ts'
 
 const SIZES = [
   'point',
@@ -298,7 +297,6 @@ export function createKernelMemory(
 
   assert(binary !== undefined, 'the kernel is base64')
   const bytes = binary as Uint8Array<ArrayBuffer>
-  if (kindOf(build) === 'fused') allowRelaxedVectors()
   try {
     const memory = new KernelMemory(new WebAssembly.Module(bytes), build)
     // On processors without fused multiply-add, the relaxed instruction may round twice, which breaks the

@@ -130,7 +130,7 @@ export function* tarFiles(
 ): Generator<Result<DatedTarFile, Refused>, void> {
   const readFile = createReader(limits)
   if (source.length === 0) yield EMPTY
-  for (let at = 0; at < source.length; ) {
+  for (let at = 0; at < source.length;) {
     const file = readFile(source, at)
     yield file
     if (!file.ok) return
@@ -165,7 +165,7 @@ export async function* arrivingTarFiles(
 
     const bytes = buffer.subarray(0, length)
     let at = 0
-    for (needed = neededBytes(bytes, limits); at + needed <= length; ) {
+    for (needed = neededBytes(bytes, limits); at + needed <= length;) {
       const file = readFile(sourceOf(bytes), at, start)
       yield file
       if (!file.ok) return

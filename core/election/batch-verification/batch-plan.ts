@@ -289,7 +289,7 @@ function findOffsets(bytes: Uint8Array, { ballot, points }: MarkedBallot): Offse
     written.set(toHex(toBigEndian(scalar, SCALAR_BYTES).reverse()), scalar.toString())
 
   const offsets = new Map<string, number>()
-  for (let at = 0; at + SCALAR_BYTES <= bytes.length; ) {
+  for (let at = 0; at + SCALAR_BYTES <= bytes.length;) {
     const text = written.get(toHex(bytes.subarray(at, at + SCALAR_BYTES)))
     if (text !== undefined) {
       assert(!offsets.has(text), 'a mark appears only once')

@@ -107,7 +107,7 @@ function decodeSent({ encoded }: SentBallot): Ballot {
  */
 function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['verdict'][] {
   const verdicts: BallotOutcome['verdict'][] = []
-  for (let from = 0; from < sent.length; ) {
+  for (let from = 0; from < sent.length;) {
     const { election } = sent[from]!
     const end = sent.findIndex((ballot, index) => index > from && ballot.election !== election)
     const sameElection = sent.slice(from, end === -1 ? sent.length : end)

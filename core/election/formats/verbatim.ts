@@ -24,7 +24,7 @@ export function verbatimShape(maxLength: number): Shape<string> {
 function endOfValue({ text, at }: JsonCursor): number {
   if (!OPENING.includes(text.charAt(at))) return endOfLeaf({ text, at })
   let depth = 0
-  for (let next = at; next < text.length; ) {
+  for (let next = at; next < text.length;) {
     if (text.charCodeAt(next) === QUOTE) {
       next = endOfLeaf({ text, at: next })
       continue

@@ -69,7 +69,7 @@ function deriveGenerators(from: number, to: number): Uint8Array {
     (_, i) => BigInt(`0x${sha256Hex(`ggen|${from + i}`)}`) >> 2n,
   )
 
-  for (let missing = [...numbers.keys()]; missing.length > 0; ) {
+  for (let missing = [...numbers.keys()]; missing.length > 0;) {
     const areFound = bulk.areOnCurve(scalarWords(missing.map((i) => numbers[i]!)))
     missing = missing.filter((_, at) => !areFound[at])
     for (const i of missing) numbers[i]! += 1n

@@ -137,7 +137,7 @@ function countReadable(groups: readonly WeightGroup[], ways: number): number {
 
   const order = Uint32Array.from(totals.keys()).sort((a, b) => totals[a]! - totals[b]!)
   let readable = 0
-  for (let from = 0; from < ways; ) {
+  for (let from = 0; from < ways;) {
     let to = from
     while (to < ways && totals[order[to]!] === totals[order[from]!]) to += 1
     readable += countReadableAt(groups, order.subarray(from, to), chances)

@@ -187,7 +187,7 @@ export function runCountReviewJob(election: AnyElection, job: ReviewJob): Uint8A
 /** Splits the answer of {@link runCountReviewJob} without copying. */
 export function reviewedBy(answer: Uint8Array): Reviewed {
   const parts: Uint8Array[] = []
-  for (let rest = answer; rest.length > 0; ) {
+  for (let rest = answer; rest.length > 0;) {
     const end = LENGTH_BYTES + Number(bigEndian(rest.subarray(0, LENGTH_BYTES)))
     parts.push(rest.subarray(LENGTH_BYTES, end))
     rest = rest.subarray(end)

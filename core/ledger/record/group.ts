@@ -37,7 +37,7 @@ export function findFirstOriginalElection(record: ElectionRecord, find: FindReco
 
 /** Returns the last election in a chain of corrected copies with accepted rolls. */
 export function findLatestElectionCopy(record: ElectionRecord, find: FindRecord): ElectionRecord {
-  for (let latest = record; ; ) {
+  for (let latest = record; ;) {
     const uuid = latest.course?.successor
     const copy = uuid === undefined ? undefined : find(uuid)
     if (copy === undefined) return latest

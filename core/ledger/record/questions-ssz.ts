@@ -68,7 +68,7 @@ function fromStoredQuestion(stored: Question): AnyQuestion {
 
 function splitTextIntoChunks(text: string): readonly string[] {
   const chunks: string[] = []
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const end = from + CHUNK_LENGTH
     const splitsSurrogatePair = /[\ud800-\udbff]/.test(text.charAt(end - 1))
     const to = splitsSurrogatePair ? end - 1 : end

@@ -34,8 +34,7 @@ export type ElectionStatus =
 
 /** An election's record or summary, or an answer of the client that states the status. */
 export type WithStatus =
-  | Pick<ElectionRecord, 'phase' | 'course' | 'ending'>
-  | { readonly status: ElectionStatus }
+  Pick<ElectionRecord, 'phase' | 'course' | 'ending'> | { readonly status: ElectionStatus }
 
 type Fact =
   /** The election waits for its key or its roll. */

@@ -10,14 +10,7 @@ import type { ElectionRecord } from '../types.ts'
 import { RECORD_FIELDS } from './record.ts'
 
 type TopLevelField =
-  | 'board'
-  | 'ballotsRoot'
-  | 'ballots'
-  | 'idsRoot'
-  | 'countingRoot'
-  | 'voted'
-  | 'votedWeight'
-  | 'tally'
+  'board' | 'ballotsRoot' | 'ballots' | 'idsRoot' | 'countingRoot' | 'voted' | 'votedWeight' | 'tally'
 
 export interface Turnout extends Pick<ElectionRecord, TopLevelField> {
   /** These are from the record's `safeguards` and `mixing`. They are zero if the record lacks that field. */

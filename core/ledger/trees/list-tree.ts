@@ -162,7 +162,7 @@ function applyChangesToListSubtree(
 
   const branch = tree as ListBranch | undefined
   let split = from
-  for (let end = to; split < end; ) {
+  for (let end = to; split < end;) {
     const middle = (split + end) >>> 1
     if (isRightChild(changes[middle]![0], level - 1)) end = middle
     else split = middle + 1

@@ -327,7 +327,7 @@ class VerifierPool implements BallotVerifier {
     this.#threads.add(thread)
 
     worker.on('message', (results: BatchResults) => this.#receiveResults(thread, results))
-    worker.on('error', (error) => this.#replaceThread(thread, error.message))
+    worker.on('error', (error: Error) => this.#replaceThread(thread, error.message))
     worker.on('exit', (code) => this.#replaceThread(thread, `it ended with code ${code}`))
   }
 

@@ -14,7 +14,7 @@
  * A keystore has exactly one valid JSON text. The reader re-encodes the value that it decoded, and compares
  * the result with the file. So any change to the JSON text is refused.
  *
- * We use scrypt because Node.js 20 lacks Argon2, and servers have no keyring.
+ * We use scrypt because stored keystores have it, and servers have no keyring.
  */
 import { createCipheriv, createDecipheriv, type ScryptOptions, scrypt } from 'node:crypto'
 import { promisify } from 'node:util'

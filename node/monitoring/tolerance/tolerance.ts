@@ -280,9 +280,9 @@ function countSharedNeighbours({ links }: World, part: Servers, goals: readonly 
 function findMainPart({ links, voting }: World, running: Servers): Servers {
   const weigh = (part: Servers): number => countServers(part & voting) * links.length + countServers(part)
   let main = 0n
-  for (let left = running; left !== 0n; ) {
+  for (let left = running; left !== 0n;) {
     let part = left & -left
-    for (let open = part; open !== 0n && part !== left; ) {
+    for (let open = part; open !== 0n && part !== left;) {
       const next = open & -open
       const reached = (links[next.toString(2).length - 1] ?? 0n) & left & ~part
       part |= reached

@@ -2,7 +2,7 @@
 import { loadTimeZoneDataOnce } from '../time/time-zones.ts'
 
 export interface RuntimeVersions {
-  /** The version of Node.js, such as `24.1.0`. */
+  /** The version of Node.js, such as `26.1.0`. */
   readonly node: string
   /** The newest release of time zone data on this machine, such as `2026c`. */
   readonly zones: string
@@ -17,11 +17,6 @@ export interface RuntimeWarning {
 
 /** The last day of security updates for each version, from https://github.com/nodejs/Release. */
 const END_OF_LIFE: Readonly<Record<number, string>> = {
-  20: '2026-04-30',
-  22: '2027-04-30',
-  23: '2025-06-01',
-  24: '2028-04-30',
-  25: '2026-06-01',
   26: '2029-04-30',
   27: '2030-04-30',
 }
@@ -36,14 +31,10 @@ export function listRuntimeWarnings(
 
   const end = END_OF_LIFE[Number.parseInt(node, 10)]
   if (end !== undefined && hasEnded(end)) {
-    const next = [24, 26].find((major) => {
-      const day = END_OF_LIFE[major]
-      return day !== undefined && !hasEnded(day)
-    })
     warnings.push({
       code: 'old-node',
       message: `Node.js ${node} has had no security updates since ${end}`,
-      advice: next === undefined ? 'install a newer psephos and Node.js' : `install Node.js ${next}`,
+      advice: 'install a newer psephos and Node.js',
     })
   }
 

@@ -67,7 +67,7 @@ describe('a clerk at the desk', () => {
         await page.waitForURL(/\/network$/)
         const other = await page.context().newPage()
         await other.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)
-        const requests: readonly RequestInit[] = [{}, { method: 'POST', mode: 'no-cors', body: 'id=x' }]
+        const requests = [{}, { method: 'POST', mode: 'no-cors', body: 'id=x' }] as const
         const outcomes = await other.evaluate(
           ([address, all]) =>
             Promise.all(

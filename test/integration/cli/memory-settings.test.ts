@@ -17,8 +17,8 @@ function listSettings(...options: readonly string[]): unknown {
 describe("a daemon's memory settings", () => {
   before(requireBuild)
 
-  it('need no variable, if Node.js can replace its process', () => {
-    const canReplace = 'execve' in process && process.platform === 'linux'
+  it('need no variable on Linux', () => {
+    const canReplace = process.platform === 'linux'
     assert.deepEqual(listSettings(), canReplace ? ['--max-semi-space-size=8', GLIBC_TUNABLES] : [null, null])
   })
 

@@ -8,8 +8,6 @@ import assert from 'node:assert/strict'
 import 'node:http'
 import { connect, createServer, type Server, type Socket } from 'node:net'
 import { mock } from 'node:test'
-// First: libp2p calls Promise.withResolvers, which Node 20 lacks.
-import '../../../network/hosts/polyfills.ts'
 import { tcp } from '@libp2p/tcp'
 import { createGossipService } from '../../../network/hosts/gossip.ts'
 import { createLibp2pNode } from '../../../network/hosts/libp2p-node.ts'

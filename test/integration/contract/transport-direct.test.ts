@@ -1,4 +1,3 @@
-import '../../../network/hosts/polyfills.ts'
 import assert from 'node:assert/strict'
 import { tcp } from '@libp2p/tcp'
 import { quorum } from '../../../consensus/index.ts'

@@ -24,7 +24,7 @@ describe('the desk of an old network', () => {
           writeFileSync(join(path, file), JSON.stringify(DRAFT))
         }
         const lists: string[][] = []
-        for (let next: string | undefined = 'elections'; next !== undefined && lists.length < 5; ) {
+        for (let next: string | undefined = 'elections'; next !== undefined && lists.length < 5;) {
           const text: string = (await browser.open(next)).text
           lists.push([...text.matchAll(/href="election\?election=(\w+)"/g)].map(([, uuid]) => uuid!))
           next = /href="(elections\?newest=\w+)"[^>]*>Show earlier/.exec(text)?.[1]

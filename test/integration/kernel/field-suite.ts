@@ -4,7 +4,7 @@
  * can be written as they are, and with all bounds checked.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createKernelArithmetic } from '../../../core/crypto/kernel/kernel-arithmetic.ts'
 import { KERNEL_KINDS, type KernelKind } from '../../../core/crypto/kernel/kinds.ts'
 import { createKernelMemory, KernelMemory } from '../../../core/crypto/kernel/memory.ts'
@@ -129,9 +129,9 @@ for (const kind of KERNEL_KINDS)
       [modP(map(of[0], 0)), modP(map(of[1], 1))] as const
     const pair = fc.tuple(lane(form), lane(form))
 
-    it('multiplies the largest limbs that its bounds allow, of both signs, and leaves reduced ones', () => {
+    it('multiplies the largest limbs that its bounds allow, of both signs, and leaves reduced ones', async () => {
       for (const [k, m] of form.factors)
-        fc.assert(
+        await fc.assert(
           fc.property(pair, pair, (a, b) => {
             put(A, a, k)
             put(B, b, m)
@@ -147,8 +147,8 @@ for (const kind of KERNEL_KINDS)
         )
     })
 
-    it('squares the largest limbs that its bounds allow, once and twice as much', () => {
-      fc.assert(
+    it('squares the largest limbs that its bounds allow, once and twice as much', async () => {
+      await fc.assert(
         fc.property(pair, (a) => {
           put(A, a, form.squares)
           field.square(D, A)
@@ -168,8 +168,8 @@ for (const kind of KERNEL_KINDS)
       )
     })
 
-    it('adds and subtracts, and carries where it says so', () => {
-      fc.assert(
+    it('adds and subtracts, and carries where it says so', async () => {
+      await fc.assert(
         fc.property(pair, pair, (a, b) => {
           put(A, a, 4)
           put(B, b, 3)
@@ -203,14 +203,14 @@ for (const kind of KERNEL_KINDS)
       )
     })
 
-    it('reads any 255 bits and writes the number below p that they are, from every reduced element', () => {
+    it('reads any 255 bits and writes the number below p that they are, from every reduced element', async () => {
       const word = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n })
       const words = fc.oneof(
         fc.tuple(word, word, word, word),
         fc.bigInt({ min: P - 20n, max: P + 18n }).map((x) => wordsOf(x)),
         fc.bigInt({ min: 0n, max: 20n }).map((x) => wordsOf(x)),
       )
-      fc.assert(
+      await fc.assert(
         fc.property(words, words, (a, b) => {
           field.laneFromWords(A, ...a)
           field.laneFromWords(A + form.laneBytes, ...b)
@@ -228,7 +228,7 @@ for (const kind of KERNEL_KINDS)
         }),
         { numRuns: runsByDepth(300) },
       )
-      fc.assert(
+      await fc.assert(
         fc.property(pair, (a) => {
           put(A, a, 1)
           for (const i of [0, 1] as const) {
@@ -240,8 +240,8 @@ for (const kind of KERNEL_KINDS)
       )
     })
 
-    it('takes lanes apart and puts them together', () => {
-      fc.assert(
+    it('takes lanes apart and puts them together', async () => {
+      await fc.assert(
         fc.property(pair, pair, (a, b) => {
           put(A, a, 1)
           put(B, b, 1)

@@ -62,7 +62,7 @@ async function firstError(
 /** Returns the minutes of the first attempts if all of them fail. */
 function attemptMinutes(attempts: number, isRestarted: boolean): readonly number[] {
   const failures: FailedAttempt[] = []
-  for (let now = 0; failures.length < attempts; ) {
+  for (let now = 0; failures.length < attempts;) {
     now = computeNextAttemptTime(failures, isRestarted ? 0 : failures.length, now)
     failures.push({ at: now, pauseMs: 0 })
   }

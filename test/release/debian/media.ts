@@ -45,7 +45,7 @@ export function mediaOfSuite(...releases: readonly ('old' | 'new')[]): () => Ins
 
 function pack(cwd: string, out: string): void {
   mkdirSync(out, { recursive: true })
-  execFileSync(process.execPath, ['--import', 'tsx/esm', '--input-type=module', '--eval', PACK, out], { cwd })
+  execFileSync(process.execPath, ['--input-type=module', '--eval', PACK, out], { cwd })
 }
 
 /** Installs Debian from the source of this machine's apt. */
@@ -55,7 +55,7 @@ function bootstrap(root: string): void {
   assert.ok(suite && source, 'apt knows a source of Debian; run apt-get update')
   const words = [
     '--variant=minbase',
-    '--include=systemd,systemd-sysv,dbus,curl,tpm2-tools',
+    '--include=systemd,systemd-sysv,dbus,curl,libatomic1,tpm2-tools',
     suite,
     root,
     source,

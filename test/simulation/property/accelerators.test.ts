@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
 import {
@@ -41,8 +41,8 @@ function accelerators(
 }
 
 describe('the verification with accelerators, whatever the election', () => {
-  it('takes every valid ballot, alone and among others, also with components of small order', () => {
-    fc.assert(
+  it('takes every valid ballot, alone and among others, also with components of small order', async () => {
+    await fc.assert(
       fc.property(aCase, fc.nat(7), ({ questions, dice }, torsion) => {
         const election = anElection({ questions })
         const answers = questions.map((question) => anAnswer(question, dice))
@@ -63,8 +63,8 @@ describe('the verification with accelerators, whatever the election', () => {
     )
   })
 
-  it('agrees with the exact verification on every damaged ballot, whatever comes beside it', () => {
-    fc.assert(
+  it('agrees with the exact verification on every damaged ballot, whatever comes beside it', async () => {
+    await fc.assert(
       fc.property(aCase, fc.nat(DAMAGE.length - 1), ({ questions, dice }, kind) => {
         const election = anElection({ questions })
         const voter = aVoter(election, 'one')

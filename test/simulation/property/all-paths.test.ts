@@ -3,7 +3,7 @@
  * ballot.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fromUtf8, toHex, utf8 } from '../../../core/base/index.ts'
 import { type GroupArithmetic, sha256 } from '../../../core/crypto/index.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
@@ -139,11 +139,11 @@ function comparePaths(election: Election, dice: number, plain: GroupArithmetic):
 }
 
 describe('all paths that verify a ballot', () => {
-  it('T43 give the same verdicts and ids, whatever the administrator and the voters choose', () => {
+  it('T43 give the same verdicts and ids, whatever the administrator and the voters choose', async () => {
     const property = fc.property(aHostileElection, fc.nat(), (election, dice) =>
       comparePaths(election, dice, PLAIN),
     )
-    fc.assert(property, { numRuns: byDepth(2, 4), endOnFailure: true })
+    await fc.assert(property, { numRuns: byDepth(2, 4), endOnFailure: true })
   })
 
   it('give the same verdicts and ids if the uuid is a mark of the batch plan', () => {

@@ -1,6 +1,6 @@
 /** Written ballots are read back as they were, and the order of rows or columns changes no winner. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readRankings } from '../../../apps/office/counting/ballots/read.ts'
 import { formatBallotsBlt, formatBallotsCsv } from '../../../apps/office/counting/ballots/write.ts'
 import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
@@ -28,8 +28,8 @@ const someBallots = fc.array(fc.array(fc.nat(4), { minLength: 4, maxLength: 4 })
 const anOrder = <T>(items: T[]): fc.Arbitrary<T[]> => fc.shuffledSubarray(items, { minLength: items.length })
 
 describe('ballot files', () => {
-  it('in CSV give back every answer and ballot', () => {
-    fc.assert(
+  it('in CSV give back every answer and ballot', async () => {
+    await fc.assert(
       fc.property(someAnswers, someBallots, (answers, ballots) => {
         fc.pre(ballots.length > 0)
         const read = unwrap(readRankings(utf8(formatBallotsCsv({ answers, ballots }))))
@@ -41,14 +41,14 @@ describe('ballot files', () => {
     )
   })
 
-  it('in BLT give the same count without the rule for mistakes', () => {
+  it('in BLT give the same count without the rule for mistakes', async () => {
     const someSettings = fc.record({
       answers: fc.constant(4),
       seats: fc.integer({ min: 1, max: 3 }),
       mistakes: fc.constantFrom(...MISTAKES),
       withdrawn: fc.subarray([0, 2]),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(someAnswers, someBallots, aMethod, someSettings, (answers, ballots, method, settings) => {
         const read = unwrap(readRankings(utf8(formatBallotsBlt({ answers, ballots, method, settings })!)))
         const withdrawn = read.withdrawn!
@@ -61,11 +61,11 @@ describe('ballot files', () => {
     )
   })
 
-  it('give the same winners in any order of rows and columns, under one order for ties', () => {
+  it('give the same winners in any order of rows and columns, under one order for ties', async () => {
     const someRankings = fc
       .array(fc.shuffledSubarray(NAMES, { minLength: 2 }), { minLength: 1, maxLength: 20 })
       .chain((rankings) => fc.tuple(fc.constant(rankings), anOrder(rankings)))
-    fc.assert(
+    await fc.assert(
       fc.property(someRankings, anOrder([0, 1, 2, 3, 4]), aMethod, ([rankings, mixed], columns, method) => {
         const placesOf = (ranking: readonly string[]) => NAMES.map((name) => ranking.indexOf(name) + 1)
         const { winners } = countBallots(method, [NAMES, ...rankings].map(placesOf), { answers: 4, seats: 2 })

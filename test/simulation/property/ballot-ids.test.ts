@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
 import { type GroupArithmetic, ORDER, sha256 } from '../../../core/crypto/index.ts'
 import { createKernelArithmetic } from '../../../core/crypto/kernel/kernel-arithmetic.ts'
@@ -24,9 +24,9 @@ const ARITHMETICS: readonly GroupArithmetic[] = [
 ]
 
 describe('the id of a ballot out of its compact form', () => {
-  it('is the hash of its JSON, valid or not, whatever election it is said to be of', () => {
+  it('is the hash of its JSON, valid or not, whatever election it is said to be of', async () => {
     let [records, others] = [0, 0]
-    fc.assert(
+    await fc.assert(
       fc.property(aCase, aCase, ({ questions, dice }, another) => {
         const election = anElection({ questions })
         const voter = aVoter(election, 'one')

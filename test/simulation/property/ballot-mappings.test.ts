@@ -1,6 +1,6 @@
 /** A mapping gives the right ballots under any headings, and a saved mapping repeats the guess. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { BALLOT_MAPPING, type BallotMapping } from '../../../apps/office/counting/ballots/mapping.ts'
 import { readRankings } from '../../../apps/office/counting/ballots/read.ts'
 import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
@@ -68,16 +68,16 @@ function ballotsOf({ piles }: Sheet): readonly number[][] {
 describe('the mapping of a sheet of ballots', () => {
   const RUNS = { numRuns: runsByDepth(200) }
 
-  it('gives the right ballots under any headings, in any order of columns', () => {
+  it('gives the right ballots under any headings, in any order of columns', async () => {
     const property = fc.property(aSheet, (sheet) => {
       const mapping = { ...mappingOf(sheet), skippedRows: [sheet.titles + sheet.piles.length + 2] }
       const read = unwrap(readRankings(fileOf(sheet, '9,9,9,9,9,9'), { mapping }))
       assert.deepEqual([read.answers, read.ballots], [sheet.answers, ballotsOf(sheet)])
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  it('fits a file with other rows, titles and order of columns, or names a row in doubt', () => {
+  it('fits a file with other rows, titles and order of columns, or names a row in doubt', async () => {
     const property = fc.property(aSheet, aSheet, (sheet, { order, titles, piles }) => {
       const first = readRankings(fileOf(sheet), { mapping: { ...mappingOf(sheet), skippedRows: [] } })
       const next = { ...sheet, order, titles, piles }
@@ -85,10 +85,10 @@ describe('the mapping of a sheet of ballots', () => {
       if (read.ok) assert.deepEqual(read.value.ballots, ballotsOf(next))
       else assert.match(read.error.detail, /line \d+: column "Invalid" has/)
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
   })
 
-  it('repeats the guess after it was saved', () => {
+  it('repeats the guess after it was saved', async () => {
     const guessed = new Set<string>()
     const property = fc.property(aSheet, fc.boolean(), (sheet, isUsual) => {
       const votes = sheet.layout === 'places' ? ['1st', '2nd', '3rd'] : sheet.headings.slice(0, 3)
@@ -101,7 +101,7 @@ describe('the mapping of a sheet of ballots', () => {
         assert.deepEqual(again[field], guess.value[field])
       guessed.add(sheet.layout)
     })
-    fc.assert(property, RUNS)
+    await fc.assert(property, RUNS)
     assert.equal(guessed.size, 3)
   })
 })

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { equalBytes, unwrap } from '../../../core/base/index.ts'
 import { GENERATOR, linearCombination, multiply, ORDER } from '../../../core/crypto/index.ts'
 import { isWellFormed } from '../../../core/election/formats/json.ts'
@@ -42,8 +42,8 @@ function anAnswer({ answers, blank, min, max }: Question, dice: number): readonl
 }
 
 describe('ballots, whatever the election', () => {
-  it('are accepted, and the same in both forms', () => {
-    fc.assert(
+  it('are accepted, and the same in both forms', async () => {
+    await fc.assert(
       fc.property(
         fc.array(aRandomQuestion, { minLength: 1, maxLength: 2 }),
         fc.nat(),
@@ -62,8 +62,8 @@ describe('ballots, whatever the election', () => {
     )
   })
 
-  it('elections are read back to the same bytes', () => {
-    fc.assert(
+  it('elections are read back to the same bytes', async () => {
+    await fc.assert(
       fc.property(fc.array(aRandomQuestion, { minLength: 1, maxLength: 3 }), (questions) => {
         const { json } = anElection({ questions })
         assert.equal(unwrap(parseElection(json)).json, json)
@@ -78,8 +78,8 @@ describe('decoders, whatever the bytes', () => {
   const bytes = encodeBallot(aBallot(election))
   const json = ballotJson(aBallot(election))
 
-  it('take a changed compact form only when it is the encoding of what they read, and never throw', () => {
-    fc.assert(
+  it('take a changed compact form only when it is the encoding of what they read, and never throw', async () => {
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), fc.nat(3), (at, flip, cut) => {
         const changed = Uint8Array.from(bytes).subarray(0, bytes.length - (cut === 3 ? at : 0))
         if (at < changed.length) changed[at]! ^= flip
@@ -90,8 +90,8 @@ describe('decoders, whatever the bytes', () => {
     )
   })
 
-  it('take a changed JSON only when it is the JSON of what they read, and never throw', () => {
-    fc.assert(
+  it('take a changed JSON only when it is the JSON of what they read, and never throw', async () => {
+    await fc.assert(
       fc.property(fc.nat(json.length - 1), fc.string({ maxLength: 3 }), fc.nat(3), (at, insert, skip) => {
         const changed = json.slice(0, at) + insert + json.slice(at + skip)
         const parsed = parseBallot(changed)
@@ -101,8 +101,8 @@ describe('decoders, whatever the bytes', () => {
     )
   })
 
-  it('refuse any bytes and any JSON that is none of theirs, and never throw', () => {
-    fc.assert(
+  it('refuse any bytes and any JSON that is none of theirs, and never throw', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), fc.json(), (noise, text) => {
         assert.ok(!decodeBallot(noise).ok)
         assert.ok(!parseBallot(text).ok)
@@ -118,8 +118,8 @@ describe('sums of multiples, whatever the scalars', () => {
   const scalar = fc.bigInt({ min: 0n, max: ORDER - 1n })
   const point = multiply(GENERATOR, 123_456_789n)
 
-  it('are linear: [a]P + [b]P = [a + b]P', () => {
-    fc.assert(
+  it('are linear: [a]P + [b]P = [a + b]P', async () => {
+    await fc.assert(
       fc.property(scalar, scalar, (a, b) => {
         const expected = multiply(point, (a + b) % ORDER)
         assert.ok(

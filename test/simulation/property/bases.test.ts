@@ -1,6 +1,6 @@
 /** Compares verdicts, which know only sums, with a count of the single ballots. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ElectionFigures } from '../../../client/index.ts'
 import { decide, decisionJson } from '../../../client/verdict/index.ts'
 import { BASE_PARTS, type BudgetRule, parseRules } from '../../../core/election/rules/index.ts'
@@ -96,8 +96,8 @@ function partOf({ kind, marks }: Ballots[number], one: Case): number {
 }
 
 describe('a rule that validators accept', () => {
-  it('has the base that the single ballots give, with weights, paper and withdrawals', () => {
-    fc.assert(
+  it('has the base that the single ballots give, with weights, paper and withdrawals', async () => {
+    await fc.assert(
       fc.property(CASE, (one) => {
         const sum = castIn(one).reduce((before, ballot) => before + ballot.weight * partOf(ballot, one), 0)
         const { of, votes } = decisionOn(one).needed![0]!
@@ -107,8 +107,8 @@ describe('a rule that validators accept', () => {
     )
   })
 
-  it('keeps an answer that cannot win out of all seats and ties', () => {
-    fc.assert(
+  it('keeps an answer that cannot win out of all seats and ties', async () => {
+    await fc.assert(
       fc.property(CASE, (one) => {
         const { winners, ties } = decisionOn(one)
         for (const { number } of [...winners, ...ties.flatMap(({ answers }) => answers)])
@@ -120,7 +120,7 @@ describe('a rule that validators accept', () => {
 })
 
 describe('a budget with cents', () => {
-  it('funds what the same budget in whole cents funds, also if nothing is left', () => {
+  it('funds what the same budget in whole cents funds, also if nothing is left', async () => {
     const projects = fc.array(
       fc.tuple(
         fc.oneof(
@@ -131,7 +131,7 @@ describe('a budget with cents', () => {
       ),
       { minLength: 2 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(projects, (all) => {
         const costs = all.map(([cost]) => cost)
         const votes = all.map(([, own]) => own)

@@ -1,6 +1,6 @@
 /** The fast reader of batches against the SSZ library, which defines their format. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { splitBatchIntoTransactions } from '../../../network/messages/batch-parts.ts'
 import { BATCH } from '../../../network/messages/transactions.ts'
 
@@ -10,8 +10,8 @@ const BATCHES = fc.array(fc.record({ bytes: BYTES, accelerator: BYTES }), { minL
 const CHANGES = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(40), fc.nat(255))), { maxLength: 2 })
 
 describe('the fast reader of batches', () => {
-  it('reads exactly the batches that the library reads, with the same parts', () => {
-    fc.assert(
+  it('reads exactly the batches that the library reads, with the same parts', async () => {
+    await fc.assert(
       fc.property(BATCHES, CHANGES, fc.nat(3), (batch, changes, cut) => {
         // The message lies in the middle of other bytes, like one that a connection has received.
         const message = Uint8Array.of(9, ...BATCH.encode(batch), 9).subarray(1, -1 - cut)

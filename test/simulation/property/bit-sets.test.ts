@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { EMPTY_BIT_SET, hasBit, withBits } from '../../../core/ledger/state/bit-set.ts'
 
 const ANY_PLACE = fc.oneof(fc.nat(20), fc.integer({ min: 4090, max: 4100 }), fc.nat(2 ** 24 - 1))
 
 describe('a set of places on a roll', () => {
-  it('has the places that were added and no others, and older versions stay as they were', () => {
-    fc.assert(
+  it('has the places that were added and no others, and older versions stay as they were', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(ANY_PLACE)), (steps) => {
         const versions = [EMPTY_BIT_SET]
         for (const places of steps) versions.push(withBits(versions.at(-1)!, places))

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
 import { GENERATOR, IDENTITY, modOrder, multiply, ORDER } from '../../../core/crypto/index.ts'
 import {
@@ -98,9 +98,9 @@ function checkCeremony(size: number, threshold: number, seed: string): void {
 
 describe('a ceremony', () => {
   for (const size of [1, 2, 3, 4, 5])
-    it(`T16 T20 of ${size}: any threshold of them has the key and fewer have not, for every threshold`, () => {
+    it(`T16 T20 of ${size}: any threshold of them has the key and fewer have not, for every threshold`, async () => {
       for (let threshold = 1; threshold <= size; threshold++)
-        fc.assert(
+        await fc.assert(
           fc.property(fc.string({ maxLength: 8 }), (seed) => checkCeremony(size, threshold, seed)),
           { numRuns: size > 3 ? 1 : 2 },
         )
@@ -115,7 +115,7 @@ describe('whatever a dealer sends', () => {
   const random = seeded('judged shares')
   const right = polynomialAt(members.secrets[0]!, 2)
 
-  it('T18 the recipient and the judge of its complaint agree', () => {
+  it('T18 the recipient and the judge of its complaint agree', async () => {
     const good = createShare(dealer, recipient, right, random)
     const sealed = (text: string): Uint8Array =>
       encodeShare(
@@ -134,7 +134,7 @@ describe('whatever a dealer sends', () => {
       fc.constant(right).map((secret) => sealed(JSON.stringify({ secret: String(secret) }))),
     )
     let goodOnes = 0
-    fc.assert(
+    await fc.assert(
       fc.property(share, (bytes) => {
         const decoded = decodeShare(bytes)
         if (!decoded.ok) return
@@ -152,7 +152,7 @@ describe('whatever a dealer sends', () => {
     assert.ok(goodOnes > 0)
   })
 
-  it('bytes are decoded or refused, and have one encoding', () => {
+  it('bytes are decoded or refused, and have one encoding', async () => {
     const near = (bytes: Uint8Array): fc.Arbitrary<Uint8Array> =>
       fc
         .record({ at: fc.nat(bytes.length - 1), byte: fc.nat(255) })
@@ -170,7 +170,7 @@ describe('whatever a dealer sends', () => {
       [encodeMemberKey(createMemberKey(dealer.signing, right, random)), decodeMemberKey, encodeMemberKey],
     ] as const
     for (const [good, decode, encode] of forms)
-      fc.assert(
+      await fc.assert(
         fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), near(good)), (bytes) => {
           const decoded = decode(bytes)
           if (decoded.ok) assert.deepEqual(encode(decoded.value as never), Uint8Array.from(bytes))

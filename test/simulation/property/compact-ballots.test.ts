@@ -7,7 +7,7 @@ import {
   UintBigintType,
   VectorCompositeType,
 } from '@chainsafe/ssz'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { equalBytes } from '../../../core/base/index.ts'
 import { ORDER } from '../../../core/crypto/index.ts'
 import { type Ballot, decodeBallot, encodeBallot } from '../../../core/election/index.ts'
@@ -69,8 +69,8 @@ function isCanonical(bytes: Uint8Array): boolean {
 }
 
 describe('the compact form of ballots', () => {
-  it('is read back as it was written', () => {
-    fc.assert(
+  it('is read back as it was written', async () => {
+    await fc.assert(
       fc.property(ballot, (written) => {
         const bytes = encodeBallot(written)
         const read = decodeBallot(bytes)
@@ -80,13 +80,13 @@ describe('the compact form of ballots', () => {
     )
   })
 
-  it('T05 is taken where the SSZ library writes the same bytes again, and nowhere else', () => {
+  it('T05 is taken where the SSZ library writes the same bytes again, and nowhere else', async () => {
     const changes = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(255), fc.constantFrom(0, 4, 12, 136))), {
       minLength: 1,
       maxLength: 2,
     })
     let taken = 0
-    fc.assert(
+    await fc.assert(
       fc.property(
         ballot,
         changes,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   decodeCertificate,
   decodeEvidence,
@@ -107,8 +107,8 @@ function changed(
 }
 
 describe('encodings', () => {
-  it('every message comes back from its bytes', () => {
-    fc.assert(
+  it('every message comes back from its bytes', async () => {
+    await fc.assert(
       fc.property(message, (one) => {
         assert.deepEqual(decodeMessage(encodeMessage(one)), { ok: true, value: one })
         assert.deepEqual(decodeSigned(encodeSigned(one.signed)), { ok: true, value: one.signed })
@@ -116,9 +116,9 @@ describe('encodings', () => {
     )
   })
 
-  it('every statement comes back from its bytes, and different ones are signed under different bytes', () => {
+  it('every statement comes back from its bytes, and different ones are signed under different bytes', async () => {
     const statement = fc.oneof(vote('proposal'), vote('prepare'), vote('commit'), roundChange)
-    fc.assert(
+    await fc.assert(
       fc.property(statement, statement, ({ statement: a }, { statement: b }) => {
         assert.deepEqual(decodeStatement(encodeStatement(a)), { ok: true, value: a })
         const isSame = toHex(encodeStatement(a)) === toHex(encodeStatement(b))
@@ -127,8 +127,8 @@ describe('encodings', () => {
     )
   })
 
-  it('every certificate and all evidence come back from their bytes', () => {
-    fc.assert(
+  it('every certificate and all evidence come back from their bytes', async () => {
+    await fc.assert(
       fc.property(certificate, vote('commit'), roundChange, (one, first, second) => {
         assert.deepEqual(decodeCertificate(encodeCertificate(one)), { ok: true, value: one })
         const evidence = { first, second }
@@ -137,9 +137,9 @@ describe('encodings', () => {
     )
   })
 
-  it('T05 T32 changed bytes are refused without an exception, or are the only encoding of what they say', () => {
+  it('T05 T32 changed bytes are refused without an exception, or are the only encoding of what they say', async () => {
     const changes = fc.array(change, { minLength: 1, maxLength: 4 })
-    fc.assert(
+    await fc.assert(
       fc.property(message, certificate, changes, (one, other, how) => {
         const wire = changed(encodeMessage(one), how)
         const decoded = decodeMessage(wire)
@@ -158,8 +158,8 @@ describe('encodings', () => {
     )
   })
 
-  it('T32 arbitrary bytes are refused without an exception', () => {
-    fc.assert(
+  it('T32 arbitrary bytes are refused without an exception', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), (wire) => {
         for (const decode of [
           decodeMessage,

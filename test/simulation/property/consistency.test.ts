@@ -1,6 +1,6 @@
 /** That boards only grow: proved for every pair of sizes, and shown to be false wherever it is (T25). */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type BoardSize, type GrowthProof, verifyExtends } from '../../../core/ledger/index.ts'
@@ -40,8 +40,8 @@ describe('that a board extends an earlier one', () => {
       }
   })
 
-  it('T25 is shown to be false where any ballot of the earlier board is another one', () => {
-    fc.assert(
+  it('T25 is shown to be false where any ballot of the earlier board is another one', async () => {
+    await fc.assert(
       fc.property(fc.nat(120), fc.nat(120), fc.nat(119), (a, b, at) => {
         const [short, long] = a < b ? [a, b] : [b, a]
         fc.pre(at < short)
@@ -53,8 +53,8 @@ describe('that a board extends an earlier one', () => {
     )
   })
 
-  it('T25 is neither proved nor denied by a proof of which a bit was flipped', () => {
-    fc.assert(
+  it('T25 is neither proved nor denied by a proof of which a bit was flipped', async () => {
+    await fc.assert(
       fc.property(fc.nat(38), fc.nat(30), fc.nat(255), (short, part, at) => {
         const [earlier, later] = [BOARDS[short]!, BOARDS[39]!]
         const { ballotId, branch } = proofOf(later, short)!

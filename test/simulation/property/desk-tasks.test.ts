@@ -5,7 +5,7 @@
 
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { BackgroundWork } from '../../../apps/desk/model/background-work.ts'
 import { Keyring } from '../../../apps/desk/model/keyring.ts'
 import { paperMembers, recordsOf, singleMember } from '../../../apps/desk/model/members.ts'
@@ -269,7 +269,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
         now: 0,
       }
       const seen = new Set<Owed>()
-      const property = fc.asyncProperty(SCRIPTS, async (script) => {
+      const property = fc.property(SCRIPTS, async (script) => {
         const chain = aChain()
         for (const [uuid, owed] of play(chain, script, chain.genesis.time + 1000)) {
           const record = recordOf(chain, uuid)
@@ -333,7 +333,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
       } as const
       const turns = [0, 1].flatMap((paper) => [1, 2, 3].map((by) => ({ paper, by })))
       const order = fc.shuffledSubarray(turns, { minLength: turns.length })
-      const property = fc.asyncProperty(fc.record({ roll: order, strike: order }), async (orders) => {
+      const property = fc.property(fc.record({ roll: order, strike: order }), async (orders) => {
         const chain = aChain()
         const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
         const times = { opensAt: chain.genesis.time + HOUR_MS, closesAt: chain.genesis.time + 2 * HOUR_MS }
@@ -401,7 +401,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
       atADesk((first) =>
         atADesk(
           async (second) => {
-            const [script] = fc.sample(SCRIPTS, { seed, numRuns: 1 })
+            const [script] = await fc.sample(SCRIPTS, { seed, numRuns: 1 })
             // A copy keeps the codes, so it inherits the spare letters that are still to hand out.
             let letters: readonly Owed[] = []
             for (const [uuid, own] of play(first.chain, { ...script!, end }, Date.now())) {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   auditArchive,
   compareArchives,
@@ -24,7 +24,7 @@ const whole = aWholeElection({ seed: 'property' })
 const files = unpack(whole.archive)
 
 describe('whatever the bytes', () => {
-  it('an archive is read or refused, and what is read is written again as it was', () => {
+  it('an archive is read or refused, and what is read is written again as it was', async () => {
     const changed = fc
       .record({
         at: fc.nat(whole.archive.length - 1),
@@ -36,7 +36,7 @@ describe('whatever the bytes', () => {
         if (at < bytes.length) bytes[at] = byte
         return bytes
       })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 2048 }), changed), (bytes) => {
         const read = readArchive(bytes)
         if (read.ok)
@@ -47,7 +47,7 @@ describe('whatever the bytes', () => {
     )
   })
 
-  it('compact forms are decoded or refused, and have one encoding', () => {
+  it('compact forms are decoded or refused, and have one encoding', async () => {
     const near = (bytes: Uint8Array): fc.Arbitrary<Uint8Array> =>
       fc
         .record({ at: fc.nat(bytes.length - 1), byte: fc.integer({ min: 0, max: 255 }) })
@@ -59,19 +59,19 @@ describe('whatever the bytes', () => {
     const key = whole.trustees[0]!
     assert.ok(key.kind === 'single')
     const anything = fc.uint8Array({ maxLength: 500 })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(anything, near(encodePartialDecryption(whole.decryptions[0]!))), (bytes) => {
         const decoded = decodePartialDecryption(bytes)
         if (decoded.ok) assert.deepEqual(encodePartialDecryption(decoded.value), bytes)
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(anything, near(encodeTrusteeKey(key.key))), (bytes) => {
         const decoded = decodeTrusteeKey(bytes)
         if (decoded.ok) assert.deepEqual(encodeTrusteeKey(decoded.value), bytes)
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(anything, near(encodeTally(whole.tally))), (bytes) => {
         const decoded = decodeTally(SIX_CIPHERTEXTS, bytes)
         if (decoded.ok) assert.deepEqual(encodeTally(decoded.value), bytes)
@@ -80,8 +80,8 @@ describe('whatever the bytes', () => {
     )
   })
 
-  it('JSON of trustees is read or refused, and what is read is written again as it was', () => {
-    fc.assert(
+  it('JSON of trustees is read or refused, and what is read is written again as it was', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.json(), fc.string()), (text) => {
         const read = parseTrustees(text)
         if (read.ok) assert.equal(trusteesJson(read.value), text)
@@ -89,14 +89,14 @@ describe('whatever the bytes', () => {
     )
   })
 
-  it('the audit answers, and refuses any file with a character changed and all hashes made right again', () => {
+  it('the audit answers, and refuses any file with a character changed and all hashes made right again', async () => {
     const verify = memoizedVerifier()
     const change = fc.record({
       file: fc.integer({ min: 1, max: files.length - 1 }),
       at: fc.nat(),
       character: fc.constantFrom(...'0123456789abcdefxZ",:{}[]\\ -.é\u0000'),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(change, ({ file, at, character }) => {
         const { text } = files[file]!
         const index = at % text.length

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { concat, unwrap } from '../../../core/base/index.ts'
 import { ORDER } from '../../../core/crypto/index.ts'
 import {
@@ -56,8 +56,8 @@ describe('a ballot that stays in its compact form', () => {
       assert.equal(read(encodeBallot({ ...ballot, signature: { ...ballot.signature, response } })), undefined)
   })
 
-  it('gets the verdict of the decoded ballot, valid or not', () => {
-    fc.assert(
+  it('gets the verdict of the decoded ballot, valid or not', async () => {
+    await fc.assert(
       fc.property(aCase, ({ questions, dice }) => {
         const election = anElection({ questions })
         const voter = aVoter(election, 'one')
@@ -73,8 +73,8 @@ describe('a ballot that stays in its compact form', () => {
     )
   })
 
-  it("adds the same to a tally with its accelerator, with another ballot's, and without one", () => {
-    fc.assert(
+  it("adds the same to a tally with its accelerator, with another ballot's, and without one", async () => {
+    await fc.assert(
       fc.property(aCase, ({ questions }) => {
         const election = anElection({ questions })
         const [ballot, other] = ['one', 'two'].map((name) => aBallot(election, aVoter(election, name)))

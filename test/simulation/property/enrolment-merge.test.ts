@@ -2,7 +2,7 @@
  * Searches for ways in which one server of three, with helpers, harms voters who log in at honest servers.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   type CheatOutcome,
@@ -117,7 +117,7 @@ describe('the merge of three servers of which one cheats', () => {
         otherFile: fc.option(FILE, { nil: undefined, freq: 2 }),
       })
       await fc.assert(
-        fc.asyncProperty(plans, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
+        fc.property(plans, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
         {
           numRuns: found.length + runsByDepth(hasExchange ? 30 : 60),
           examples: found.map((steps): [CheatPlan] => [{ hasExchange, steps, file: [] }]),

@@ -2,7 +2,7 @@
  * Searches for harm that the report does not show, if voters log in at the one server of three that cheats.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   type CheatOutcome,
@@ -93,7 +93,7 @@ describe('the merge after log-ins at the server that cheats', () => {
 
   it('harms no voter in silence, also with groups and reserves', () =>
     fc.assert(
-      fc.asyncProperty(PLANS, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
+      fc.property(PLANS, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
       { numRuns: runsByDepth(20) },
     ))
 

@@ -3,7 +3,7 @@
  * where agreement does; and evidence that was tampered with convicts nobody.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Evidence,
   MAX_HEIGHT,
@@ -64,7 +64,7 @@ describe('evidence from agreement', () => {
     signature: signAs(NAMES[signer]!, statementBytes(networkId, statement)),
   })
 
-  it('T30 convicts on the chain exactly where it convicts in agreement', () => {
+  it('T30 convicts on the chain exactly where it convicts in agreement', async () => {
     let convicted = 0
     const author = fc.nat(9).map((chance) => (chance === 0 ? 1 : 0))
     const pair = fc.oneof(
@@ -73,7 +73,7 @@ describe('evidence from agreement', () => {
         .tuple(STATEMENT, STATEMENT)
         .map(([a, b]) => [a, { ...b, height: a.height, round: a.round }] as const),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(pair, author, author, ([one, other], signer, another) => {
         const evidence: Evidence = { first: signedBy(one, 0, signer), second: signedBy(other, 0, another) }
         const inAgreement = verifyEvidence(evidence, VALIDATORS, networkId)
@@ -101,8 +101,8 @@ describe('evidence from agreement', () => {
     return convictions(execution.state).length === 1
   }
 
-  it('T30 keeps the very bytes that were signed', () => {
-    fc.assert(
+  it('T30 keeps the very bytes that were signed', async () => {
+    await fc.assert(
       fc.property(STATEMENT, BLOCK_ID, (one, blockId) => {
         fc.pre(one.kind !== 'roundChange' && one.blockId !== blockId)
         const other = { ...one, blockId } as Statement
@@ -136,8 +136,8 @@ describe('evidence that was tampered with', () => {
       }
   })
 
-  it('T30 is never accepted, whatever is put in place of a part', () => {
-    fc.assert(
+  it('T30 is never accepted, whatever is put in place of a part', async () => {
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.uint8Array({ minLength: 1, maxLength: 64 }), (at, part) => {
         const other = bytes.slice()
         other.set(part.slice(0, bytes.length - at), at)

@@ -3,7 +3,7 @@
  * plans to the head.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type FetchRange, type FetchView, planBlockRequests } from '../../../node/block-sync/fetch-plan.ts'
 import {
   SYNC_BATCH_BLOCKS,
@@ -58,8 +58,8 @@ function isSecond({ head, underWay }: FetchView, range: FetchRange): boolean {
 }
 
 describe('a plan of what to fetch', () => {
-  it('asks each peer for one range at most, and for nothing that it does not claim', () => {
-    fc.assert(
+  it('asks each peer for one range at most, and for nothing that it does not claim', async () => {
+    await fc.assert(
       fc.property(views, (view) => {
         const ranges = planBlockRequests(view)
         assert.equal(new Set(ranges.map(({ peer }) => peer)).size, ranges.length)
@@ -73,8 +73,8 @@ describe('a plan of what to fetch', () => {
     )
   })
 
-  it('asks for no height twice, but for the one that everything waits for when it is late', () => {
-    fc.assert(
+  it('asks for no height twice, but for the one that everything waits for when it is late', async () => {
+    await fc.assert(
       fc.property(views, (view) => {
         const ranges = planBlockRequests(view)
         const seconds = ranges.filter((range) => isSecond(view, range))
@@ -94,8 +94,8 @@ describe('a plan of what to fetch', () => {
     )
   })
 
-  it('keeps the limits of ranges and bytes, with one range more for what everything waits for', () => {
-    fc.assert(
+  it('keeps the limits of ranges and bytes, with one range more for what everything waits for', async () => {
+    await fc.assert(
       fc.property(views, (view) => {
         const ranges = planBlockRequests(view)
         const others = ranges.filter(({ from }) => from !== view.head + 1)
@@ -122,8 +122,8 @@ describe('a plan of what to fetch', () => {
     assert.deepEqual(planAt(SYNC_BATCH_BLOCKS).map(heightsOf)[0]?.length, SYNC_BATCH_BLOCKS)
   })
 
-  it('never waits while somebody free claims the next height and nobody is at it', () => {
-    fc.assert(
+  it('never waits while somebody free claims the next height and nobody is at it', async () => {
+    await fc.assert(
       fc.property(views, (view) => {
         const next = view.head + 1
         const isCovered =
@@ -210,12 +210,12 @@ const SLOW: Runner = { msPerBlock: 5000, stallsAfter: Number.POSITIVE_INFINITY }
 const SILENT: Runner = { msPerBlock: 10, stallsAfter: 0 }
 
 describe('following the plans', () => {
-  it('reaches the head with one good peer among any others, with a bounded number of ranges at once', () => {
+  it('reaches the head with one good peer among any others, with a bounded number of ranges at once', async () => {
     const others = fc.array(
       fc.record({ msPerBlock: fc.integer({ min: 10, max: 8000 }), stallsAfter: fc.nat(64) }),
       { maxLength: 5 },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 300 }), others, (target, liars) => {
         const { reachedAtMs, mostAtOnce } = race(target, [...liars, FAST], 600_000)
         assert.ok(reachedAtMs < 600_000)

@@ -1,7 +1,7 @@
 /** The count of a gossip frame's fields is a limit only if gossipsub's decoder reads the same fields. */
 import { strict as assert } from 'node:assert'
 import { RPC } from '@chainsafe/libp2p-gossipsub/message'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { countGossipFrameFields } from '../../../network/gossip/gossip-fields.ts'
 
 /** Numbers, some of them padded. */
@@ -37,13 +37,13 @@ function countIn(value: unknown): number {
 }
 
 describe('a gossip frame whose fields are counted', () => {
-  it('T32 is decoded without an error, and into no more fields', () => {
+  it('T32 is decoded without an error, and into no more fields', async () => {
     const prune = fields(1).map((bytes) => wrapped(0x1a, wrapped(0x22, bytes)))
     const property = fc.property(fc.oneof(fields(2), prune), (bytes) => {
       const frame = Uint8Array.from(bytes)
       const counted = countGossipFrameFields(frame)
       if (counted !== undefined) assert.ok(countIn(RPC.decode(frame)) <= counted)
     })
-    fc.assert(property, { seed: 1, numRuns: 20_000 })
+    await fc.assert(property, { seed: 1, numRuns: 20_000 })
   })
 })

@@ -4,7 +4,7 @@
  * holds from exactly the height that was decided last.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   executeBlock,
@@ -136,10 +136,10 @@ class Run {
 }
 
 describe('governance under whatever validators do', () => {
-  it('decides only with a quorum, and changes the version at exactly the height that was decided last', () => {
+  it('decides only with a quorum, and changes the version at exactly the height that was decided last', async () => {
     let decisions = 0
     let upgrades = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(STEP, { minLength: 20, maxLength: 70 }), (steps) => {
         const run = new Run()
         for (const step of [...steps, { do: 'end block' } as const]) run.take(step)

@@ -1,6 +1,6 @@
 /** The commitment to a set of ids against one made plainly, and proofs that an id is not in it. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { compareBytes, concat, toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
@@ -40,8 +40,8 @@ function trieOf(ids: readonly Uint8Array[]): IdTrie {
 }
 
 describe('a set of ids', () => {
-  it('has the root that its definition gives, whatever the order and whenever roots were asked for', () => {
-    fc.assert(
+  it('has the root that its definition gives, whatever the order and whenever roots were asked for', async () => {
+    await fc.assert(
       fc.property(ANY_SET, fc.array(fc.boolean()), (ids, asked) => {
         let trie = EMPTY_TRIE
         for (const [i, id] of ids.entries()) {
@@ -64,8 +64,8 @@ describe('a set of ids', () => {
     assert.ok(isIdProvedAbsentFromTrie(plainRoot(ids.map(toHex)), absent!, proof))
   })
 
-  it('is the same of ids that were put in together, and every older version stays as it was', () => {
-    fc.assert(
+  it('is the same of ids that were put in together, and every older version stays as it was', async () => {
+    await fc.assert(
       fc.property(ANY_SET, fc.array(fc.nat(40), { maxLength: 8 }), fc.boolean(), (ids, counts, isAsked) => {
         const versions: [IdTrie, number][] = [[EMPTY_TRIE, 0]]
         for (const count of counts) {
@@ -84,9 +84,9 @@ describe('a set of ids', () => {
     )
   })
 
-  it('keeps the roots of all versions if several grow out of one, whenever they are asked for', () => {
+  it('keeps the roots of all versions if several grow out of one, whenever they are asked for', async () => {
     const step = fc.record({ from: fc.nat(), count: fc.nat(40), asked: fc.option(fc.nat()) })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 12, size: 'max' }), (steps) => {
         const versions: [IdTrie, readonly Uint8Array[]][] = [[EMPTY_TRIE, []]]
         const check = (number: number): void => {
@@ -109,8 +109,8 @@ describe('a set of ids', () => {
     )
   })
 
-  it('finds each of its ids and no other, and proves of each other id that it is not there', () => {
-    fc.assert(
+  it('finds each of its ids and no other, and proves of each other id that it is not there', async () => {
+    await fc.assert(
       fc.property(ANY_SET, fc.array(ANY_ID, { maxLength: 10 }), (ids, others) => {
         const trie = trieOf(ids)
         const root = trieRoot(trie)
@@ -125,8 +125,8 @@ describe('a set of ids', () => {
     )
   })
 
-  it('T26 proves of no id that is there that it is not, with whatever bucket and siblings', () => {
-    fc.assert(
+  it('T26 proves of no id that is there that it is not, with whatever bucket and siblings', async () => {
+    await fc.assert(
       fc.property(
         ANY_SET.filter((ids) => ids.length > 0),
         fc.nat(),
@@ -150,7 +150,7 @@ describe('a set of ids', () => {
     )
   })
 
-  it('T26 takes no proof in which a bit was flipped, and none in a wrong shape', () => {
+  it('T26 takes no proof in which a bit was flipped, and none in a wrong shape', async () => {
     const ids = Array.from({ length: 180 }, (_, i) => sha256(`id ${i}`))
     const trie = trieOf(ids)
     const root = trieRoot(trie)
@@ -158,7 +158,7 @@ describe('a set of ids', () => {
     const proof = proveIdAbsentFromTrie(trie, other)
     assert.ok(isIdProvedAbsentFromTrie(root, other, proof))
     const parts = [...proof.siblings, ...proof.bucket]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(parts.length - 1), fc.nat(255), (part, at) => {
         const flipped = parts.with(part, parts[part]!.with(at >> 3, parts[part]![at >> 3]! ^ (1 << (at & 7))))
         const siblings = flipped.slice(0, proof.siblings.length)

@@ -1,6 +1,6 @@
 /** Keystores of any key under any passphrase, and what is left of them after a change. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   decodeKeystore,
@@ -21,19 +21,12 @@ const seal = (secret: Uint8Array, what: KeyPurpose, text: string): Promise<Uint8
 describe('any keystore', () => {
   it('gives back the key that went in, for its passphrase and purpose and no others', () =>
     fc.assert(
-      fc.asyncProperty(
-        key,
-        passphrase,
-        purpose,
-        passphrase,
-        purpose,
-        async (secret, right, what, other, use) => {
-          const keystore = unwrap(decodeKeystore(await seal(secret, what, right)))
-          assert.deepEqual(unwrap(await decryptKey(keystore, what, right)), new Uint8Array(secret))
-          const opened = await decryptKey(keystore, use, other)
-          assert.equal(opened.ok, use === what && other === right)
-        },
-      ),
+      fc.property(key, passphrase, purpose, passphrase, purpose, async (secret, right, what, other, use) => {
+        const keystore = unwrap(decodeKeystore(await seal(secret, what, right)))
+        assert.deepEqual(unwrap(await decryptKey(keystore, what, right)), new Uint8Array(secret))
+        const opened = await decryptKey(keystore, use, other)
+        assert.equal(opened.ok, use === what && other === right)
+      }),
       { numRuns: 60 },
     ))
 
@@ -41,7 +34,7 @@ describe('any keystore', () => {
     const file = await seal(systemRandom(32), 'trustee', 'a passphrase')
     // The last byte is the line end, which other programs may write in their way.
     await fc.assert(
-      fc.asyncProperty(fc.nat(file.length - 2), fc.integer({ min: 1, max: 255 }), async (place, change) => {
+      fc.property(fc.nat(file.length - 2), fc.integer({ min: 1, max: 255 }), async (place, change) => {
         const changed = file.map((byte, i) => (i === place ? byte ^ change : byte))
         const keystore = decodeKeystore(changed)
         assert.ok(!keystore.ok || !(await decryptKey(keystore.value, 'trustee', 'a passphrase')).ok)

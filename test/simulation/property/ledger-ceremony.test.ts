@@ -4,7 +4,7 @@
  * left out, the others never, and the key is made if and only if enough of the others remain.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { coefficientPoints, encodeTrusteeCertificate } from '../../../core/election/index.ts'
 import {
@@ -194,7 +194,7 @@ function playOneStep(play: Play, step: Step): readonly string[] {
     at.members.map(({ name }) => actsOf(play, at, step, name)),
     pick,
   ).flat()
-  for (let from = 0; from < acts.length; ) {
+  for (let from = 0; from < acts.length;) {
     const size = 1 + pick(acts.length - from)
     offer(
       stage,
@@ -277,7 +277,7 @@ describe('T16 T18 T20 any ceremony', () => {
   it('leaves out exactly those at fault, and ends with a key that any threshold of the others decrypts with', async () => {
     let [frozen, abandoned] = [0, 0]
     await fc.assert(
-      fc.asyncProperty(PLANS, async ({ size, threshold: nth, plans, seed }) => {
+      fc.property(PLANS, async ({ size, threshold: nth, plans, seed }) => {
         const threshold = 1 + (nth % size)
         const stage = aStage(size, threshold, { hasRoll: true })
         const random = seededRandom(`ceremony ${seed}`)
@@ -311,7 +311,7 @@ describe('T16 T18 T20 any ceremony', () => {
 })
 
 describe('bytes of ceremonies and their transactions from anywhere', () => {
-  it('never make a decoder throw, and what is read is written back to the same bytes', () => {
+  it('never make a decoder throw, and what is read is written back to the same bytes', async () => {
     const stage = aStage(2, 1)
     const at = presentAttempt(stage)
     const samples = (['certificates', 'commitments', 'dealings', 'keys'] as const)
@@ -322,7 +322,7 @@ describe('bytes of ceremonies and their transactions from anywhere', () => {
       fc
         .record({ at: fc.nat(good.length - 1), byte: fc.nat(255), cut: fc.nat(3) })
         .map((how) => Uint8Array.from(good.with(how.at, how.byte)).slice(0, good.length - how.cut))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           ...samples.map(near),
@@ -337,7 +337,7 @@ describe('bytes of ceremonies and their transactions from anywhere', () => {
       { numRuns: 300 },
     )
     const ceremony = encodeCeremony(stageCeremony(stage))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(near(ceremony), fc.uint8Array({ maxLength: 200 })), (bytes) => {
         const decoded = decodeCeremony(bytes)
         if (decoded.ok) assert.deepEqual(encodeCeremony(decoded.value), bytes)

@@ -4,7 +4,7 @@
  * what the voters chose who did not vote on paper.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { equalBytes, toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
 import {
@@ -159,9 +159,9 @@ const WHOLE = [
 ]
 
 describe('any history of an election', () => {
-  it('gives the same state from the image, from building and from executing, and counts right', () => {
+  it('gives the same state from the image, from building and from executing, and counts right', async () => {
     let tallied = 0
-    fc.assert(
+    await fc.assert(
       fc.property(fc.boolean(), fc.array(STEP, { minLength: 3, maxLength: 9 }), (isPrepared, steps) => {
         const chain = aChain()
         const { draft, keys, chunks, signatures } = PARTS
@@ -187,8 +187,8 @@ describe('any history of an election', () => {
     assert.ok(tallied > 0, 'some histories reach a result')
   })
 
-  it('is not changed by blocks that were executed beside it and dropped', () => {
-    fc.assert(
+  it('is not changed by blocks that were executed beside it and dropped', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(BALLOTS.length - 1), { minLength: 1, maxLength: 6 }), (picks) => {
         const chain = aChain()
         const { draft, keys, chunks, signatures } = PARTS
@@ -207,8 +207,8 @@ describe('any history of an election', () => {
 })
 
 describe('bytes from anywhere', () => {
-  it('never make a decoder throw, and what is read is written back to the same bytes', () => {
-    fc.assert(
+  it('never make a decoder throw, and what is read is written back to the same bytes', async () => {
+    await fc.assert(
       fc.property(fc.nat(12), fc.uint8Array({ maxLength: 400 }), (kind, rest) => {
         const bytes = Uint8Array.of(kind, ...rest)
         const decoded = decodeTransaction(bytes)

@@ -3,7 +3,7 @@
  * sign.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   changesValidatorSet,
   encodeSignedHead,
@@ -72,8 +72,8 @@ function oracle(chain: LightChain, from: number, to: number, signers: readonly s
 }
 
 describe('a light client, whatever happens', () => {
-  it('takes exactly the steps that its rules allow', () => {
-    fc.assert(
+  it('takes exactly the steps that its rules allow', async () => {
+    await fc.assert(
       fc.property(
         chains,
         fc.nat({ max: LENGTH }),
@@ -91,7 +91,7 @@ describe('a light client, whatever happens', () => {
 
   it('reaches the head by what an honest peer shows, wherever it begins', async () => {
     await fc.assert(
-      fc.asyncProperty(chains, fc.nat({ max: LENGTH - 1 }), fc.boolean(), async (chain, from, hints) => {
+      fc.property(chains, fc.nat({ max: LENGTH - 1 }), fc.boolean(), async (chain, from, hints) => {
         const trusted = from === 0 ? genesisToTrustedHead(chain.trust) : toTrustedHead(chain.light(from))
         const answer = (request: { readonly from: number; readonly to: number }) =>
           honestResponse(chain, request).slice(hints ? 0 : -1)
@@ -105,7 +105,7 @@ describe('a light client, whatever happens', () => {
     )
   })
 
-  it('takes no header of another chain that f validators of each set and any number of others sign', () => {
+  it('takes no header of another chain that f validators of each set and any number of others sign', async () => {
     const forged = fc.record({
       chain: chains,
       from: fc.nat({ max: LENGTH - 1 }),
@@ -115,7 +115,7 @@ describe('a light client, whatever happens', () => {
       own: fc.integer({ min: 0, max: 8 }),
       seed: fc.nat(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(forged, ({ chain, from, distance, members, own, seed }) => {
         const announced = chain.validators(from + 1)
         const faulty = [...announced]
@@ -193,7 +193,7 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
 
   const holds = (numRuns: number) => async () => {
     let deceived = 0
-    const property = fc.asyncProperty(scenes, async ({ chain, forgers, order, isUsed }) => {
+    const property = fc.property(scenes, async ({ chain, forgers, order, isUsed }) => {
       const changes = chain.ends(1, LENGTH).map((height) => chain.light(height))
       fc.pre(changes.length > 0 && changes.every(changesValidatorSet))
       const floor = changes.at(-1)!.header.height

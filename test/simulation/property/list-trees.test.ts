@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toHex } from '../../../core/base/index.ts'
 import {
   buildBallotToVoterIndexes,
@@ -36,8 +36,8 @@ const EDIT = fc.record({
 })
 
 describe('a list that is changed at many places at once', () => {
-  it('has the values and the root of a plain one, and so has every older or competing version', () => {
-    fc.assert(
+  it('has the values and the root of a plain one, and so has every older or competing version', async () => {
+    await fc.assert(
       fc.property(fc.nat(60), fc.array(EDIT, { maxLength: 8 }), fc.boolean(), (length, edits, isAsked) => {
         const versions: [ListTree, readonly number[]][] = [
           [createZeroMerkleList(DEPTH, length), new Array<number>(length).fill(0)],
@@ -68,8 +68,8 @@ describe('a list that is changed at many places at once', () => {
 })
 
 describe("the list of a board's voters", () => {
-  it('has each in its place, however many come together, and older versions stay as they were', () => {
-    fc.assert(
+  it('has each in its place, however many come together, and older versions stay as they were', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(fc.nat(2 ** 20 - 1), { maxLength: 20 }), { maxLength: 8 }), (blocks) => {
         const versions = [NO_VOTERS]
         for (const [i, places] of blocks.entries())

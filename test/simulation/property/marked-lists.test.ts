@@ -3,7 +3,7 @@
  * would discard an online ballot, and makes desk and terminal ask (`test/integration/doors/voters.test.ts`).
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { openColumns } from '../../../apps/office/importing/voters/open-columns.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { matchColumns } from '../../../apps/office/register/turnout/matched-columns.ts'
@@ -92,13 +92,13 @@ function read(list: VoterList, voters: VoterList | undefined, stated: readonly '
 }
 
 describe("a station's list", () => {
-  it('discards no online ballot silently, however its other columns are renamed, emptied and reordered', () => {
+  it('discards no online ballot silently, however its other columns are renamed, emptied and reordered', async () => {
     let atStake = 0
     const numRuns = runsByDepth(2000)
     const aKnowledge = fc.constantFrom('register', 'voters', 'itself')
     const aSize = fc.integer({ min: 2, max: NAMES.length })
 
-    fc.assert(
+    await fc.assert(
       fc.property(
         aMarkedList,
         aSize,
@@ -123,11 +123,11 @@ describe("a station's list", () => {
     assert.ok(atStake > numRuns / 3, `${atStake} lists name the online voter`)
   })
 
-  it('raises no question if it has only the voters who came, with their numbers and addresses', () => {
+  it('raises no question if it has only the voters who came, with their numbers and addresses', async () => {
     const aList = fc.subarray([...DETAILS]).chain((details) => inAnyOrder([NAME, ...details]))
     const came = fc.shuffledSubarray([...firstVoters(NAMES.length)].slice(1), { minLength: 10 })
 
-    fc.assert(
+    await fc.assert(
       fc.property(aList, came, (columns, voters) => {
         const { struck, open } = read(unwrap(readVoterList(textOf(columns, voters))), ALL)
         assert.deepEqual([struck, open], [voters.map(NAME.cellOf), []])

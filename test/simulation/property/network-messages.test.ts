@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Result } from '../../../core/base/index.ts'
 import * as network from '../../../network/index.ts'
 
@@ -139,8 +139,8 @@ const damage: fc.Arbitrary<(input: Uint8Array) => Uint8Array> = fc.oneof(
 
 describe('messages of the network', () => {
   for (const [name, { encode, decode, values }] of Object.entries(KINDS)) {
-    it(`gives ${name} back as it was`, () => {
-      fc.assert(
+    it(`gives ${name} back as it was`, async () => {
+      await fc.assert(
         fc.property(values, (value) => {
           assert.deepEqual(decode(encode(value)), { ok: true, value })
         }),
@@ -148,8 +148,8 @@ describe('messages of the network', () => {
       )
     })
 
-    it(`T32 never throws on the bytes of ${name}, and takes no second encoding`, () => {
-      fc.assert(
+    it(`T32 never throws on the bytes of ${name}, and takes no second encoding`, async () => {
+      await fc.assert(
         fc.property(values, damage, (value, change) => {
           const changed = change(encode(value))
           const decoded = decode(changed)

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
 import { DRAW_BYTES } from '../../../core/election/ballots/opening.ts'
 import { type AnyQuestion, createAnyElection, recorded, verifyOpening } from '../../../core/election/index.ts'
@@ -66,8 +66,8 @@ const numbers: fc.Arbitrary<Answered> = fc
 const ballots = fc.array(fc.oneof(choice, lists, numbers), { minLength: 1, maxLength: 3 })
 
 describe('whatever is asked and answered', () => {
-  it('T39 an honest device is believed, and none that changes an answer or what a ciphertext was made with', () => {
-    fc.assert(
+  it('T39 an honest device is believed, and none that changes an answer or what a ciphertext was made with', async () => {
+    await fc.assert(
       fc.property(ballots, fc.string(), fc.nat(), fc.nat(7), (asked, seed, at, bit) => {
         const election = createAnyElection({
           ...anElection(),

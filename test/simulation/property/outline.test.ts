@@ -3,7 +3,7 @@
  * was changed is taken.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   decodeSummaryProof,
@@ -115,8 +115,8 @@ describe('an outline', () => {
     assert.equal(expected(STATES[3]!, 'Second1Bridge2', ['phase']).phase, 'abandoned')
   })
 
-  it('proves exactly the fields that are asked for, in any phase', () => {
-    fc.assert(
+  it('proves exactly the fields that are asked for, in any phase', async () => {
+    await fc.assert(
       fc.property(ANY_STATE, ANY_UUID, ANY_FIELDS, (state, of, fields) => {
         const proof = unwrap(
           decodeSummaryProof(encodeSummaryProof({ outline: proveOutline(state, of, fields)! })),
@@ -154,8 +154,8 @@ describe('an outline', () => {
     }
   })
 
-  it('T26 with anything changed proves nothing', () => {
-    fc.assert(
+  it('T26 with anything changed proves nothing', async () => {
+    await fc.assert(
       fc.property(
         ANY_STATE,
         ANY_FIELDS.filter((fields) => fields.length > 0),

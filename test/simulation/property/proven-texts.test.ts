@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { fromUtf8, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
   decodeCoordinates,
@@ -74,8 +74,8 @@ const WRITTEN_OTHERWISE: readonly ((text: string, dice: number) => string)[] = [
 ]
 
 describe('the exact verification of texts, on every kernel', () => {
-  it('proves every valid ballot, and adds up what the tally does', () => {
-    fc.assert(
+  it('proves every valid ballot, and adds up what the tally does', async () => {
+    await fc.assert(
       fc.property(aCase, fc.array(fc.nat(1_000_000), { maxLength: 4 }), ({ questions, dice }, weights) => {
         const election = anElection({ questions })
         const counting = weights.map((weight, index) => {
@@ -100,8 +100,8 @@ describe('the exact verification of texts, on every kernel', () => {
     )
   })
 
-  it('reads the record of every valid ballot, which a batch takes with its accelerator, and adds up the same', () => {
-    fc.assert(
+  it('reads the record of every valid ballot, which a batch takes with its accelerator, and adds up the same', async () => {
+    await fc.assert(
       fc.property(
         aCase,
         fc.array(fc.nat(1_000_000), { minLength: 1, maxLength: 3 }),
@@ -139,8 +139,8 @@ describe('the exact verification of texts, on every kernel', () => {
     )
   })
 
-  it('T05 proves no text that is refused otherwise, and its neighbours all the same', () => {
-    fc.assert(
+  it('T05 proves no text that is refused otherwise, and its neighbours all the same', async () => {
+    await fc.assert(
       fc.property(aCase, ({ questions, dice }) => {
         const election = anElection({ questions })
         const voter = aVoter(election, 'one')

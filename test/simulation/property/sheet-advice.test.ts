@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { csvLine } from '../../../core/base/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -103,7 +103,7 @@ describe('a sheet with other columns beside the votes', () => {
   const RUNS = { seed: 2027, numRuns: runsByDepth(60) }
 
   it('is counted at once if an option names the columns of the votes', async () => {
-    const property = fc.asyncProperty(aSheet, async (sheet) => {
+    const property = fc.property(aSheet, async (sheet) => {
       assertRight(sheet, await count(sheet, [flagOf(sheet), `${headingsOf(sheet).join(';')};`]))
     })
     await fc.assert(property, RUNS)
@@ -111,7 +111,7 @@ describe('a sheet with other columns beside the votes', () => {
 
   it('is counted rightly, at once or with options copied from its refusals', async () => {
     const followed = new Set<string>()
-    const property = fc.asyncProperty(aSheet, async (sheet) => {
+    const property = fc.property(aSheet, async (sheet) => {
       const options: string[] = []
       let json = await count(sheet, options)
       for (let step = 0; !json.ok && step <= sheet.extras.length; step++) {

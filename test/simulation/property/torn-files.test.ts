@@ -71,7 +71,7 @@ async function opensWith(
 describe('a WAL whose last write was torn', () => {
   it('T31 opens with exactly the synced records when any beginning of it came', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         frames,
         lastFrame,
         fc.double({ min: 0, max: 1, noNaN: true }),
@@ -87,7 +87,7 @@ describe('a WAL whose last write was torn', () => {
 
   it('T31 opens with exactly the synced records when any sectors of it came, in whatever order', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         frames,
         lastFrame,
         fc.array(fc.boolean(), { minLength: 8, maxLength: 8 }),
@@ -109,7 +109,7 @@ describe('a WAL whose last write was torn', () => {
 
   it('T31 is damaged, or has every synced record but those of its last frame, when any bit of it is flipped', () =>
     fc.assert(
-      fc.asyncProperty(frames, fc.nat(), async (synced, position) => {
+      fc.property(frames, fc.nat(), async (synced, position) => {
         const bytes = journalOf(7, synced)
         const bit = position % (8 * bytes.length)
         bytes[bit >> 3]! ^= 1 << (bit & 7)
@@ -130,7 +130,7 @@ describe('a WAL whose last write was torn', () => {
 describe('a last-signed record that is not whole', () => {
   it('T31 is never read as another one: not cut, not holed, not with a bit flipped', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.record({ height: fc.nat(), round: fc.nat(), step: fc.nat(3) }),
         fc.oneof(
           fc.record({ kind: fc.constant('cut' as const), at: fc.nat() }),

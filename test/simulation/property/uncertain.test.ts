@@ -1,6 +1,6 @@
 /** Compares the tests for uncertain ballots and for decisive ties with trying out every possibility. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { addFigures, type ElectionFigures } from '../../../client/index.ts'
 import { listDecidingTies } from '../../../client/verdict/count.ts'
 import { decide, openTieOf, type QuestionVerdict } from '../../../client/verdict/index.ts'
@@ -183,7 +183,7 @@ describe('uncertain ballots among summed votes', () => {
     ['lists with candidates', 'lists', lists, PARTIES, false],
     ['a budget', 'budget', budget, plain(2), false],
   ] as const)
-    it(`withhold the verdict ${isExact ? 'exactly if' : 'if'} they can change it: ${name}`, () => {
+    it(`withhold the verdict ${isExact ? 'exactly if' : 'if'} they can change it: ${name}`, async () => {
       const zeros = kinds[0]!.map(() => 0n)
       const cases = fc.record({
         rule: fc.record<Record<string, unknown>>(fields),
@@ -214,7 +214,7 @@ describe('uncertain ballots among summed votes', () => {
         assert.equal(stands, outcomes.size === 1, [...outcomes].join('\n'))
         standing += Number(stands)
       })
-      fc.assert(property, RUNS)
+      await fc.assert(property, RUNS)
       assert.ok(standing > RUNS.numRuns / 10, `only ${standing} verdicts stand`)
     })
 })
@@ -299,7 +299,7 @@ for (const method of METHODS)
       })
       .map((chosen) => ({ answers: 4, grades: 3, most: 2, ...chosen }))
 
-    it('keeps its winners only if no uncertain ballots can change them', () => {
+    it('keeps its winners only if no uncertain ballots can change them', async () => {
       const doubts = fc.constantFrom([1, 0], [2, 0], [3, 0], [0, 1], [1, 1])
       const property = fc.property(
         settingsOf,
@@ -314,10 +314,10 @@ for (const method of METHODS)
           }
         },
       )
-      fc.assert(property, RUNS)
+      await fc.assert(property, RUNS)
     })
 
-    it('has a decisive tie exactly if the order changes who wins, and a lot for it settles the count', () => {
+    it('has a decisive tie exactly if the order changes who wins, and a lot for it settles the count', async () => {
       const property = fc.property(settingsOf, boxOf(kinds, 2, 7), (settings, box) => {
         const tie = findDecisiveTie({ method, settings, outcome: countBallots(method, box, settings) }, box)
         const all = ORDERS.map((tieOrder) => countBallots(method, box, { ...settings, tieOrder }).winners)
@@ -330,11 +330,11 @@ for (const method of METHODS)
         const lots = ORDERS.map((order) => order.filter((one) => tie.answers.includes(one)).join())
         for (const [i, lot] of lots.entries()) assert.equal(sorted(all[i]!), sorted(all[lots.indexOf(lot)]!))
       })
-      fc.assert(property, RUNS)
+      await fc.assert(property, RUNS)
     })
 
     if (/stv|runoff/.test(method))
-      it('has a result that speaks of ties only if some choice at them changes who wins', () => {
+      it('has a result that speaks of ties only if some choice at them changes who wins', async () => {
         const seen = { hidden: 0, spoken: 0, needless: 0 }
         const property = fc.property(settingsOf, boxOf(kinds, 2, 9), (settings, ballots) => {
           const outcome = countBallots(method, ballots, settings)
@@ -352,7 +352,7 @@ for (const method of METHODS)
           assert.ok(isSpoken || all.size === 1, 'a tie that changes who wins is hidden')
           seen[!isSpoken ? 'hidden' : all.size > 1 ? 'spoken' : 'needless']++
         })
-        fc.assert(property, { numRuns: byDepth(500, 5000) })
+        await fc.assert(property, { numRuns: byDepth(500, 5000) })
         // Rounded weights can hide that a tie is harmless.
         assert.ok(seen.spoken > 0 && seen.needless < seen.hidden / 20, JSON.stringify(seen))
       })

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { roundShare } from '../../../client/format/shares.ts'
 import { sumBigInts } from '../../../core/base/index.ts'
 import {
@@ -90,8 +90,8 @@ function fatesOf(one: Case) {
 }
 
 describe('a verdict', () => {
-  it('does not depend on the order of the answers', () => {
-    fc.assert(
+  it('does not depend on the order of the answers', async () => {
+    await fc.assert(
       fc.property(CASE, ORDER, (one, order) => {
         const moved = <T>(values: readonly T[]): T[] => order.map((answer) => values[answer]!)
         const tieOrder = one.tieOrder?.map((answer) => order.indexOf(answer))
@@ -108,8 +108,8 @@ describe('a verdict', () => {
     )
   })
 
-  it('keeps a winner who gets one more ballot', () => {
-    fc.assert(
+  it('keeps a winner who gets one more ballot', async () => {
+    await fc.assert(
       fc.property(CASE, fc.nat(4), (one, answer) => {
         const before = fatesOf(one)[answer]!
         const after = fatesOf({ ...one, votes: one.votes.with(answer, one.votes[answer]! + 1n) })[answer]!
@@ -122,8 +122,8 @@ describe('a verdict', () => {
     )
   })
 
-  it('keeps a motion carried that gets one more ballot, and carries none without a vote', () => {
-    fc.assert(
+  it('keeps a motion carried that gets one more ballot, and carries none without a vote', async () => {
+    await fc.assert(
       fc.property(MAJORITY, fc.bigInt(0n, 9n), fc.bigInt(0n, 9n), (majority, yes, no) => {
         const rule = { kind: 'motion', yes: 0, no: 1, majorities: [majority] } as const
         const statusAt = (votes: bigint) =>
@@ -135,8 +135,8 @@ describe('a verdict', () => {
     )
   })
 
-  it('gives nothing to an answer without a vote', () => {
-    fc.assert(
+  it('gives nothing to an answer without a vote', async () => {
+    await fc.assert(
       fc.property(CASE, (one) => {
         for (const [answer, { isElected, isFunded, seats }] of fatesOf(one).entries())
           if (one.votes[answer] === 0n) assert.deepEqual([isElected, isFunded, seats], [false, false, 0])
@@ -147,8 +147,8 @@ describe('a verdict', () => {
     )
   })
 
-  it('names only winners who win however an open tie is decided', () => {
-    fc.assert(
+  it('names only winners who win however an open tie is decided', async () => {
+    await fc.assert(
       fc.property(CASE, ORDER, (one, tieOrder) => {
         const decided = fatesOf({ ...one, tieOrder })
         for (const [answer, open] of fatesOf({ ...one, tieOrder: undefined }).entries()) {
@@ -161,8 +161,8 @@ describe('a verdict', () => {
     )
   })
 
-  it('never gives away more seats or money than there are', () => {
-    fc.assert(
+  it('never gives away more seats or money than there are', async () => {
+    await fc.assert(
       fc.property(CASE, (one) => {
         const { people, budget, lists } = verdictsOf(one)
         assert.ok(people.emptySeats >= 0 && lists.emptySeats >= 0 && budget.left >= 0)
@@ -174,8 +174,8 @@ describe('a verdict', () => {
 })
 
 describe('a share', () => {
-  it('is reached by the votes that it needs, and not by one vote less', () => {
-    fc.assert(
+  it('is reached by the votes that it needs, and not by one vote less', async () => {
+    await fc.assert(
       fc.property(MAJORITY, fc.bigInt(1n, 10n ** 18n), (share, whole) => {
         const surplus = (votes: bigint) => votes * BigInt(share.denominator) - whole * BigInt(share.numerator)
         const least = share.comparison === 'at-least' ? 0n : 1n
@@ -185,8 +185,8 @@ describe('a share', () => {
     )
   })
 
-  it('is never rounded onto or across a threshold', () => {
-    fc.assert(
+  it('is never rounded onto or across a threshold', async () => {
+    await fc.assert(
       fc.property(MAJORITY, fc.bigInt(1n, 10n ** 9n), (share, whole) => {
         const below = neededFor({ ...share, comparison: 'at-least' }, whole) - 1n
         const above = neededFor({ ...share, comparison: 'more-than' }, whole)

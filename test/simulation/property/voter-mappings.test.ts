@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { VoterMapping } from '../../../apps/office/importing/voters/mapping.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
@@ -103,8 +103,8 @@ const REMEDIES = {
 } as const
 
 describe('a list with random headings, in any order of columns', () => {
-  it('gives the right voters with a mapping, and raises no doubt', () => {
-    fc.assert(
+  it('gives the right voters with a mapping, and raises no doubt', async () => {
+    await fc.assert(
       fc.property(LIST, ({ text, mapping, truth }) => {
         const list = unwrap(readVoterList(utf8(text), { mapping }))
         assert.deepEqual([outcomeOf(list), list.layout.doubts], [truth, []])
@@ -113,9 +113,9 @@ describe('a list with random headings, in any order of columns', () => {
     )
   })
 
-  it('gives the right voters without a mapping, or names the option for what is wrong', () => {
+  it('gives the right voters without a mapping, or names the option for what is wrong', async () => {
     let right = 0
-    fc.assert(
+    await fc.assert(
       fc.property(LIST, ({ text, truth }) => {
         const list = readVoterList(utf8(text))
         if (!list.ok) return assert.match(terminalLine(list.error), / --[a-z]/)
@@ -136,8 +136,8 @@ describe('a list with random headings, in any order of columns', () => {
     assert.ok(right > RUNS.numRuns / 10, `only ${right} proposals were right`)
   })
 
-  it('is read again in the same way by its stored mapping', () => {
-    fc.assert(
+  it('is read again in the same way by its stored mapping', async () => {
+    await fc.assert(
       fc.property(LIST, ({ text }) => {
         const first = readVoterList(utf8(text))
         fc.pre(first.ok)

@@ -3,7 +3,7 @@
  * takes two seconds to prepare in each process.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 /** The code points from the first to the last half of a surrogate pair are no characters. */
 const HALVES_FROM = 0xd800

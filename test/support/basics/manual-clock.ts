@@ -41,7 +41,7 @@ export function createManualClock(startMs: number): ManualClock {
     return best
   }
   const settle = async (): Promise<void> => {
-    for (let quiet = 0; quiet < QUIET_TURNS; ) {
+    for (let quiet = 0; quiet < QUIET_TURNS;) {
       const before = pauses
       await turn()
       quiet = pauses === before ? quiet + 1 : 0

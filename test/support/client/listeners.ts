@@ -84,10 +84,10 @@ export class RecordedChain {
     const heard: NetworkEvent[] = []
     let after: string | undefined
     let read = await this.listen(options)
-    for (this.shown = 0; this.shown < this.chain.blocks.length; ) {
+    for (this.shown = 0; this.shown < this.chain.blocks.length;) {
       this.shown = Math.min(this.shown + step(), this.chain.blocks.length)
       const state = this.#states[this.shown]!
-      for (let events = await read(); events.length > 0; ) {
+      for (let events = await read(); events.length > 0;) {
         const event = events.shift()!
         if (event.type !== 'turnout') heard.push(event)
         else

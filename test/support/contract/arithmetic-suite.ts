@@ -1,7 +1,7 @@
 /** What every Arithmetic does, told by noble's points. An adapter runs this. */
 import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { concatAll, toBigEndian, toHex } from '../../../core/base/index.ts'
 import {
   type CiphertextGroup,
@@ -108,8 +108,8 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       arithmetic = create()
     })
 
-    it('finds of sent points what noble finds: canonical, on the curve, in the subgroup', () => {
-      fc.assert(
+    it('finds of sent points what noble finds: canonical, on the curve, in the subgroup', async () => {
+      await fc.assert(
         fc.property(fc.array(anyEncoding, { maxLength: 5 }), (encodings) => {
           assert.deepEqual(arithmetic.check(concatAll(encodings)), encodings.map(verdictOf))
         }),
@@ -117,8 +117,8 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       )
     })
 
-    it('decodes a point to the same point, or says why not', () => {
-      fc.assert(
+    it('decodes a point to the same point, or says why not', async () => {
+      await fc.assert(
         fc.property(anyEncoding, (encoded) => {
           const point = arithmetic.decode(encoded)
           const verdict = verdictOf(encoded)
@@ -129,8 +129,8 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       )
     })
 
-    it('has the coordinates of encoded points of the curve, and none where one is not one of them', () => {
-      fc.assert(
+    it('has the coordinates of encoded points of the curve, and none where one is not one of them', async () => {
+      await fc.assert(
         fc.property(fc.array(anyEncoding, { maxLength: 5 }), (some) => {
           const isBad = some.some((encoded) => verdictOf(encoded) === MALFORMED_POINT)
           const expected = isBad ? undefined : encodeCoordinates(some.map(pointOf))
@@ -148,8 +148,8 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       }
     })
 
-    it('sums multiples, of the generator and of others, equal and opposite ones too', () => {
-      fc.assert(
+    it('sums multiples, of the generator and of others, equal and opposite ones too', async () => {
+      await fc.assert(
         fc.property(fc.array(fc.tuple(anyPoint, scalar), { maxLength: 5 }), scalar, (others, k) => {
           const terms = [...others, [GENERATOR, k] as const]
           for (const more of [
@@ -165,8 +165,8 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       assert.ok(arithmetic.combination([]).is0())
     })
 
-    it('sums multiples of encoded points, and does not where one is not on the curve', () => {
-      fc.assert(
+    it('sums multiples of encoded points, and does not where one is not on the curve', async () => {
+      await fc.assert(
         fc.property(fc.array(fc.tuple(anyPoint, scalar), { maxLength: 7 }), (terms) => {
           const encoded = concatAll(terms.map(([point]) => encodePoint(point)))
           const expected = terms.map(([point, k]) => times(point, k)).reduce((a, b) => a.add(b), IDENTITY)
@@ -180,14 +180,14 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       assert.throws(() => arithmetic.sumOfMultiples(new Uint8Array(32), []), /a scalar/)
     })
 
-    it('recomputes the commitments of proofs about powers', () => {
+    it('recomputes the commitments of proofs about powers', async () => {
       const statement = fc.record({
         base: anyEncoding,
         power: anyEncoding,
         challenge: scalar,
         response: scalar,
       })
-      fc.assert(
+      await fc.assert(
         fc.property(good, fc.array(statement, { maxLength: 5 }), (key, statements) => {
           const expected = statements.map(({ base, power, challenge, response }) => {
             if (verdictOf(base) !== GOOD_POINT || verdictOf(power) !== GOOD_POINT) return ''
@@ -201,9 +201,9 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       )
     })
 
-    it('recomputes the commitments of proofs of knowledge', () => {
+    it('recomputes the commitments of proofs of knowledge', async () => {
       const statement = fc.record({ point: anyEncoding, challenge: scalar, response: scalar })
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(statement, { maxLength: 5 }), (statements) => {
           const answers = arithmetic.schnorrCommitments(statements)
           for (const [i, { point, challenge, response }] of statements.entries()) {
@@ -222,8 +222,8 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       )
     })
 
-    it('T06 agrees with noble on the subgroup for random points of all components', () => {
-      fc.assert(
+    it('T06 agrees with noble on the subgroup for random points of all components', async () => {
+      await fc.assert(
         fc.property(good, (point) => {
           const encoded = concatAll(TORSION_POINTS.map((torsion) => encodePoint(point.add(torsion))))
           assert.deepEqual(arithmetic.check(encoded), [0, 2, 2, 2, 2, 2, 2, 2])
@@ -244,14 +244,14 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       weight,
     })
 
-    it('adds weighted points to sums, and takes them out, as noble does', () => {
+    it('adds weighted points to sums, and takes them out, as noble does', async () => {
       const sumsAndRows = fc.nat(5).chain((count) =>
         fc.record({
           sums: fc.array(fc.oneof(anyPoint, fc.constant(IDENTITY)), { minLength: count, maxLength: count }),
           rows: rowsOf(count),
         }),
       )
-      fc.assert(
+      await fc.assert(
         fc.property(sumsAndRows, ({ sums, rows }) => {
           const answer = arithmetic.addWeighted(sums, rows.map(encodedRow))
           assert.ok(answer !== undefined && answer.length === sums.length)
@@ -371,8 +371,8 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
       })
     })
 
-    it('recomputes sums and commitments of ciphertexts', () => {
-      fc.assert(
+    it('recomputes sums and commitments of ciphertexts', async () => {
+      await fc.assert(
         fc.property(good, fc.array(group, { maxLength: 3 }), (key, groups) => {
           const answers = arithmetic.ciphertextCommitments(key, groups)
           assert.equal(answers.length, groups.length)

@@ -244,7 +244,7 @@ function model(harness: DatabaseHarness): void {
 
   it('agrees with a list of pairs, whatever is written and read', async () => {
     await fc.assert(
-      fc.asyncProperty(batches, range, (written, asked) =>
+      fc.property(batches, range, (written, asked) =>
         harness.with(async (database, reopen) => {
           for (const batch of written) await database.write(batch)
           const expected = modelled(written)

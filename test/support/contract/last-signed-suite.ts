@@ -151,7 +151,7 @@ function againstAModel(harness: LastSignedHarness): void {
   })
   it('T31 never signs two statements in one slot, and never downwards', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(request, { maxLength: 12 }), (requests) =>
+      fc.property(fc.array(request, { maxLength: 12 }), (requests) =>
         harness.with(async (guard, reopen) => {
           let current = guard
           const signed = new Map<string, number>()

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { ed25519 } from '@noble/curves/ed25519.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { AssertionFailure, concat, concatAll, utf8 } from '../../../core/base/index.ts'
 import {
   type BatchGroup,
@@ -187,8 +187,8 @@ type About = <T>(
 ) => T
 
 function taking(about: About, runs: number): void {
-  it('takes records whose points, texts and equations are in order, whatever their numbers', () => {
-    fc.assert(
+  it('takes records whose points, texts and equations are in order, whatever their numbers', async () => {
+    await fc.assert(
       fc.property(fc.array(numbers, { minLength: 1, maxLength: 3 }), fc.nat(600), (all, value) => {
         const records = all.map((one) => recordOf(one, value))
         const found = about(

@@ -1,6 +1,6 @@
 /** What the adapters of `SecretSums` promise, compared with double and add on noble's points. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   GENERATOR,
   IDENTITY,
@@ -54,8 +54,8 @@ export function secretSumsSuite(name: string, create: () => SecretSums): void {
   describe(`sums of secret multiples ${name}`, () => {
     const sumsOf: SecretSums = (sums) => create()(sums)
 
-    it('are those of public scalars, for any scalars, points and number of terms', () => {
-      fc.assert(
+    it('are those of public scalars, for any scalars, points and number of terms', async () => {
+      await fc.assert(
         fc.property(
           fc.array(fc.array(fc.tuple(base, scalar), { maxLength: 6 }), { maxLength: 5 }),
           (cases) => {

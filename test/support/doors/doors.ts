@@ -23,15 +23,7 @@ export function singleSubject(id: string): Subject {
 }
 
 export type DoorName =
-  | 'desk'
-  | 'command'
-  | 'command with --json'
-  | 'library'
-  | 'HTTP'
-  | 'observers'
-  | 'verify'
-  | 'audit'
-  | 'count'
+  'desk' | 'command' | 'command with --json' | 'library' | 'HTTP' | 'observers' | 'verify' | 'audit' | 'count'
 
 type Door = (readers: Readers, subject: Subject) => Promise<Answer>
 

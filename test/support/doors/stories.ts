@@ -11,15 +11,7 @@ export type Camp = 'V' | 'H'
 
 /** A statement about the outcome. */
 export type Claim =
-  | 'carried'
-  | 'failed'
-  | 'no-quorum'
-  | 'voided'
-  | 'tied'
-  | 'Voss'
-  | 'Haddad'
-  | 'Cole'
-  | 'Diaz'
+  'carried' | 'failed' | 'no-quorum' | 'voided' | 'tied' | 'Voss' | 'Haddad' | 'Cole' | 'Diaz'
 /** A reason for giving no verdict. */
 export type Lack = 'paper' | 'uncertain' | 'part-of-poll' | 'electorates' | 'changes'
 /** A matter that registrars must hear of before they sign. */

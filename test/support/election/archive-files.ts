@@ -24,7 +24,7 @@ const base64 = (text: string): string => sha256(text).toString('base64').replace
 export function unpack(archive: Uint8Array): readonly LooseFile[] {
   const bytes = Buffer.from(archive)
   const files: LooseFile[] = []
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const name = bytes.toString('latin1', at, at + 100).replace(/\0+$/, '')
     const size = Number.parseInt(bytes.toString('latin1', at + 124, at + 135), 8)
     const text = bytes.toString('utf8', at + 512, at + 512 + size)

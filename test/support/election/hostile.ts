@@ -1,5 +1,5 @@
 /** Elections and ballots as a hostile administrator and hostile voters would choose them. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toBase64, toHex, utf8 } from '../../../core/base/index.ts'
 import { GENERATOR, multiply, ORDER, sha256 } from '../../../core/crypto/index.ts'
 import { ballotPlan } from '../../../core/election/batch-verification/batch-plan.ts'

@@ -1,5 +1,5 @@
 /** Random elections with answers, and ways to damage their ballots. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { modOrder } from '../../../core/crypto/index.ts'
 import type { Ballot, Proof, Question } from '../../../core/election/index.ts'
 import { signedBy, type TestVoter, withAnswer } from './builders.ts'

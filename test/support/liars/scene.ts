@@ -133,8 +133,7 @@ export async function aClientOf(
 }
 
 type Answer =
-  | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly error: ClientError }
+  { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: ClientError }
 
 /** All queries that the client asks, by their descriptions. */
 export const QUERIES: Readonly<Record<string, (client: Client, scene: LiarScene) => Promise<Answer>>> = {

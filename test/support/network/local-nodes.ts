@@ -1,5 +1,4 @@
 /** Nodes of libp2p with our patches, on the loopback address. */
-import '../../../network/hosts/polyfills.ts'
 import { tcp } from '@libp2p/tcp'
 import { createLibp2pNode, type Libp2pNodeOptions } from '../../../network/hosts/libp2p-node.ts'
 import { createLimitedWebSockets } from '../../../network/patches/web-sockets.ts'

@@ -24,10 +24,12 @@ export interface TestBridge extends BridgeClient {
 export function aBridge(answer: HttpResponder): TestBridge {
   const { port1, port2 } = new MessageChannel()
   const seen: Pick<TestBridge, 'batches' | 'pieces' | 'failures'> = { batches: [], pieces: [], failures: [] }
-  const toThread = new ThreadOutbox<BridgeResponse>((pieces, buffers) => port1.postMessage(pieces, buffers))
+  const toThread = new ThreadOutbox<BridgeResponse>((pieces, buffers) =>
+    port1.postMessage(pieces, [...buffers]),
+  )
   const node = createBridgeServer(toThread, answer, (_, error) => seen.failures.push(error))
   const asker = createThreadBridgeClient(
-    new ThreadOutbox<BridgeRequest>((batch, buffers) => port2.postMessage(batch, buffers)),
+    new ThreadOutbox<BridgeRequest>((batch, buffers) => port2.postMessage(batch, [...buffers])),
   )
   port1.on('message', (batch: readonly BridgeRequest[]) => {
     seen.batches.push(batch)

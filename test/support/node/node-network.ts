@@ -247,7 +247,7 @@ export function aNodeNetwork(
     run: (ms) => clock.advance(ms),
     runUntil: async (condition, limitMs, what) => {
       const until = clock.now() + limitMs
-      for (await clock.settle(); !condition(); ) {
+      for (await clock.settle(); !condition();) {
         const next = clock.nextTimer()
         assert.ok(next !== undefined && next <= until, `in time: ${what}`)
         await clock.advance(next - clock.now())

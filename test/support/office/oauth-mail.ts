@@ -3,7 +3,7 @@
  * Microsoft's "Authenticate an IMAP, POP or SMTP connection using OAuth", RFC 7523, and the refusals that users
  * of both services report.
  */
-import { generateKeyPairSync, type KeyPairKeyObjectResult, randomBytes } from 'node:crypto'
+import { generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -34,7 +34,7 @@ export interface TokenIssuer {
   answer?: Answer | undefined
 }
 
-let keys: KeyPairKeyObjectResult | undefined
+let keys: Record<'publicKey' | 'privateKey', KeyObject> | undefined
 
 /** Returns the refusal of a request, if it is wrong. */
 async function faultOf(url: string, fields: Record<string, string>): Promise<Answer | undefined> {

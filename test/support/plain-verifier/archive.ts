@@ -16,7 +16,7 @@ const ORDER =
   /^Setup (Ballot )*EndBallots EncryptedTally ((Shuffle )+EndShuffles )?(PartialDecryption )+Result$/
 
 function* filesOf(tar: Uint8Array): Generator<{ name: string; content: Uint8Array }> {
-  for (let at = 0; at < tar.length && tar[at] !== 0; ) {
+  for (let at = 0; at < tar.length && tar[at] !== 0;) {
     const field = (from: number, to: number) => textOf(tar.subarray(at + from, at + to)).split('\0')[0]!
     const size = Number.parseInt(field(124, 136), 8)
     demand(size >= 0 && at + 512 + size <= tar.length, 'the archive is cut off')

@@ -76,7 +76,7 @@ function build(cwd: string): void {
   else run('npm', ['ci', ...NPM_FLAGS, '--ignore-scripts'])
 
   // Without a PATH there is no C compiler, so the build leaves out the optional wide kernel.
-  run('env', ['PATH=', process.execPath, '--import', 'tsx/esm', '--input-type=module', '--eval', BUILD])
+  run('env', ['PATH=', process.execPath, '--input-type=module', '--eval', BUILD])
 }
 
 /** The packages in the lock file of a checkout, without psephos itself. */

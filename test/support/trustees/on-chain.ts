@@ -136,7 +136,7 @@ export async function finaliseWaiting(on: NodeChain, others: readonly Transactio
 export async function passDeadline(on: NodeChain, uuid: string): Promise<void> {
   const most = maxBlockGapBeforeStallMs(on.genesis.parameters)
   const { deadline } = ceremonyOn(on, uuid)
-  for (let time = on.chain.state().head.time; time < deadline; ) {
+  for (let time = on.chain.state().head.time; time < deadline;) {
     time = Math.min(deadline, time + most)
     await passTo(on, time)
   }

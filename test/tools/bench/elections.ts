@@ -178,7 +178,7 @@ async function prepareElections(
 /** Adds as many blocks as these transactions need. */
 async function commitAll(chain: Chain, certify: Certify, transactions: readonly Decoded[]): Promise<void> {
   for (const { id } of transactions) chain.markTransactionVerified(id)
-  for (let left = transactions; left.length > 0; ) {
+  for (let left = transactions; left.length > 0;) {
     const { block } = await chain.buildBlock(left, chain.state().head.time + 1)
     assert(block.transactions.length > 0, 'the ledger takes what was made')
     await chain.commit(block, certify(block))

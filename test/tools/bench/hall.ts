@@ -179,7 +179,7 @@ class Telephone {
     { since: from, voter }: Pick<WatchRequest, 'since' | 'voter'>,
     onChange: (proofs: Buffer | undefined) => void,
   ): Promise<void> {
-    for (let since = from; !this.device.isClosed; ) {
+    for (let since = from; !this.device.isClosed;) {
       const askedAt = Date.now()
       const request = encodeWatchRequest({ subjects: [this.#ballot.uuid], since, scope: 'course', voter })
       const [chunk, proofs] = chunksOf(await this.#visit.ask(node, 'watch', request))

@@ -93,7 +93,7 @@ export async function run(report: BenchReporter, { rate, rounds }: BenchOptions)
 }
 
 async function* lowerRateUntilKeptUp(first: number): AsyncGenerator<Figures> {
-  for (let rate = first; rate > 0; ) {
+  for (let rate = first; rate > 0;) {
     const figures = await castOnNewDaemons('own', { rate, seconds: RACE_S })
     const { finalisedPerSecond, fromDue } = figures.window
     progress(

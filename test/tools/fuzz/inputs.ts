@@ -2,7 +2,8 @@
  * Inputs by number: the same target, seed and number always give the same bytes, so that a fault is a number
  * that anyone can replay. Most are mutations of samples, some are whatever fast-check makes up.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
+import { xorshift128plus } from 'pure-rand/generator/xorshift128plus'
 import { fromUtf8, utf8 } from '../../../core/base/index.ts'
 import { isWellFormed } from '../../../core/election/formats/json.ts'
 import { ANY_CHARACTER } from '../../support/basics/any-character.ts'
@@ -36,7 +37,7 @@ export function inputOf(target: FuzzTarget, seed: number, number: number): Uint8
 function anything({ form }: FuzzTarget, chance: SeededDice): Uint8Array {
   const arbitrary =
     form === 'json' ? fc.oneof(SOME_JSON, SOME_TEXT) : form === 'text' ? SOME_TEXT : SOME_BYTES
-  return fc.sample(arbitrary, { numRuns: 1, seed: chance.between(0, 0x7fff_ffff) })[0]!
+  return arbitrary.generate(new fc.Random(xorshift128plus(chance.between(0, 0x7fff_ffff))), undefined).value
 }
 
 /**

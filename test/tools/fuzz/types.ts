@@ -11,8 +11,7 @@
 
 /** What a decoder said. `again`: what was taken, written again by the encoder. `why`: the refusal. */
 export type DecodeOutcome =
-  | { readonly isTaken: true; readonly again?: Uint8Array }
-  | { readonly isTaken: false; readonly why: string }
+  { readonly isTaken: true; readonly again?: Uint8Array } | { readonly isTaken: false; readonly why: string }
 
 /**
  * What inputs are made of: `ssz` has offsets to play with, `json` a tree, `text` characters, `bytes` neither.

@@ -99,7 +99,7 @@ async function run({ file, titles, mutant, isFromStart }: TesterJob): Promise<Te
 process.on('disconnect', () => process.exit())
 const messages = on(process, 'message')
 process.send!('ready')
-const [modules]: [SourceTexts] = (await messages.next()).value
+const [modules] = (await messages.next()).value as [SourceTexts]
 const data = new Map(Object.entries(modules).map(([file, code]) => [pathToFileURL(file).href, code]))
 replaceModules(data)
 for await (const [job] of messages as AsyncIterable<[TesterJob]>) {

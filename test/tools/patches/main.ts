@@ -1,5 +1,5 @@
 /**
- * `npx tsx test/tools/patches/main.ts [PATCH...]` runs each test in the table of the patches to libp2p twice. It
+ * `node test/tools/patches/main.ts [PATCH...]` runs each test in the table of the patches to libp2p twice. It
  * must pass with its patch, and fail without it. Exits with 1 if one does not.
  */
 import { strict as assert } from 'node:assert'

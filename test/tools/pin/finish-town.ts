@@ -1,6 +1,6 @@
 /**
  * Lets release 0.9 finish the open elections in an older release's town, by the story in its own tests:
- * `npx tsx test/tools/pin/finish-town.ts 0.6`. Packs all files and the results into `finished-NAME.tar.gz`.
+ * `node test/tools/pin/finish-town.ts 0.6`. Packs all files and the results into `finished-NAME.tar.gz`.
  */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'

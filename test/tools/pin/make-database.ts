@@ -1,6 +1,6 @@
 /**
  * Writes a chain database as the present code lays it out: one election from its draft to its result. Before
- * the schema version rises, `npx tsx test/tools/pin/make-database.ts` keeps the last one of the old layout
+ * the schema version rises, `node test/tools/pin/make-database.ts` keeps the last one of the old layout
  * here, for the tests of migrations.
  */
 import { execFileSync } from 'node:child_process'

@@ -1,6 +1,6 @@
 /**
  * Writes the commands, exports and settings of the newest release into `test/fixtures/promises`:
- * `npx tsx test/tools/pin/make-lists.ts`. Then empty the lists of `test/support/promises/exports.ts`. Routes,
+ * `node test/tools/pin/make-lists.ts`. Then empty the lists of `test/support/promises/exports.ts`. Routes,
  * metrics and fields need a running network, and come from `make-town.ts`.
  */
 import { strict as assert } from 'node:assert'

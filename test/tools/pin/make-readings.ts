@@ -1,6 +1,6 @@
 /**
  * Runs the tests of the newest release that are about lists and sheets, notes each input of its readers, and writes the
- * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts`.
+ * file of `readings.ts`: `node test/tools/pin/make-readings.ts`.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'

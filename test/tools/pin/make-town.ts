@@ -1,5 +1,5 @@
 /**
- * Has the newest release play the story in `test/release/town/`: `npx tsx test/tools/pin/make-town.ts`, as root.
+ * Has the newest release play the story in `test/release/town/`: `node test/tools/pin/make-town.ts`, as root.
  * Packs all its files halfway into `released-NAME.tar.gz`, and writes the parts of its answers into
  * `test/fixtures/promises`.
  */

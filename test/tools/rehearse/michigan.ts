@@ -223,7 +223,7 @@ function countByHand(
   papers: readonly (readonly string[])[],
 ): readonly (readonly (readonly [name: string, votes: number])[])[] {
   const left = new Set<string>(CANDIDATES)
-  for (const rounds: (readonly (readonly [string, number])[])[] = []; ; ) {
+  for (const rounds: (readonly (readonly [string, number])[])[] = []; ;) {
     const tops = papers.map((paper) => paper.find((name) => left.has(name)))
     const piles = [...left].map((name) => [name, tops.filter((top) => top === name).length] as const)
     piles.sort(([, one], [, other]) => other - one)

@@ -119,7 +119,7 @@ export async function castAll(
 ): Promise<readonly string[]> {
   const reader = createReader({ trust, peers: addresses }, { transport, random, now: Date.now })
   const until = Date.now() + MAX_WAIT_MS
-  for (let waiting = ballots; waiting.length > 0; ) {
+  for (let waiting = ballots; waiting.length > 0;) {
     const batch = waiting.slice(0, AT_ONCE.ballots)
     const submissions = await submit(
       reader,

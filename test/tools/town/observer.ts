@@ -8,9 +8,7 @@ import { strict as assert } from 'node:assert'
 import type { PersonChoice } from './people.ts'
 
 export type CountingSlip =
-  | 'a ballot left in the box'
-  | 'a ballot counted twice'
-  | 'a ballot on the wrong pile'
+  'a ballot left in the box' | 'a ballot counted twice' | 'a ballot on the wrong pile'
 
 export interface ObservedBallot {
   /** Names the voter and the ballot box. A ballot that a copy keeps has the same id there. */

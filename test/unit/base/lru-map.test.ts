@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { LruMap } from '../../../core/base/index.ts'
 
 describe('an LRU map', () => {
@@ -16,9 +16,9 @@ describe('an LRU map', () => {
     assert.equal(memory.size, 2)
   })
 
-  it('keeps the same keys as a list does, through any changes', () => {
+  it('keeps the same keys as a list does, through any changes', async () => {
     const change = fc.tuple(fc.constantFrom('set', 'set', 'set', 'get', 'delete'), fc.nat(12).map(String))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { minLength: 100, maxLength: 300 }), (changes) => {
         const memory = new LruMap<true>(5)
         let list: readonly string[] = []

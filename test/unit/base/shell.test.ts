@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { Command } from 'commander'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { wrapLine } from '../../../apps/cli/layout/wrap.ts'
 import { oneLine } from '../../../apps/office/base/format/text.ts'
 import { lastArgument, optionArgs, shell } from '../../../core/base/index.ts'
@@ -13,7 +13,10 @@ const PIECES = [
 ]
 const WORDS = [
   ...PIECES,
-  ...fc.sample(fc.string({ unit: fc.constantFrom(...PIECES), maxLength: 6 }), { seed: 1, numRuns: 200 }),
+  ...(await fc.sample(fc.string({ unit: fc.constantFrom(...PIECES), maxLength: 6 }), {
+    seed: 1,
+    numRuns: 200,
+  })),
 ]
 
 /** Pastes commands with two of the words each into a shell, and checks the arguments that arrive. */

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { proseHtml } from '../../../apps/office/documents/report/drawing.ts'
 import { accentsOf, drawProse, plainProse } from '../../../client/drawing/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../core/ledger/index.ts'
@@ -75,13 +75,13 @@ describe('a text in Markdown', () => {
     assert.deepEqual(linksIn('See www.town.example.'), ['https://www.town.example'])
   })
 
-  it('loses no word, and makes no other elements or links', () => {
+  it('loses no word, and makes no other elements or links', async () => {
     const piece = fc.constantFrom(
       ...'Q|Q|**|*|[Q](|[|]|(|)|!| |\n|\n- |\n2. |\n  |\n  - |\n    3. |\n## |<img>|"|https://a.b/|javascript:'.split(
         '|',
       ),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(piece, { maxLength: 40, size: 'max' }), (pieces) => {
         const text = pieces.join('')
         const written = proseHtml(text).text

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { toBigEndian } from '../../../core/base/index.ts'
 import { type BatchPlan, modOrder, ORDER } from '../../../core/crypto/index.ts'
 import { batchProgram } from '../../../core/crypto/kernel/batch-program.ts'
@@ -30,7 +30,7 @@ const scalar = fc.oneof(fc.bigInt({ min: 0n, max: ORDER - 1n }), fc.constantFrom
 
 describe('numbers modulo the order, in the kernel', () => {
   for (const kind of KERNEL_KINDS)
-    it(`are those of BigInt, also beside each multiple of it (${kind})`, () => {
+    it(`are those of BigInt, also beside each multiple of it (${kind})`, async () => {
       const memory = createKernelMemory(kind)
       assert.ok(memory !== undefined)
       const program = memory.put(batchProgram(PLAN).bytes)
@@ -41,7 +41,7 @@ describe('numbers modulo the order, in the kernel', () => {
         memory.write(digest, toBigEndian(number, 32))
         return memory.functions.isChallenge(program, 0, record, digest) !== 0
       }
-      fc.assert(
+      await fc.assert(
         fc.property(hash, scalar, (number, first) => {
           const second = modOrder(number - first)
           assert.ok(isChallenge(first, second, number))

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type BisectionResult, findInvalid } from '../../../core/election/batch-verification/bisection.ts'
 import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
 
@@ -45,9 +45,9 @@ describe('the search for wrong ones among many', () => {
     assert.ok(average > 2.4 && average < 2.6, `${average}`)
   })
 
-  it('finds eight wrong ones anywhere within its limit', () => {
+  it('finds eight wrong ones anywhere within its limit', async () => {
     const place = fc.nat(MAX_BATCH_BALLOTS - 1)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(place, { maxLength: 8 }), (places) => {
         const { found } = search(withWrong(places))
         assert.deepEqual(
@@ -59,8 +59,8 @@ describe('the search for wrong ones among many', () => {
     )
   })
 
-  it('gives up at its limit, and says nothing that is not so', () => {
-    fc.assert(
+  it('gives up at its limit, and says nothing that is not so', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.boolean(), { minLength: 1, maxLength: 300 }),
         fc.integer({ min: 1, max: 6 }),

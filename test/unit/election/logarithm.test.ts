@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { arithmetic, GENERATOR, multiply, ORDER } from '../../../core/crypto/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
 
@@ -20,7 +20,7 @@ describe('discrete logarithms', () => {
     for (const m of [1n, 2n, 31n, 500n, 1000n]) assert.equal(logarithms.find(power(ORDER - m)), undefined)
   })
 
-  it('are found at random places of random ranges', () => {
+  it('are found at random places of random ranges', async () => {
     const range = fc.bigInt({ min: 1n, max: 10n ** 6n }).chain((bound) =>
       fc.record({
         bound: fc.constant(bound),
@@ -28,7 +28,7 @@ describe('discrete logarithms', () => {
         count: fc.integer({ min: 1, max: 20 }),
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(range, ({ bound, m, count }) => {
         assert.equal(arithmetic().logarithms(bound, count).find(power(m)), m)
       }),

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ContainerType, ListCompositeType, UintNumberType } from '@chainsafe/ssz'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { compareBytes, concat, sha256, toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
 import {
@@ -181,7 +181,7 @@ describe('a proof', () => {
     assert.equal(verifyCounting(recordOf(grown, uuid), counting).ok, false)
   })
 
-  it('T26 is refused with any byte of it flipped', () => {
+  it('T26 is refused with any byte of it flipped', async () => {
     const recordProof = proveRecord(chain.state, uuid)!
     const boardProof = proveOnBoard(chain.state, uuid, older)!
     const countingProof = proveCounting(chain.state, uuid, roll[1]!.credential)!
@@ -193,7 +193,7 @@ describe('a proof', () => {
       const place = at % siblings.length
       return siblings.with(place, flip(siblings[place]!, Math.floor(at / siblings.length), bit))
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1 << 20), fc.nat(7), (at, bit) => {
         const records: readonly RecordProof[] = [
           { ...recordProof, record: flip(recordProof.record, at, bit) },

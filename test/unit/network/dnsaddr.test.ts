@@ -1,4 +1,3 @@
-import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { multiaddr } from '@multiformats/multiaddr'
 import { derivePeerName } from '../../../network/index.ts'

@@ -1,4 +1,3 @@
-import '../../../network/hosts/polyfills.ts'
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'

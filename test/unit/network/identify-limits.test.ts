@@ -1,5 +1,4 @@
 /** What a node takes and keeps of a peer's key, addresses and protocols. */
-import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { noise } from '@chainsafe/libp2p-noise'
 import { generateKeyPair, publicKeyToProtobuf } from '@libp2p/crypto/keys'

@@ -1,4 +1,3 @@
-import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

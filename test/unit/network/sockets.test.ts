@@ -1,5 +1,4 @@
 /** When a node ends a socket that it has accepted or dialled. All servers are local. */
-import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'

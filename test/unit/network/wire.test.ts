@@ -1,5 +1,4 @@
 /** The limits on chunks, frames and turns of one connection. All nodes are local. */
-import '../../../network/hosts/polyfills.ts'
 import assert from 'node:assert/strict'
 import type { Connection, MessageStream, Stream } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'

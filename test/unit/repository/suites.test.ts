@@ -26,7 +26,7 @@ describe('each folder with tests', () => {
   })
 
   it('is a step of CI, also on GitHub', () => {
-    const steps = [...SUITES, 'check', 'newest-node'].sort()
+    const steps = [...SUITES, 'check'].sort()
     assert.deepEqual(matchesIn(read('.ci/run'), /(?<=^all_suites=\([^)\n]*)[\w-]+/gm), steps)
     assert.deepEqual(matchesIn(read('.github/workflows/ci.yml'), /(?<=suite: \[[^\]\n]*)[\w-]+/g), steps)
   })

@@ -141,8 +141,8 @@ describe('a damaged WAL', () => {
     assert.ok(read.ok && read.records.length === records.length)
   })
 
-  it('never makes the decoder throw, whatever the bytes', () => {
-    fc.assert(
+  it('never makes the decoder throw, whatever the bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.boolean(), (bytes, hasHeader) => {
         decodeWal(hasHeader ? Buffer.concat([encodeWalHeader(1), bytes]) : bytes)
       }),
@@ -150,11 +150,11 @@ describe('a damaged WAL', () => {
     )
   })
 
-  it('gives back every height and all records through its bytes', () => {
+  it('gives back every height and all records through its bytes', async () => {
     const frames = fc.array(fc.array(fc.uint8Array({ maxLength: 20 }), { minLength: 1, maxLength: 4 }), {
       maxLength: 4,
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.maxSafeNat(), frames, (height, written) => {
         const bytes = journalFile(height, written)
         const read = decodeWal(bytes)

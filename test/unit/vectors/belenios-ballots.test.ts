@@ -25,7 +25,7 @@ describe('the ballots of the archives that the official tool made', () => {
   function payloads(name: string): readonly string[] {
     const bytes = readFileSync(new URL(name, folder))
     const texts: string[] = []
-    for (let at = 0; at + 512 <= bytes.length; ) {
+    for (let at = 0; at + 512 <= bytes.length;) {
       const size = Number.parseInt(bytes.toString('latin1', at + 124, at + 135), 8)
       if (Number.isNaN(size)) break
       texts.push(bytes.toString('utf8', at + 512, at + 512 + size))

@@ -68,8 +68,8 @@ function reading(response: IncomingMessage): (count: number) => Promise<NetworkE
     [Symbol.asyncIterator]()
   return async (count) => {
     const events: NetworkEvent[] = []
-    for (let before = ''; events.length < count; ) {
-      const { value: line } = await lines.next()
+    for (let before = ''; events.length < count;) {
+      const line = (await lines.next()).value ?? assert.fail('the stream has ended')
       if (line.startsWith('data: ')) {
         events.push(JSON.parse(line.slice(6)))
         assert.equal(before, `id: ${events.at(-1)!.cursor}`)

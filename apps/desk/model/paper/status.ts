@@ -33,13 +33,7 @@ import { isOverdue, unsigned, waitingIn } from './ticks.ts'
  * - `lacking`: the clerk ticks off or imports the voters whom others had struck off before a correction.
  */
 export type PaperStep =
-  | 'uncopied'
-  | 'unsent'
-  | 'lapsed'
-  | 'unclear'
-  | 'awaits-me'
-  | 'awaits-others'
-  | 'lacking'
+  'uncopied' | 'unsent' | 'lapsed' | 'unclear' | 'awaits-me' | 'awaits-others' | 'lacking'
 
 export interface PaperStatus {
   /** Undefined if nothing is outstanding. After the closing, only `uncopied` and `unclear` remain. */

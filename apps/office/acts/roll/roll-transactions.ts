@@ -49,7 +49,7 @@ export async function despiteCopies<T>(
     return sumOf(steps)
   }
 
-  for (let before = await countOthersSteps(); ; ) {
+  for (let before = await countOthersSteps(); ;) {
     try {
       return await work()
     } catch (error) {

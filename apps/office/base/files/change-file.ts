@@ -74,7 +74,7 @@ export function changeFile(path: string, change: FileChange, options: ChangeOpti
     }
 
     const deadline = performance.now() + waitMs
-    for (let doublings = 0; ; ) {
+    for (let doublings = 0; ;) {
       const outcome = await tryChange(path, change, mode, doublings)
       if (outcome === 'done') return
       if (outcome === 'expired') doublings++

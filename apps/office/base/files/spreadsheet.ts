@@ -4,7 +4,7 @@
  */
 
 import { unzipSync, zipSync } from 'fflate'
-import type { Row } from 'write-excel-file/node'
+import type { Row } from 'write-excel-file/universal-single-thread'
 import { csvLine, utf8 } from '../../../../core/base/index.ts'
 import { writeNewFileOf } from './read-write.ts'
 import { tableFormatOf } from './table-format.ts'
@@ -59,7 +59,7 @@ export async function encodeWorkbook(
   rows: Iterable<SheetRow['cells']>,
   cover?: CoverSheet,
 ): Promise<Uint8Array> {
-  const { default: writeExcelFile } = await import('write-excel-file/node')
+  const { default: writeExcelFile } = await import('write-excel-file/universal-single-thread')
   const tableRows = [heading, ...rows].map((cells) => ({ cells }))
   const table = {
     sheet: 'Sheet1',
@@ -67,24 +67,25 @@ export async function encodeWorkbook(
     columns: measureColumns(tableRows),
     stickyRowsCount: 1,
   }
-  if (cover === undefined) return splitEscapes(await writeExcelFile([table]).toBuffer())
+  if (cover === undefined) return splitEscapes(await writeExcelFile([table]).toArrayBuffer())
 
   // A sentence runs on into the empty cells beside it, so it needs no wide column.
   const columns = measureColumns(cover.rows.filter(({ cells }) => cells.length > 1))
   const readable = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
   const sheets = cover.isLast === true ? [table, readable] : [readable, table]
-  return splitEscapes(await writeExcelFile(sheets).toBuffer())
+  return splitEscapes(await writeExcelFile(sheets).toArrayBuffer())
 }
 
 const STRINGS = 'xl/sharedStrings.xml'
 const INSIDE_ESCAPE = /(?<=_)(?=x[\dA-Fa-f]{4}_)/
 
 /** Splits a text such as `_x0041_` into two runs, so that no release reads it as the escape for "A". */
-function splitEscapes(file: Uint8Array): Uint8Array {
+function splitEscapes(workbook: ArrayBuffer): Uint8Array {
+  const file = new Uint8Array(workbook)
   const strings = new TextDecoder().decode(
     unzipSync(file, { filter: ({ name }) => name === STRINGS })[STRINGS],
   )
-  if (!INSIDE_ESCAPE.test(strings)) return new Uint8Array(file)
+  if (!INSIDE_ESCAPE.test(strings)) return file
 
   const split = strings.replace(/<si><t[^>]*>([^<]*)<\/t><\/si>/g, (_, text: string) => {
     const runs = text.split(INSIDE_ESCAPE).map((run) => `<r><t xml:space="preserve">${run}</t></r>`)

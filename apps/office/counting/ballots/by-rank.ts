@@ -46,7 +46,7 @@ function splitNames(cell: string, separator: string, answers: readonly string[] 
   const max = Math.max(1, ...answers.map((name) => name.split(separator).length))
 
   const names: string[] = []
-  for (let at = 0; at < parts.length; ) {
+  for (let at = 0; at < parts.length;) {
     let length = max
     while (length > 1 && !isAmong(parts.slice(at, at + length).join(separator), answers)) length -= 1
     names.push(parts.slice(at, at + length).join(separator))

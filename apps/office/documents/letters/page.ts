@@ -251,7 +251,7 @@ function drawQrCode(text: string): Html {
   const rows = encodeQR(text, 'raw', { ecc: 'quartile', border: 4 })
   const runs: string[] = []
   for (const [y, row] of rows.entries())
-    for (let x = row.indexOf(true); x !== -1; ) {
+    for (let x = row.indexOf(true); x !== -1;) {
       // The border ends each run.
       const end = row.indexOf(false, x)
       runs.push(`M${x} ${y}h${end - x}v1h-${end - x}z`)

@@ -13,9 +13,7 @@ import { phrasesIn } from './texts.ts'
 
 /** A part of a line: literal text, a field, or the heading of a column in the list of voters. */
 export type TemplatePart =
-  | { readonly text: string }
-  | { readonly field: LetterField }
-  | { readonly column: string }
+  { readonly text: string } | { readonly field: LetterField } | { readonly column: string }
 
 export interface TemplateBlock {
   readonly kind: 'heading' | 'paragraph'

@@ -14,7 +14,6 @@
  */
 
 import { statSync } from 'node:fs'
-import { delayJit } from '../../../../node/system/index.ts'
 import type { Language } from '../../../locales/index.ts'
 import { allocateShared, startAuditThreads } from '../../audit/audit-threads.ts'
 import { readCompanion } from '../../audit/companion.ts'
@@ -65,7 +64,7 @@ export async function auditFile(
   const about = statSync(file, { throwIfNoEntry: false })
   const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
   const size = unpacked?.archive.length ?? about?.size ?? 0
-  const threads = startAuditThreads(size, options.threads, true)
+  const threads = startAuditThreads(size, options.threads)
   const allocate = threads.count > 0 ? allocateShared : undefined
 
   const readArchive = async (): Promise<SharedArchive> => {
@@ -83,8 +82,6 @@ export async function auditFile(
     throw error
   })
 
-  // With worker threads, each worker calls `delayJit` itself once it has started.
-  if (threads.count === 0) delayJit('audit')
   // If no worker threads are running, decide again whether to start some. The size of a piped archive is
   // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads

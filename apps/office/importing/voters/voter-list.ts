@@ -88,8 +88,7 @@ export interface LineError {
 }
 
 export type VoterListRejection =
-  | (RefusalData<'voters-invalid'> & { readonly fault?: LineError })
-  | TableFileRejection
+  (RefusalData<'voters-invalid'> & { readonly fault?: LineError }) | TableFileRejection
 
 /**
  * Reads the voters from a file in any format that `readList` supports. An error names the line and says how

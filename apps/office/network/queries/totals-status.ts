@@ -93,13 +93,7 @@ export function totalsOutcome(
 }
 
 type TotalsFault =
-  | 'impossible'
-  | 'too-many'
-  | 'too-few'
-  | 'unbalanced'
-  | 'wrong-weight'
-  | 'too-large'
-  | 'over-roll'
+  'impossible' | 'too-many' | 'too-few' | 'unbalanced' | 'wrong-weight' | 'too-large' | 'over-roll'
 
 /** Whether the network refuses totals with this problem. Empty or invalid ballots can explain the others. */
 export function isRefused({ code }: Problem): boolean {

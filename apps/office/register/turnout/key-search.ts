@@ -34,7 +34,7 @@ export function createKeySearch(
     entries ??= sortEntries()
     const first = firstEntryOf(key)
     let at = 0
-    for (let end = entries.length; at < end; ) {
+    for (let end = entries.length; at < end;) {
       const middle = (at + end) >>> 1
       if (entries[middle]! < first) at = middle + 1
       else end = middle

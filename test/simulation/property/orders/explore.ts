@@ -171,7 +171,7 @@ export function explore(
 
   function followToEnd(start: Reached): void {
     const way: string[] = []
-    for (let reached = start; !followed.has(reached.key.whole); ) {
+    for (let reached = start; !followed.has(reached.key.whole);) {
       const isCircle = way.includes(reached.key.whole)
       way.push(reached.key.whole)
       const sequel = sequelOf(reached.world)

@@ -6,7 +6,7 @@
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { createSecureServer } from 'node:http2'
+import { createSecureServer, type ServerHttp2Stream } from 'node:http2'
 import type { AddressInfo } from 'node:net'
 
 export interface BarePlan {
@@ -20,7 +20,7 @@ const answerTo = (path = ''): Uint8Array => answers.get(path.slice(1)) ?? new Ui
 const server = tls
   ? createSecureServer({ cert: readFileSync(tls.certificate), key: readFileSync(tls.key) }).on(
       'stream',
-      (stream, headers) => {
+      (stream: ServerHttp2Stream, headers) => {
         stream.on('error', () => undefined)
         stream.resume().respond()
         stream.end(answerTo(headers[':path']))

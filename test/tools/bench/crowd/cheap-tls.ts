@@ -77,7 +77,7 @@ export class CheapTls implements TlsClient {
     // The suite follows the message's head, the version, 32 random bytes and the session's id.
     let at = 39 + hello[38]!
     this.#suite = SUITES[hello.toString('hex', at, at + 2) as keyof typeof SUITES]
-    for (at += 5; hello.readUInt16BE(at) !== EXTENSION.keyShare; ) at += 4 + hello.readUInt16BE(at + 2)
+    for (at += 5; hello.readUInt16BE(at) !== EXTENSION.keyShare;) at += 4 + hello.readUInt16BE(at + 2)
     const share = hello.subarray(at + 8, at + 8 + hello.readUInt16BE(at + 6))
     const x = share.subarray(-X25519_BYTES).toString('base64url')
     const publicKey = crypto.createPublicKey({ key: { kty: 'OKP', crv: 'X25519', x }, format: 'jwk' })

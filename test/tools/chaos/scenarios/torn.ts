@@ -151,7 +151,7 @@ function framesOf(bytes: Uint8Array): readonly Frame[] {
   if (!content.ok) return []
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const frames: Frame[] = []
-  for (let start = HEADER_BYTES; start < content.intactBytes; ) {
+  for (let start = HEADER_BYTES; start < content.intactBytes;) {
     const end = start + FRAME_HEADER_BYTES + view.getUint32(start, true)
     frames.push({ start, end })
     start = end

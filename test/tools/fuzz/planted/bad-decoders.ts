@@ -13,7 +13,7 @@ const isSample = (input: Uint8Array): boolean => input.every((byte, at) => byte 
 /** Uses this much processor time, however busy the machine is. */
 function work(ms: number): void {
   const begin = process.cpuUsage()
-  for (let spent = 0; spent < ms; ) {
+  for (let spent = 0; spent < ms;) {
     const { user, system } = process.cpuUsage(begin)
     spent = (user + system) / 1000
   }

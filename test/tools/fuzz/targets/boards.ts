@@ -85,7 +85,7 @@ function tarUnderChecksums(samples: readonly Uint8Array[]): FuzzTarget {
 /** A copy in which each header that its sizes lead to sums up its other bytes. */
 function withChecksums(tar: Uint8Array): Uint8Array {
   const bytes = Buffer.from(tar)
-  for (let at = 0; at + 512 <= bytes.length; ) {
+  for (let at = 0; at + 512 <= bytes.length;) {
     const header = bytes.subarray(at, at + 512).fill(' ', 148, 156)
     const sum = header.reduce((total, byte) => total + byte, 0)
     header.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148, 'latin1')

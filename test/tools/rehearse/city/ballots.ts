@@ -84,7 +84,7 @@ export async function ballotsWithPoints(
 
 /** Casts each wave when the last one is final. A fixed rate would overload the daemons on a slow machine. */
 export async function castInWaves(daemons: BenchDaemons, all: readonly OfferedTransaction[]): Promise<void> {
-  for (let from = 0, size = WAVE.least; from < all.length; ) {
+  for (let from = 0, size = WAVE.least; from < all.length;) {
     const ballots = all.slice(from, from + size)
     const began = performance.now()
     const { fates } = await cast(daemons, { ballots, rate: 4 * size, warmUp: 0, seconds: 1 / 4 })

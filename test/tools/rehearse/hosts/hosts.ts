@@ -38,14 +38,10 @@ function stop(problem: string): never {
 async function runIsolated(directory: string, way: string): Promise<boolean> {
   const namespaces = ['--net', '--mount', '--pid', '--mount-proc', '--kill-child']
   const { PATH, CHROMIUM } = process.env
-  const child = spawn(
-    'unshare',
-    [...namespaces, process.execPath, '--import', 'tsx', STORY, directory, way],
-    {
-      stdio: 'inherit',
-      env: { PATH, CHROMIUM, HOME: join(directory, 'user'), TMPDIR: directory },
-    },
-  )
+  const child = spawn('unshare', [...namespaces, process.execPath, STORY, directory, way], {
+    stdio: 'inherit',
+    env: { PATH, CHROMIUM, HOME: join(directory, 'user'), TMPDIR: directory },
+  })
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill('SIGKILL'))
   const [exitCode] = await once(child, 'exit')
   return exitCode === 0

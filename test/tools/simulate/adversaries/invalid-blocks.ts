@@ -31,14 +31,7 @@ const MAX_LEAD_MS = 5000
 const MAX_KNOWN = 32
 
 type Flaw =
-  | 'state root'
-  | 'forged ballot'
-  | 'final ballot'
-  | 'twice'
-  | 'early'
-  | 'ahead'
-  | 'foreign'
-  | 'hollow'
+  'state root' | 'forged ballot' | 'final ballot' | 'twice' | 'early' | 'ahead' | 'foreign' | 'hollow'
 const FLAWS: readonly Flaw[] = [
   'state root',
   'forged ballot',

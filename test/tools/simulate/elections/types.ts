@@ -10,14 +10,7 @@ export type SimulatedElectionKind = 'plain' | 'weighted' | 'lists' | 'ranked' | 
 
 /** `quorum` stands for enough validators to certify any state. Only secrecy must hold against it. */
 export type PartyRole =
-  | 'voter'
-  | 'stranger'
-  | 'administrator'
-  | 'registrar'
-  | 'desk'
-  | 'trustee'
-  | 'validator'
-  | 'quorum'
+  'voter' | 'stranger' | 'administrator' | 'registrar' | 'desk' | 'trustee' | 'validator' | 'quorum'
 
 export type TrusteeSet = 'two of three' | 'three of four' | 'two mandatory' | 'mandatory and two of three'
 

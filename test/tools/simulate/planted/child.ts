@@ -6,7 +6,7 @@ import type { Trial, TrialOutcome } from './types.ts'
 
 process.on('disconnect', () => process.exit())
 const messages = on(process, 'message')
-const [modules]: [Modules] = (await messages.next()).value
+const [modules] = (await messages.next()).value as [Modules]
 replaceModules(modules)
 const { SIMULATIONS } = await import('../simulations.ts')
 const { tryEnableNativeHasher } = await import('../../../../node/system/process/native-hasher.ts')

@@ -68,5 +68,5 @@ function urlOf(file: string, bug?: PlantedBug): string {
 }
 
 function compile(text: string): string {
-  return transformSync(text, { loader: 'ts', target: 'node20.19' }).code
+  return transformSync(text, { loader: 'ts', target: 'node26' }).code
 }

@@ -21,9 +21,7 @@ interface Planned {
 }
 
 export type BrokenAssumption =
-  | 'no disk has every final block'
-  | 'a quorum started unaware'
-  | 'a wrong clock has neither NTP nor a witness'
+  'no disk has every final block' | 'a quorum started unaware' | 'a wrong clock has neither NTP nor a witness'
 
 /** Returns the assumption that the outage has broken, if any. */
 export async function causeOutage(world: RollbackWorld): Promise<BrokenAssumption | undefined> {

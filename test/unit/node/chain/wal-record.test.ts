@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type AuthenticMessage, encodeMessage, type Input } from '../../../../consensus/index.ts'
 import { decodeWalRecord, encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
 
@@ -43,9 +43,9 @@ describe('a record of the WAL', () => {
     )
   })
 
-  it('is refused, never thrown at, when its bytes are anything else', () => {
+  it('is refused, never thrown at, when its bytes are anything else', async () => {
     const records = INPUTS.map((input) => encodeWalRecord({ input }))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), (which, at, flip) => {
         const bytes = records[which % records.length]!.slice()
         bytes[at % bytes.length]! ^= flip

@@ -2,7 +2,7 @@
  * Each election and office holder has a minimum at each limit before a block. See `node/mempool/space.ts`.
  */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { createUuid, publicCredential } from '../../../../core/election/index.ts'
 import {
   type ElectionDraft,
@@ -220,7 +220,7 @@ describe('an election or office holder with little waiting', () => {
       next: fc.constantFrom(...(Object.keys(honest) as (keyof typeof honest)[])),
       from: fc.constantFrom('client', 'peer 0'),
     })
-    const holds = fc.asyncProperty(situation, async ({ waiting, verifying, next, from, ...limits }) => {
+    const holds = fc.property(situation, async ({ waiting, verifying, next, from, ...limits }) => {
       const { mempool, gossip, submit, hold } = aNode(on, limits)
       const send = ({ kind, count, senders }: (typeof waiting)[number]): Promise<unknown>[] =>
         Array.from({ length: senders }, (_, sender) => {

@@ -157,7 +157,7 @@ describe('the plan of a repair', () => {
     assert.deepEqual(step, { act: 'bar', height: HEAD, recorded: slotAt(HEAD + 1), isSilent: false })
   })
 
-  it('T31 never lowers a record that is sound, whatever else was found', () => {
+  it('T31 never lowers a record that is sound, whatever else was found', async () => {
     const heights = fc.integer({ min: 1, max: 9 })
     const slots = fc.record({ height: heights, round: fc.nat(3), step: fc.nat(3) })
     const signed = slots.map((slot) => ({ slot, hash: new Uint8Array(32) }))
@@ -175,7 +175,7 @@ describe('the plan of a repair', () => {
       heights.map((height) => ({ is: 'sound' as const, height })),
     )
     const choices = fc.record({ count: fc.constantFrom(2, 4) })
-    fc.assert(
+    await fc.assert(
       fc.property(databases, journals, signed, choices, (chain, log, recorded, options) => {
         const plan = planOf({ database: chain, journal: log, lastSigned: { is: 'sound', recorded } }, options)
         if (!plan.ok) return

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { medianTowardsZero } from '../../../../node/monitoring/health/vitals.ts'
 
 describe('what other clocks say about ours', () => {
@@ -16,9 +16,9 @@ describe('what other clocks say about ours', () => {
     assert.equal(medianTowardsZero([-600, 900]), 0)
   })
 
-  it('never makes a right clock look wrong while no more lie than tell the truth', () => {
+  it('never makes a right clock look wrong while no more lie than tell the truth', async () => {
     const lies = fc.array(fc.integer(), { maxLength: 5 })
-    fc.assert(
+    await fc.assert(
       fc.property(lies, fc.nat(5), (lied, more) => {
         const honest = Array.from({ length: lied.length + more }, () => 0)
         assert.equal(medianTowardsZero([...lied, ...honest]) ?? 0, 0)

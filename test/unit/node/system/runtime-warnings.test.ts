@@ -18,15 +18,14 @@ describe('the runtime', () => {
     listRuntimeWarnings(Date.parse(time), { node, zones }).map(({ code, advice }) => `${code}: ${advice}`)
 
   it('is old from the day after the last of its security updates', () => {
-    assert.deepEqual(found('2026-04-30T23:59Z', '20.20.2', '2026a'), [])
-    assert.deepEqual(found('2026-05-01T00:00Z', '20.20.2', '2026a'), ['old-node: install Node.js 24'])
-    assert.deepEqual(found('2028-05-01T00:00Z', '24.1.0', '2028a'), ['old-node: install Node.js 26'])
+    assert.deepEqual(found('2029-04-30T23:59Z', '26.1.0', '2029a'), [])
+    assert.match(found('2029-05-01T00:00Z', '26.1.0', '2029a').join(), /^old-node: install/)
     assert.deepEqual(found('2040-01-01T00:00Z', '40.0.0', '2039a'), [])
   })
 
   it('has old time zones from July of the year after theirs', () => {
-    assert.deepEqual(found('2027-06-30T23:59Z', '24.1.0', '2026f'), [])
-    assert.match(found('2027-07-01T00:00Z', '24.1.0', '2026f').join(), /^old-time-zones: update/)
+    assert.deepEqual(found('2027-06-30T23:59Z', '26.1.0', '2026f'), [])
+    assert.match(found('2027-07-01T00:00Z', '26.1.0', '2026f').join(), /^old-time-zones: update/)
   })
 })
 

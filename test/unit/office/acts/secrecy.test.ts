@@ -1,6 +1,6 @@
 /** The rules that say whether public figures show a vote. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   differenceRevealsVotes,
   type PaperStatement,
@@ -88,9 +88,9 @@ describe('paper totals', () => {
     assert.equal(totalsRevealVotes({ ...aStatement([120, 19], times(40, 1)), struck: [] }), true)
   })
 
-  it('are called revealing whenever the weights force a vote, and between two choices only then', () => {
+  it('are called revealing whenever the weights force a vote, and between two choices only then', async () => {
     const voter = fc.record({ weight: fc.constantFrom(1, 1, 2, 3, 10), choice: fc.nat(2) })
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(voter, { minLength: 3, maxLength: 7 }),
         fc.constantFrom(2, 3),

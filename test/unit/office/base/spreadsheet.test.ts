@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { writeTable } from '../../../../apps/office/base/files/spreadsheet.ts'
 import { TABLE_FORMATS } from '../../../../apps/office/base/files/table-format.ts'
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
@@ -49,7 +49,7 @@ describe('a table for people', () => {
       .string({ unit: fc.constantFrom(...'=+-@\'",;|\tab7'), minLength: 1, maxLength: 6 })
       .filter((text) => text.trim() === text)
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(cell, cell), { minLength: 1, maxLength: 5 }), async (rows) => {
+      fc.property(fc.array(fc.tuple(cell, cell), { minLength: 1, maxLength: 5 }), async (rows) => {
         const [sheet] = unwrap(readList(await tableOf([['name', 'id'], ...rows], 'csv'))).sheets
         assert.deepEqual(
           sheet?.rows.slice(1).map(({ cells }) => cells),

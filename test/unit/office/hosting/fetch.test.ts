@@ -37,15 +37,15 @@ describe('a file of a site', () => {
     }
   })
 
-  it('is read in Zstandard, or else marked as not what a browser gets', async () => {
+  it('is asked for and read in Zstandard', async () => {
     // A frame with one uncompressed block (RFC 8878, 3.1.1).
     const frame = Uint8Array.of(0x28, 0xb5, 0x2f, 0xfd, 0x20, PAGE.length, 8 * PAGE.length + 1, 0, 0, ...PAGE)
-    const { content, isUnlikeBrowser = false } = await fetched((request, response) =>
+    const { content } = await fetched((request, response) =>
       request.headers['accept-encoding']?.includes('zstd')
         ? coded('zstd', frame)(request, response)
-        : response.end(PAGE),
+        : response.end(),
     )
-    assert.deepEqual([content, isUnlikeBrowser], [PAGE, !('createZstdDecompress' in zlib)])
+    assert.deepEqual(content, PAGE)
   })
 
   it('keeps all values of a repeated header, also after a redirect', async () => {

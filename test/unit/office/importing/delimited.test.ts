@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readDelimited } from '../../../../apps/office/importing/tables/delimited.ts'
 import { plainCell, unwrap } from '../../../../core/base/index.ts'
 import { byDepth } from '../../../support/basics/depth.ts'
@@ -78,12 +78,12 @@ describe('a text with columns', () => {
     }
   })
 
-  it('gives back any cells that were written by its rules', () => {
+  it('gives back any cells that were written by its rules', async () => {
     // The apostrophe before a formula belongs to the file, not to the cell.
     const cell = fc
       .string({ unit: 'grapheme', maxLength: 12 })
       .filter((text) => text.trim() === text && text !== '' && plainCell(text) === text)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(cell, cell), { minLength: 1, maxLength: 8 }), (rows) => {
         const quoted = rows.map((row) => row.map((text) => `"${text.replaceAll('"', '""')}"`).join(','))
         assert.deepEqual(cells(['name,id', ...quoted].join('\n')).slice(1), rows)

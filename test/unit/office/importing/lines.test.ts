@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { enrolmentLine, readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
@@ -78,7 +78,7 @@ function keepsAll(
 ): Promise<void> {
   return inTemporaryDirectory((directory) =>
     fc.assert(
-      fc.asyncProperty(files, async (bytes) => {
+      fc.property(files, async (bytes) => {
         const found = await read(bytes, join(directory, 'file.csv')).catch((error: Error) => error)
         const text = JSON.stringify(bytes.toString())
         if (found instanceof Error) assert.match(found.message, /\b(?:lines?|entry) \d|not in UTF-8/i, text)

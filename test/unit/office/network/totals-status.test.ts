@@ -1,6 +1,6 @@
 /** What may be wrong with totals of paper ballots, and how far the registrars are with them. */
 import { strict as assert } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { totalsWarnings } from '../../../../apps/office/network/queries/totals-status.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { checkTransaction } from '../../../../core/ledger/index.ts'
@@ -48,9 +48,9 @@ describe('totals of paper ballots', () => {
     assert.deepEqual(kinds(totals(4, [1, 4, 0], [5, 0, 0])), ['impossible 0', 'impossible 1'])
   })
 
-  it('are called impossible exactly if the network refuses them', () => {
+  it('are called impossible exactly if the network refuses them', async () => {
     const count = fc.integer({ min: 0, max: 9 })
-    fc.assert(
+    await fc.assert(
       fc.property(
         count,
         fc.tuple(count, count, count),

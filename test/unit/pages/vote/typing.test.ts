@@ -30,13 +30,13 @@ describe('a typed voting code', () => {
     assert.deepEqual(findTypo(`${CODE}x`), { kind: 'length', typed: 23 })
   })
 
-  it('is accepted exactly if the client accepts it', () => {
+  it('is accepted exactly if the client accepts it', async () => {
     const position = fc.nat(CODE.length - 1)
     const change = fc.tuple(
       position,
       fc.constantFrom('', 'O', '0', 'l', 'I', 'ö', '7', 'x', '-', ' ', 'Ｅ', 'ー', '€'),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 3 }), (changes) => {
         const typed = changes.reduce(
           (text, [at, character]) => text.slice(0, at) + character + text.slice(at + 1),

@@ -1,5 +1,5 @@
 /**
- * Records the chains of a new protocol version: `npx tsx test/unit/vectors/chains/record.ts VERSION`. First add a
+ * Records the chains of a new protocol version: `node test/unit/vectors/chains/record.ts VERSION`. First add a
  * story for each new rule to `stories.ts`. Never record a released version again, because its chains exist in
  * real networks.
  */

@@ -24,7 +24,7 @@ export function framesFit(file: Uint8Array, canvas: PictureSize): boolean {
 }
 
 function* listFrames(chunks: Buffer, isNested = false): Generator<PictureSize> {
-  for (let at = 0; at + CHUNK_HEADER_BYTES <= chunks.length; ) {
+  for (let at = 0; at + CHUNK_HEADER_BYTES <= chunks.length;) {
     const name = chunks.toString('latin1', at, at + 4)
     const length = chunks.readUint32LE(at + 4)
     const start = at + CHUNK_HEADER_BYTES

@@ -25,7 +25,8 @@ else void run()
 
 async function run(): Promise<void> {
   ignoreUserSignals()
-  if (first === 'start') (await import('./memory.ts')).restartWithMemorySettings()
+  const command = process.argv.slice(2).find((word) => !word.startsWith('-'))
+  if (command === 'start') (await import('./memory.ts')).restartWithMemorySettings()
   const { enableCompileCache } = await import('./compile-cache.ts')
   enableCompileCache()
   const { runProcess } = await import('./process.ts')

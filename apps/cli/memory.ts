@@ -3,7 +3,7 @@ import { setFlagsFromString } from 'node:v8'
 
 /**
  * The size of each half of V8's young generation, in MB. Node.js takes more, which costs a busy daemon 100 MB more
- * and saves no processor time.
+ * and saves no processor time. It also replaces the limit of each thread.
  */
 const YOUNG_GENERATION = '--max-semi-space-size=8'
 

@@ -35,10 +35,8 @@ export function limitHttpSocketsAndRequests(
 /**
  * Like {@link limitHttpSocketsAndRequests}, for a server that limits its sockets itself.
  *
- * The handler is called for a pipelined request only after the earlier requests have been answered. The
- * reason is that on Node.js 20, a waiting response gets no `close` event when its connection ends. If the
- * handler were called sooner, it would never learn that the connection had ended, and the request would stay
- * queued for ever.
+ * The handler is called for a pipelined request only after the earlier requests have been answered, so that
+ * a connection has one request at work.
  */
 export function limitHttpPipeliningAndChunks(server: Server): void {
   // Stop Node.js from answering by itself when a request has no `Host` header or an unknown `Expect` header.
@@ -82,7 +80,7 @@ export function createTinyChunkLimiter(): (bytes: number) => boolean {
   }
 }
 
-/** Ends the connection if a body keeps arriving in tiny chunks, whether they are chunks or packets. */
+/** Ends the connection if a body keeps arriving in tiny packets. Node.js joins the chunks of one read. */
 function closeSocketOnTinyChunks(request: IncomingMessage, connection: ConnectionState): void {
   const { socket } = request
   const push = request.push.bind(request)

@@ -1,5 +1,5 @@
 /**
- * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory on every call if a parent signal
+ * Combines abort signals. A signal of `AbortSignal.any` that has a listener leaks if a parent signal
  * lives as long as the node. `createLinkedAbortController` does not leak, as long as the caller calls `letGo` when it is done.
  * That call removes the listeners from the parent signals.
  */

@@ -1,6 +1,6 @@
 /**
  * Opens a port: HTTP/1.1 without TLS, and with TLS also HTTP/2. ALPN chooses between the two. The option
- * `allowHTTP1` of `node:http2` would do that, too, but on Node.js 20 it ignores the limits for HTTP/1.1.
+ * `allowHTTP1` of `node:http2` would do that, too, but our limits for HTTP/1.1 need a server of `node:http`.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'

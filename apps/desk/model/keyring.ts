@@ -70,7 +70,10 @@ export class Keyring {
   holding<T>(key: SigningKey, work: () => Promise<T>): Promise<T> {
     const held = { ...key }
     this.#held.add(held)
-    return work().finally(() => this.#held.delete(held))
+    return work().finally(() => {
+      this.#held.delete(held)
+      if (this.until === undefined) clearReadCaches()
+    })
   }
 
   /** Returns a keyring for one purpose, such as a meeting. It is unlocked apart, but also locks with this one. */

@@ -12,7 +12,6 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
-import { clearReadCaches } from '../../office/base/index.ts'
 import { isTooOld } from '../../office/network/index.ts'
 import { deletePrivate } from '../../office/register/index.ts'
 import { CONTEST_MS } from '../limits.ts'
@@ -152,6 +151,5 @@ export async function destroyFileGroup(folder: ElectionFolder, id: FileGroupId, 
   await deleteUnsent(folder)
   await FILE_GROUPS[id].destroy?.(folder, now)
   await deletePrivate(await FILE_GROUPS[id].find(folder.path))
-  clearReadCaches()
   if (noted === undefined) await note()
 }

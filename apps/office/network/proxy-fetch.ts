@@ -49,7 +49,9 @@ function loadAgent({ Agent, Pool, ProxyAgent }: typeof Undici, proxy: URL | unde
   const known = agents.get(proxy?.href)
   if (known !== undefined) return known
 
+  // With HTTP/2, a request that times out would leave its dead connection to the next ones.
   const connect = {
+    allowH2: false,
     secureContext: loadSecureContext(),
     timeout: TLS_CONNECT_MS,
     autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS,
@@ -58,10 +60,11 @@ function loadAgent({ Agent, Pool, ProxyAgent }: typeof Undici, proxy: URL | unde
   const logIn = proxy?.username && querystring.unescape(`${proxy.username}:${proxy.password}`)
   const agent =
     proxy === undefined
-      ? new Agent({ connect })
+      ? new Agent({ connect, allowH2: false })
       : new ProxyAgent({
           uri: proxy.origin,
           ...(logIn && { token: `Basic ${Buffer.from(logIn).toString('base64')}` }),
+          allowH2: false,
           proxyTunnel: false,
           proxyTls: connect,
           requestTls: connect,

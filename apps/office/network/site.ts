@@ -31,7 +31,7 @@ export async function readSite(typed: string, signal: AbortSignal): Promise<Foun
   const scheme = /^(?:127\.0\.0\.1|localhost)(?::\d+)?(?:\/|$)/i.test(text) ? 'http' : 'https'
   const address = orFail(parsePageAddress(/^\w+:\/\//.test(text) ? text : `${scheme}://${text}`))
 
-  // Node.js 20 collects a timeout's signal if only `AbortSignal.any` refers to it.
+  // Both files share one time limit.
   const timeout = AbortSignal.timeout(SITE_TIMEOUT_MS)
   const fetchNamed = (name: string, bytesMax: number): Promise<Uint8Array> =>
     fetchFile(new URL(name, address), bytesMax, AbortSignal.any([signal, timeout]))

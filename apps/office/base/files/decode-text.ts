@@ -78,13 +78,14 @@ function decodeAs(bytes: Uint8Array, encoding: string): Result<DecodedText, Text
 
 /**
  * Prefers the decoders of Node.js, by which stored lists were read: `iconv-lite` has other characters in Big5.
- * But Node.js lacks some pages, and its version 20 has a wrong windows-1252.
+ * But Node.js lacks some pages.
  */
 function findDecoder(encoding: string): ((bytes: Uint8Array) => string) | undefined {
   try {
     const decoder = new TextDecoder(encoding)
-    return (bytes) =>
-      decoder.encoding === 'windows-1252' ? iconv.decode(bytes, 'cp1252') : decoder.decode(bytes)
+    if (decoder.encoding !== 'windows-1252') return (bytes) => decoder.decode(bytes)
+    // Its five undefined bytes are lost letters, and not control characters.
+    return (bytes) => decoder.decode(bytes).replace(/[\x80-\x9f]/g, '\ufffd')
   } catch {
     return iconv.encodingExists(encoding) ? (bytes) => iconv.decode(bytes, encoding) : undefined
   }

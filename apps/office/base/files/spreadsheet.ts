@@ -3,9 +3,8 @@
  * and never treat text as a formula.
  */
 
-import { unzipSync, zipSync } from 'fflate'
 import type { Row } from 'write-excel-file/universal-single-thread'
-import { csvLine, utf8 } from '../../../../core/base/index.ts'
+import { csvLine } from '../../../../core/base/index.ts'
 import { writeNewFileOf } from './read-write.ts'
 import { tableFormatOf } from './table-format.ts'
 
@@ -67,31 +66,13 @@ export async function encodeWorkbook(
     columns: measureColumns(tableRows),
     stickyRowsCount: 1,
   }
-  if (cover === undefined) return splitEscapes(await writeExcelFile([table]).toArrayBuffer())
+  if (cover === undefined) return new Uint8Array(await writeExcelFile([table]).toArrayBuffer())
 
   // A sentence runs on into the empty cells beside it, so it needs no wide column.
   const columns = measureColumns(cover.rows.filter(({ cells }) => cells.length > 1))
   const readable = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
   const sheets = cover.isLast === true ? [table, readable] : [readable, table]
-  return splitEscapes(await writeExcelFile(sheets).toArrayBuffer())
-}
-
-const STRINGS = 'xl/sharedStrings.xml'
-const INSIDE_ESCAPE = /(?<=_)(?=x[\dA-Fa-f]{4}_)/
-
-/** Splits a text such as `_x0041_` into two runs, so that no release reads it as the escape for "A". */
-function splitEscapes(workbook: ArrayBuffer): Uint8Array {
-  const file = new Uint8Array(workbook)
-  const strings = new TextDecoder().decode(
-    unzipSync(file, { filter: ({ name }) => name === STRINGS })[STRINGS],
-  )
-  if (!INSIDE_ESCAPE.test(strings)) return file
-
-  const split = strings.replace(/<si><t[^>]*>([^<]*)<\/t><\/si>/g, (_, text: string) => {
-    const runs = text.split(INSIDE_ESCAPE).map((run) => `<r><t xml:space="preserve">${run}</t></r>`)
-    return `<si>${runs.join('')}</si>`
-  })
-  return zipSync({ ...unzipSync(file), [STRINGS]: utf8(split) })
+  return new Uint8Array(await writeExcelFile(sheets).toArrayBuffer())
 }
 
 function typedCells({ cells, isBold = false }: SheetRow): Row {

@@ -8,7 +8,6 @@ import { createFormat, type LocaleFormat } from '../../../../client/format/index
 import { calendarTime, isoTime } from '../../../../core/base/index.ts'
 import { computeIntlZoneOffset, loadTimeZoneDataOnce } from '../../../../node/system/index.ts'
 
-const HOUR_MS = 3_600_000
 const DAY_MS = 86_400_000
 
 export function machineTimeZone(): string {
@@ -152,12 +151,8 @@ function offsetText(ms: number, timeZone: string): string {
   return `UTC${offset < 0 ? '-' : '+'}${isoTime(Math.abs(offset)).slice(11, 16)}`
 }
 
-/** Returns the zone itself if `Intl` has its right offset at `ms`, and otherwise a zone with that offset. */
+/** Returns the zone itself if `Intl` has its right offset at `ms`, and otherwise that offset. */
 export function zoneForIntl(ms: number, timeZone: string): string {
-  const offset = offsetAt(ms, timeZone)
-  const fits = (zone: string): boolean => computeIntlZoneOffset(calendarTime(ms), zone) === offset
-  if (fits(timeZone)) return timeZone
-  // Node.js 20 takes no offset as a zone. The names of fixed zones count hours to the west.
-  if (offset % HOUR_MS === 0) return `Etc/GMT${offset > 0 ? '-' : '+'}${Math.abs(offset) / HOUR_MS}`
-  return Intl.supportedValuesOf('timeZone').find(fits) ?? timeZone
+  const isRight = computeIntlZoneOffset(calendarTime(ms), timeZone) === offsetAt(ms, timeZone)
+  return isRight ? timeZone : offsetText(ms, timeZone).slice('UTC'.length)
 }

@@ -10,6 +10,7 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
+import { clearReadCaches } from '../../base/files/read-cache.ts'
 import { unreadable } from '../../base/files/read-write.ts'
 import { compact } from '../../base/lists.ts'
 import { MAPPING_FILE } from '../../importing/voters/mapping.ts'
@@ -158,6 +159,7 @@ export async function codeDirectories(directory: string): Promise<readonly strin
 
 /** Deletes private files and directories, in the order of `paths`. */
 export async function deletePrivate(paths: readonly string[]): Promise<void> {
+  clearReadCaches()
   for (const path of paths)
     await rm(path, { recursive: true, force: true }).catch((error: unknown) => {
       throw new OfficeError(

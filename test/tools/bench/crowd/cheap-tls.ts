@@ -27,10 +27,8 @@ const X25519_BYTES = 32
 const ML_KEM_BYTES = 1184
 const EMPTY: Buffer = Buffer.alloc(0)
 
-/** Node.js has ML-KEM from version 24.7 on. */
-const { decapsulate } = crypto as { decapsulate?: (key: KeyObject, ciphertext: Buffer) => Buffer }
 const curve = crypto.generateKeyPairSync('x25519')
-const lattice = decapsulate && crypto.generateKeyPairSync('ml-kem-768' as 'x25519')
+const lattice = crypto.generateKeyPairSync('ml-kem-768')
 const HELLO = clientHello()
 
 /** The key of one direction. `count` is the number of its records so far. */
@@ -83,7 +81,7 @@ export class CheapTls implements TlsClient {
     const publicKey = crypto.createPublicKey({ key: { kty: 'OKP', crv: 'X25519', x }, format: 'jwk' })
     const shared = Buffer.concat([
       share.length > X25519_BYTES
-        ? decapsulate!(lattice!.privateKey, share.subarray(0, -X25519_BYTES))
+        ? crypto.decapsulate(lattice.privateKey, share.subarray(0, -X25519_BYTES))
         : EMPTY,
       crypto.diffieHellman({ privateKey: curve.privateKey, publicKey }),
     ])
@@ -163,7 +161,7 @@ function clientHello(): Buffer {
   const point = raw(curve.publicKey, X25519_BYTES)
   // The groups are X25519MLKEM768 and X25519.
   const shares = [
-    ...(lattice ? [[hex('11ec'), sized(2, raw(lattice.publicKey, ML_KEM_BYTES), point)]] : []),
+    [hex('11ec'), sized(2, raw(lattice.publicKey, ML_KEM_BYTES), point)],
     [hex('001d'), sized(2, point)],
   ]
   const extension = (type: number, content: Buffer): Buffer =>

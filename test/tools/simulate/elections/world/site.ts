@@ -108,10 +108,7 @@ export function electionsIn(state: State): readonly ElectionWithCeremony[] {
   return elections(state).map((record) => ({ record, ceremony: electionCeremony(state, record.draft.uuid)! }))
 }
 
-/**
- * Reads for the API. `openApiReader` also keeps the proofs, in a way that slows all later runs of a process
- * on Node.js 20.
- */
+/** Reads for the API. Unlike `openApiReader`, it keeps no proofs. */
 function readingOf(trust: TrustRoot, answer: HttpResponder): ApiReader {
   const client = wrapReader(createReader({ trust, peers: [NODE] }, { transport: transportTo(answer) }))
   return async (question) => {

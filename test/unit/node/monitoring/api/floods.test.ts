@@ -2,10 +2,12 @@
 
 import { strict as assert } from 'node:assert'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { openRedirectServer } from '../../../../../apps/cli/credentials/redirect-server.ts'
 import { startDesk } from '../../../../../apps/desk/server.ts'
 import { startServer } from '../../../../../apps/enrolment/server.ts'
@@ -60,19 +62,16 @@ const SERVERS: Readonly<Record<string, () => Promise<Running>>> = {
   },
 }
 
-/**
- * Sends `first`, and `then` at the first answer. Counts parsed requests and answers until the socket closes.
- */
-async function send(port: number, first: string, then = ''): Promise<{ parsed: number; answers: number }> {
+/** Sends requests. Counts parsed requests and answers until the socket closes. */
+async function send(port: number, requests: string): Promise<{ parsed: number; answers: number }> {
   let [parsed, text] = [0, '']
   const count = (): void => void parsed++
   subscribe('http.server.request.start', count)
   const socket = createConnection({ host: '127.0.0.1', port }).on('error', () => undefined)
   socket.on('data', (part) => {
-    if (text === '' && then !== '') socket.write(then)
     text += part
   })
-  socket.write(first)
+  socket.write(requests)
   await new Promise((resolve) => socket.once('close', resolve))
   unsubscribe('http.server.request.start', count)
   return { parsed, answers: text.split('HTTP/1.1 ').length - 1 }
@@ -94,9 +93,16 @@ describe('the guard against floods:', () => {
         }
       })
 
-      it('ends a connection with a body in tiny chunks, also after the response', async () => {
-        assert.equal((await send(server.port, CHUNKED + chunks(258) + LAST)).parsed, 1)
-        assert.equal((await send(server.port, CHUNKED, chunks(258) + LAST)).parsed, 1)
+      it('ends a connection with a body in tiny packets, also after the response', async () => {
+        // Node.js joins the chunks of one read, so each goes in a packet of its own.
+        const socket = createConnection({ host: '127.0.0.1', port: server.port, noDelay: true })
+        socket.on('error', () => undefined).write(CHUNKED)
+        await once(socket, 'data')
+        for (let sent = 0; sent < 10_000 && !socket.destroyed; sent++) {
+          await new Promise((resolve) => socket.write('1\r\nx\r\n', resolve))
+          await nextTurn()
+        }
+        assert.ok(socket.destroyed)
       })
 
       if (start !== aWebSocketPort)

@@ -22,7 +22,7 @@ const CONNECTION_FAULTS: ErrorList = [
   [/^ProxyError\n(.*)/m, 'unreachable', '$1'],
   [/unexpected redirect(.*)/, 'unreachable', "the server redirects$1; give the node's own address"],
   [
-    /UnexpectedPeerError|does not match expected remote identity key/,
+    /UnexpectedPeerError|does not match expected remote peer/,
     'refused',
     'another peer answers there, not the named one',
   ],

@@ -10,7 +10,7 @@
  */
 
 import type * as z from 'zod'
-import { isObject, present } from '../../../../core/base/index.ts'
+import { isObject, present, utf8 } from '../../../../core/base/index.ts'
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
@@ -159,7 +159,9 @@ function checkAnswer(name: string, number: string, seen: Map<string, string>, fi
 
 /** Checks a text against the network's limit. That limit is in bytes, but the message counts characters. */
 export function checkText(text: string, field: DraftField, maxBytes = MAX_TEXT_BYTES): void {
-  const { read } = new TextEncoder().encodeInto(text, new Uint8Array(maxBytes))
-  if (read < text.length) field.note('text-long', { count: [...text.slice(read)].length })
+  // Count the characters that end past the limit. `encodeInto` of Node.js 26 can stop before one that fits.
+  const over = utf8(text).subarray(maxBytes)
+  const excess = over.filter((byte, i) => i === 0 || (byte & 0xc0) !== 0x80).length
+  if (excess > 0) field.note('text-long', { count: excess })
   else if (/[^\P{Cc}\n\t\u0080-\u009f]/u.test(text)) field.note('text-unprintable')
 }

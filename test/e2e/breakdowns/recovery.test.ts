@@ -5,6 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { dataPaths } from '../../../node/home/home.ts'
 import { DECRYPTED_PATH } from '../../../node/safety/trustee-decryptions.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
@@ -223,10 +224,13 @@ describe('an operator who has lost a machine', () => {
             await during(`start --home ${home}`, copyGrows)
           },
         )
-        const consent = `repair --home ${home} --confirm-block ${await lastBlockOf(home)} --yes`
+        // The WAL can finish a block that the last run has signed, so only the running node knows its last block.
+        const signed = readFileSync(dataPaths(home).lastSigned)
         await during(`start --home ${home}`, async () => {
+          const consent = await until('it asks for the consent', () => printedConsent(home))
+          assert.deepEqual(readFileSync(dataPaths(home).lastSigned), signed)
           const { height } = await statusOf(home)
-          await until('it takes the consent', async () => (await run(consent)).ok || undefined)
+          assert.ok((await run(`${consent.replace('psephos ', '')} --yes`)).ok)
           await untilHeight(home, height + 2)
         })
       } finally {

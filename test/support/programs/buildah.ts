@@ -23,8 +23,10 @@ function copyPrograms(root: string): void {
   for (const name of PROGRAMS) {
     const program = findProgram(name)!
     cpSync(realpathSync(program), join(root, 'usr/bin', name))
-    for (const [library] of outputOf('ldd', program).matchAll(/\/\S+/g))
-      cpSync(realpathSync(library), join(root, library))
+    const linked = outputOf('ldd', program).match(/\/\S+/g) ?? []
+    // The build's minifier also needs this part of the C library.
+    const timers = linked.map((library) => library.replace('/libc.so.6', '/librt.so.1'))
+    for (const library of new Set([...linked, ...timers])) cpSync(realpathSync(library), join(root, library))
   }
   cpSync(join(realpathSync(findProgram('npm')!), '../..'), join(root, 'usr/lib/npm'), { recursive: true })
   symlinkSync('../lib/npm/bin/npm-cli.js', join(root, 'usr/bin/npm'))

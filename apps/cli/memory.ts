@@ -1,19 +1,10 @@
 /** Sets how a daemon's process frees its memory. */
-import { setFlagsFromString } from 'node:v8'
 
 /**
- * The size of each half of V8's young generation, in MB. Node.js takes more, which costs a busy daemon 100 MB more
+ * The size of each half of V8's young generation, in MB. With 32, a busy daemon needs 30 MB more,
  * and saves no processor time. It also replaces the limit of each thread.
  */
 const YOUNG_GENERATION = '--max-semi-space-size=8'
-
-/**
- * Makes each thread collect its young objects without helper threads. Under load, the helpers only compete
- * for the cores with the verifiers, and a ballot then costs about a sixth more processor time.
- */
-export function collectWithoutHelpers(): void {
-  setFlagsFromString('--no-parallel-scavenge')
-}
 
 /**
  * Makes the GNU C library return freed buffers of 2 MB or more to the system, such as the lists of a count.

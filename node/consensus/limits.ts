@@ -29,10 +29,10 @@ export const LAST_BALLOTS_LEAD_MS = 100
 export const CLOCK_LOOK_MS = 500
 /**
  * The share of its machine that a node may use before it proposes less often. It is small, so that a sudden
- * crowd finds room, and several nodes can share a machine. Blocks get the part of it that other work leaves, so
+ * crowd finds room, and four nodes can share a machine. Blocks get the part of it that other work leaves, so
  * they become rarer gradually.
  */
-export const BUSY_SHARE = 0.15
+export const BUSY_SHARE = 0.2
 /**
  * Milliseconds added to the longest interval between blocks, for each transaction in the last block.
  * Processing one transaction takes about this long when four nodes share two CPU cores.

@@ -7,16 +7,11 @@ import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
-import { collectWithoutHelpers } from '../../apps/cli/memory.ts'
 import { buildLocales } from '../../scripts/build/locales.ts'
 import { memoizeScrypt } from './basics/memoized-scrypt.ts'
 
 // The source imports the compiled translations, which are not in git.
 await buildLocales()
-
-// Like a busy daemon, tests have no spare core for V8's helper threads. `.mocharc.json` also gives them a larger
-// young generation.
-collectWithoutHelpers()
 
 memoizeScrypt()
 

@@ -15,7 +15,6 @@ import { createLogger, type LogLevel, type RootLogger } from '../../../node/syst
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { createDaemonLog } from '../daemon-log.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
-import { collectWithoutHelpers } from '../memory.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
@@ -50,7 +49,6 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
-  collectWithoutHelpers()
 
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home

@@ -79,7 +79,7 @@ describe('a network in which ballots keep coming', () => {
   })
 
   it('gives blocks the time that other work leaves on a slow machine', async () => {
-    const slow = { busyShare: 0.09, blockMs: 14 }
+    const slow = { busyShare: BUSY_SHARE - 0.06, blockMs: 14 }
     const { intervalMs } = await castSteadily([slow, slow, slow, slow])
     assert.ok(intervalMs > 200 && intervalMs < 300, `${intervalMs} ms`)
   })

@@ -35,6 +35,7 @@ export async function run(report: BenchReporter, options: BenchOptions): Promise
   const compare = createComparer(report, 'visit', results)
   compare.rate(options.rate, ({ visits }) => visits.rate)
   compare.figure('cpu', 'ms', ({ visits }) => visits.serversMs)
+  compare.figure('p95', 'ms', ({ visits }) => visits.castMs)
   compare.figure('memory', 'MB', ({ visits }) => visits.memory)
 
   const byCost = results.own.toSorted((a, b) => a.visits.serversMs - b.visits.serversMs)

@@ -31,8 +31,7 @@ async function run(): Promise<void> {
   enableCompileCache()
   const { runProcess } = await import('./process.ts')
 
-  // Node.js opens its debugger a moment after the signal, so this comes last.
-  closeUnwantedDebugger()
+  await closeUnwantedDebugger()
   await runProcess(loadVersion())
 }
 

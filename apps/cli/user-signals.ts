@@ -12,7 +12,10 @@ export function ignoreUserSignals(): void {
 }
 
 /** Closes a debugger that SIGUSR1 has opened before the program's first line, unless an option asks for one. */
-export function closeUnwantedDebugger(): void {
+export async function closeUnwantedDebugger(): Promise<void> {
+  // Node.js opens it once more when the event loop next polls, which is certain after two turns.
+  for (const _ of [1, 2]) await new Promise(setImmediate)
+
   const options = [...process.execArgv, process.env.NODE_OPTIONS].join(' ')
   if (process.features.inspector && !DEBUGGER_OPTION.test(options))
     process.getBuiltinModule('node:inspector').close()

@@ -11,7 +11,7 @@ import { MAIN, requireBuild, until } from '../support/processes/processes.ts'
 const EARLY_SIGNAL = `
 import { url } from 'node:inspector'
 process.kill(process.pid, 'SIGUSR1')
-while (url() === undefined) await new Promise(setImmediate)`
+while (url() === undefined);`
 
 /** Starts a desk with options for Node.js, and sends it signals. Returns the state of its debugger. */
 function signalDesk(options: readonly string[], signals: readonly NodeJS.Signals[]): Promise<string> {

@@ -3,7 +3,6 @@
  * one. It needs only an identity provider.
  */
 import { createHash } from 'node:crypto'
-import { findFreePorts } from '../../../apps/cli/ports.ts'
 import type { EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
 import {
@@ -18,6 +17,7 @@ import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { publicKeyOf, sign } from '../../../core/crypto/index.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
+import { reservePorts } from '../processes/ports.ts'
 import { CLIENT_SECRET, type IdentityProvider } from './identity-provider.ts'
 
 export interface TestEnrolmentServerOptions
@@ -61,7 +61,7 @@ export async function anEnrolmentServer(options: TestEnrolmentServerOptions): Pr
     settings: changes,
     registrarKey = keyOf('registrar'),
   } = options
-  const port = options.port ?? (await findFreePorts(1))[0]!
+  const port = options.port ?? (await reservePorts(1))
   const address = `http://127.0.0.1:${port}/`
   const network = options.network ?? toHex(keyOf('network'))
   const clientId = changes?.provider?.clientId ?? 'desk-1'

@@ -122,7 +122,7 @@ describe('a plan of what to fetch', () => {
     assert.deepEqual(planAt(SYNC_BATCH_BLOCKS).map(heightsOf)[0]?.length, SYNC_BATCH_BLOCKS)
   })
 
-  it('never waits while somebody free claims the next height and nobody is at it', async () => {
+  it('requests the next height if a free peer has it, and no request covers it', async () => {
     await fc.assert(
       fc.property(views, (view) => {
         const next = view.head + 1

@@ -47,7 +47,7 @@ import { NodeError } from '../system/error.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'
 import type { Timer } from '../system/time/clock.ts'
 import type { BlockTimes } from './block-times.ts'
-import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
+import { ABSENCE_LOOK_MS, MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { type PendingEffect, PendingEffects } from './pending-effects.ts'
 import type { Presence } from './presence.ts'
 import type { Proposer } from './proposer.ts'
@@ -89,6 +89,7 @@ export class HeightRun {
   readonly #hasShortForms: boolean
   #state: State
   #roundTimer: Timer | undefined
+  #absenceTimer: Timer | undefined
   /** Whether this node carries out all requests of the consensus core. If false, it only finalises blocks. */
   #isActive = false
 
@@ -166,6 +167,7 @@ export class HeightRun {
     this.#isActive = false
     this.#signer?.stopResending()
     this.#roundTimer?.cancel()
+    this.#absenceTimer?.cancel()
     this.#ended.abort()
   }
 
@@ -315,12 +317,18 @@ export class HeightRun {
     }
   }
 
-  /** [R24] Lets the round time out now if it only waits for an absent proposer. */
+  /** [R24] Lets the round time out as soon as it only waits for an absent proposer. */
   skipAbsentProposer(): void {
-    const isTimed = this.#isActive && this.#signer !== undefined
-    if (!isTimed || !shouldSkipRound(this.#state, this.#dependencies.presence.findAbsent())) return
-    this.#logStep('timeout', ['R24'])
-    this.#setRoundTimer(this.#state.round, 0)
+    const { clock, enqueue, presence } = this.#dependencies
+    this.#absenceTimer?.cancel()
+    if (!this.#isActive || this.#signer === undefined) return
+
+    if (shouldSkipRound(this.#state, presence.findAbsent())) {
+      this.#logStep('timeout', ['R24'])
+      this.#setRoundTimer(this.#state.round, 0)
+      return
+    }
+    this.#absenceTimer = clock.setTimer(ABSENCE_LOOK_MS, () => enqueue(async () => this.skipAbsentProposer()))
   }
 
   #setRoundTimer(round: number, afterMs: number): void {

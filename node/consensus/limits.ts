@@ -27,6 +27,8 @@ export const LAST_BALLOTS_LEAD_MS = 100
  * shortly before an election opens or closes, blocks can take a minute or more each.
  */
 export const CLOCK_LOOK_MS = 500
+/** How often a validator checks whether the proposer for which it waits has become absent [R24]. */
+export const ABSENCE_LOOK_MS = 250
 /**
  * The share of its machine that a node may use before it proposes less often. It is small, so that a sudden
  * crowd finds room, and four nodes can share a machine. Blocks get the part of it that other work leaves, so

@@ -18,6 +18,8 @@ import {
 const BALLOT_GAP_MS = 150
 /** Far less than a round's timeout, and more than a block with skipped rounds needs. */
 const PROMPT_MS = 300
+/** The longest silence of a validator that is not absent: a heartbeat and two round timeouts. */
+const SILENCE_MS = 7000
 
 describe('a network in which validators fail', () => {
   let network: NodeNetwork
@@ -100,6 +102,17 @@ describe('a network in which validators fail', () => {
       await network.run(3000)
       assert.ok((await castBallots(n)) < PROMPT_MS)
       assert.equal(proposers.size, n)
+    })
+
+  for (let turn = 0; turn < 7; turn++)
+    it(`stops waiting for two neighbours as soon as they are absent, if they fail after ${turn} more blocks`, async () => {
+      await openElection(7, 14)
+      await castBallots(turn)
+      const failedAt = network.clock.now()
+      for (const index of [3, 4]) setLinks(index, 'cut')
+      await castBallots(7)
+      const lostMs = network.clock.now() - failedAt - 7 * BALLOT_GAP_MS
+      assert.ok(lostMs < SILENCE_MS + PROMPT_MS, `${lostMs} ms were lost`)
     })
 
   for (const turn of [0, 1, 2, 3])

@@ -57,7 +57,7 @@ import { portableFiles } from './system/files/portable-files.ts'
 import { createFileScratchSpace } from './system/files/scratch.ts'
 import type { RootLogger } from './system/log/logger.ts'
 import { NO_METER } from './system/meter.ts'
-import { keepHeapSmallForLargeShuffle } from './system/process/garbage-collection.ts'
+import { sizeHeapForBlock } from './system/process/garbage-collection.ts'
 import {
   createServiceStopHandle,
   type ServiceLifetime,
@@ -262,7 +262,7 @@ export async function startDaemon(options: {
   chain.onCommit(markHome)
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
-  chain.onCommit(({ state }) => keepHeapSmallForLargeShuffle(state))
+  chain.onCommit(({ block }) => sizeHeapForBlock(block.transactions.length))
   chain.onCommit(() => web?.afterCommit(running.isBusy()))
 
   const keepPeers = (peers: readonly string[]): void => {

@@ -35,8 +35,7 @@ export class ListCache {
     return cached.lists
   }
 
-  /** Returns the number of voters in the lists that had to make room. */
-  add(lists: ElectionState): number {
+  add(lists: ElectionState): void {
     const { record } = lists
     this.#cached.set(record.draft.uuid, {
       lists,
@@ -44,13 +43,10 @@ export class ListCache {
       usedAt: this.#clock.monotonic(),
     })
 
-    let droppedVoters = 0
-    for (const [uuid, oldest] of this.#cached) {
+    for (const uuid of this.#cached.keys()) {
       if (this.#sumBytesExceptLargestGroup() <= MAX_CACHED_LIST_BYTES) break
       this.#cached.delete(uuid)
-      droppedVoters += oldest.lists.record.roll?.voters ?? 0
     }
-    return droppedVoters
   }
 
   /** Lets `get` find an election's cached lists until the returned function is called. */

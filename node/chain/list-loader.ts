@@ -1,7 +1,6 @@
 /**
  * Loads the lists of evicted elections for answers, and checks them against their records. A load runs in
- * slices of about a millisecond. If it pushes large lists out of the cache, the node pauses to free them, at
- * most once a minute.
+ * slices of about a millisecond.
  *
  * One small and one large election load at a time, so a meeting's past motions do not wait for a city's roll.
  * Clients' hosts take turns, and all requests for one election share its load. A request that waits too long
@@ -21,7 +20,6 @@ import {
 import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
-import { ThrottledCollector } from '../system/process/garbage-collection.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LIST_WAIT_MS, MAX_LIST_WAITERS, SMALL_LIST_BYTES } from './limits.ts'
 import { ListCache } from './list-cache.ts'
@@ -49,7 +47,6 @@ interface Waiter {
 export class ListLoader {
   readonly cache: ListCache
   readonly #dependencies: ListLoaderDependencies
-  readonly #collector: ThrottledCollector
   readonly #lanes = { small: new JobLanes(1), large: new JobLanes(1) }
   readonly #waiters = new Set<Waiter>()
   readonly #damaged = new Set<string>()
@@ -58,7 +55,6 @@ export class ListLoader {
   constructor(dependencies: ListLoaderDependencies) {
     this.#dependencies = dependencies
     this.cache = new ListCache(dependencies.clock)
-    this.#collector = new ThrottledCollector(dependencies.clock)
   }
 
   /** Returns the lists of an election that `state` has evicted. Refuses with a `NetworkError`. */
@@ -94,7 +90,6 @@ export class ListLoader {
   /** Refuses all waiting requests. A running load ends after its slice. */
   stop(): void {
     this.#isStopped = true
-    this.#collector.stop()
     for (const { settle } of this.#waiters) settle(Promise.reject(createBusyError()))
   }
 
@@ -124,8 +119,7 @@ export class ListLoader {
       },
     )
     if (loaded.ok) {
-      // Dropped lists are old, so V8 would let several of them pile up before it frees them.
-      if (!this.#isStopped) await this.#collector.collectIfLarge(this.cache.add(loaded.value))
+      if (!this.#isStopped) this.cache.add(loaded.value)
       return loaded.value
     }
 

@@ -22,8 +22,6 @@ export interface Agenda {
   readonly openedAt: number
   /** The minute of the latest ballot in the quiet elections that are open, counted from 1970. */
   readonly ballotMinute: number
-  /** The number of voters on the largest roll of a live election whose ballots are shuffled. */
-  readonly shuffledVoters: number
 }
 
 /** The agenda without elections, and that of an ended election. */
@@ -32,12 +30,11 @@ export const EMPTY_AGENDA: Agenda = {
   turnAt: Infinity,
   openedAt: -Infinity,
   ballotMinute: -Infinity,
-  shuffledVoters: 0,
 }
 
 /** Returns the agenda of one live election. Its ballots change it at most once a minute. */
 export function computeElectionAgenda(index: number, record: ElectionRecord): Agenda {
-  const { phase, draft, safeguards, mixing, roll } = record
+  const { phase, draft, safeguards } = record
   const isActive = !hasNoWorkUntilNextTurn(record)
   const isOpen = !isActive && phase === 'open'
   return {
@@ -45,7 +42,6 @@ export function computeElectionAgenda(index: number, record: ElectionRecord): Ag
     turnAt: isActive ? EMPTY_AGENDA.turnAt : nextTurnOf(record),
     openedAt: isOpen ? draft.opensAt : EMPTY_AGENDA.openedAt,
     ballotMinute: isOpen ? (safeguards?.minute ?? 0) : EMPTY_AGENDA.ballotMinute,
-    shuffledVoters: mixing === undefined ? 0 : (roll?.voters ?? 0),
   }
 }
 
@@ -68,6 +64,5 @@ export const sumAgendas: (agendas: PersistentVector<Agenda>) => Agenda = /* @__P
     turnAt: Math.min(EMPTY_AGENDA.turnAt, ...parts.map(({ turnAt }) => turnAt)),
     openedAt: Math.max(EMPTY_AGENDA.openedAt, ...parts.map(({ openedAt }) => openedAt)),
     ballotMinute: Math.max(EMPTY_AGENDA.ballotMinute, ...parts.map(({ ballotMinute }) => ballotMinute)),
-    shuffledVoters: Math.max(0, ...parts.map(({ shuffledVoters }) => shuffledVoters)),
   }),
 )

@@ -4,18 +4,16 @@
  */
 import type { Session } from 'node:inspector/promises'
 import { setFlagsFromString } from 'node:v8'
-import { type State, sumLiveElectionAgendas } from '../../../core/ledger/index.ts'
-import type { Clock, Timer } from '../time/clock.ts'
 import { measureResidentBytes } from './resident-memory.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
-const GROWTH_PERCENT = 50
+const GROWTH_PERCENT = 30
 /** Minimum number of voters or ciphertexts of a count for which a node saves memory. */
 const LARGE = 32_768
 /** Maximum resident memory with which a process makes no collection of its own. */
 const ROOMY_BYTES = 350_000_000
-/** How long a collection that readers cause waits after the last one. */
-const THROTTLE_MS = 60_000
+/** Minimum number of a block's transactions in a rush. Only a node that is busy with ballots makes such blocks. */
+const RUSH_TRANSACTIONS = 256
 
 let isHeapSmall = false
 let session: Promise<Session> | undefined
@@ -26,12 +24,9 @@ export function keepHeapSmall(isWanted = true): void {
   isHeapSmall = isWanted
 }
 
-/**
- * Keeps the heap small while an election with shuffles has a large roll, because its count needs the room. At
- * other times, a small heap would only cost a tenth of the node's highest rate.
- */
-export function keepHeapSmallForLargeShuffle(state: State): void {
-  keepHeapSmall(sumLiveElectionAgendas(state).shuffledVoters >= LARGE)
+/** Keeps a node's heap small, except in a rush, because a small heap costs an eighth of the highest rate. */
+export function sizeHeapForBlock(transactions: number): void {
+  keepHeapSmall(transactions < RUSH_TRANSACTIONS)
 }
 
 /**
@@ -46,39 +41,7 @@ export async function collectGarbageIfMemoryTight(ciphertexts: number): Promise<
 
 /** Frees all garbage and compacts the heap, if `count` is a large number of voters or ciphertexts. */
 export async function collectGarbageIfCountLarge(count: number): Promise<void> {
-  if (count >= LARGE) await collectGarbage()
-}
-
-/** Makes the collections that any reader can cause. Each stops the thread, so they are `THROTTLE_MS` apart. */
-export class ThrottledCollector {
-  readonly #clock: Clock
-  #allowedAt = Number.NEGATIVE_INFINITY
-  #postponed: Timer | undefined
-
-  constructor(clock: Clock) {
-    this.#clock = clock
-  }
-
-  /** Like {@link collectGarbageIfCountLarge}, but postpones a collection that comes too soon. */
-  async collectIfLarge(count: number): Promise<void> {
-    if (count < LARGE || this.#postponed !== undefined) return
-    const waitMs = this.#allowedAt - this.#clock.monotonic()
-    if (waitMs <= 0) return this.#collect()
-    this.#postponed = this.#clock.setTimer(waitMs, () => void this.#collect())
-  }
-
-  stop(): void {
-    this.#postponed?.cancel()
-  }
-
-  #collect(): Promise<void> {
-    this.#postponed = undefined
-    this.#allowedAt = this.#clock.monotonic() + THROTTLE_MS
-    return collectGarbage()
-  }
-}
-
-async function collectGarbage(): Promise<void> {
+  if (count < LARGE) return
   session ??= connectInspector()
   // The collection only saves memory, so the work goes on if Node.js has no inspector or forbids its use.
   await session.then((inspector) => inspector.post('HeapProfiler.collectGarbage')).catch(() => undefined)

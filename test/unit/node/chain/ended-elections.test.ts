@@ -243,7 +243,7 @@ describe('the cache of lists', () => {
     const cache = new ListCache(createManualClock(0))
     for (const uuid of 'abc') cache.add(sized(uuid, 0, 3 * half))
     assert.equal(among(cache, 'abc'), 'abc')
-    assert.equal(cache.add(sized('d', 1, 3 * half)), 9 * half, 'the voters of the dropped lists')
+    cache.add(sized('d', 1, 3 * half))
     assert.equal(among(cache, 'abcd'), 'd')
   })
 

@@ -1,12 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { Session } from 'node:inspector/promises'
+import { syncBuiltinESMExports } from 'node:module'
 import { mock } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
+import v8 from 'node:v8'
 import {
   collectGarbageIfMemoryTight,
-  ThrottledCollector,
+  keepHeapSmall,
+  sizeHeapForBlock,
 } from '../../../../node/system/process/garbage-collection.ts'
-import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const LARGE = 32_768
 const ROOMY_BYTES = 350_000_000
@@ -55,27 +57,20 @@ describe('the collection before a step of a count', () => {
   })
 })
 
-describe('the collections that readers cause', () => {
-  afterEach(() => mock.reset())
+describe("a node's heap", () => {
+  afterEach(() => {
+    mock.reset()
+    syncBuiltinESMExports()
+  })
 
-  it('are a minute apart, and a postponed one takes place unless the node stops', async () => {
-    const post = mock.method(Session.prototype, 'post', async () => {})
-    const clock = createManualClock(0)
-    const collector = new ThrottledCollector(clock)
-    const countAfter = async (ms: number): Promise<number> => {
-      await clock.advance(ms)
-      await setImmediate()
-      return post.mock.callCount()
-    }
-
-    for (const voters of [LARGE, LARGE, LARGE]) await collector.collectIfLarge(voters)
-    assert.deepEqual([await countAfter(59_999), await countAfter(1)], [1, 2])
-
-    await collector.collectIfLarge(LARGE - 1)
-    assert.equal(await countAfter(60_000), 2)
-
-    for (const voters of [LARGE, LARGE]) await collector.collectIfLarge(voters)
-    collector.stop()
-    assert.equal(await countAfter(60_000), 3)
+  it('stays small, and grows as usual only in a rush', () => {
+    keepHeapSmall(false)
+    const setFlags = mock.method(v8, 'setFlagsFromString', () => {})
+    syncBuiltinESMExports()
+    for (const transactions of [0, 255, 256, 2000]) sizeHeapForBlock(transactions)
+    assert.deepEqual(
+      setFlags.mock.calls.flatMap((call) => call.arguments),
+      ['--heap-growing-percent=30', '--heap-growing-percent=0'],
+    )
   })
 })

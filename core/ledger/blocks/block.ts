@@ -11,6 +11,7 @@ import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '..
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { rulesOf } from '../protocol-version.ts'
+import { recordCodec } from '../schemas.ts'
 import { validatorsAt } from '../state/amendments.ts'
 import { protocolVersionAt, type State, validatorsRoot } from '../state/state.ts'
 import type { Block, BlockHeader, BlockRejection } from '../types.ts'
@@ -42,7 +43,7 @@ function createBlockCodecs(header: ssz.SszSchema<BlockHeader>): BlockCodecs {
   const transactions = ssz.listOf(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), limits.MAX_BLOCK_TRANSACTIONS)
   return {
     headers: ssz.codecOf(header, VERSIONED_HEADER_BYTES),
-    blocks: ssz.codecOf(ssz.container<Block>({ header, transactions }), limits.MAX_BLOCK_BYTES),
+    blocks: recordCodec<Block>(limits.MAX_BLOCK_BYTES, { header, transactions }),
   }
 }
 

@@ -12,6 +12,7 @@ import { sha256 } from '../../crypto/index.ts'
 import { MAX_ELECTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
+import { recordsUpTo } from '../schemas.ts'
 import { createLazilyDecodedElection, type ElectionBrief, summariseElection } from '../state/brief.ts'
 import { type ElectionEntry, hasElectionListsLoaded } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
@@ -32,29 +33,26 @@ export const MAX_START_CACHE_BYTES: number = 256 * MAX_ELECTIONS
 const FORMAT = 'psephos/start-cache/1'
 
 const ITEMS: ssz.SszCodec<readonly StartCacheItem[]> = ssz.codecOf(
-  ssz.listOf(
-    ssz.container<StartCacheItem>({
-      index: ssz.UINT32,
-      root: ssz.BYTES32,
-      digest: ssz.BYTES32,
-      uuid: ssz.textUpTo(MAX_UUID_LENGTH),
-      administrator: ssz.BYTES32,
-      phase: ssz.oneOf<ElectionBrief['phase']>('last phase', ['tallied', 'abandoned']),
-      status: ssz.oneOf<ElectionBrief['status']>('last status', [
-        'tallied',
-        'declared',
-        'cancelled',
-        'abandoned',
-        'failed',
-      ]),
-      ballots: ssz.UINT32,
-      voted: ssz.UINT32,
-      endsAt: ssz.UINT64,
-      isExchange: ssz.BOOLEAN,
-      places: ssz.UINT32,
-    }),
-    MAX_ELECTIONS,
-  ),
+  recordsUpTo<StartCacheItem>(MAX_ELECTIONS, {
+    index: ssz.UINT32,
+    root: ssz.BYTES32,
+    digest: ssz.BYTES32,
+    uuid: ssz.textUpTo(MAX_UUID_LENGTH),
+    administrator: ssz.BYTES32,
+    phase: ssz.oneOf<ElectionBrief['phase']>('last phase', ['tallied', 'abandoned']),
+    status: ssz.oneOf<ElectionBrief['status']>('last status', [
+      'tallied',
+      'declared',
+      'cancelled',
+      'abandoned',
+      'failed',
+    ]),
+    ballots: ssz.UINT32,
+    voted: ssz.UINT32,
+    endsAt: ssz.UINT64,
+    isExchange: ssz.BOOLEAN,
+    places: ssz.UINT32,
+  }),
   MAX_START_CACHE_BYTES,
 )
 

@@ -15,6 +15,7 @@ import { withReasonTextFromCause } from '../record/ending-ssz.ts'
 import { computeRecordFieldRoots } from '../record/field-roots.ts'
 
 import { countEncodedRecordFields, DRAFT_FIELDS, RECORD_FIELDS } from '../record/record.ts'
+import { hashesUpTo } from '../schemas.ts'
 import {
   buildRecordBranch,
   findElectionEntry,
@@ -23,7 +24,6 @@ import {
   type State,
 } from '../state/state.ts'
 import { isWellFormedBranch, isZeroRoot, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
-
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 /**
@@ -101,11 +101,11 @@ const hashDraftFields = /* @__PURE__ */ memoize((draft: ElectionDraft) =>
 const MIN_FIELDS = countEncodedRecordFields({})
 
 export const OUTLINE: ssz.SszSchema<OutlineProof> = ssz.container({
-  roots: ssz.listOf(ssz.BYTES32, OF_RECORD.length),
-  draftRoots: ssz.listOf(ssz.BYTES32, OF_DRAFT.length),
+  roots: hashesUpTo(OF_RECORD.length),
+  draftRoots: hashesUpTo(OF_DRAFT.length),
   values: ssz.listOf(ssz.bytesUpTo(MAX_RECORD_BYTES), OF_RECORD.length + OF_DRAFT.length),
   index: ssz.UINT32,
-  branch: ssz.listOf(ssz.BYTES32, RECORD_BRANCH_LENGTH),
+  branch: hashesUpTo(RECORD_BRANCH_LENGTH),
 })
 
 export function proveOutline(

@@ -5,6 +5,7 @@
 import * as ssz from '../../base/ssz/index.ts'
 import { LIST_DEPTH, type TransactionProof } from '../blocks/transactions-root.ts'
 import * as limits from '../limits.ts'
+import { hashesUpTo, optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'
 import { RECORD_BRANCH_LENGTH, STATE_DEPTH } from '../state/state.ts'
 import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../trees/id-trie.ts'
 import type { RollEntryProof } from './absence.ts'
@@ -20,97 +21,66 @@ import type {
 } from './queries.ts'
 import { RANGE_RECORDS, type RecordRangeProof } from './record-range.ts'
 
-const createHashListSchema = (limit: number): ssz.SszSchema<readonly Uint8Array[]> =>
-  ssz.listOf(ssz.BYTES32, limit)
-
 const PATH = {
-  siblings: createHashListSchema(MAX_TRIE_SIBLINGS),
-  bucket: createHashListSchema(MAX_BUCKET_IDS),
+  siblings: hashesUpTo(MAX_TRIE_SIBLINGS),
+  bucket: hashesUpTo(MAX_BUCKET_IDS),
 }
 const ENTRY = { credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }
-const NEIGHBOUR = ssz.optional(
-  ssz.container<RollEntryProof>({ ...ENTRY, branch: createHashListSchema(limits.ROLL_DEPTH + 1) }),
-)
+const NEIGHBOUR = optionalRecord<RollEntryProof>({ ...ENTRY, branch: hashesUpTo(limits.ROLL_DEPTH + 1) })
 const OUTLINED: ssz.SszFields<SummaryProof> = {
   outline: ssz.optional(OUTLINE),
-  absence: ssz.optional(ssz.container({ ...PATH, branch: createHashListSchema(STATE_DEPTH) })),
+  absence: optionalRecord({ ...PATH, branch: hashesUpTo(STATE_DEPTH) }),
 }
 const CREDENTIAL: ssz.SszFields<CredentialProof> = {
-  counting: ssz.optional(
-    ssz.container({
-      entry: ssz.container(ENTRY),
-      place: ssz.UINT32,
-      rollBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
-      ballotId: ssz.BYTES32,
-      countingBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
-    }),
-  ),
-  notOnRoll: ssz.optional(ssz.container({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR })),
+  counting: optionalRecord({
+    entry: ssz.container(ENTRY),
+    place: ssz.UINT32,
+    rollBranch: hashesUpTo(limits.ROLL_DEPTH + 1),
+    ballotId: ssz.BYTES32,
+    countingBranch: hashesUpTo(limits.ROLL_DEPTH + 1),
+  }),
+  notOnRoll: optionalRecord({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR }),
 }
 
-const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
-  ssz.container({
-    record: ssz.optional(
-      ssz.container({
-        record: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
-        index: ssz.UINT32,
-        branch: createHashListSchema(RECORD_BRANCH_LENGTH),
-      }),
-    ),
-    ceremony: ssz.optional(ssz.bytesUpTo(limits.MAX_CEREMONY_BYTES)),
-    absence: OUTLINED.absence,
+const elections: ssz.SszCodec<ElectionProof> = recordCodec(limits.MAX_ELECTION_PROOF_BYTES, {
+  record: optionalRecord({
+    record: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
+    index: ssz.UINT32,
+    branch: hashesUpTo(RECORD_BRANCH_LENGTH),
   }),
-  limits.MAX_ELECTION_PROOF_BYTES,
-)
-const summaries: ssz.SszCodec<SummaryProof> = ssz.codecOf(
-  ssz.container(OUTLINED),
-  limits.MAX_SMALL_PROOF_BYTES,
-)
-const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
-  ssz.container({
-    ...OUTLINED,
-    onBoard: ssz.optional(
-      ssz.container({
-        ballotId: ssz.BYTES32,
-        position: ssz.UINT32,
-        branch: createHashListSchema(limits.BOARD_DEPTH + 1),
-      }),
-    ),
-    notOnBoard: ssz.optional(ssz.container(PATH)),
-    ...CREDENTIAL,
+  ceremony: ssz.optional(ssz.bytesUpTo(limits.MAX_CEREMONY_BYTES)),
+  absence: OUTLINED.absence,
+})
+const summaries: ssz.SszCodec<SummaryProof> = recordCodec(limits.MAX_SMALL_PROOF_BYTES, OUTLINED)
+const ballots: ssz.SszCodec<BallotProof> = recordCodec(limits.MAX_SMALL_PROOF_BYTES, {
+  ...OUTLINED,
+  onBoard: optionalRecord({
+    ballotId: ssz.BYTES32,
+    position: ssz.UINT32,
+    branch: hashesUpTo(limits.BOARD_DEPTH + 1),
   }),
-  limits.MAX_SMALL_PROOF_BYTES,
-)
-const voters: ssz.SszCodec<VotersProof> = ssz.codecOf(
-  ssz.container({ ...OUTLINED, voters: ssz.listOf(ssz.container(CREDENTIAL), limits.MAX_PROVED_VOTERS) }),
-  limits.MAX_VOTERS_PROOF_BYTES,
-)
-const growths: ssz.SszCodec<BoardGrowthProof> = ssz.codecOf(
-  ssz.container({
-    ...OUTLINED,
-    growth: ssz.optional(
-      ssz.container({ ballotId: ssz.BYTES32, branch: createHashListSchema(limits.BOARD_DEPTH + 1) }),
-    ),
-  }),
-  limits.MAX_SMALL_PROOF_BYTES,
-)
-const validators: ssz.SszCodec<ValidatorsProof> = ssz.codecOf(
-  ssz.container({
-    keys: createHashListSchema(limits.MAX_VALIDATORS),
-    convictions: ssz.bytesUpTo(limits.MAX_SMALL_PROOF_BYTES),
-    branch: createHashListSchema(STATE_DEPTH),
-  }),
-  limits.MAX_SMALL_PROOF_BYTES,
-)
-const governances: ssz.SszCodec<GovernanceProof> = ssz.codecOf(
-  ssz.container({
-    keys: createHashListSchema(limits.MAX_VALIDATORS),
-    governance: ssz.bytesUpTo(limits.MAX_GOVERNANCE_BYTES),
-    amendments: ssz.bytesUpTo(limits.MAX_AMENDMENTS_BYTES),
-    branch: createHashListSchema(STATE_DEPTH - 1),
-  }),
-  limits.MAX_GOVERNANCE_PROOF_BYTES,
-)
+  notOnBoard: optionalRecord(PATH),
+  ...CREDENTIAL,
+})
+const voters: ssz.SszCodec<VotersProof> = recordCodec(limits.MAX_VOTERS_PROOF_BYTES, {
+  ...OUTLINED,
+  voters: recordsUpTo(limits.MAX_PROVED_VOTERS, CREDENTIAL),
+})
+const growths: ssz.SszCodec<BoardGrowthProof> = recordCodec(limits.MAX_SMALL_PROOF_BYTES, {
+  ...OUTLINED,
+  growth: optionalRecord({ ballotId: ssz.BYTES32, branch: hashesUpTo(limits.BOARD_DEPTH + 1) }),
+})
+const validators: ssz.SszCodec<ValidatorsProof> = recordCodec(limits.MAX_SMALL_PROOF_BYTES, {
+  keys: hashesUpTo(limits.MAX_VALIDATORS),
+  convictions: ssz.bytesUpTo(limits.MAX_SMALL_PROOF_BYTES),
+  branch: hashesUpTo(STATE_DEPTH),
+})
+const governances: ssz.SszCodec<GovernanceProof> = recordCodec(limits.MAX_GOVERNANCE_PROOF_BYTES, {
+  keys: hashesUpTo(limits.MAX_VALIDATORS),
+  governance: ssz.bytesUpTo(limits.MAX_GOVERNANCE_BYTES),
+  amendments: ssz.bytesUpTo(limits.MAX_AMENDMENTS_BYTES),
+  branch: hashesUpTo(STATE_DEPTH - 1),
+})
 
 export const encodeElectionProof: ssz.SszEncode<ElectionProof> = elections.encode
 export const decodeElectionProof: ssz.SszDecode<ElectionProof> = elections.decode
@@ -127,33 +97,24 @@ export const decodeValidatorsProof: ssz.SszDecode<ValidatorsProof> = validators.
 export const encodeGovernanceProof: ssz.SszEncode<GovernanceProof> = governances.encode
 export const decodeGovernanceProof: ssz.SszDecode<GovernanceProof> = governances.decode
 
-const ranges: ssz.SszCodec<RecordRangeProof> = ssz.codecOf(
-  ssz.container({
-    updates: ssz.listOf(
-      ssz.container({
-        index: ssz.UINT32,
-        isTurnout: ssz.BOOLEAN,
-        bytes: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
-      }),
-      RANGE_RECORDS,
-    ),
-    end: ssz.UINT32,
-    first: createHashListSchema(RECORD_BRANCH_LENGTH),
-    last: createHashListSchema(RECORD_BRANCH_LENGTH),
-    absence: OUTLINED.absence,
+const ranges: ssz.SszCodec<RecordRangeProof> = recordCodec(limits.MAX_ELECTION_PROOF_BYTES, {
+  updates: recordsUpTo(RANGE_RECORDS, {
+    index: ssz.UINT32,
+    isTurnout: ssz.BOOLEAN,
+    bytes: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
   }),
-  limits.MAX_ELECTION_PROOF_BYTES,
-)
+  end: ssz.UINT32,
+  first: hashesUpTo(RECORD_BRANCH_LENGTH),
+  last: hashesUpTo(RECORD_BRANCH_LENGTH),
+  absence: OUTLINED.absence,
+})
 export const encodeRecordRangeProof: ssz.SszEncode<RecordRangeProof> = ranges.encode
 export const decodeRecordRangeProof: ssz.SszDecode<RecordRangeProof> = ranges.decode
 
-const inclusions: ssz.SszCodec<TransactionProof> = ssz.codecOf(
-  ssz.container({
-    transaction: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES),
-    index: ssz.UINT32,
-    branch: createHashListSchema(LIST_DEPTH + 1),
-  }),
-  limits.MAX_BLOCK_BYTES,
-)
+const inclusions: ssz.SszCodec<TransactionProof> = recordCodec(limits.MAX_BLOCK_BYTES, {
+  transaction: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES),
+  index: ssz.UINT32,
+  branch: hashesUpTo(LIST_DEPTH + 1),
+})
 export const encodeTransactionProof: ssz.SszEncode<TransactionProof> = inclusions.encode
 export const decodeTransactionProof: ssz.SszDecode<TransactionProof> = inclusions.decode

@@ -5,6 +5,7 @@
 import { memoize } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
+import { optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'
 import type { Ceremony, CeremonyFaultKind, CeremonyStep } from '../types.ts'
 
 /** The steps in order. The index of a step is its number in the encoding. */
@@ -22,46 +23,32 @@ const FAULT_KINDS: readonly CeremonyFaultKind[] = [
   'late-key',
 ]
 
-const ceremonies: ssz.SszCodec<Ceremony> = ssz.codecOf(
-  ssz.container({
-    attempt: ssz.UINT16,
-    step: ssz.oneOf('step', STEPS),
-    deadline: ssz.UINT64,
-    members: ssz.listOf(
-      ssz.container({
-        place: ssz.UINT16,
-        certificate: ssz.optional(ssz.bytesUpTo(limits.CERTIFICATE_BYTES)),
-        commitment: ssz.optional(ssz.BYTES32),
-        dealing: ssz.optional(
-          ssz.container({
-            polynomial: ssz.bytesUpTo(limits.MAX_POLYNOMIAL_BYTES),
-            sharesRoot: ssz.BYTES32,
-            transaction: ssz.BYTES32,
-          }),
-        ),
-        key: ssz.optional(ssz.bytesUpTo(limits.MEMBER_KEY_BYTES)),
-      }),
-      limits.MAX_TRUSTEES,
-    ),
-    faults: ssz.listOf(
-      ssz.container({
-        place: ssz.UINT16,
-        attempt: ssz.UINT16,
-        kind: ssz.oneOf('kind of fault', FAULT_KINDS),
-        other: ssz.optional(ssz.UINT16),
-      }),
-      limits.MAX_TRUSTEES,
-    ),
-    mandatory: ssz.listOf(
-      ssz.container({
-        commitment: ssz.optional(ssz.BYTES32),
-        key: ssz.optional(ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES)),
-      }),
-      limits.MAX_TRUSTEES,
-    ),
+const ceremonies: ssz.SszCodec<Ceremony> = recordCodec(limits.MAX_CEREMONY_BYTES, {
+  attempt: ssz.UINT16,
+  step: ssz.oneOf('step', STEPS),
+  deadline: ssz.UINT64,
+  members: recordsUpTo(limits.MAX_TRUSTEES, {
+    place: ssz.UINT16,
+    certificate: ssz.optional(ssz.bytesUpTo(limits.CERTIFICATE_BYTES)),
+    commitment: ssz.optional(ssz.BYTES32),
+    dealing: optionalRecord({
+      polynomial: ssz.bytesUpTo(limits.MAX_POLYNOMIAL_BYTES),
+      sharesRoot: ssz.BYTES32,
+      transaction: ssz.BYTES32,
+    }),
+    key: ssz.optional(ssz.bytesUpTo(limits.MEMBER_KEY_BYTES)),
   }),
-  limits.MAX_CEREMONY_BYTES,
-)
+  faults: recordsUpTo(limits.MAX_TRUSTEES, {
+    place: ssz.UINT16,
+    attempt: ssz.UINT16,
+    kind: ssz.oneOf('kind of fault', FAULT_KINDS),
+    other: ssz.optional(ssz.UINT16),
+  }),
+  mandatory: recordsUpTo(limits.MAX_TRUSTEES, {
+    commitment: ssz.optional(ssz.BYTES32),
+    key: ssz.optional(ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES)),
+  }),
+})
 
 export const encodeCeremony: ssz.SszEncode<Ceremony> = ceremonies.encode
 

@@ -4,6 +4,7 @@ import * as ssz from '../../base/ssz/index.ts'
 import { MAX_SPARES } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { MAX_REGISTRARS, MAX_UUID_LENGTH } from '../limits.ts'
+import { hashesUpTo, optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'
 import type * as types from '../types/changes.ts'
 import type { Act } from '../types/requests.ts'
 
@@ -12,7 +13,7 @@ const MAX_CHANGE_BYTES = 65
 
 const createPlanChangeBodyCodec = <T extends object>(
   fields: ssz.SszFields<Omit<T, 'kind'>>,
-): ssz.SszCodec<object> => ssz.codecOf(ssz.container<object>(fields), MAX_CHANGE_BYTES - 1)
+): ssz.SszCodec<object> => recordCodec<object>(MAX_CHANGE_BYTES - 1, fields)
 export const WITHDRAWAL_FIELDS: ssz.SszFields<Omit<types.Withdrawal, 'kind'>> = {
   question: ssz.UINT16,
   answer: ssz.UINT16,
@@ -94,13 +95,10 @@ export const CHANGES: ssz.SszSchema<types.Changes> = ssz.constant({
     MAX_REGISTRARS * (limits.MAX_PENDING_REQUESTS + limits.MAX_OTHER_REQUESTS),
   ),
   acts: ssz.listOf(ssz.UINT32, MAX_REGISTRARS),
-  signedSpares: ssz.listOf(ssz.BYTES32, MAX_REGISTRARS),
+  signedSpares: hashesUpTo(MAX_REGISTRARS),
   unusedSpares: SPARES,
   leftOut: ssz.UINT32,
-  standstills: ssz.listOf(
-    ssz.container<types.Standstill>({ from: ssz.UINT64, to: ssz.UINT64 }),
-    limits.MAX_STANDSTILLS,
-  ),
+  standstills: recordsUpTo<types.Standstill>(limits.MAX_STANDSTILLS, { from: ssz.UINT64, to: ssz.UINT64 }),
   unlistedStandstills: ssz.UINT32,
 })
 
@@ -116,7 +114,7 @@ export const COURSE: ssz.SszSchema<types.Course> = ssz.container({
   closesAt: TIME,
   reopenUntil: TIME,
   heldUntil: TIME,
-  eligible: ssz.optional(ssz.container({ voters: ssz.UINT32, totalWeight: ssz.BIG_UINT64 })),
+  eligible: optionalRecord({ voters: ssz.UINT32, totalWeight: ssz.BIG_UINT64 }),
   cancelledAt: TIME,
   successor: ssz.optional(ssz.textUpTo(MAX_UUID_LENGTH)),
 })

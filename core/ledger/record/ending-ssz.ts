@@ -8,6 +8,7 @@ import {
   listCausePlaceholders,
   truncateReason,
 } from '../reasons.ts'
+import { optionalRecord, recordsUpTo } from '../schemas.ts'
 import type {
   CountAwaits,
   Declaration,
@@ -81,11 +82,11 @@ export const ENDING: ssz.SszSchema<Ending> = ssz.constant({
   revision: ssz.UINT32,
   awaits: ssz.optional(ssz.oneOf('reason to wait', AWAITED)),
   calmAt: ssz.optional(ssz.UINT64),
-  release: ssz.optional(ssz.container<MadeAct>(AGREED)),
-  count: ssz.optional(ssz.container({ begunAt: ssz.UINT64, failsAt: ssz.UINT64 })),
+  release: optionalRecord<MadeAct>(AGREED),
+  count: optionalRecord({ begunAt: ssz.UINT64, failsAt: ssz.UINT64 }),
   unfinishedStrikes: ssz.optional(ssz.UINT32),
-  totals: ssz.optional(ssz.container<MadeAct>(AGREED)),
-  declaration: ssz.optional(ssz.container<Declaration>({ ...AGREED, lots: LOTS, reason: CHANGE_REASON })),
+  totals: optionalRecord<MadeAct>(AGREED),
+  declaration: optionalRecord<Declaration>({ ...AGREED, lots: LOTS, reason: CHANGE_REASON }),
   failedIn: ssz.optional(ssz.oneOf('phase of a failed count', ['open', 'sorting', 'decrypting'] as const)),
   cause: ssz.optional(CAUSE),
   withdrawals: ssz.optional(ssz.listOf(WITHDRAWAL, MAX_WITHDRAWALS)),
@@ -95,13 +96,13 @@ export const RECONCILIATION: ssz.SszSchema<Reconciliation> = ssz.constant({
   struckWeight: ssz.BIG_UINT64,
   hasNoDeadline: FLAG,
   isAccepted: FLAG,
-  sealed: ssz.optional(ssz.container({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 })),
+  sealed: optionalRecord({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 }),
 })
 
-export const UNSTRIKES: ssz.SszSchema<readonly MadeUnstrike[]> = ssz.listOf(
-  ssz.container<MadeUnstrike>({ id: ssz.BYTES32, ...AGREED }),
-  MAX_UNSTRIKES,
-)
+export const UNSTRIKES: ssz.SszSchema<readonly MadeUnstrike[]> = recordsUpTo<MadeUnstrike>(MAX_UNSTRIKES, {
+  id: ssz.BYTES32,
+  ...AGREED,
+})
 
 type Ended = Pick<ElectionRecord, 'ending' | 'reason'>
 

@@ -10,6 +10,7 @@ import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import type { ReturnKey } from '../../election/return-codes/index.ts'
 import * as limits from '../limits.ts'
+import { hashesUpTo, optionalRecord, recordsUpTo } from '../schemas.ts'
 import type {
   ElectionDraft,
   ElectionRecord,
@@ -32,10 +33,10 @@ import { REQUESTS } from './requests-ssz.ts'
 import { REVIEW } from './review-ssz.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
-const PARTIES: ssz.SszSchema<readonly Party[]> = ssz.listOf(
-  ssz.container<Party>({ name: ssz.textUpTo(limits.MAX_NAME_BYTES), publicKey: ssz.BYTES32 }),
-  limits.MAX_TRUSTEES,
-)
+const PARTIES: ssz.SszSchema<readonly Party[]> = recordsUpTo<Party>(limits.MAX_TRUSTEES, {
+  name: ssz.textUpTo(limits.MAX_NAME_BYTES),
+  publicKey: ssz.BYTES32,
+})
 
 /** The fields of a draft. Encode only drafts that `checkDraft` has accepted. */
 export const DRAFT_FIELDS: ssz.SszFields<ElectionDraft> = {
@@ -45,7 +46,7 @@ export const DRAFT_FIELDS: ssz.SszFields<ElectionDraft> = {
   questions: QUESTIONS,
   administratorName: ssz.optional(TEXT),
   credentialAuthorityName: ssz.optional(TEXT),
-  registrars: ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS),
+  registrars: hashesUpTo(limits.MAX_REGISTRARS),
   registrarThreshold: ssz.UINT16,
   mandatoryTrustees: PARTIES,
   trustees: PARTIES,
@@ -64,7 +65,7 @@ export const PAPER_TOTALS: ssz.SszSchema<PaperTotals> = ssz.container<Omit<Paper
 
 /** Each phase is encoded as its index, so never reorder this list. */
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
-const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
+const SIGNERS = hashesUpTo(limits.MAX_REGISTRARS)
 const BY_REGISTRAR = ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS)
 
 const FIELDS: ssz.SszFields<Omit<AnnexedRecord, LaterField>> = {
@@ -72,32 +73,27 @@ const FIELDS: ssz.SszFields<Omit<AnnexedRecord, LaterField>> = {
   administrator: ssz.BYTES32,
   phase: ssz.oneOf('phase', PHASES),
   ceremonyRoot: ssz.BYTES32,
-  rolls: ssz.listOf(
-    ssz.container({
-      registrar: ssz.BYTES32,
-      hash: ssz.BYTES32,
-      isWeighted: ssz.BOOLEAN,
-      chunks: ssz.UINT16,
-      received: ssz.UINT16,
-      chunksRoot: ssz.BYTES32,
-      signers: SIGNERS,
-    }),
-    limits.MAX_REGISTRARS,
-  ),
-  roll: ssz.optional(
-    ssz.container({
-      registrar: ssz.BYTES32,
-      hash: ssz.BYTES32,
-      root: ssz.BYTES32,
-      isWeighted: ssz.BOOLEAN,
-      voters: ssz.UINT32,
-      totalWeight: ssz.BIG_UINT64,
-      signers: SIGNERS,
-    }),
-  ),
+  rolls: recordsUpTo(limits.MAX_REGISTRARS, {
+    registrar: ssz.BYTES32,
+    hash: ssz.BYTES32,
+    isWeighted: ssz.BOOLEAN,
+    chunks: ssz.UINT16,
+    received: ssz.UINT16,
+    chunksRoot: ssz.BYTES32,
+    signers: SIGNERS,
+  }),
+  roll: optionalRecord({
+    registrar: ssz.BYTES32,
+    hash: ssz.BYTES32,
+    root: ssz.BYTES32,
+    isWeighted: ssz.BOOLEAN,
+    voters: ssz.UINT32,
+    totalWeight: ssz.BIG_UINT64,
+    signers: SIGNERS,
+  }),
   electionKey: ssz.optional(ssz.BYTES32),
   electionHash: ssz.optional(ssz.BYTES32),
-  board: ssz.optional(ssz.container({ hash: ssz.BYTES32, height: ssz.UINT32 })),
+  board: optionalRecord({ hash: ssz.BYTES32, height: ssz.UINT32 }),
   ballotsRoot: ssz.BYTES32,
   ballots: ssz.UINT32,
   idsRoot: ssz.BYTES32,
@@ -105,10 +101,10 @@ const FIELDS: ssz.SszFields<Omit<AnnexedRecord, LaterField>> = {
   voted: ssz.UINT32,
   votedWeight: ssz.BIG_UINT64,
   tally: ssz.optional(ssz.bytesUpTo(limits.MAX_TALLY_BYTES)),
-  decryptions: ssz.listOf(
-    ssz.container({ owner: ssz.UINT16, decryption: ssz.bytesUpTo(limits.MAX_DECRYPTION_BYTES) }),
-    limits.MAX_TRUSTEES,
-  ),
+  decryptions: recordsUpTo(limits.MAX_TRUSTEES, {
+    owner: ssz.UINT16,
+    decryption: ssz.bytesUpTo(limits.MAX_DECRYPTION_BYTES),
+  }),
   result: ssz.optional(COUNTS),
   reason: ssz.optional(ssz.textUpTo(limits.MAX_REASON_BYTES)),
 }
@@ -120,10 +116,11 @@ const PAPER: ssz.SszSchema<Paper> = ssz.container({
   struck: ssz.UINT32,
   withdrawn: ssz.UINT32,
   leftOut: ssz.UINT32,
-  totals: ssz.listOf(
-    ssz.container({ registrar: ssz.UINT16, number: ssz.UINT32, totals: PAPER_TOTALS }),
-    limits.MAX_REGISTRARS,
-  ),
+  totals: recordsUpTo(limits.MAX_REGISTRARS, {
+    registrar: ssz.UINT16,
+    number: ssz.UINT32,
+    totals: PAPER_TOTALS,
+  }),
 })
 
 /** Each kind of fault is encoded as its index, so never reorder this list. */
@@ -132,18 +129,22 @@ const MIXING: ssz.SszSchema<Mixing> = ssz.container({
   numbersRoot: ssz.BYTES32,
   turn: ssz.UINT16,
   deadline: ssz.UINT64,
-  shuffles: ssz.listOf(
-    ssz.container({ owner: ssz.UINT16, hash: ssz.BYTES32, signature: ssz.fixedBytes(SIGNATURE_BYTES) }),
-    limits.MAX_TRUSTEES,
-  ),
-  faults: ssz.listOf(
-    ssz.container({ owner: ssz.UINT16, kind: ssz.oneOf('kind of fault', MIXING_FAULTS), times: ssz.UINT32 }),
-    MIXING_FAULTS.length * limits.MAX_TRUSTEES,
-  ),
-  publications: ssz.listOf(
-    ssz.container({ owner: ssz.UINT16, hash: ssz.BYTES32, parts: ssz.UINT16, digest: ssz.BYTES32 }),
-    limits.MAX_TRUSTEES,
-  ),
+  shuffles: recordsUpTo(limits.MAX_TRUSTEES, {
+    owner: ssz.UINT16,
+    hash: ssz.BYTES32,
+    signature: ssz.fixedBytes(SIGNATURE_BYTES),
+  }),
+  faults: recordsUpTo(MIXING_FAULTS.length * limits.MAX_TRUSTEES, {
+    owner: ssz.UINT16,
+    kind: ssz.oneOf('kind of fault', MIXING_FAULTS),
+    times: ssz.UINT32,
+  }),
+  publications: recordsUpTo(limits.MAX_TRUSTEES, {
+    owner: ssz.UINT16,
+    hash: ssz.BYTES32,
+    parts: ssz.UINT16,
+    digest: ssz.BYTES32,
+  }),
   votes: ssz.optional(ssz.bytesUpTo(limits.MAX_VOTES_BYTES)),
 })
 
@@ -155,26 +156,20 @@ const TICKETS: ssz.SszSchema<Tickets> = ssz.container({
   absent: ssz.UINT32,
   opened: ssz.UINT32,
   batches: ssz.UINT32,
-  open: ssz.listOf(
-    ssz.container<TicketBatch>({
-      number: ssz.UINT32,
-      exchange: ssz.UINT32,
-      tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
-      ballots: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
-      lists: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS * limits.MAX_REGISTRARS),
-      strikers: ssz.UINT32,
-      ciphertexts: ssz.bytesUpTo(64 * limits.MAX_BATCH_TICKETS),
-      shuffles: ssz.listOf(
-        ssz.container({ owner: ssz.UINT16, transaction: ssz.BYTES32 }),
-        limits.MAX_TRUSTEES,
-      ),
-      decryptions: ssz.listOf(
-        ssz.container({ owner: ssz.UINT16, factors: ssz.bytesUpTo(32 * limits.MAX_BATCH_TICKETS) }),
-        limits.MAX_TRUSTEES,
-      ),
+  open: recordsUpTo<TicketBatch>(limits.MAX_OPEN_BATCHES, {
+    number: ssz.UINT32,
+    exchange: ssz.UINT32,
+    tickets: hashesUpTo(limits.MAX_BATCH_TICKETS),
+    ballots: hashesUpTo(limits.MAX_BATCH_TICKETS),
+    lists: hashesUpTo(limits.MAX_BATCH_TICKETS * limits.MAX_REGISTRARS),
+    strikers: ssz.UINT32,
+    ciphertexts: ssz.bytesUpTo(64 * limits.MAX_BATCH_TICKETS),
+    shuffles: recordsUpTo(limits.MAX_TRUSTEES, { owner: ssz.UINT16, transaction: ssz.BYTES32 }),
+    decryptions: recordsUpTo(limits.MAX_TRUSTEES, {
+      owner: ssz.UINT16,
+      factors: ssz.bytesUpTo(32 * limits.MAX_BATCH_TICKETS),
     }),
-    limits.MAX_OPEN_BATCHES,
-  ),
+  }),
 })
 
 export const FACTOR_PROOF: ssz.SszSchema<Uint8Array> = ssz.fixedBytes(FACTOR_PROOF_BYTES)
@@ -183,11 +178,11 @@ const SAFEGUARDS: ssz.SszSchema<Safeguards> = ssz.container({
   rollSteps: BY_REGISTRAR,
   signatureSteps: BY_REGISTRAR,
   mixingSteps: ssz.listOf(ssz.UINT32, limits.MAX_TRUSTEES),
-  shuffleSteps: ssz.listOf(ssz.container({ owner: ssz.UINT16, step: ssz.UINT32 }), limits.MAX_TRUSTEES),
-  factorProofs: ssz.listOf(ssz.container({ owner: ssz.UINT16, proof: FACTOR_PROOF }), limits.MAX_TRUSTEES),
+  shuffleSteps: recordsUpTo(limits.MAX_TRUSTEES, { owner: ssz.UINT16, step: ssz.UINT32 }),
+  factorProofs: recordsUpTo(limits.MAX_TRUSTEES, { owner: ssz.UINT16, proof: FACTOR_PROOF }),
   minute: ssz.UINT64,
   minuteFrom: ssz.UINT32,
-  agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
+  agreement: optionalRecord({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR }),
 })
 
 const SCALAR: ssz.SszSchema<bigint> = ssz.converted(
@@ -196,7 +191,7 @@ const SCALAR: ssz.SszSchema<bigint> = ssz.converted(
   bigEndian,
 )
 export const RETURN_KEY: ssz.SszSchema<ReturnKey> = ssz.constant<ReturnKey>({
-  coefficients: ssz.listOf(ssz.BYTES32, limits.MAX_TRUSTEES),
+  coefficients: hashesUpTo(limits.MAX_TRUSTEES),
   ephemeral: ssz.BYTES32,
   shares: ssz.listOf(SCALAR, limits.MAX_TRUSTEES),
 })
@@ -217,27 +212,27 @@ export const RECORD_FIELDS: ssz.SszFields<AnnexedRecord> = {
   reconciliation: ssz.optional(RECONCILIATION),
   unstrikes: ssz.optional(UNSTRIKES),
 }
+
+const FIRST_FIELDS: number = Object.keys(FIELDS).length
 /**
  * Optional fields that later releases added. Absent fields at the end of this list are not encoded, so
  * records from older releases keep their bytes.
  */
-const LATER_FIELDS = [
-  'paper',
-  'mixing',
-  'tickets',
-  'safeguards',
-  'annex',
-  'course',
-  'changes',
-  'review',
-  'returnKey',
-  'ending',
-  'requests',
-  'reconciliation',
-  'unstrikes',
-] as const
-type LaterField = (typeof LATER_FIELDS)[number]
-const FIRST_FIELDS: number = Object.keys(FIELDS).length
+const LATER_FIELDS = Object.keys(RECORD_FIELDS).slice(FIRST_FIELDS) as readonly LaterField[]
+type LaterField =
+  | 'paper'
+  | 'mixing'
+  | 'tickets'
+  | 'safeguards'
+  | 'annex'
+  | 'course'
+  | 'changes'
+  | 'review'
+  | 'returnKey'
+  | 'ending'
+  | 'requests'
+  | 'reconciliation'
+  | 'unstrikes'
 
 /** Counts the fields in a record's encoding. */
 export function countEncodedRecordFields(record: Pick<AnnexedRecord, LaterField>): number {

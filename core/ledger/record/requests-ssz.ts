@@ -3,6 +3,7 @@ import { concat, equalBytes, memoize, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
+import { hashesUpTo, recordCodec, recordsUpTo } from '../schemas.ts'
 import type { PlanChange } from '../types/changes.ts'
 import type * as types from '../types/requests.ts'
 import { CHANGE_REASON, decodePlanChange, encodePlanChange, isPlanChange, REGISTRARS } from './changes-ssz.ts'
@@ -14,10 +15,10 @@ const FIRST_NUMBER = 32
 /** The first byte of a declaration with `acceptsDifference`. */
 const ACCEPTING_NUMBER = 64
 
-export const LOTS: ssz.SszSchema<readonly types.Lot[]> = ssz.listOf(
-  ssz.container<types.Lot>({ question: ssz.UINT16, order: ssz.listOf(ssz.UINT16, limits.MAX_ANSWERS) }),
-  limits.MAX_QUESTIONS,
-)
+export const LOTS: ssz.SszSchema<readonly types.Lot[]> = recordsUpTo<types.Lot>(limits.MAX_QUESTIONS, {
+  question: ssz.UINT16,
+  order: ssz.listOf(ssz.UINT16, limits.MAX_ANSWERS),
+})
 const SEAT_CHANGE: ssz.SszFields<Omit<types.SuccessionAct, 'kind'>> = {
   office: ssz.oneOf('office', ['administrator', 'registrar', 'trustee'] as const, 1),
   leaving: ssz.BYTES32,
@@ -25,8 +26,8 @@ const SEAT_CHANGE: ssz.SszFields<Omit<types.SuccessionAct, 'kind'>> = {
 }
 
 const createActBodyCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
-  ssz.codecOf(ssz.container<object>(fields), limits.MAX_TRANSACTION_BYTES)
-const VOTERS = ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES)
+  recordCodec<object>(limits.MAX_TRANSACTION_BYTES, fields)
+const VOTERS = hashesUpTo(limits.MAX_STRIKES)
 const STRIKE = createActBodyCodec<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
 
 type OtherKind = Exclude<types.Act, PlanChange>['kind']
@@ -101,10 +102,10 @@ const WHOLE_ACT = ssz.converted<types.WholeAct, types.Act>(
 )
 
 export const WHOLE_REQUEST: ssz.SszSchema<types.Request> = ssz.container({
-  parts: ssz.listOf(
-    ssz.container<types.RequestPart>({ uuid: ssz.textUpTo(limits.MAX_UUID_LENGTH), act: ACT }),
-    limits.MAX_REQUEST_PARTS,
-  ),
+  parts: recordsUpTo<types.RequestPart>(limits.MAX_REQUEST_PARTS, {
+    uuid: ssz.textUpTo(limits.MAX_UUID_LENGTH),
+    act: ACT,
+  }),
   reason: CHANGE_REASON,
   expiresAt: ssz.SAFE_UINT64,
 })
@@ -129,19 +130,16 @@ export const REQUESTS: ssz.SszSchema<types.Requests> = ssz.constant({
     }),
     limits.MAX_LISTED_REQUESTS,
   ),
-  spent: ssz.listOf(ssz.container({ id: ssz.BYTES32, expiresAt: ssz.UINT64 }), limits.MAX_LISTED_REQUESTS),
-  strikes: ssz.listOf(
-    ssz.container({ lapsesAt: ssz.UINT64, voters: ssz.UINT32 }),
-    2 + limits.MAX_REQUEST_MS / limits.STRIKE_LAPSE_STEP_MS,
-  ),
+  spent: recordsUpTo(limits.MAX_LISTED_REQUESTS, { id: ssz.BYTES32, expiresAt: ssz.UINT64 }),
+  strikes: recordsUpTo(2 + limits.MAX_REQUEST_MS / limits.STRIKE_LAPSE_STEP_MS, {
+    lapsesAt: ssz.UINT64,
+    voters: ssz.UINT32,
+  }),
   strikeSteps: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
-  successions: ssz.listOf(
-    ssz.container<types.Succession>({
-      ...SEAT_CHANGE,
-      name: ssz.textUpTo(limits.MAX_NAME_BYTES),
-      time: ssz.UINT64,
-      signers: REGISTRARS,
-    }),
-    limits.MAX_SUCCESSIONS,
-  ),
+  successions: recordsUpTo<types.Succession>(limits.MAX_SUCCESSIONS, {
+    ...SEAT_CHANGE,
+    name: ssz.textUpTo(limits.MAX_NAME_BYTES),
+    time: ssz.UINT64,
+    signers: REGISTRARS,
+  }),
 })

@@ -9,6 +9,7 @@ import {
   MAX_VOTES_PIECES,
   MAX_WORK_PIECES,
 } from '../limits.ts'
+import { hashesUpTo, optionalRecord, recordsUpTo } from '../schemas.ts'
 import type { Review, ReviewedWork, WorkOutcome } from '../types/mixing.ts'
 import { COUNTS } from './paper-details.ts'
 
@@ -16,7 +17,7 @@ export const OUTCOME: ssz.SszSchema<WorkOutcome> = ssz.container({
   hash: ssz.BYTES32,
   length: ssz.UINT64,
   counts: COUNTS,
-  pieces: ssz.listOf(ssz.BYTES32, MAX_VOTES_PIECES),
+  pieces: hashesUpTo(MAX_VOTES_PIECES),
 })
 
 /** Each kind is encoded as its index, so never reorder this list. */
@@ -26,15 +27,13 @@ export const WORK: ssz.SszSchema<ReviewedWork> = ssz.constant<ReviewedWork>({
   kind: ssz.oneOf('kind of work', KINDS),
   owner: ssz.UINT16,
   step: ssz.UINT32,
-  pieces: ssz.listOf(ssz.BYTES32, MAX_WORK_PIECES),
+  pieces: hashesUpTo(MAX_WORK_PIECES),
   missing: ssz.listOf(ssz.UINT16, MAX_WORK_PIECES),
-  announced: ssz.optional(
-    ssz.container<NonNullable<ReviewedWork['announced']>>({
-      hash: ssz.BYTES32,
-      signature: ssz.fixedBytes(SIGNATURE_BYTES),
-      factorProof: ssz.optional(ssz.fixedBytes(FACTOR_PROOF_BYTES)),
-    }),
-  ),
+  announced: optionalRecord<NonNullable<ReviewedWork['announced']>>({
+    hash: ssz.BYTES32,
+    signature: ssz.fixedBytes(SIGNATURE_BYTES),
+    factorProof: ssz.optional(ssz.fixedBytes(FACTOR_PROOF_BYTES)),
+  }),
   outcome: ssz.optional(OUTCOME),
 })
 
@@ -42,14 +41,12 @@ export const REVIEW: ssz.SszSchema<Review> = ssz.container<Omit<Review, 'votes'>
   arriving: ssz.listOf(WORK, MAX_TRUSTEES),
   waiting: ssz.listOf(WORK, MAX_TRUSTEES),
   accepted: ssz.listOf(WORK, 2 * MAX_TRUSTEES + 2),
-  findings: ssz.listOf(
-    ssz.container({ validator: ssz.BYTES32, subject: ssz.BYTES32, outcome: ssz.BYTES32 }),
-    MAX_VALIDATORS,
-  ),
-  attempts: ssz.listOf(
-    ssz.container({ owner: ssz.UINT16, times: ssz.UINT16, pausedUntil: ssz.UINT64 }),
-    MAX_TRUSTEES,
-  ),
+  findings: recordsUpTo(MAX_VALIDATORS, {
+    validator: ssz.BYTES32,
+    subject: ssz.BYTES32,
+    outcome: ssz.BYTES32,
+  }),
+  attempts: recordsUpTo(MAX_TRUSTEES, { owner: ssz.UINT16, times: ssz.UINT16, pausedUntil: ssz.UINT64 }),
 })
 
 export const workCodec: ssz.SszCodec<ReviewedWork> = ssz.codecOf(WORK, MAX_TRANSACTION_BYTES)

@@ -5,6 +5,7 @@
 import { assert, copyWith, isSameValue } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_RECORD_BYTES } from '../limits.ts'
+import { recordCodec } from '../schemas.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 import { RECORD_FIELDS } from './record.ts'
@@ -23,9 +24,19 @@ export const turnoutCodec: ssz.SszCodec<Turnout> = /* @__PURE__ */ createTurnout
 
 function createTurnoutCodec(): ssz.SszCodec<Turnout> {
   const { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally } = RECORD_FIELDS
-  const topLevel = { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally }
-  const nested = { minute: ssz.UINT64, minuteFrom: ssz.UINT32, numbersRoot: ssz.BYTES32 }
-  return ssz.codecOf(ssz.container<Turnout>({ ...topLevel, ...nested }), MAX_RECORD_BYTES)
+  return recordCodec<Turnout>(MAX_RECORD_BYTES, {
+    board,
+    ballotsRoot,
+    ballots,
+    idsRoot,
+    countingRoot,
+    voted,
+    votedWeight,
+    tally,
+    minute: ssz.UINT64,
+    minuteFrom: ssz.UINT32,
+    numbersRoot: ssz.BYTES32,
+  })
 }
 
 /** Returns the turnout of an election that has opened. */

@@ -2,6 +2,7 @@
 import { memoize } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_GOVERNANCE_BYTES, MAX_MOTIONS, MAX_VALIDATORS } from '../limits.ts'
+import { optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import { MEASURE, type Measure } from './measure.ts'
 
@@ -38,23 +39,17 @@ export interface Governance {
   readonly motions: readonly OpenMotion[]
 }
 
-const governances: ssz.SszCodec<Governance> = ssz.codecOf(
-  ssz.container({
-    decisions: ssz.UINT32,
-    version: ssz.UINT16,
-    upgrade: ssz.optional(ssz.container({ version: ssz.UINT16, from: ssz.UINT64, decided: ssz.UINT64 })),
-    motions: ssz.listOf(
-      ssz.container({
-        id: ssz.BYTES32,
-        height: ssz.UINT64,
-        measure: MEASURE,
-        approvals: ssz.listOf(ssz.UINT16, MAX_VALIDATORS),
-      }),
-      MAX_MOTIONS,
-    ),
+const governances: ssz.SszCodec<Governance> = recordCodec(MAX_GOVERNANCE_BYTES, {
+  decisions: ssz.UINT32,
+  version: ssz.UINT16,
+  upgrade: optionalRecord({ version: ssz.UINT16, from: ssz.UINT64, decided: ssz.UINT64 }),
+  motions: recordsUpTo(MAX_MOTIONS, {
+    id: ssz.BYTES32,
+    height: ssz.UINT64,
+    measure: MEASURE,
+    approvals: ssz.listOf(ssz.UINT16, MAX_VALIDATORS),
   }),
-  MAX_GOVERNANCE_BYTES,
-)
+})
 
 export const encodeGovernance: ssz.SszEncode<Governance> = governances.encode
 export const decodeGovernance: ssz.SszDecode<Governance> = governances.decode

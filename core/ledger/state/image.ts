@@ -34,6 +34,7 @@
  *   g                                           governance, SSZ; absent until the first motion
  */
 import * as ssz from '../../base/ssz/index.ts'
+import { recordCodec } from '../schemas.ts'
 import type { Change } from '../types.ts'
 
 export interface StoredHead {
@@ -44,16 +45,13 @@ export interface StoredHead {
   elections: number
 }
 
-export const headCodec: ssz.SszCodec<StoredHead> = ssz.codecOf(
-  ssz.container({
-    height: ssz.UINT64,
-    id: ssz.BYTES32,
-    time: ssz.UINT64,
-    stateRoot: ssz.BYTES32,
-    elections: ssz.UINT32,
-  }),
-  84,
-)
+export const headCodec: ssz.SszCodec<StoredHead> = recordCodec(84, {
+  height: ssz.UINT64,
+  id: ssz.BYTES32,
+  time: ssz.UINT64,
+  stateRoot: ssz.BYTES32,
+  elections: ssz.UINT32,
+})
 
 /**
  * Builds a key from the letter for its kind, followed by `parts`. A part is either a number, written as four

@@ -9,6 +9,7 @@ import { concat, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { PARAMETER_NAMES } from '../parameters.ts'
+import { optionalRecord, recordCodec, recordsUpTo } from '../schemas.ts'
 import type { GenesisValidator, Parameters } from '../types.ts'
 
 /**
@@ -56,24 +57,19 @@ const ADDRESSES = ssz.listOf(ssz.textUpTo(limits.MAX_ADDRESS_LENGTH), limits.MAX
 const CHANGE: ssz.SszSchema<OfficeChange> = ssz.container({
   office: ssz.oneOf('office', OFFICES),
   leaving: ssz.optional(ssz.BYTES32),
-  joining: ssz.optional(
-    ssz.container({
-      name: ssz.textUpTo(limits.MAX_NAME_BYTES),
-      publicKey: ssz.BYTES32,
-      addresses: ADDRESSES,
-    }),
-  ),
+  joining: optionalRecord({
+    name: ssz.textUpTo(limits.MAX_NAME_BYTES),
+    publicKey: ssz.BYTES32,
+    addresses: ADDRESSES,
+  }),
 })
 
 /** Parameters are encoded as a list of pairs (index in `PARAMETER_NAMES`, value), ascending by index. */
 const PARAMETERS: ssz.SszSchema<Partial<Parameters>> = ssz.converted(
-  ssz.listOf(
-    ssz.container<{ readonly parameter: number; readonly value: number }>({
-      parameter: ssz.UINT8,
-      value: ssz.UINT32,
-    }),
-    PARAMETER_NAMES.length,
-  ),
+  recordsUpTo<{ readonly parameter: number; readonly value: number }>(PARAMETER_NAMES.length, {
+    parameter: ssz.UINT8,
+    value: ssz.UINT32,
+  }),
   (parameters) =>
     PARAMETER_NAMES.flatMap((name, parameter) => {
       const value = parameters[name]
@@ -95,7 +91,7 @@ const PARAMETERS: ssz.SszSchema<Partial<Parameters>> = ssz.converted(
 
 type Body<K extends Measure['kind']> = Omit<Extract<Measure, { readonly kind: K }>, 'kind' | 'isLatest'>
 const createMeasureBodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
-  ssz.codecOf(ssz.container<T>(fields), limits.MAX_MEASURE_BYTES - 1)
+  recordCodec<T>(limits.MAX_MEASURE_BYTES - 1, fields)
 
 const BODIES: { readonly [K in Measure['kind']]: ssz.SszCodec<Body<K>> } = {
   upgrade: createMeasureBodyCodec({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),

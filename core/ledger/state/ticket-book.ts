@@ -6,6 +6,7 @@ import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
+import { recordCodec, recordsUpTo } from '../schemas.ts'
 import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, withIdInTrie } from '../trees/id-trie.ts'
 import {
   createZeroMerkleList,
@@ -73,7 +74,7 @@ function selectTicketCodecByForm(isLong: boolean): ssz.SszCodec<NamedTicket> {
       ticket: ssz.BYTES32,
       exchange: ssz.UINT32,
       standing: ssz.oneOf('standing of a ticket', STATUSES),
-      by: ssz.listOf(ssz.container({ registrar: ssz.UINT8, list: ssz.BYTES32 }), MAX_REGISTRARS),
+      by: recordsUpTo(MAX_REGISTRARS, { registrar: ssz.UINT8, list: ssz.BYTES32 }),
     }
     const waiting = ssz.container<WaitingStrike>({
       seats: ssz.UINT32,
@@ -82,7 +83,7 @@ function selectTicketCodecByForm(isLong: boolean): ssz.SszCodec<NamedTicket> {
     })
     const maxBytes = 64 + 33 * MAX_REGISTRARS
     codecs = {
-      short: ssz.codecOf(ssz.container<Omit<NamedTicket, 'waiting'>>(fields), maxBytes),
+      short: recordCodec<Omit<NamedTicket, 'waiting'>>(maxBytes, fields),
       long: ssz.codecOf(
         ssz.container<Required<NamedTicket>>({ ...fields, waiting }) as ssz.SszSchema<NamedTicket>,
         maxBytes,

@@ -33,6 +33,7 @@ import { COUNTS, PAPER_DETAILS } from '../record/paper-details.ts'
 import { DRAFT, FACTOR_PROOF, PAPER_TOTALS, RETURN_KEY } from '../record/record.ts'
 import { WHOLE_REQUEST } from '../record/requests-ssz.ts'
 import { OUTCOME } from '../record/review-ssz.ts'
+import { hashesUpTo, recordCodec } from '../schemas.ts'
 import { decodeEquivocation, encodeEquivocation } from '../state/evidence-ssz.ts'
 import { MEASURE } from '../state/measure.ts'
 import { ENTRY_BYTES, packRollEntries, unpackRollEntries } from '../state/roll.ts'
@@ -110,7 +111,7 @@ assert(KIND_BY_NUMBER.size === FORMS.length, 'no two forms begin with the same b
 
 type Body<K extends TransactionKind> = Omit<TransactionOf<K>, 'kind' | 'signature'>
 const createTransactionBodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
-  ssz.codecOf(ssz.container<T>(fields), limits.MAX_TRANSACTION_BYTES - 1 - SIGNATURE_BYTES)
+  recordCodec<T>(limits.MAX_TRANSACTION_BYTES - 1 - SIGNATURE_BYTES, fields)
 
 const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
 /**
@@ -246,21 +247,21 @@ const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.SszCodec<ShortB
   }),
   rollStrike: createTransactionBodyCodec({
     ...OFFICE,
-    credentials: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES),
+    credentials: hashesUpTo(limits.MAX_STRIKES),
   }),
   ticketStrike: createTransactionBodyCodec({
     ...OFFICE,
-    tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+    tickets: hashesUpTo(limits.MAX_BATCH_TICKETS),
   }),
   ticketShuffle: createTransactionBodyCodec({
     ...BATCH,
-    tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+    tickets: hashesUpTo(limits.MAX_BATCH_TICKETS),
     shuffle: ssz.bytesUpTo(limits.MAX_TICKET_SHUFFLE_BYTES),
   }),
   ticketDecryption: createTransactionBodyCodec({
     ...BATCH,
     decryption: ssz.bytesUpTo(limits.MAX_TICKET_DECRYPTION_BYTES),
-    credentials: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+    credentials: hashesUpTo(limits.MAX_BATCH_TICKETS),
   }),
   paperTotals: createTransactionBodyCodec({ ...OFFICE, number: ssz.UINT32, totals: PAPER_TOTALS }),
   partialDecryption: createTransactionBodyCodec(PARTIAL_DECRYPTION),

@@ -18,6 +18,7 @@ import {
 } from '../base/index.ts'
 import { checkedJson, list, object, throwJsonError } from '../base/json/index.ts'
 import { PUBLIC_KEY_BYTES, sha256 } from '../crypto/index.ts'
+import { isIntegerIn } from './checks.ts'
 import * as limits from './limits.ts'
 import { PARAMETER_NAMES } from './parameters.ts'
 import { NEWEST_VERSION, OLDEST_VERSION } from './protocol-version.ts'
@@ -65,7 +66,7 @@ export function isMultiaddrWithPeerId(text: string): boolean {
 }
 
 function parseWholeNumber(value: unknown, where: string, [min, max]: readonly [number, number]): number {
-  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < min || value > max)
+  if (typeof value !== 'number' || !isIntegerIn(value, min, max))
     throwJsonError(where, `must be a whole number from ${min} to ${max}`)
   return value
 }

@@ -15,8 +15,9 @@
  * - Within a week, 2,000 voters who keep voting can use up the room of slowed credentials, which limits
  *   everybody to 20 ballots. 210,000 such voters can use up the room of all further ballots.
  */
-import { assert, equalBytes, isoTime, ok, refuse } from '../../base/index.ts'
+import { assert, equalBytes, isoTime, refuse } from '../../base/index.ts'
 import { type BallotReplacement, MAX_ARCHIVE_BALLOTS, tracker } from '../../election/index.ts'
+import { PASSED } from '../checks.ts'
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
@@ -30,8 +31,6 @@ import { countVoterBallotsThisMinute, isBallotInRateLimitPeriod, MINUTE_MS } fro
 import type { BlockBallots, CheckContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
-
-const PASSED: Checked = ok(undefined)
 
 /**
  * Checks a further ballot of the voter at `rollIndex`. `cast` has the block's earlier ballots, if there is a

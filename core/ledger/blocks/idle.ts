@@ -30,6 +30,8 @@ import {
   listActiveElections,
   nextBlockRulesOf,
   nextBlockVersionContextOf,
+  nextGenesisOf,
+  nextHeightOf,
   sumLiveElectionAgendas,
 } from '../state/state.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -55,7 +57,7 @@ export function restsUntil(state: State): number | undefined {
       return undefined
     until = Math.min(until, computeNextElectionDeadline(election) - times.restMs)
   }
-  return until > head.time + genesisAt(state, head.height + 1).parameters.heartbeatMs ? until : undefined
+  return until > head.time + nextGenesisOf(state).parameters.heartbeatMs ? until : undefined
 }
 
 /**
@@ -64,7 +66,7 @@ export function restsUntil(state: State): number | undefined {
  */
 export function computeHeartbeatMs(state: State): number {
   const { head } = state
-  const { parameters } = genesisAt(state, head.height + 1)
+  const { parameters } = nextGenesisOf(state)
   const times = restTimesOf(state)
   if (times === undefined || !applies('slowHeartbeat', nextBlockVersionContextOf(state)))
     return parameters.heartbeatMs
@@ -85,7 +87,7 @@ export function computeHeartbeatMs(state: State): number {
 export function isGoverning(state: State): boolean {
   const { motions, upgrade } = governance(state)
   const hasPendingAmendment = state.inside.amendments.some(({ measure }) => measure.from > state.head.height)
-  const nextHeight = state.head.height + 1
+  const nextHeight = nextHeightOf(state)
   const hasWaitingMotion = motions.some(
     ({ measure, approvals }) =>
       approvals.length > 1 ||

@@ -13,7 +13,12 @@ import { encodeCompanion, splitDescription } from '../../election/rules/index.ts
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
-import { findFirstOriginalElection, INCOMPLETE_POLL, listElectoratesOfSamePoll } from '../record/group.ts'
+import {
+  findCorrectedElection,
+  findFirstOriginalElection,
+  INCOMPLETE_POLL,
+  listElectoratesOfSamePoll,
+} from '../record/group.ts'
 import { isCancelledAfterCount, statusOf } from '../record/status.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
 import { withElectionCourseFields, withElectionEndingFields } from '../state/update.ts'
@@ -52,20 +57,19 @@ export function findCopyError(copy: WithCompanion, find: FindElection): string |
  * original's place, so a poll or series would not find the new copy.
  */
 export function findCopyOfUnusedCopyError(copy: WithCompanion, find: FindElection): string | undefined {
-  const { corrects } = companionOf(copy)
-  const original = corrects === undefined ? undefined : find(corrects)?.record
+  const original = findCorrectedElection(copy, find)?.record
   if (original === undefined || original.roll !== undefined) return undefined
 
   const earlier = companionOf(original).corrects
   return (
-    earlier && `election ${corrects} is a copy that never had a roll; correct election ${earlier} instead`
+    earlier &&
+    `election ${original.draft.uuid} is a copy that never had a roll; correct election ${earlier} instead`
   )
 }
 
 /** Describes why a draft cannot be the copy of an electorate, from protocol version 6 on. */
 export function findElectorateCopyError(copy: WithCompanion, find: FindElection): string | undefined {
-  const { corrects } = companionOf(copy)
-  const original = corrects === undefined ? undefined : find(corrects)?.record
+  const original = findCorrectedElection(copy, find)?.record
   if (original === undefined) return undefined
 
   const origin = findFirstOriginalElection(original, createRecordFinder(find))
@@ -106,8 +110,7 @@ function encodeQuestionsAndRules(election: WithCompanion): string {
  * them.
  */
 export function makeCopySucceedOriginal(copy: ElectionState, { find, touch }: ApplyContext): ElectionState {
-  const { corrects } = companionOf(copy.record)
-  const original = corrects === undefined ? undefined : find(corrects)
+  const original = findCorrectedElection(copy.record, find)
   if (original === undefined) return copy
 
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.

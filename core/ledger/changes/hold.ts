@@ -9,12 +9,12 @@
  *   hold, those voters would know a part of the result.
  */
 
-import { equalBytes, toHex } from '../../base/index.ts'
-import { MAX_ELECTORATES, MAX_STANDSTILLS } from '../limits.ts'
+import { equalBytes, getOrInsert, toHex } from '../../base/index.ts'
+import { MAX_STANDSTILLS } from '../limits.ts'
 import { draftedAt } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
 import { findFirstOriginalElection } from '../record/group.ts'
-import { electorateUuid } from '../record/poll.ts'
+import { listElectorateUuids } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
@@ -84,14 +84,11 @@ export function createSiblingFinder(find: FindElection): FindSiblings {
     const origin = findFirstOriginalElection(member, createRecordFinder(find))
     const { draft, administrator } = origin
     const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
-    const cached = cache.get(key)
-    if (cached !== undefined) return cached
-
-    const siblings = listSiblingUuids(origin, find)
-      .flatMap((uuid) => find(uuid)?.record ?? [])
-      .filter((other) => equalBytes(other.administrator, administrator))
-    cache.set(key, siblings)
-    return siblings
+    return getOrInsert(cache, key, () =>
+      listSiblingUuids(origin, find)
+        .flatMap((uuid) => find(uuid)?.record ?? [])
+        .filter((other) => equalBytes(other.administrator, administrator)),
+    )
   }
 }
 
@@ -100,11 +97,5 @@ function listSiblingUuids(record: ElectionRecord, find: FindElection): readonly 
   if (member?.series.kind === 'papers') return memberUuids(member.id, member.series)
 
   const poll = pollIdIn(record.draft.uuid)
-  const uuids: string[] = []
-  while (poll !== undefined && uuids.length < MAX_ELECTORATES) {
-    const uuid = electorateUuid(poll, uuids.length)
-    if (find(uuid) === undefined) break
-    uuids.push(uuid)
-  }
-  return uuids
+  return poll === undefined ? [] : listElectorateUuids(poll, find)
 }

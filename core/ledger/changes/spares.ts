@@ -8,8 +8,9 @@
  * - The time of a change can show whose credential it concerns.
  * - One registrar's requests can tie up spares, and voters who complain falsely can use them up.
  */
-import { assert, equalBytes, ok, refuse, sumBigInts, toHex } from '../../base/index.ts'
+import { assert, equalBytes, refuse, sumBigInts, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
+import { includesKey, PASSED } from '../checks.ts'
 import { excludeCredentialFromTally, withoutWaitingStrike } from '../paper/paper.ts'
 import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
 import { MAKER_SEAT } from '../record/maker.ts'
@@ -63,7 +64,7 @@ export function hasSignedRoll(
 ): boolean {
   const rolls = record.roll === undefined ? record.rolls : [record.roll]
   const signers = rolls.flatMap((roll) => (equalBytes(roll.hash, hash) ? roll.signers : []))
-  return signers.some((key) => equalBytes(key, registrar)) && hasSignedSpares(record, registrar, spares)
+  return includesKey(signers, registrar) && hasSignedSpares(record, registrar, spares)
 }
 
 /** Checks the spares that a signature under this roll names. */
@@ -77,7 +78,7 @@ export function checkSpareRollIndexes(
     return refuse('roll-invalid', `${spares.length} spare codes, but the draft allows ${max}`)
   if (spares.some((rollIndex, i) => rollIndex >= voters || rollIndex <= (spares[i - 1] ?? -1)))
     return refuse('roll-invalid', 'the spare codes are not ascending places on the roll')
-  return spares.length < voters ? ok(undefined) : refuse('roll-invalid', 'the roll has only spare codes')
+  return spares.length < voters ? PASSED : refuse('roll-invalid', 'the roll has only spare codes')
 }
 
 export function withSignedSpares(

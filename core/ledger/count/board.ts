@@ -70,13 +70,11 @@ export function boardStream(
 ): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
   const election = findElectionAndRequireLists(state, uuid)
   return election?.record.board === undefined
-    ? NO_ENTRIES
+    ? streamNothing()
     : streamBoardEntries(withoutBallotLookupTables(election), text, piece)
 }
 
-const NO_ENTRIES: AsyncIterable<never> = {
-  [Symbol.asyncIterator]: () => ({ next: async () => ({ done: true, value: undefined }) }),
-}
+async function* streamNothing(): AsyncIterable<never> {}
 
 /**
  * If the election is open, returns a copy without the tables of ballot ids and struck-off voters. The ledger

@@ -3,34 +3,29 @@
 import { assert, ok, refuse, toHex, unwrap } from '../../base/index.ts'
 import {
   decodePartialDecryption,
-  nextEvent,
-  ownedDecryptionJson,
   payloadHash,
   verifyCheckedFactors,
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import { anyDecryptionJson } from '../../election/internal.ts'
 import { formatPlaceWithinBallot } from '../ballots/ballot.ts'
+import { PASSED } from '../checks.ts'
 import { decryptTallyAndEndElection, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
+import { acceptDecryption } from '../mixing/turns.ts'
 import { applies } from '../protocol-version.ts'
 import {
   areDecryptionsComplete,
   computeVerificationKey,
-  describeTrustee,
+  findTrusteeOwnerNumber,
   neededOwners,
-  ownerOf,
   trusteePlace,
 } from '../record/trustees.ts'
-import {
-  type ElectionState,
-  requireElectionListsLoaded,
-  withElectionRecordFields,
-} from '../state/election-state.ts'
-import { withFactorProof } from '../state/update.ts'
+import { type ElectionState, requireElectionListsLoaded } from '../state/election-state.ts'
 import {
   type ApplyResult,
   capCostAtBlockLimit,
   computeDecryptionCheckCost,
+  findShareHolder,
   type KindRules,
   type StateContext,
 } from '../transactions/kind.ts'
@@ -41,43 +36,34 @@ export const PARTIAL_DECRYPTION: KindRules<'partialDecryption'> = {
   phases: ['decrypting'],
   usesRecordedPhase: true,
   explainPhase: (_, { record }, { trustee }) =>
-    trusteePlace(record.draft, trustee) === undefined ? refuseUnknownTrustee(trustee) : ok(undefined),
+    trusteePlace(record.draft, trustee) === undefined
+      ? refuse('unknown-trustee', `the election has no trustee with the key ${toHex(trustee)}`)
+      : PASSED,
   check: checkDecryption,
   proofs: { verify: verifyDecryption, isLasting: false },
   apply: applyPartialDecryption,
   cost: ({ decryption }) => capCostAtBlockLimit(computeDecryptionCheckCost(decryption)),
 }
 
-function refuseUnknownTrustee(trustee: Uint8Array): Checked {
-  return refuse('unknown-trustee', `the election has no trustee with the key ${toHex(trustee)}`)
-}
-
 function checkDecryption(
-  { record, ceremony }: ElectionState,
+  election: ElectionState,
   { trustee, factorProof }: TransactionOf<'partialDecryption'>,
 ): Checked {
+  const { record, ceremony } = election
   const { draft, decryptions, mixing } = record
-  const trusteeIndex = trusteePlace(draft, trustee)
-  if (trusteeIndex === undefined) return refuseUnknownTrustee(trustee)
-  if (mixing !== undefined)
+  if (mixing !== undefined && trusteePlace(draft, trustee) !== undefined)
     return refuse('decryption-invalid', 'decryptions of mixed ballots are published in parts')
 
-  const owner = ownerOf(draft, ceremony, trusteeIndex)
-  if (owner === undefined)
-    return refuse(
-      'trustee-excluded',
-      `${describeTrustee(draft, trusteeIndex)} was left out of the ceremony and has no share`,
-    )
-
+  const holder = findShareHolder(election, trustee)
+  if (!holder.ok) return holder
+  const { owner, name } = holder.value
   if (decryptions.some((given) => given.owner === owner))
-    return refuse(
-      'decryption-exists',
-      `${describeTrustee(draft, trusteeIndex)} has published its decryption already`,
-    )
+    return refuse('decryption-exists', `${name} has published its decryption already`)
   if (applies('factorProofs', record) && factorProof === undefined)
-    return refuse('decryption-invalid', `of ${describeTrustee(draft, trusteeIndex)}: ${NO_FACTOR_PROOF}`)
+    return refuse('decryption-invalid', `of ${name}: ${NO_FACTOR_PROOF}`)
+
   return neededOwners(record, ceremony).includes(owner)
-    ? ok(undefined)
+    ? PASSED
     : refuse(
         'decryption-exists',
         `${draft.trusteeThreshold} partial decryptions are there; no more are needed`,
@@ -97,16 +83,15 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
     return refuse('wrong-phase', 'the election has no tally yet')
 
   const { record, ceremony } = found
-  const trusteeIndex = trusteePlace(record.draft, transaction.trustee)
-  const owner = trusteeIndex === undefined ? undefined : ownerOf(record.draft, ceremony, trusteeIndex)
-  if (trusteeIndex === undefined || owner === undefined)
+  const holder = findShareHolder(found, transaction.trustee)
+  if (!holder.ok)
     return refuse('unknown-trustee', `the election has no trustee ${toHex(transaction.trustee)}`)
+  const { owner, name: author } = holder.value
 
   const key = computeVerificationKey(record.draft, ceremony, owner)
   const statement = [found.election, found.tally, key]
-  if (verifiedFor.get(transaction)?.every((part, i) => part === statement[i])) return ok(undefined)
+  if (verifiedFor.get(transaction)?.every((part, i) => part === statement[i])) return PASSED
 
-  const author = describeTrustee(record.draft, trusteeIndex)
   const decoded = decodePartialDecryption(transaction.decryption)
   if (!decoded.ok) return refuse('decryption-invalid', `of ${author}: ${decoded.error.detail}`)
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
@@ -121,28 +106,22 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
     return refuse('decryption-invalid', `of ${author}: the proof of its factors does not verify`)
 
   verifiedFor.set(transaction, statement)
-  return ok(undefined)
+  return PASSED
 }
 
 function applyPartialDecryption(
   election: ElectionState,
   { trustee, decryption, factorProof }: TransactionOf<'partialDecryption'>,
 ): ApplyResult {
-  const { draft } = election.record
-  const trusteeIndex = trusteePlace(draft, trustee)
-  const owner = trusteeIndex === undefined ? undefined : ownerOf(draft, election.ceremony, trusteeIndex)
+  const owner = findTrusteeOwnerNumber(election.record, election.ceremony, trustee)
   const decoded = decodePartialDecryption(decryption)
   assert(owner !== undefined && decoded.ok, 'a checked decryption is well-formed and from a trustee')
 
-  const payload = payloadHash(
-    ownedDecryptionJson(owner, payloadHash(anyDecryptionJson(draft.questions, decoded.value))),
-  )
-  const decryptions = [...election.record.decryptions, { owner, decryption }]
-  const board = nextEvent(election.record.board, 'PartialDecryption', payload).head
-  const next = withElectionRecordFields(withFactorProof(election, owner, factorProof), { decryptions, board })
+  const file = payloadHash(anyDecryptionJson(election.record.draft.questions, decoded.value))
+  const next = acceptDecryption(election, { owner, decryption, file, factorProof })
   if (!areDecryptionsComplete(next.record, next.ceremony)) return ok(next)
 
   assert(next.tally !== undefined, 'an election is decrypted after its tally')
-  const partials = decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
+  const partials = next.record.decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
   return ok(decryptTallyAndEndElection(next, next.tally, partials))
 }

@@ -11,7 +11,7 @@
  * A dishonest quorum could have certified any data. So if the data is contradictory, this module returns a
  * refusal and never fails an assertion.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, equalBytes, isSameValue, ok, type Result, refuse } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
 import {
   type Counts,
@@ -76,7 +76,7 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
 
   const counts = computeResult(trustees, tally.value, decryptions, record.votedWeight)
   if (!counts.ok) return refuse('result-wrong', counts.error.detail)
-  return areSameCounts(counts.value, result)
+  return isSameValue(counts.value, result)
     ? ok(counts.value)
     : refuse('result-wrong', 'the decryptions give other counts than the record has')
 }
@@ -94,12 +94,5 @@ function canDecodeCeremony({ members, mandatory }: Ceremony): boolean {
         canDecode(dealing?.polynomial, decodePublicPolynomial) &&
         canDecode(key, decodeMemberKey),
     )
-  )
-}
-
-function areSameCounts(a: Counts, b: Counts): boolean {
-  return (
-    a.length === b.length &&
-    a.every((counts, i) => counts.length === b[i]?.length && counts.every((count, j) => count === b[i]?.[j]))
   )
 }

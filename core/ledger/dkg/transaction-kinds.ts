@@ -5,6 +5,7 @@
 
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
+import { PASSED } from '../checks.ts'
 import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
 import { allTrustees, describeTrustee, trusteePlace } from '../record/trustees.ts'
 import { type ElectionState, requireElectionListsLoaded } from '../state/election-state.ts'
@@ -12,19 +13,8 @@ import type { ChangeLog } from '../state/image.ts'
 import { failOrAbandonElection, freezeIfReady } from '../state/lifecycle.ts'
 import { dropPendingRolls } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type {
-  ApplyContext,
-  ApplyResult,
-  CeremonySize,
-  KindProofs,
-  KindRules,
-  StateContext,
-} from '../transactions/kind.ts'
-import {
-  capCostAtBlockLimit,
-  computePolynomialCombiningCost,
-  findElectionAndRunCheck,
-} from '../transactions/kind.ts'
+import type { ApplyContext, ApplyResult, CeremonySize, KindProofs, KindRules } from '../transactions/kind.ts'
+import { computePolynomialCombiningCost, costByCeremony, withElectionFound } from '../transactions/kind.ts'
 import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { CeremonyMember, CeremonyStep } from '../types.ts'
 import type { CeremonyOutcome } from './ceremony.ts'
@@ -91,7 +81,7 @@ export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
   check: (election, act) =>
     checkCeremonyTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
   proofs: createCeremonyProofVerifier('key-invalid', findMandatoryKeyError),
-  apply: (election, act, block) => applyCeremonyContribution(election, act, { key: act.key }, block),
+  apply: applyKey,
   cost: 'none',
 }
 
@@ -101,15 +91,11 @@ export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
   check: (election, act) =>
     checkCeremonyTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
   proofs: createCeremonyProofVerifier('ceremony-invalid', findPublicKeyShareError),
-  apply: (election, act, block) => applyCeremonyContribution(election, act, { key: act.key }, block),
-  cost: ({ uuid }, { ceremonyOf }) => {
-    const size = ceremonyOf(uuid)
-    if (size === undefined) return 0
+  apply: applyKey,
+  cost: costByCeremony((size) => {
     const isFirstOrLast = size.keys === 0 || size.keys + 1 === size.members
-    return capCostAtBlockLimit(
-      estimateMemberKeyCheckCost(size) + (isFirstOrLast ? computePolynomialCombiningCost(size) : 0),
-    )
-  },
+    return estimateMemberKeyCheckCost(size) + (isFirstOrLast ? computePolynomialCombiningCost(size) : 0)
+  }),
 }
 
 export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
@@ -118,10 +104,7 @@ export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
   check: checkComplaint,
   proofs: createCeremonyProofVerifier('ceremony-invalid', findComplaintError),
   apply: applyComplaint,
-  cost: ({ uuid }, { ceremonyOf }) => {
-    const size = ceremonyOf(uuid)
-    return size === undefined ? 0 : estimateMemberKeyCheckCost(size)
-  },
+  cost: costByCeremony(estimateMemberKeyCheckCost),
 }
 
 /** Returns the cost of checking a member's key or complaint against one polynomial. */
@@ -163,7 +146,7 @@ function checkCeremonyTurn(
   if (step !== ceremony.step)
     return refuse('wrong-step', `the ceremony is at its step "${ceremony.step}", this belongs to "${step}"`)
   return parts[part] === undefined
-    ? ok(undefined)
+    ? PASSED
     : refuse('step-done', `${describeTrustee(draft, place)} has published its ${name} already`)
 }
 
@@ -182,7 +165,7 @@ function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDeali
   if (shares.length !== size) return refuse('ceremony-invalid', `${shares.length} shares for ${size} members`)
   const expectedBytes = POLYNOMIAL_OVERHEAD_BYTES + POINT_BYTES * election.record.draft.trusteeThreshold
   return polynomial.length === expectedBytes
-    ? ok(undefined)
+    ? PASSED
     : refuse('ceremony-invalid', `a polynomial of ${polynomial.length} bytes, not ${expectedBytes}`)
 }
 
@@ -197,7 +180,7 @@ function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyCom
     return refuse('ceremony-invalid', `place ${dealer} is not that of a member; complained of can be members`)
   return dealer === trusteePlace(draft, act.trustee)
     ? refuse('ceremony-invalid', `${allTrustees(draft)[dealer]?.name ?? ''} complains of itself`)
-    : ok(undefined)
+    : PASSED
 }
 
 /**
@@ -207,16 +190,15 @@ function createCeremonyProofVerifier<T extends CeremonyAct>(
   code: RejectionCode,
   faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,
 ): KindProofs<T> {
-  const verify = (act: T, known: StateContext): Checked =>
-    findElectionAndRunCheck(act.uuid, known, (entry) => {
-      const election = requireElectionListsLoaded(entry)
-      const error = faultOf(election, act, known.state.networkId)
-      if (error === undefined) return ok(undefined)
-      return refuse(
-        code,
-        `of ${describeTrustee(election.record.draft, authorTrusteeIndexOf(election, act))}: ${error}`,
-      )
-    })
+  const verify = withElectionFound<T>((entry, act, known) => {
+    const election = requireElectionListsLoaded(entry)
+    const error = faultOf(election, act, known.state.networkId)
+    if (error === undefined) return PASSED
+    return refuse(
+      code,
+      `of ${describeTrustee(election.record.draft, authorTrusteeIndexOf(election, act))}: ${error}`,
+    )
+  })
   return { verify, isLasting: true }
 }
 
@@ -295,4 +277,12 @@ export function applyCeremonyOutcome(
 ): ElectionState {
   const next = { ...election, ceremony }
   return failure === undefined ? next : failOrAbandonElection(dropPendingRolls(next, log), failure)
+}
+
+function applyKey(
+  election: ElectionState,
+  act: TransactionOf<'trusteeKey' | 'ceremonyKey'>,
+  block: ApplyContext,
+): ApplyResult {
+  return applyCeremonyContribution(election, act, { key: act.key }, block)
 }

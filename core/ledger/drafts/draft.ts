@@ -2,20 +2,21 @@
  * Parses drafts from JSON, and checks the rules for a draft that do not depend on the ledger state.
  * `new-draft.ts` checks the other rules.
  */
-import { fromUtf8, ok, type Result, refuse, sumOf, toHex, utf8 } from '../../base/index.ts'
+import { fromUtf8, type Result, refuse, sumOf, toHex, utf8 } from '../../base/index.ts'
 import { checkedJson, list, object, text, throwJsonError } from '../../base/json/index.ts'
 import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
 import {
   type AnyQuestion,
   anyQuestionsJson,
   choiceCount,
-  isLists,
   isNumbers,
   isUuid,
   parseAnyQuestions,
 } from '../../election/index.ts'
+import { isIntegerIn, PASSED } from '../checks.ts'
 import { parseParty, parsePublicKey } from '../genesis.ts'
 import * as limits from '../limits.ts'
+import { isListsOrNumbers } from '../record/questions-ssz.ts'
 import { draftCodec } from '../record/record.ts'
 import { allTrustees } from '../record/trustees.ts'
 import type { Checked, Rejection } from '../transactions/transaction.ts'
@@ -56,7 +57,7 @@ export function checkDraftForm(draft: ElectionDraft): Checked {
 export function checkExtraDepth({ questions }: ElectionDraft): Checked {
   const index = questions.findIndex(hasTooDeepExtra)
   return index < 0
-    ? ok(undefined)
+    ? PASSED
     : refuse(
         'draft-invalid',
         `question ${index + 1}: its extra has more than ${limits.MAX_EXTRA_DEPTH} levels`,
@@ -64,7 +65,7 @@ export function checkExtraDepth({ questions }: ElectionDraft): Checked {
 }
 
 function hasTooDeepExtra(question: AnyQuestion): boolean {
-  const json = isNumbers(question) || isLists(question) ? (question.extra ?? '') : ''
+  const json = isListsOrNumbers(question) ? (question.extra ?? '') : ''
   let depth = 0
   let isInText = false
   for (let offset = 0; offset < json.length && depth <= limits.MAX_EXTRA_DEPTH; offset++) {
@@ -86,7 +87,7 @@ function checkDraftFields(draft: ElectionDraft, questions: readonly AnyQuestion[
     findTrusteesError(draft) ??
     findVotingTimesError(draft) ??
     findDraftSizeError(draft)
-  return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
+  return error === undefined ? PASSED : refuse('draft-invalid', error)
 }
 
 function findUuidOrTextsError(draft: ElectionDraft): string | undefined {
@@ -128,7 +129,7 @@ function findQuestionsError(questions: readonly AnyQuestion[]): string | undefin
 
   if (estimateJsonBallotBytes(questions) > limits.MAX_BALLOT_BYTES)
     return 'a ballot with so many lists is too large'
-  const choices = sumOf(questions, (question) => choiceCount(question))
+  const choices = sumOf(questions, choiceCount)
   return choices > limits.MAX_CHOICES
     ? `${choices} choices over all questions, at most ${limits.MAX_CHOICES}`
     : undefined
@@ -151,13 +152,13 @@ function findQuestionError(question: AnyQuestion, label: string): string | undef
       .find((found) => found !== undefined)
   if (error !== undefined) return error
 
-  if (isNumbers(question) || isLists(question))
+  if (isListsOrNumbers(question))
     return fitsInUtf8(question.extra ?? '', limits.MAX_EXTRA_BYTES)
       ? undefined
       : `${label}: its extra has more than ${limits.MAX_EXTRA_BYTES} bytes in UTF-8`
 
   const { min, max } = question
-  if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || min < 0 || min > max)
+  if (!Number.isSafeInteger(max) || !isIntegerIn(min, 0, max))
     return `${label}: min and max must be whole numbers, 0 <= min <= max`
   return max > answers.length ? `${label}: max is above the number of answers` : undefined
 }
@@ -167,9 +168,9 @@ function findQuestionError(question: AnyQuestion, label: string): string | undef
  * Ballots of those three kinds are encoded as JSON, in which one ciphertext with its proofs takes 550 bytes.
  */
 function estimateJsonBallotBytes(questions: readonly AnyQuestion[]): number {
-  if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0
+  if (!questions.some(isListsOrNumbers)) return 0
   const ciphertexts = sumOf(questions, (question) => Math.max(1, choiceCount(question)))
-  const proofs = questions.reduce((sum, question) => sum + 2 + question.answers.length, 0)
+  const proofs = sumOf(questions, ({ answers }) => 2 + answers.length)
   return 1024 + 560 * ciphertexts + 400 * proofs
 }
 
@@ -181,11 +182,9 @@ function findOfficerKeysError(office: string, keys: readonly Uint8Array[], max: 
 }
 
 function findRegistrarThresholdError({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
-  const isInRange =
-    Number.isSafeInteger(registrarThreshold) &&
-    registrarThreshold >= 1 &&
-    registrarThreshold <= registrars.length
-  return isInRange ? undefined : `registrarThreshold must be a whole number from 1 to ${registrars.length}`
+  return isIntegerIn(registrarThreshold, 1, registrars.length)
+    ? undefined
+    : `registrarThreshold must be a whole number from 1 to ${registrars.length}`
 }
 
 function findTrusteesError(draft: ElectionDraft): string | undefined {
@@ -204,7 +203,7 @@ function findTrusteesError(draft: ElectionDraft): string | undefined {
     return threshold === 0
       ? undefined
       : `trusteeThreshold is ${threshold}, and all ${mandatoryTrustees.length} trustees are mandatory; it must be 0`
-  if (!Number.isSafeInteger(threshold) || threshold < 1 || threshold > trustees.length)
+  if (!isIntegerIn(threshold, 1, trustees.length))
     return (
       `trusteeThreshold is ${threshold}; it must be a whole number from 1 to ${trustees.length}, the ` +
       'number of trustees'

@@ -1,9 +1,10 @@
 /** Says which drafts can name the maker of their codes. roll/maker.ts has the rules for their rolls. */
 import { equalBytes } from '../../base/index.ts'
 import { exchangeUuid } from '../../election/internal.ts'
+import type { WithCompanion } from '../record/companion.ts'
 import { findNamedCodeMaker, isNamedCodeMaker } from '../record/maker.ts'
 import { isMeetingMotion, membershipOf, memberUuids } from '../record/series.ts'
-import type { FindElection } from '../state/election-state.ts'
+import type { ElectionEntry, FindElection } from '../state/election-state.ts'
 import { isKeyRemovedFromOffice } from '../state/offices.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
@@ -32,13 +33,17 @@ export function findCodeMakerError(
 
 /** Compares the drafts' first holders. A corrected copy is no member, and can have another maker. */
 function hasOtherCodeMakerThanSeries(drafted: TransactionOf<'draft'>, find: FindElection): boolean {
-  const member = membershipOf(drafted)
-  if (member?.series.kind !== 'papers') return false
-
-  const [other] = memberUuids(member.id, member.series).flatMap((uuid) => find(uuid) ?? [])
+  const other = findDraftedPaper(drafted, find)
   if (other === undefined) return false
 
   const { requests: _, ...paper } = other.record
   const maker = findNamedCodeMaker(paper)
   return maker === undefined ? findNamedCodeMaker(drafted) !== undefined : !isNamedCodeMaker(drafted, maker)
+}
+
+/** Returns the first drafted ballot paper of the same series; undefined if there is none. */
+export function findDraftedPaper(drafted: WithCompanion, find: FindElection): ElectionEntry | undefined {
+  const member = membershipOf(drafted)
+  if (member?.series.kind !== 'papers') return undefined
+  return memberUuids(member.id, member.series).map(find).find(Boolean)
 }

@@ -1,10 +1,10 @@
 /** Adds a new election. `draft.ts` has the rules for a draft that do not depend on the state. */
 
-import { appendTo, equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../base/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
+import { equalBytes, groupBy, memoize, present, refuse, toHex, utf8 } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
 import { findCopyError, findCopyOfUnusedCopyError, findElectorateCopyError } from '../changes/copy.ts'
+import { PASSED } from '../checks.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
@@ -13,19 +13,19 @@ import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { companionOf, findCompanionError, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
-import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
-import { genesisAt } from '../state/amendments.ts'
+import { isListsOrNumbers } from '../record/questions-ssz.ts'
+import { membershipOf, memberUuid } from '../record/series.ts'
 import type { FindElection } from '../state/election-state.ts'
 import { createDraftElectionState, updateRoots, withElectionRecordFields } from '../state/election-state.ts'
 import { encodeCeremonyDbKey, encodeCompanionDbKey } from '../state/image.ts'
-import { isKeyAmongParties, type State, withElection } from '../state/state.ts'
+import { isKeyAmongParties, nextGenesisOf, type State, withElection } from '../state/state.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
 import { markElectoratesIfPollComplete } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { findQuotaError } from './draft-quota.ts'
-import { findCodeMakerError } from './maker.ts'
+import { findCodeMakerError, findDraftedPaper } from './maker.ts'
 import {
   checkDraftRegistrarsInOffice,
   findCopyOfficersError,
@@ -58,14 +58,14 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const { find, time } = at
   const { draft, administrator } = transaction
   const { inside } = state
-  const genesis = genesisAt(state, state.head.height + 1)
+  const genesis = nextGenesisOf(state)
   if (!isKeyAmongParties(genesis.administrators, administrator))
     return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
 
   if (applies('limits', at) && !cachedCheckExtraDepth(draft).ok) return cachedCheckExtraDepth(draft)
   const checked = applies('portableDrafts', at) ? cachedCheckDraftForm(draft) : cachedCheckDraft(draft)
   if (!checked.ok) return checked
-  if (!applies('allQuestions', at) && draft.questions.some(isListRankingOrGradeQuestion))
+  if (!applies('allQuestions', at) && draft.questions.some(isListsOrNumbers))
     return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
   if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
   const tooNew = findCompanionVersionError(transaction, at)
@@ -76,7 +76,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
   if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
     return refuse('draft-invalid', 'the network has as many elections as it can hold')
-  if (!applies('limits', at)) return ok(undefined)
+  if (!applies('limits', at)) return PASSED
 
   const pieces = findReusableFilePieces(state, find, transaction)
   const error =
@@ -99,7 +99,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     findCopyOfficersError(transaction, at) ??
     findExchangeUuidCollisionError(draft, administrator, find) ??
     findPollIdCollisionError(draft, find)
-  return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
+  return error === undefined ? PASSED : refuse('draft-invalid', error)
 }
 
 /** Describes which provision or rule of a draft needs a later protocol version; undefined if none does. */
@@ -136,10 +136,6 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   return withElection(state, election)
 }
 
-function isListRankingOrGradeQuestion(question: AnyQuestion): boolean {
-  return isLists(question) || isNumbers(question)
-}
-
 function findClosingYearError({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
 }
@@ -161,13 +157,12 @@ function findClosingRangeError(drafted: WithCompanion): string | undefined {
  * Refuses a ballot paper with other times than the rest, because its result could be known before they end.
  */
 function findSeriesVotingTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
-  const member = membershipOf(drafted)
-  if (member?.series.kind !== 'papers') return undefined
+  if (membershipOf(drafted)?.series.kind !== 'papers') return undefined
   if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
 
   const timesOf = (paper: WithCompanion): string =>
     JSON.stringify([paper.draft.opensAt, paper.draft.closesAt, provisionsOf(paper).closing])
-  const [other] = memberUuids(member.id, member.series).flatMap((uuid) => find(uuid) ?? [])
+  const other = findDraftedPaper(drafted, find)
   return other === undefined || timesOf(other.record) === timesOf(drafted)
     ? undefined
     : 'all ballot papers of a series must have the same times'
@@ -230,14 +225,9 @@ function findPollIdCollisionError({ uuid }: ElectionDraft, find: FindElection): 
 }
 
 /** Groups the network's validators and trustees by name, normalised with `toLowerAsciiWithoutSpaces`. */
-const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) => {
-  const byName = new Map<string, Party[]>()
-  for (const party of [...validators, ...trustees]) {
-    const name = toLowerAsciiWithoutSpaces(party.name)
-    appendTo(byName, name, party)
-  }
-  return byName
-})
+const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) =>
+  groupBy([...validators, ...trustees], ({ name }) => toLowerAsciiWithoutSpaces(name)),
+)
 
 /**
  * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different

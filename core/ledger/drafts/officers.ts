@@ -3,15 +3,15 @@
  * on a motion has those of its roster. They are compared seat by seat, with each seat's present holder.
  * From version 6 on a copy may name other trustees, because a lost outside trustee gets no successor.
  */
-import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, refuse, toHex } from '../../base/index.ts'
+import { PASSED } from '../checks.ts'
 import { applies, type VersionedBlock } from '../protocol-version.ts'
-import { companionOf } from '../record/companion.ts'
+import { findCorrectedElection } from '../record/group.ts'
 import { administratorOf, buildDraftWithCurrentOfficers } from '../record/registrars.ts'
 import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { genesisAt } from '../state/amendments.ts'
 import { isKeyRemovedFromOffice } from '../state/offices.ts'
-import { isKeyAmongParties } from '../state/state.ts'
+import { isKeyAmongParties, nextGenesisOf } from '../state/state.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Party } from '../types.ts'
@@ -27,28 +27,23 @@ function findMeetingRosterOfMotion(drafted: Drafted, at: CheckContext): Election
   return roster && membershipOf(roster) && roster
 }
 
-function findOriginal(drafted: Drafted, { find }: CheckContext): ElectionRecord | undefined {
-  const { corrects } = companionOf(drafted)
-  return corrects === undefined ? undefined : find(corrects)?.record
-}
-
 /** Returns the election whose seats a draft takes over, even if some of them are vacant. */
 function findOfficerSourceElection(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   return applies('successors', at)
-    ? (findMeetingRosterOfMotion(drafted, at) ?? findOriginal(drafted, at))
+    ? (findMeetingRosterOfMotion(drafted, at) ?? findCorrectedElection(drafted, at.find)?.record)
     : undefined
 }
 
 /** Checks that the registrars hold their office. Inherited seats may be vacant if enough others are not. */
 export function checkDraftRegistrarsInOffice(drafted: Drafted, at: CheckContext): Checked {
   const { registrars, registrarThreshold } = drafted.draft
-  const holders = genesisAt(at.state, at.state.head.height + 1).registrars
+  const holders = nextGenesisOf(at.state).registrars
   const unregistered = registrars.filter((key) => !isKeyAmongParties(holders, key))
-  if (unregistered[0] === undefined) return ok(undefined)
+  if (unregistered[0] === undefined) return PASSED
 
   const areEnough = registrars.length - unregistered.length >= registrarThreshold
   return areEnough && findOfficerSourceElection(drafted, at) !== undefined
-    ? ok(undefined)
+    ? PASSED
     : refuse('unknown-registrar', `no registrar has the key ${toHex(unregistered[0])}`)
 }
 
@@ -93,7 +88,7 @@ export function findSeriesMembershipError(drafted: Drafted, at: CheckContext): s
 
 /** Describes why a copy has not the officers of its original; undefined if it has, or is no copy. */
 export function findCopyOfficersError(drafted: Drafted, at: CheckContext): string | undefined {
-  const original = findOriginal(drafted, at)
+  const original = findCorrectedElection(drafted, at.find)?.record
   if (original === undefined || doesCopyKeepOfficers(drafted, original, at)) return undefined
   const officers = applies('pollCopies', at) ? ' and registrars' : ', registrars and trustees'
   return `a corrected copy must have the same administrator${officers} as the original`

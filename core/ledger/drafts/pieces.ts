@@ -4,6 +4,7 @@
  */
 import { assert, equalBytes, memoize, ok, refuse, sha256Hex } from '../../base/index.ts'
 import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
+import { PASSED } from '../checks.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { administratorOf } from '../record/registrars.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
@@ -80,7 +81,7 @@ function checkFilePiece({ record }: ElectionState, piece: TransactionOf<'filePie
   if (record.pieces?.ids[piece.index] !== undefined)
     return refuse('piece-exists', `the election has piece ${piece.index} already`)
   return pieceNumbers(record).get(cachedPieceName(piece.content)) === piece.index
-    ? ok(undefined)
+    ? PASSED
     : refuse('piece-invalid', `the companion names no such content as piece ${piece.index}`)
 }
 

@@ -7,6 +7,7 @@
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
 import { dealReturnKey, findReturnKeyError, returnLinesError } from '../../election/return-codes/index.ts'
+import { PASSED } from '../checks.ts'
 import { contextOf } from '../dkg/ceremony.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
@@ -16,11 +17,7 @@ import { certificateOf } from '../record/trustees.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
 import type { KindRules } from '../transactions/kind.ts'
-import {
-  capCostAtBlockLimit,
-  computePolynomialCombiningCost,
-  findElectionAndRunCheck,
-} from '../transactions/kind.ts'
+import { computePolynomialCombiningCost, costByCeremony, withElectionFound } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 
@@ -28,18 +25,9 @@ export const NEW_RETURN_KEY: KindRules<'returnKey'> = {
   since: 4,
   phases: ['draft'],
   check: checkReturnCodeKey,
-  proofs: {
-    verify: (act, known) =>
-      findElectionAndRunCheck(act.uuid, known, (election) => verifyReturnCodeKey(election, act)),
-    isLasting: true,
-  },
+  proofs: { verify: withElectionFound(verifyReturnCodeKey), isLasting: true },
   apply: (election, { key }) => ok(freezeIfReady(withElectionRecordFields(election, { returnKey: key }))),
-  cost: ({ uuid }, { ceremonyOf }) => {
-    const size = ceremonyOf(uuid)
-    return size === undefined
-      ? 0
-      : capCostAtBlockLimit(size.threshold + 1 + computePolynomialCombiningCost(size))
-  },
+  cost: costByCeremony((size) => size.threshold + 1 + computePolynomialCombiningCost(size)),
 }
 
 /** Runs the cheap checks on a key for an election in phase `draft`. */
@@ -54,7 +42,7 @@ function checkReturnCodeKey(
   // The printer draws its secret with the voting codes, so a corrected roll can have another one.
   if (record.roll === undefined) return refuse('wrong-phase', 'the roll is not accepted yet')
   // The members and their keys change with each attempt.
-  return ceremony.step === 'done' ? ok(undefined) : refuse('wrong-phase', 'the key ceremony is not done yet')
+  return ceremony.step === 'done' ? PASSED : refuse('wrong-phase', 'the key ceremony is not done yet')
 }
 
 /**
@@ -66,7 +54,7 @@ function verifyReturnCodeKey(
   { key }: TransactionOf<'returnKey'>,
 ): Checked {
   const error = findReturnKeyError(key, contextOf(record.draft, ceremony))
-  return error === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${error}`)
+  return error === undefined ? PASSED : refuse('key-invalid', `the key of the return codes: ${error}`)
 }
 
 type WithCeremony = Pick<ElectionState, 'record' | 'ceremony'>

@@ -24,9 +24,21 @@ import {
 import { NO_RECENT_BALLOTS } from '../state/recent-ballots.ts'
 import type { ElectionDraft, ElectionRecord, Safeguards } from '../types.ts'
 
-/** Returns the safeguards for a new draft. `draftedAt` is the time of the block that contains the draft. */
-export function createNewDraftSafeguards(draft: ElectionDraft, draftedAt: number): Safeguards {
-  return createSafeguardsAtStep(draft, draftedAt, 0)
+/**
+ * Returns the safeguards for a new draft. `draftedAt` is the time of the block that contains the draft.
+ * `step` is the first step number of each registrar and trustee.
+ */
+export function createNewDraftSafeguards(draft: ElectionDraft, draftedAt: number, step = 0): Safeguards {
+  return {
+    draftedAt,
+    rollSteps: draft.registrars.map(() => step),
+    signatureSteps: draft.registrars.map(() => step),
+    mixingSteps: allTrustees(draft).map(() => step),
+    shuffleSteps: [],
+    factorProofs: [],
+    minute: 0,
+    minuteFrom: 0,
+  }
 }
 
 /**
@@ -38,22 +50,9 @@ export function addSafeguardsIfMissing<E extends ElectionEntry>(election: E, blo
   if (record.safeguards !== undefined || !applies('safeguards', block)) return election
 
   const agreement = findLegacyPaperAgreement(record)
-  const safeguards = { ...createSafeguardsAtStep(record.draft, 0, 1), ...present({ agreement }) }
+  const safeguards = { ...createNewDraftSafeguards(record.draft, 0, 1), ...present({ agreement }) }
   const upgraded = hasElectionListsLoaded(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election
   return withElectionRecordFields(upgraded, { safeguards })
-}
-
-function createSafeguardsAtStep(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {
-  return {
-    draftedAt,
-    rollSteps: draft.registrars.map(() => step),
-    signatureSteps: draft.registrars.map(() => step),
-    mixingSteps: allTrustees(draft).map(() => step),
-    shuffleSteps: [],
-    factorProofs: [],
-    minute: 0,
-    minuteFrom: 0,
-  }
 }
 
 /** Returns the time of the block with an election's draft; undefined if that was before protocol version 4. */

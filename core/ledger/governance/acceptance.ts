@@ -12,18 +12,19 @@
  * Waiting out the unused time for approvals would protect no party. The replacement of a validator keeps its
  * exact height, because the old key signs nothing from then on.
  */
-import { ok, refuse, toHex } from '../../base/index.ts'
+import { refuse, toHex } from '../../base/index.ts'
+import { PASSED } from '../checks.ts'
 import {
   type Amendment,
   awaitedSeat,
   encodeAmendments,
-  genesisAt,
   listValidatorKeysAddedBy,
   SETTLED_AHEAD,
 } from '../state/amendments.ts'
 import { type ChangeLog, encodeAmendmentsDbKey } from '../state/image.ts'
 import type { Amending, Office } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
+import { nextGenesisOf, nextHeightOf, withStateInternals } from '../state/state.ts'
 import type { ApplyContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { noticeBlocks } from './measure-rules.ts'
@@ -39,13 +40,13 @@ export const ACCEPTANCE: KindRules<'acceptance'> = {
 
 function checkSeatAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
   const awaited = awaitedSeat(state, validator)
-  if (awaited?.decided !== decided || isTooLateToAcceptSeat(awaited, state.head.height + 1))
+  if (awaited?.decided !== decided || isTooLateToAcceptSeat(awaited, state))
     return refuse('unknown-validator', `no seat decided at height ${decided} waits for ${toHex(validator)}`)
-  return ok(undefined)
+  return PASSED
 }
 
-function isTooLateToAcceptSeat({ measure }: Amendment, height: number): boolean {
-  return measure.from < height + SETTLED_AHEAD
+function isTooLateToAcceptSeat({ measure }: Amendment, state: State): boolean {
+  return measure.from < nextHeightOf(state) + SETTLED_AHEAD
 }
 
 function applySeatAcceptance(
@@ -69,7 +70,7 @@ export function addAmendment(
 ): State {
   const amendment = {
     measure,
-    decided: state.head.height + 1,
+    decided: nextHeightOf(state),
     isAccepted: listValidatorKeysAddedBy(measure).length === 0,
   }
   const others = state.inside.amendments.filter((other) => !replaced.includes(other))
@@ -90,8 +91,7 @@ function bringAcceptedAmendmentsForward(
   state: State,
   amendments: readonly Amendment[],
 ): readonly Amendment[] {
-  const height = state.head.height + 1
-  const endOfNotice = height + noticeBlocks(genesisAt(state, height))
+  const endOfNotice = nextHeightOf(state) + noticeBlocks(nextGenesisOf(state))
 
   const moved = amendments.map((amendment, index) => {
     const { measure, isAccepted } = amendment
@@ -120,15 +120,14 @@ export function findBlockingAmendmentHeight(amendments: readonly Amendment[], me
 
 /** Drops the amendments whose new validator has not accepted its seat and can no longer do so. */
 export function dropLapsedAmendments(state: State, log: ChangeLog): State {
-  const amendments = state.inside.amendments
-  const height = state.head.height + 1
+  const { amendments } = state.inside
   const remaining = amendments.filter(
-    (amendment) => amendment.isAccepted || !isTooLateToAcceptSeat(amendment, height),
+    (amendment) => amendment.isAccepted || !isTooLateToAcceptSeat(amendment, state),
   )
   return remaining.length === amendments.length ? state : storeAmendments(state, remaining, log)
 }
 
 function storeAmendments(state: State, amendments: readonly Amendment[], log: ChangeLog): State {
   log.put(encodeAmendmentsDbKey(), encodeAmendments(amendments))
-  return { ...state, inside: { ...state.inside, amendments: amendments } }
+  return withStateInternals(state, { amendments })
 }

@@ -12,26 +12,26 @@
  * - A4: All addresses keep the validator's peer id, because gossip knows validators by their peer ids.
  * - A5: A publication replaces the validator's last one. It leaves room for the amendment of an open motion.
  */
-import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
+import { assert, equalBytes } from '../../base/index.ts'
+import { PASSED } from '../checks.ts'
 import { isMultiaddrWithPeerId } from '../genesis.ts'
 import { ADDRESS_INTERVAL_BLOCKS, MAX_MEASURE_BYTES } from '../limits.ts'
 import { type Amendment, genesisAt } from '../state/amendments.ts'
 import type { ChangeLog } from '../state/image.ts'
 import { type Amending, encodeMeasure } from '../state/measure.ts'
-import { nextBlockRulesOf, type State } from '../state/state.ts'
+import { nextBlockRulesOf, nextHeightOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import { addAmendment } from './acceptance.ts'
 import { maxLifetimeAmendments } from './lifetime.ts'
+import { refuseMeasure } from './measure-rules.ts'
 
 type Publication = Extract<Amending, { kind: 'addresses' }>
-
-const refuseMeasure = (detail: string): Checked => refuse('measure-invalid', detail)
 
 /** Checks that the next block may contain this publication by the validator `author` [A1] to [A5]. */
 export function checkAddressPublication(state: State, author: Uint8Array, measure: Publication): Checked {
   if (!equalBytes(measure.validator, author))
     return refuseMeasure('a validator publishes only its own addresses')
-  const height = state.head.height + 1
+  const height = nextHeightOf(state)
   if (measure.from >= height)
     return refuseMeasure(`the addresses are dated at height ${measure.from}, which has no block yet`)
 
@@ -44,7 +44,7 @@ export function checkAddressPublication(state: State, author: Uint8Array, measur
   const last = findLastPublication(state, author)?.measure.from
   if (last === undefined)
     return state.inside.amendments.length < maxLifetimeAmendments(state) - 1
-      ? ok(undefined)
+      ? PASSED
       : refuseMeasure(
           `the genesis file has no room for another of its ${maxLifetimeAmendments(state)} amendments`,
         )
@@ -59,7 +59,7 @@ export function checkAddressPublication(state: State, author: Uint8Array, measur
     )
   return measure.from < last
     ? refuseMeasure(`these addresses are older than those of height ${last}; publish them again`)
-    : ok(undefined)
+    : PASSED
 }
 
 function findAddressesError(currentAddress: string | undefined, measure: Publication): string | undefined {
@@ -82,7 +82,7 @@ function findAddressesError(currentAddress: string | undefined, measure: Publica
 
 export function applyAddressPublication(state: State, measure: Publication, log: ChangeLog): State {
   const last = findLastPublication(state, measure.validator)
-  return addAmendment(state, { ...measure, from: state.head.height + 1 }, log, last ? [last] : [])
+  return addAmendment(state, { ...measure, from: nextHeightOf(state) }, log, last ? [last] : [])
 }
 
 function findLastPublication({ inside }: State, validator: Uint8Array): Amendment | undefined {

@@ -7,8 +7,9 @@
  * A convicted validator loses its vote in governance and can never get a seat again. The other validators
  * decide whether to remove it from the validator set.
  */
-import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, refuse, toHex } from '../../base/index.ts'
 import { verifySignature } from '../../crypto/index.ts'
+import { PASSED } from '../checks.ts'
 import { MAX_VALIDATORS } from '../limits.ts'
 import { hasBeenValidator } from '../state/amendments.ts'
 import {
@@ -18,7 +19,7 @@ import {
   encodeEquivocationStatements,
 } from '../state/evidence-ssz.ts'
 import { encodeConvictionDbKey } from '../state/image.ts'
-import { type State, withConviction } from '../state/state.ts'
+import { nextHeightOf, type State, withConviction } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { ApplyContext, KindRules } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
@@ -51,7 +52,7 @@ function checkEquivocationEvidence(state: State, { validator }: Equivocation): C
 
   const earlier = convictionOf(state, validator)
   return earlier === undefined
-    ? ok(undefined)
+    ? PASSED
     : refuse('already-convicted', `the validator was convicted at height ${earlier.height}`)
 }
 
@@ -61,7 +62,7 @@ export function verifyEquivocationSignatures(networkId: Uint8Array, equivocation
   const [firstBytes, secondBytes] = encodeEquivocationStatements(networkId, equivocation)
   return verifySignature(firstBytes, first.signature, validator) &&
     verifySignature(secondBytes, second.signature, validator)
-    ? ok(undefined)
+    ? PASSED
     : refuse('bad-signature', 'the accused did not sign both statements in this network')
 }
 
@@ -71,7 +72,7 @@ function convictEquivocator(
   { log }: ApplyContext,
   decoded: Decoded,
 ): State {
-  const conviction: Conviction = { validator, slot, height: state.head.height + 1, evidence: decoded.hash }
+  const conviction: Conviction = { validator, slot, height: nextHeightOf(state), evidence: decoded.hash }
   log.put(encodeConvictionDbKey(convictions(state).length), encodeConviction(conviction))
   return withConviction(state, conviction)
 }

@@ -28,6 +28,7 @@
  * lists.
  */
 import { assert, equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
+import { PASSED } from '../checks.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
 import { applies, type Release, rulesOf } from '../protocol-version.ts'
 import { type Amendment, genesisAt, setEnds, validatorsAt } from '../state/amendments.ts'
@@ -40,7 +41,14 @@ import {
 import { type ChangeLog, encodeGovernanceDbKey } from '../state/image.ts'
 import { canMeasureTakeEffectEarly, type Measure } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
-import { governance, nextBlockVersionContextOf, protocolVersionAt } from '../state/state.ts'
+import {
+  governance,
+  nextBlockVersionContextOf,
+  nextHeightOf,
+  nextValidatorsOf,
+  protocolVersionAt,
+  withStateInternals,
+} from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import { checkTransactionStepNumber } from '../transactions/steps.ts'
@@ -55,6 +63,7 @@ import {
   findOvertakenAmendments,
   isSame,
   noticeBlocks,
+  refuseMeasure,
 } from './measure-rules.ts'
 
 export const MOTION: KindRules<'motion'> = {
@@ -94,7 +103,7 @@ function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckCon
     return refuse('stale-motion', `made for decision ${motion.decisions + 1}, the next is ${decisions + 1}`)
   const step = checkTransactionStepNumber(
     motion,
-    motionStep(state.inside, state.head.height + 1, state.release),
+    motionStep(state.inside, nextHeightOf(state), state.release),
   )
   if (!step.ok) return step
 
@@ -110,7 +119,7 @@ function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckCon
     return refuse('motion-exists', `motion ${toHex(same.id)} says the same: approve it instead`)
   const ownMotions = motions.filter(({ approvals }) => approvals[0] === index.value).length
   return ownMotions < MAX_MOTIONS_PER_VALIDATOR
-    ? ok(undefined)
+    ? PASSED
     : refuse(
         'too-many-motions',
         `${ownMotions} motions of this validator are open: wait until they are decided or over`,
@@ -152,18 +161,18 @@ function checkApproval(
   const near = checkMaxLeadIfRequired(open.measure, at)
   if (!near.ok || open.measure.kind !== 'offices' || !applies('overtaking', at)) return near
   // A change that the motion was to overtake may have moved before it [G7].
-  return checkMeasureContent(state, governance(state), open.measure)
+  return checkMeasureContent(state, open.measure)
 }
 
 function checkMaxLeadIfRequired(measure: Measure, at: CheckContext): Checked {
   const { state, isPool } = at
   return isPool || applies('overtaking', at)
-    ? checkMaxOfficeChangeLead(state, measure, state.head.height + 1)
-    : ok(undefined)
+    ? checkMaxOfficeChangeLead(state, measure, nextHeightOf(state))
+    : PASSED
 }
 
 function requireUnconvictedValidator(state: State, key: Uint8Array): Result<number, Rejection> {
-  const index = validatorsAt(state, state.head.height + 1).findIndex((other) => equalBytes(other, key))
+  const index = nextValidatorsOf(state).findIndex((other) => equalBytes(other, key))
   if (index < 0) return refuse('unknown-validator', `no validator has the key ${toHex(key)}`)
   return convictionOf(state, key) === undefined
     ? ok(index)
@@ -172,28 +181,24 @@ function requireUnconvictedValidator(state: State, key: Uint8Array): Result<numb
 
 /** Checks that the next block may contain a motion for this measure [G2] [G5]. */
 function checkGovernanceMeasure(state: State, measure: Exclude<Measure, { kind: 'addresses' }>): Checked {
-  const height = state.head.height + 1
+  const height = nextHeightOf(state)
   const genesis = genesisAt(state, height)
   const { from } = measure
 
   if (lastChance(genesis, measure) < height)
-    return refuse(
-      'measure-invalid',
+    return refuseMeasure(
       `height ${from} is too early: ${height + noticeBlocks(genesis)} is the first possible`,
     )
   if (from > height + MAX_AHEAD_BLOCKS)
-    return refuse(
-      'measure-invalid',
-      `height ${from} is too far away: ${height + MAX_AHEAD_BLOCKS} is the last possible`,
-    )
-  return checkMeasureContent(state, governance(state), measure)
+    return refuseMeasure(`height ${from} is too far away: ${height + MAX_AHEAD_BLOCKS} is the last possible`)
+  return checkMeasureContent(state, measure)
 }
 
 /** At the start of a block, activates an upgrade that is due and drops expired motions. */
 export function updateGovernanceAtBlockStart(before: State, log: ChangeLog): State {
   const state = dropLapsedAmendments(before, log)
   const { upgrade, ...rest } = governance(state)
-  const height = state.head.height + 1
+  const height = nextHeightOf(state)
   const version = protocolVersionAt(state, height)
 
   const isNewSet = setEnds(state, height - 1, height - 1, 1).length > 0
@@ -217,11 +222,11 @@ function applyMotion(
 ): State {
   if (measure.kind === 'addresses') return applyAddressPublication(state, measure, log)
 
-  const { motions, ...rest } = governance(state)
-  const motion: OpenMotion = { id: decoded.hash, height: state.head.height + 1, measure, approvals: [] }
+  const before = governance(state)
+  const motion: OpenMotion = { id: decoded.hash, height: nextHeightOf(state), measure, approvals: [] }
   return addApprovalAndDecideAtQuorum(
     state,
-    { ...rest, motions: [...motions, motion] },
+    { ...before, motions: [...before.motions, motion] },
     motion,
     validator,
     log,
@@ -247,7 +252,7 @@ function addApprovalAndDecideAtQuorum(
   validator: Uint8Array,
   log: ChangeLog,
 ): State {
-  const height = state.head.height + 1
+  const height = nextHeightOf(state)
   const validators = validatorsAt(state, height)
   const approvals = [...motion.approvals, validators.findIndex((key) => equalBytes(key, validator))]
   const counting = approvals.filter((index) => convictionOf(state, validators[index]!) === undefined)
@@ -269,5 +274,5 @@ function addApprovalAndDecideAtQuorum(
 
 function storeGovernance(state: State, next: Governance, log: ChangeLog): State {
   log.put(encodeGovernanceDbKey(), encodeGovernance(next))
-  return { ...state, inside: { ...state.inside, governance: next } }
+  return withStateInternals(state, { governance: next })
 }

@@ -2,7 +2,7 @@
 import { toHex } from '../../base/index.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_EVER, MAX_QUOTA_EVER } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { genesisAt } from '../state/amendments.ts'
+import { computeGenesisAfterAllDecisions } from '../state/offices.ts'
 import { nextBlockVersionContextOf, type State } from '../state/state.ts'
 
 /** The use of a limit that a busy network can reach. */
@@ -23,7 +23,7 @@ export function maxLifetimeAmendments(state: State): number {
 /** Lists the limits that have a remedy. An administrator whose new key is decided is left out. */
 export function measureNetworkLifetimeUsage(state: State): readonly LifetimeUsage[] {
   const { amendments, usedPlaces } = state.inside
-  const places = genesisAt(state, Number.POSITIVE_INFINITY).administrators.map(
+  const places = computeGenesisAfterAllDecisions(state).administrators.map(
     ({ name, publicKey }): LifetimeUsage => ({
       limit: 'places',
       name,

@@ -23,8 +23,9 @@
  * - Before protocol version 6, a decided change of offices cannot be overtaken. Until its height, its key
  *   cannot be removed, and a change of validators blocks all others.
  */
-import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import { equalBytes, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
+import { PASSED } from '../checks.ts'
 import { isMultiaddrWithPeerId, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -38,7 +39,8 @@ import {
 } from '../state/amendments.ts'
 import type { Governance } from '../state/governance-ssz.ts'
 import { type Amending, encodeMeasure, type Measure, type OfficeChange } from '../state/measure.ts'
-import { nextBlockVersionContextOf, type State } from '../state/state.ts'
+import { computeGenesisAfterAllDecisions } from '../state/offices.ts'
+import { isKeyAmongParties, nextBlockVersionContextOf, nextHeightOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
 import { convictionOf } from './evidence.ts'
@@ -47,7 +49,8 @@ import { maxLifetimeAmendments } from './lifetime.ts'
 type Offices = Extract<Amending, { kind: 'offices' }>
 type IsConvicted = (key: Uint8Array) => boolean
 
-const refuseMeasure = (detail: string): Checked => refuse('measure-invalid', detail)
+/** Refuses a motion because of its measure. */
+export const refuseMeasure = (detail: string): Checked => refuse('measure-invalid', detail)
 
 export function noticeBlocks({ parameters }: Pick<Genesis, 'parameters'>): number {
   return parameters.noticeBlocks ?? limits.NOTICE_BLOCKS
@@ -67,7 +70,7 @@ export function checkMaxOfficeChangeLead(network: Amended, { kind, from }: Measu
     ({ measure }) => measure.kind === kind && measure.from === from,
   )
   return kind !== 'offices' || from <= last || joinsDecidedChange
-    ? ok(undefined)
+    ? PASSED
     : refuseMeasure(`height ${from} is too far away for a change of offices: ${last} is the last possible`)
 }
 
@@ -97,12 +100,8 @@ export function isSame(first: Measure, second: Measure): boolean {
  * Checks whether the next block may decide this measure. Does not check the height at which the measure takes
  * effect.
  */
-export function checkMeasureContent(
-  state: State,
-  governance: Governance,
-  measure: Exclude<Measure, { kind: 'addresses' }>,
-): Checked {
-  if (measure.kind === 'upgrade') return checkUpgradeMeasure(governance, measure)
+export function checkMeasureContent(state: State, measure: Exclude<Measure, { kind: 'addresses' }>): Checked {
+  if (measure.kind === 'upgrade') return checkUpgradeMeasure(state.inside.governance, measure)
 
   if (state.inside.amendments.length >= maxLifetimeAmendments(state))
     return refuseMeasure(
@@ -112,8 +111,8 @@ export function checkMeasureContent(
     return refuseMeasure(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
 
   if (measure.kind === 'offices') return checkOfficesMeasure(state, measure)
-  const error = parametersFault(withMeasure(genesisAt(state, Number.POSITIVE_INFINITY), measure).parameters)
-  return error === undefined ? ok(undefined) : refuseMeasure(error)
+  const error = parametersFault(withMeasure(computeGenesisAfterAllDecisions(state), measure).parameters)
+  return error === undefined ? PASSED : refuseMeasure(error)
 }
 
 function checkUpgradeMeasure(
@@ -124,7 +123,7 @@ function checkUpgradeMeasure(
     return refuseMeasure(`version ${version} does not follow the present one, ${present}`)
   return upgrade?.version === version && upgrade.from === from
     ? refuseMeasure(`decided already, at height ${upgrade.decided}`)
-    : ok(undefined)
+    : PASSED
 }
 
 function checkOfficesMeasure(state: State, measure: Offices): Checked {
@@ -133,7 +132,7 @@ function checkOfficesMeasure(state: State, measure: Offices): Checked {
   if (changes.filter(({ office }) => office === 'validator').length > 1)
     return refuseMeasure('one seat of a validator changes at a time')
 
-  const nextHeight = state.head.height + 1
+  const nextHeight = nextHeightOf(state)
   const until = applies('overtaking', nextBlockVersionContextOf(state))
     ? measure.from
     : Number.POSITIVE_INFINITY
@@ -150,7 +149,7 @@ function checkOfficesMeasure(state: State, measure: Offices): Checked {
     measure,
     (key) => convictionOf(state, key) !== undefined,
   )
-  return error === undefined ? ok(undefined) : refuseMeasure(error)
+  return error === undefined ? PASSED : refuseMeasure(error)
 }
 
 function findOfficesMeasureError(
@@ -174,7 +173,7 @@ function findOfficeChangeError(
 ): string | undefined {
   const holders = holdersOf(decided, office)
   if (leaving === undefined && joining === undefined) return 'a change in which nobody leaves or joins'
-  if (leaving !== undefined && !holders.some(({ publicKey }) => equalBytes(publicKey, leaving)))
+  if (leaving !== undefined && !isKeyAmongParties(holders, leaving))
     return `no ${office} has the key ${toHex(leaving)}`
   if (joining === undefined)
     return holders.length === 1 && office !== 'trustee' ? `the last ${office} cannot leave` : undefined
@@ -183,7 +182,7 @@ function findOfficeChangeError(
   if (leaving === undefined && holders.length >= max) return `there are ${max} ${office}s, and can be no more`
 
   const others = holders.filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
-  if (holders.some(({ publicKey }) => equalBytes(publicKey, joining.publicKey)))
+  if (isKeyAmongParties(holders, joining.publicKey))
     return `some ${office} has the key ${toHex(joining.publicKey)} already`
   if (others.some(({ name }) => name === joining.name))
     return `some ${office} is called "${joining.name}" already`

@@ -3,7 +3,7 @@
  * flat byte arrays, because one object per ballot would use many times more memory than the board's data.
  */
 
-import { type CodedError, fromUtf8, type Result, toHex } from '../../base/index.ts'
+import { type CodedError, fromUtf8, getOrInsert, type Result, toHex } from '../../base/index.ts'
 import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
 import { decodeCeremony } from '../record/ceremony-ssz.ts'
@@ -134,6 +134,14 @@ const KEY_BYTES: Readonly<Record<string, number>> = {
   c: 41,
 }
 
+/** The parts of an election whose keys end in one number, by their kinds. */
+const NUMBERED_PARTS: Readonly<Record<string, 'strikes' | 'numbers' | 'tickets' | 'mixed'>> = {
+  s: 'strikes',
+  n: 'numbers',
+  t: 'tickets',
+  m: 'mixed',
+}
+
 function hasValidLength(kind: string, { length }: Uint8Array): boolean {
   if (kind === 'o') return length <= MAX_COMPANION_BYTES
   return kind !== 's' || length === STRIKERS_BYTES || length === WAITING_STRIKE_BYTES
@@ -143,17 +151,15 @@ function hasValidLength(kind: string, { length }: Uint8Array): boolean {
 function addElectionPart(election: ElectionParts, kind: string, key: Uint8Array, value: Uint8Array): void {
   const numberAt = (offset: number): number => new DataView(key.buffer, key.byteOffset).getUint32(offset)
   const addNested = <K>(map: Map<K, Map<number, Uint8Array>>, owner: K, index: number): unknown =>
-    map.set(owner, (map.get(owner) ?? new Map<number, Uint8Array>()).set(index, value))
+    getOrInsert(map, owner, () => new Map()).set(index, value)
+  const list = NUMBERED_PARTS[kind]
 
   if (kind === 'r') election.record = value
   else if (kind === 'u') election.turnout = value
   else if (kind === 'o') election.companion = fromUtf8(value) ?? throwDamagedState('a companion is not UTF-8')
   else if (kind === 'k') election.ceremony = value
   else if (kind === 'b') election.board.putBallots(numberAt(5), value)
-  else if (kind === 's') election.strikes.set(numberAt(5), value)
-  else if (kind === 'n') election.numbers.set(numberAt(5), value)
-  else if (kind === 't') election.tickets.set(numberAt(5), value)
-  else if (kind === 'm') election.mixed.set(numberAt(5), value)
+  else if (list !== undefined) election[list].set(numberAt(5), value)
   else if (kind === 'p') addNested(election.parts, numberAt(5), numberAt(9))
   else addNested(election.chunks, toHex(key.subarray(5, 37)), numberAt(37))
 }
@@ -182,10 +188,7 @@ export class ImageParts {
 
   /** Returns the parts of an election that have been read so far. */
   getOrCreateElectionParts(index: number): ElectionParts {
-    const known = this.elections.get(index)
-    if (known !== undefined) return known
-
-    const parts: ElectionParts = {
+    return getOrInsert(this.elections, index, () => ({
       chunks: new Map(),
       board: new BoardParts(),
       strikes: new Map(),
@@ -193,8 +196,6 @@ export class ImageParts {
       mixed: new Map(),
       parts: new Map(),
       tickets: new Map(),
-    }
-    this.elections.set(index, parts)
-    return parts
+    }))
   }
 }

@@ -3,7 +3,7 @@
  * record has only hashes of this data.
  */
 
-import { equalBytes } from '../../base/index.ts'
+import { batchesOf, equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { PartialDecryption } from '../../election/index.ts'
 import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
@@ -38,10 +38,9 @@ export function* rebuildVoterMixnetCiphertexts(
     return bytes === undefined ? undefined : sha256(bytes)
   })
 
-  const entries = [...numbers]
   let table = NO_NUMBERS
-  for (let from = 0; from < entries.length; from += SLICE_VALUES) {
-    table = withVoterCiphertexts(table, entries.slice(from, from + SLICE_VALUES))
+  for (const entries of batchesOf([...numbers], SLICE_VALUES)) {
+    table = withVoterCiphertexts(table, entries)
     yield
   }
   return { numbers: table, numbersHashes }
@@ -106,10 +105,7 @@ function rebuildPendingMixingParts(
         { length: parts },
         (_, i) => ofTrustee?.get(i) ?? throwDamagedState('a part is missing'),
       )
-      const computedDigest = ordered.reduce<Uint8Array | undefined>(
-        (before, part) => extendMixingPartsHashChain(before, part),
-        undefined,
-      )
+      const computedDigest = ordered.reduce<Uint8Array | undefined>(extendMixingPartsHashChain, undefined)
       return computedDigest !== undefined && equalBytes(computedDigest, digest) && ofTrustee?.size === parts
         ? [owner, ordered]
         : throwDamagedState('the parts of a shuffle have another digest')

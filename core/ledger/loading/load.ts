@@ -28,6 +28,7 @@ import {
   withConviction,
   withElection,
   withOfficerKeyRootsAt,
+  withStateInternals,
 } from '../state/state.ts'
 import { iterateElements } from '../trees/vector.ts'
 import type { Genesis } from '../types.ts'
@@ -41,7 +42,7 @@ import {
   unwrapOrThrowDamagedState,
 } from './image-parts.ts'
 import { rebuildElectionLists } from './load-lists.ts'
-import { runInSlices, runSlicesWithoutPause } from './slices.ts'
+import { runInSlices } from './slices.ts'
 import { restoreEndedElectionIfCached, type StartCacheItem } from './start-cache.ts'
 
 export type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
@@ -99,7 +100,7 @@ export async function loadElectionLists(
   try {
     const parts = await readStoredStateRanges(buildElectionListDbKeyRanges(entry.index), read)
     const work = rebuildElectionLists(entry, parts.getOrCreateElectionParts(entry.index))
-    return ok(pause === undefined ? runSlicesWithoutPause(work) : await runInSlices(work, pause))
+    return ok(await runInSlices(work, pause))
   } catch (error) {
     return toDamageRefusalOrRethrow(prefixErrorWithElectionIndex(entry.index, error))
   }
@@ -162,10 +163,6 @@ export function rebuildState(
   if (!equalBytes(stateRoot(state), head.stateRoot))
     throwDamagedState(`the state root is ${toHex(stateRoot(state))}, not ${toHex(head.stateRoot)}`)
   return { ...state, head: { height, id, time } }
-}
-
-function withStateInternals(state: State, changes: Partial<State['inside']>): State {
-  return { ...state, inside: { ...state.inside, ...changes } }
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Cuts the work of loading into slices, so that a running node can do other work between them. */
 import {
+  collectListValues,
   computeMerkleListRoot,
   createZeroMerkleList,
   type ListTree,
@@ -12,20 +13,12 @@ export type SlicedWork<T> = Generator<void, T, void>
 /** Maximum number of a list's values in one slice, which then takes about a millisecond. */
 export const SLICE_VALUES = 1024
 
-/** Runs all slices without a pause. */
-export function runSlicesWithoutPause<T>(work: SlicedWork<T>): T {
+/** Runs all slices, and awaits `pause` between them, if there is one. */
+export async function runInSlices<T>(work: SlicedWork<T>, pause?: () => Promise<void>): Promise<T> {
   for (;;) {
     const step = work.next()
     if (step.done) return step.value
-  }
-}
-
-/** Runs all slices, and awaits `pause` between them. */
-export async function runInSlices<T>(work: SlicedWork<T>, pause: () => Promise<void>): Promise<T> {
-  for (;;) {
-    const step = work.next()
-    if (step.done) return step.value
-    await pause()
+    if (pause !== undefined) await pause()
   }
 }
 
@@ -37,12 +30,7 @@ export function* buildMerkleListInSlices(
 ): SlicedWork<ListTree> {
   let list = createZeroMerkleList(depth, length)
   for (let from = 0; from < length; from += SLICE_VALUES) {
-    const values: [number, Uint8Array][] = []
-    for (let index = from; index < Math.min(length, from + SLICE_VALUES); index++) {
-      const value = getValue(index)
-      if (value !== undefined) values.push([index, value])
-    }
-    list = withListValues(list, values)
+    list = withListValues(list, collectListValues(from, Math.min(length, from + SLICE_VALUES), getValue))
     computeMerkleListRoot(list)
     yield
   }

@@ -6,9 +6,9 @@
  */
 
 import { FREE_ATTEMPTS } from '../limits.ts'
-import { type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
+import type { ElectionState } from '../state/election-state.ts'
 import type { BlockMoment, ElectionRecord, Review } from '../types.ts'
-import { computeShuffleTurnMs, requireCountReview } from './turns.ts'
+import { computeShuffleTurnMs, requireCountReview, withMixingFields, withReviewFields } from './turns.ts'
 
 /** Whether a trustee has announced work so often that it has to wait. */
 export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: number): boolean {
@@ -44,8 +44,5 @@ export function endExpiredTrusteePauses(election: ElectionState, moment: BlockMo
   // The turn begins again, because the rest of it could be too short for the pieces after every pause.
   const hasTurn = ended.some(({ owner }) => owner === mixing.turn)
   const deadline = hasTurn ? moment.time + computeShuffleTurnMs(election, moment) : mixing.deadline
-  return withElectionRecordFields(election, {
-    review: { ...review, attempts },
-    mixing: { ...mixing, deadline },
-  })
+  return withMixingFields(withReviewFields(election, { attempts }), { deadline })
 }

@@ -14,7 +14,6 @@ import {
 import {
   encodeLongDecryption,
   encodeShuffle,
-  findQuestionShuffleError,
   findShuffleError,
   flatTally,
   makeDecryption,
@@ -23,7 +22,13 @@ import {
 } from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
-import { type FlatRows, flatRows, insertMixedRowsIntoTally, splitRowsIntoCiphertexts } from './mixnet.ts'
+import {
+  type FlatRows,
+  flatRows,
+  insertMixedRowsIntoTally,
+  isShuffleOf,
+  splitRowsIntoCiphertexts,
+} from './mixnet.ts'
 import { type ReviewJob, runCountReviewJob } from './review-job.ts'
 
 /**
@@ -118,9 +123,7 @@ function verifyAndCompactShuffle(
   const isValid =
     ciphertexts.length === rows.length &&
     proofs.length === rows.length &&
-    splitRowsIntoCiphertexts(rows).every(
-      (row, i) => findQuestionShuffleError(election, row, ciphertexts[i]!, proofs[i]!) === undefined,
-    )
+    isShuffleOf(election, splitRowsIntoCiphertexts(rows), shuffle.value)
   return isValid ? encodeShuffle(shuffle.value) : undefined
 }
 

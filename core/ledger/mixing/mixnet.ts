@@ -3,8 +3,9 @@
  * are not added up. The ledger keeps them until the election closes, and then the trustees shuffle them
  * (mixing.ts). The election's record has only their hashes, because the ciphertexts can take megabytes.
  */
-import { assert, concatAll } from '../../base/index.ts'
+import { assert, concatAll, splitBytes } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
+import type { AnyElection } from '../../election/index.ts'
 import {
   type AnyBallot,
   type AnyQuestion,
@@ -12,9 +13,11 @@ import {
   isNumbers,
   isNumbersAnswer,
 } from '../../election/index.ts'
+import type { Shuffle } from '../../election/internal.ts'
 import {
   anyTallyJson,
   CIPHERTEXT_BYTES,
+  findQuestionShuffleError,
   flatRow,
   replaceNumbersRows,
   sortRow,
@@ -39,13 +42,10 @@ export function flatRows(rows: Mixnet['rows'] | FlatRows): FlatRows {
 /** Reverses {@link flatRows}. */
 export function splitRowsIntoCiphertexts(rows: FlatRows): Mixnet['rows'] {
   return rows.map((row) =>
-    Array.from({ length: row.length / CIPHERTEXT_BYTES }, (_, i) => {
-      const middle = i * CIPHERTEXT_BYTES + POINT_BYTES
-      return {
-        alpha: row.subarray(middle - POINT_BYTES, middle),
-        beta: row.subarray(middle, middle + POINT_BYTES),
-      }
-    }),
+    splitBytes(row, CIPHERTEXT_BYTES).map((bytes) => ({
+      alpha: bytes.subarray(0, POINT_BYTES),
+      beta: bytes.subarray(POINT_BYTES),
+    })),
   )
 }
 
@@ -147,4 +147,15 @@ export function formatUnshuffledTally(election: ElectionState): string {
  */
 export function lastShuffledCiphertextsOf({ rows, shuffles }: Mixnet): Mixnet['rows'] {
   return shuffles.at(-1)?.ciphertexts ?? rows
+}
+
+/** Verifies the proofs of a shuffle that has as many rows as `before`. */
+export function isShuffleOf(
+  election: AnyElection,
+  before: Mixnet['rows'],
+  { ciphertexts, proofs }: Shuffle,
+): boolean {
+  return before.every(
+    (row, i) => findQuestionShuffleError(election, row, ciphertexts[i]!, proofs[i]!) === undefined,
+  )
 }

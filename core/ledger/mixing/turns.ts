@@ -81,9 +81,7 @@ export function enforceShuffleDeadline(
 
   const deadline = mixing.deadline + moment.stalledMs
   if (moment.time >= deadline) return recordFaultAndSkipShuffler(election, 'silent', moment, log)
-  return moment.stalledMs === 0
-    ? election
-    : withElectionRecordFields(election, { mixing: { ...mixing, deadline } })
+  return moment.stalledMs === 0 ? election : withMixingFields(election, { deadline })
 }
 
 /** Notes a fault of the trustee whose turn it is, and begins the next turn. */
@@ -104,12 +102,13 @@ export function recordMixingFault(
   owner: number,
   kind: MixingFaultKind,
 ): ElectionState {
-  const mixing = mixingProgressOf(election)
+  const { faults } = mixingProgressOf(election)
   const isSameFault = (fault: Mixing['faults'][number]): boolean =>
     fault.owner === owner && fault.kind === kind
-  const times = (mixing.faults.find(isSameFault)?.times ?? 0) + 1
-  const faults = [...mixing.faults.filter((fault) => !isSameFault(fault)), { owner, kind, times }]
-  return withElectionRecordFields(election, { mixing: { ...mixing, faults } })
+  const times = (faults.find(isSameFault)?.times ?? 0) + 1
+  return withMixingFields(election, {
+    faults: [...faults.filter((fault) => !isSameFault(fault)), { owner, kind, times }],
+  })
 }
 
 /** Drops a trustee's incomplete shuffle or decryption. */
@@ -121,7 +120,7 @@ export function dropIncompleteMixingUpload(
   const { mixnet, record } = election
   if (record.review !== undefined) {
     const arriving = record.review.arriving.filter((work) => work.owner !== owner)
-    return withElectionRecordFields(election, { review: { ...record.review, arriving } })
+    return withReviewFields(election, { arriving })
   }
 
   const dropped = mixnet?.parts.get(owner)
@@ -130,12 +129,8 @@ export function dropIncompleteMixingUpload(
   for (const index of dropped.keys()) log.remove(encodeMixingPartDbKey(election.index, owner, index))
   const parts = new Map(mixnet.parts)
   parts.delete(owner)
-  const mixing = mixingProgressOf(election)
-  const publications = mixing.publications.filter((work) => work.owner !== owner)
-  return withElectionRecordFields(
-    { ...election, mixnet: { ...mixnet, parts } },
-    { mixing: { ...mixing, publications } },
-  )
+  const publications = mixingProgressOf(election).publications.filter((work) => work.owner !== owner)
+  return withMixingFields({ ...election, mixnet: { ...mixnet, parts } }, { publications })
 }
 
 /** The SHA-256 hashes of valid work: of its compact form, and of its JSON file. */
@@ -165,12 +160,30 @@ export function acceptShuffle(
 /** Accepts a trustee's decryption. */
 export function acceptDecryption(
   election: ElectionState,
-  work: Hashed & { readonly owner: number; readonly factorProof: Uint8Array | undefined },
+  {
+    owner,
+    decryption,
+    file,
+    factorProof,
+  }: {
+    readonly owner: number
+    /** The decryption as the record keeps it. With a mixnet, this is only its hash. */
+    readonly decryption: Uint8Array
+    readonly file: Uint8Array
+    readonly factorProof: Uint8Array | undefined
+  },
 ): ElectionState {
-  const { owner, hash, file, factorProof } = work
   const { decryptions, board } = election.record
   return withElectionRecordFields(withFactorProof(election, owner, factorProof), {
-    decryptions: [...decryptions, { owner, decryption: hash }],
+    decryptions: [...decryptions, { owner, decryption }],
     board: nextEvent(board, 'PartialDecryption', payloadHash(ownedDecryptionJson(owner, file))).head,
   })
+}
+
+export function withMixingFields(election: ElectionState, fields: Partial<Mixing>): ElectionState {
+  return withElectionRecordFields(election, { mixing: { ...mixingProgressOf(election), ...fields } })
+}
+
+export function withReviewFields(election: ElectionState, fields: Partial<Review>): ElectionState {
+  return withElectionRecordFields(election, { review: { ...requireCountReview(election.record), ...fields } })
 }

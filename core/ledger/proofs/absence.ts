@@ -4,8 +4,9 @@
  * a proof from only one peer, because the proof cannot be forged. The verifiers are safe to call with hostile
  * input.
  */
-import { equalBytes, present, refuse } from '../../base/index.ts'
+import { equalBytes, present } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
+import { isIntegerIn } from '../checks.ts'
 import { findBallotPositionOnBoard } from '../state/election-state.ts'
 import { buildRollBranch, findRollLowerBound, isProvedOnRoll, rollEntryAt } from '../state/roll.ts'
 import {
@@ -23,7 +24,7 @@ import {
   isIdProvedAbsentFromTrie,
   proveIdAbsentFromTrie,
 } from '../trees/id-trie.ts'
-import { isValidBranch, type ProofResult, ROOT_BYTES, toProofResult } from '../trees/merkle.ts'
+import { isValidBranch, type ProofResult, ROOT_BYTES, refuseProof, toProofResult } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /**
@@ -74,7 +75,7 @@ export function verifyNoElection(
 export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof): ProofResult {
   return proof.siblings.length === 0 && proof.bucket.length === 0
     ? verifyNoElection(stateRoot, '', proof)
-    : refuse('bad-proof', 'the set of elections is not empty')
+    : refuseProof('the set of elections is not empty')
 }
 
 export function proveNotOnBoard(state: State, uuid: string, ballotId: Uint8Array): AbsenceProof | undefined {
@@ -136,8 +137,7 @@ function isProvedBetweenRollNeighbours(
   credential: Uint8Array,
   { place, before, behind }: NotOnRollProof,
 ): boolean {
-  if (credential.length !== ROOT_BYTES || !Number.isSafeInteger(place) || place < 0 || place > voters)
-    return false
+  if (credential.length !== ROOT_BYTES || !isIntegerIn(place, 0, voters)) return false
 
   const isEntryAt = (entry: RollEntryProof | undefined, index: number): entry is RollEntryProof =>
     entry !== undefined && isProvedOnRoll(root, entry, index, entry.branch)

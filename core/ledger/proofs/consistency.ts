@@ -8,7 +8,8 @@
  * all right siblings are replaced by empty subtrees, the branch leads to the earlier board's root.
  */
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { equalBytes, ok } from '../../base/index.ts'
+import { isIntegerIn } from '../checks.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
 import { findElectionAndRequireLists, type State } from '../state/state.ts'
 import { buildListBranch, copyListValueAt } from '../trees/list-tree.ts'
@@ -17,6 +18,7 @@ import {
   encodeSszLengthChunk,
   isProvedInMerkleList,
   type ProofResult,
+  refuseProof,
   ZERO_ROOT,
 } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -37,8 +39,7 @@ export interface GrowthProof {
  */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
   const board = findElectionAndRequireLists(state, uuid)?.ballots
-  if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)
-    return undefined
+  if (board === undefined || !isIntegerIn(ballots, 0, board.length - 1)) return undefined
   return { ballotId: copyListValueAt(board, ballots), branch: buildListBranch(board, ballots) }
 }
 
@@ -52,8 +53,7 @@ export function verifyExtends(
   proof: GrowthProof | undefined,
 ): ProofResult<boolean> {
   const { ballots } = earlier
-  if (!Number.isSafeInteger(ballots) || ballots < 0 || ballots > MAX_BALLOTS)
-    return refuse('bad-proof', 'no board has so many ballots')
+  if (!isIntegerIn(ballots, 0, MAX_BALLOTS)) return refuseProof('no board has so many ballots')
   if (later.ballots <= ballots)
     return ok(later.ballots === ballots && equalBytes(earlier.ballotsRoot, later.ballotsRoot))
 
@@ -61,7 +61,7 @@ export function verifyExtends(
     proof === undefined ||
     !isProvedInMerkleList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch)
   )
-    return refuse('bad-proof', 'the record does not commit to what would follow the earlier board')
+    return refuseProof('the record does not commit to what would follow the earlier board')
 
   const earlierBranch = proof.branch.map((sibling, level) => {
     if (level === BOARD_DEPTH) return encodeSszLengthChunk(ballots)

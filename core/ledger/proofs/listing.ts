@@ -7,11 +7,11 @@
  * The state root does not cover the set of live elections (those neither tallied nor abandoned). So a peer
  * that lists only live elections can prove each of them, but not that its list is complete.
  */
-import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { equalBytes, ok } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
 import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
-import { encodeSszLengthChunk, type ProofResult } from '../trees/merkle.ts'
+import { encodeSszLengthChunk, type ProofResult, refuseProof } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
@@ -102,13 +102,13 @@ export function verifyListed(
 ): ProofResult<Listed> {
   if (outline === undefined) {
     if (absence === undefined || index !== 0)
-      return refuse('bad-proof', 'neither an election nor a proof that there is none')
+      return refuseProof('neither an election nor a proof that there is none')
     const verified = verifyNoElections(stateRoot, absence)
     return verified.ok ? ok({ length: 0 }) : verified
   }
 
   if (outline.index !== index)
-    return refuse('bad-proof', `the election at place ${outline.index} in place of ${index}`)
+    return refuseProof(`the election at place ${outline.index} in place of ${index}`)
   const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
   if (!election.ok) return election
   // SSZ hashes a list's length together with the root of its elements, so the branch contains the length at
@@ -116,7 +116,7 @@ export function verifyListed(
   const chunk = outline.branch[ELECTIONS_DEPTH]!
   const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
   const isValidLength = equalBytes(encodeSszLengthChunk(length), chunk) && index < length
-  if (!isValidLength) return refuse('bad-proof', 'the list of elections has no such length')
+  if (!isValidLength) return refuseProof('the list of elections has no such length')
 
   return ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
 }

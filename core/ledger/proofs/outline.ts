@@ -6,14 +6,12 @@
  * only proved values.
  */
 
-import { hashInto } from '@chainsafe/persistent-merkle-tree'
-import { assert, concatAll, equalBytes, memoize, ok, refuse } from '../../base/index.ts'
+import { assert, concatAll, equalBytes, memoize, ok, splitBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, toAnnexedRecord } from '../record/annex.ts'
 import { withReasonTextFromCause } from '../record/ending-ssz.ts'
 import { computeRecordFieldRoots } from '../record/field-roots.ts'
-
 import { countEncodedRecordFields, DRAFT_FIELDS, RECORD_FIELDS } from '../record/record.ts'
 import { hashesUpTo } from '../schemas.ts'
 import {
@@ -23,7 +21,14 @@ import {
   RECORD_BRANCH_LENGTH,
   type State,
 } from '../state/state.ts'
-import { isWellFormedBranch, isZeroRoot, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
+import {
+  hashLevel,
+  isWellFormedBranch,
+  isZeroRoot,
+  type ProofResult,
+  ROOT_BYTES,
+  refuseProof,
+} from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 /**
@@ -151,12 +156,12 @@ export function verifyOutline<F extends OutlineField>(
     !isWellFormedBranch(draftRoots, draftFields.length === 0 ? 0 : OF_DRAFT.length) ||
     values.length !== recordFields.length + draftFields.length
   )
-    return refuse('bad-proof', 'the outline has not the fields that were asked for')
+    return refuseProof('the outline has not the fields that were asked for')
 
   if (draftFields.length > 0 && !equalBytes(merkleizeFieldRoots(draftRoots), roots[DRAFT_INDEX]!))
-    return refuse('bad-proof', "the draft's fields do not make the draft")
+    return refuseProof("the draft's fields do not make the draft")
   if (!isRecordProvedInStateRoot(stateRoot, merkleizeFieldRoots(roots), proof))
-    return refuse('bad-proof', 'the state root does not commit to this outline')
+    return refuseProof('the state root does not commit to this outline')
 
   const record = decodeAndVerifyOutlineFields(recordFields, roots, values.slice(0, recordFields.length))
   if (!record.ok) return record
@@ -201,31 +206,21 @@ function decodeAndVerifyOutlineFields<T>(
   const verified: Record<string, unknown> = {}
   for (const [i, { name, index, codec }] of fields.entries()) {
     const decoded = codec.decode(values[i]!)
-    if (!decoded.ok) return refuse('bad-proof', `the field ${name} is malformed: ${decoded.error.detail}`)
+    if (!decoded.ok) return refuseProof(`the field ${name} is malformed`, decoded.error)
     if (!equalBytes(codec.root(decoded.value), roots[index]!))
-      return refuse('bad-proof', `the outline does not commit to this ${name}`)
+      return refuseProof(`the outline does not commit to this ${name}`)
     if (decoded.value !== undefined) verified[name] = decoded.value
   }
   return ok(verified)
 }
 
 function splitRoots(roots: Uint8Array): readonly Uint8Array[] {
-  const split: Uint8Array[] = []
-  for (let at = 0; at < roots.length; at += ROOT_BYTES) split.push(roots.slice(at, at + ROOT_BYTES))
-  return split
+  return splitBytes(roots, ROOT_BYTES).map((root) => root.slice())
 }
 
 /** Computes the `hash_tree_root` of a container from the roots of its fields. */
 export function merkleizeFieldRoots(roots: readonly Uint8Array[]): Uint8Array {
-  let width = 2
-  while (width < roots.length) width *= 2
-  let nodes = new Uint8Array(width * ROOT_BYTES)
-  for (const [i, root] of roots.entries()) nodes.set(root, i * ROOT_BYTES)
-
-  while (nodes.length > ROOT_BYTES) {
-    const parents = new Uint8Array(nodes.length / 2)
-    hashInto(nodes, parents)
-    nodes = parents
-  }
+  let nodes = hashLevel(concatAll(roots), 0)
+  for (let level = 1; nodes.length > ROOT_BYTES; level++) nodes = hashLevel(nodes, level)
   return nodes
 }

@@ -2,17 +2,11 @@
  * Builds and verifies Merkle proofs for a client that trusts only a certified state root (T26). The `verify`
  * functions are safe to call with hostile input.
  */
-import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { equalBytes, ok } from '../../base/index.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../record/ceremony-ssz.ts'
 import { computeElectionRecordRoot, decodeRecord, encodeRecord } from '../record/record.ts'
-import {
-  type Amendment,
-  amendmentsRoot,
-  decodeAmendments,
-  encodeAmendments,
-  validatorsAt,
-} from '../state/amendments.ts'
+import { type Amendment, amendmentsRoot, decodeAmendments, encodeAmendments } from '../state/amendments.ts'
 import { findBallotPositionOnBoard, STRUCK_OFF } from '../state/election-state.ts'
 import {
   type Conviction,
@@ -36,6 +30,7 @@ import {
   findElectionEntry,
   GOVERNANCE_NODE,
   isRecordProvedInStateRoot,
+  nextValidatorsOf,
   STATE_DEPTH,
   type State,
   validatorsRoot,
@@ -47,6 +42,7 @@ import {
   isValidBranch,
   isZeroRoot,
   type ProofResult,
+  refuseProof,
   toProofResult,
 } from '../trees/merkle.ts'
 import type {
@@ -68,10 +64,10 @@ export function proveRecord(state: State, uuid: string): RecordProof | undefined
 
 export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): ProofResult<ElectionRecord> {
   const record = decodeRecord(proof.record)
-  if (!record.ok) return refuse('bad-proof', `the record is malformed: ${record.error.detail}`)
+  if (!record.ok) return refuseProof('the record is malformed', record.error)
   return isRecordProvedInStateRoot(stateRoot, computeElectionRecordRoot(record.value), proof)
     ? record
-    : refuse('bad-proof', 'the state root does not commit to this record')
+    : refuseProof('the state root does not commit to this record')
 }
 
 /**
@@ -87,11 +83,10 @@ export function verifyConvictions(
   { convictions: bytes, branch }: ConvictionsProof,
 ): ProofResult<readonly Conviction[]> {
   const convictions = decodeConvictions(bytes)
-  if (!convictions.ok)
-    return refuse('bad-proof', `the convictions are malformed: ${convictions.error.detail}`)
+  if (!convictions.ok) return refuseProof('the convictions are malformed', convictions.error)
   return isValidBranch(stateRoot, STATE_DEPTH, CONVICTIONS_FIELD, convictionsRoot(convictions.value), branch)
     ? convictions
-    : refuse('bad-proof', 'the state root does not commit to these convictions')
+    : refuseProof('the state root does not commit to these convictions')
 }
 
 export interface ValidatorsProof extends ConvictionsProof {
@@ -99,7 +94,7 @@ export interface ValidatorsProof extends ConvictionsProof {
 }
 
 export function proveValidators(state: State): ValidatorsProof {
-  return { keys: validatorsAt(state, state.head.height + 1), ...proveConvictions(state) }
+  return { keys: nextValidatorsOf(state), ...proveConvictions(state) }
 }
 
 export function verifyValidators(
@@ -107,7 +102,7 @@ export function verifyValidators(
   { keys, ...proof }: ValidatorsProof,
 ): ProofResult<{ readonly keys: readonly Uint8Array[]; readonly convictions: readonly Conviction[] }> {
   if (!equalBytes(validatorsRoot(keys), nextValidatorsRoot))
-    return refuse('bad-proof', 'the header names other validators')
+    return refuseProof('the header names other validators')
   const convictions = verifyConvictions(stateRoot, proof)
   return convictions.ok ? ok({ keys, convictions: convictions.value }) : convictions
 }
@@ -126,7 +121,7 @@ export interface GovernanceProof {
 
 export function proveGovernance(state: State): GovernanceProof {
   return {
-    keys: validatorsAt(state, state.head.height + 1),
+    keys: nextValidatorsOf(state),
     governance: encodeGovernance(state.inside.governance),
     amendments: encodeAmendments(state.inside.amendments),
     branch: buildGovernanceBranch(state),
@@ -144,22 +139,22 @@ export function verifyGovernance(
   { keys, governance: governanceBytes, amendments: amendmentsBytes, branch }: GovernanceProof,
 ): ProofResult<ProvedGovernance> {
   if (!equalBytes(validatorsRoot(keys), nextValidatorsRoot))
-    return refuse('bad-proof', 'the header names other validators')
+    return refuseProof('the header names other validators')
 
   const governance = decodeGovernance(governanceBytes)
-  if (!governance.ok) return refuse('bad-proof', `governance is malformed: ${governance.error.detail}`)
+  if (!governance.ok) return refuseProof('governance is malformed', governance.error)
   const amendments = decodeAmendments(amendmentsBytes)
-  if (!amendments.ok) return refuse('bad-proof', `amendments are malformed: ${amendments.error.detail}`)
+  if (!amendments.ok) return refuseProof('amendments are malformed', amendments.error)
 
   const node = hashPair(governanceRoot(governance.value), amendmentsRoot(amendments.value))
   return isValidBranch(stateRoot, STATE_DEPTH - 1, GOVERNANCE_NODE, node, branch)
     ? ok({ keys, governance: governance.value, amendments: amendments.value })
-    : refuse('bad-proof', 'the state root does not commit to this governance')
+    : refuseProof('the state root does not commit to this governance')
 }
 
 export function proveCeremony(state: State, uuid: string): Uint8Array | undefined {
   const election = findElectionEntry(state, uuid)
-  return election === undefined ? undefined : encodeCeremony(election.ceremony)
+  return election && encodeCeremony(election.ceremony)
 }
 
 /**
@@ -168,10 +163,10 @@ export function proveCeremony(state: State, uuid: string): Uint8Array | undefine
  */
 export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): ProofResult<Ceremony> {
   const ceremony = decodeCeremony(bytes)
-  if (!ceremony.ok) return refuse('bad-proof', `the ceremony is malformed: ${ceremony.error.detail}`)
+  if (!ceremony.ok) return refuseProof('the ceremony is malformed', ceremony.error)
   return equalBytes(ceremonyRoot(ceremony.value), record.ceremonyRoot)
     ? ceremony
-    : refuse('bad-proof', 'the record does not commit to this ceremony')
+    : refuseProof('the record does not commit to this ceremony')
 }
 
 /**
@@ -231,9 +226,9 @@ export function verifyCounting(
   const { roll, countingRoot } = record
   const { entry, place, rollBranch, ballotId, countingBranch } = proof
   if (roll === undefined || place >= roll.voters)
-    return refuse('bad-proof', 'the record has no such place on its roll')
+    return refuseProof('the record has no such place on its roll')
   if (!isProvedOnRoll(roll.root, entry, place, rollBranch))
-    return refuse('bad-proof', 'the record does not commit to this entry of the roll')
+    return refuseProof('the record does not commit to this entry of the roll')
   return toProofResult(
     isProvedInMerkleList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
     isZeroRoot(ballotId)

@@ -7,10 +7,11 @@
  * The verifiers are safe to call with hostile input. They return undefined if the proof shows that the
  * election does not exist.
  */
-import { equalBytes, getOrInsert, LruMap, memoize, ok, present, refuse } from '../../base/index.ts'
+import { equalBytes, getOrInsert, LruMap, memoize, ok, present } from '../../base/index.ts'
 import type { State } from '../state/state.ts'
 import type { AbsenceProof } from '../trees/id-trie.ts'
 import type { ProofResult } from '../trees/merkle.ts'
+import { refuseProof } from '../trees/merkle.ts'
 import type { BoardProof, Ceremony, CountingProof, ElectionRecord, RecordProof } from '../types.ts'
 import {
   type NoElectionProof,
@@ -64,15 +65,15 @@ export function verifyElection(
 ): ProofResult<{ readonly record: ElectionRecord; readonly ceremony: Ceremony } | undefined> {
   if (proof.record === undefined) return verifyElectionAbsent(stateRoot, uuid, proof.absence)
   const record = verifyRecord(stateRoot, proof.record)
-  if (!record.ok) return refuse('bad-proof', `record: ${record.error.detail}`)
+  if (!record.ok) return refuseProof('record', record.error)
   if (record.value.draft.uuid !== uuid)
-    return refuse('bad-proof', `the record is of election ${record.value.draft.uuid}`)
+    return refuseProof(`the record is of election ${record.value.draft.uuid}`)
 
-  if (proof.ceremony === undefined) return refuse('bad-proof', 'a record without its ceremony')
+  if (proof.ceremony === undefined) return refuseProof('a record without its ceremony')
   const ceremony = verifyCeremony(record.value, proof.ceremony)
   return ceremony.ok
     ? ok({ record: record.value, ceremony: ceremony.value })
-    : refuse('bad-proof', `ceremony: ${ceremony.error.detail}`)
+    : refuseProof('ceremony', ceremony.error)
 }
 
 function verifyElectionAbsent(
@@ -80,7 +81,7 @@ function verifyElectionAbsent(
   uuid: string,
   proof: NoElectionProof | undefined,
 ): ProofResult<undefined> {
-  if (proof === undefined) return refuse('bad-proof', 'neither an election nor a proof that there is none')
+  if (proof === undefined) return refuseProof('neither an election nor a proof that there is none')
   const verified = verifyNoElection(stateRoot, uuid, proof)
   return verified.ok ? ok(undefined) : verified
 }
@@ -118,9 +119,9 @@ function verifyElectionFields<F extends OutlineField>(
 ): ProofResult<Outline<F | 'uuid'> | undefined> {
   if (outline === undefined) return verifyElectionAbsent(stateRoot, uuid, absence)
   const verified = verifyOutline(stateRoot, outline, fields)
-  if (!verified.ok) return refuse('bad-proof', `outline: ${verified.error.detail}`)
+  if (!verified.ok) return refuseProof('outline', verified.error)
   const provedUuid = (verified.value as Outline<'uuid'>).uuid
-  return provedUuid === uuid ? verified : refuse('bad-proof', `the outline is of election ${provedUuid}`)
+  return provedUuid === uuid ? verified : refuseProof(`the outline is of election ${provedUuid}`)
 }
 
 // ---- a ballot and a credential ----------------------------------------------------------------------------
@@ -201,11 +202,11 @@ export function verifyBallot(
 
   const onBoard =
     ballotId === undefined ? ok(undefined) : verifyBallotOnBoardOrAbsent(election, ballotId, proof)
-  if (!onBoard.ok) return refuse('bad-proof', `board: ${onBoard.error.detail}`)
+  if (!onBoard.ok) return refuseProof('board', onBoard.error)
 
   const counting =
     credential === undefined ? ok(undefined) : verifyCredentialOnRollOrAbsent(election, credential, proof)
-  if (!counting.ok) return refuse('bad-proof', `roll: ${counting.error.detail}`)
+  if (!counting.ok) return refuseProof('roll', counting.error)
 
   return ok(present({ election, onBoard: onBoard.value, counting: counting.value }))
 }
@@ -217,12 +218,12 @@ function verifyBallotOnBoardOrAbsent(
   { onBoard, notOnBoard }: BallotProof,
 ): ProofResult<BoardProof | undefined> {
   if (onBoard !== undefined && !equalBytes(onBoard.ballotId, ballotId))
-    return refuse('bad-proof', 'the answer is about another ballot')
+    return refuseProof('the answer is about another ballot')
 
   const verified = onBoard
     ? verifyOnBoard(election, onBoard)
     : notOnBoard && verifyNotOnBoard(election, ballotId, notOnBoard)
-  if (verified === undefined) return refuse('bad-proof', 'neither a ballot nor a proof that it is not there')
+  if (verified === undefined) return refuseProof('neither a ballot nor a proof that it is not there')
   return verified.ok ? ok(onBoard) : verified
 }
 
@@ -233,13 +234,12 @@ function verifyCredentialOnRollOrAbsent(
   { counting, notOnRoll }: CredentialProof,
 ): ProofResult<CountingProof | undefined> {
   if (counting !== undefined && !equalBytes(counting.entry.credential, credential))
-    return refuse('bad-proof', 'the answer is about another credential')
+    return refuseProof('the answer is about another credential')
 
   const verified = counting
     ? verifyCounting(election, counting)
     : notOnRoll && verifyNotOnRoll(election, credential, notOnRoll)
-  if (verified === undefined)
-    return refuse('bad-proof', 'neither a credential nor a proof that it is not there')
+  if (verified === undefined) return refuseProof('neither a credential nor a proof that it is not there')
   return verified.ok ? ok(counting) : verified
 }
 
@@ -271,7 +271,7 @@ export function verifyVoters(
   const standings: BallotStanding[] = []
   for (const [i, credential] of credentials.entries()) {
     const counting = verifyCredentialOnRollOrAbsent(election, credential, proof.voters[i] ?? {})
-    if (!counting.ok) return refuse('bad-proof', `roll: ${counting.error.detail}`)
+    if (!counting.ok) return refuseProof('roll', counting.error)
     standings.push(present({ election, counting: counting.value }))
   }
   return ok(standings)

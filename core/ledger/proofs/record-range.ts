@@ -3,7 +3,7 @@
  * records of a range of the list of elections, and the branches of the range's first and last record. The client
  * hashes the whole range itself. So it reaches the state root only if no change is left out or invented.
  */
-import { concatAll, ok, refuse, sumOf } from '../../base/index.ts'
+import { concatAll, ok, sumOf } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
 import { hashElectionRecordCached } from '../record/field-roots.ts'
 import { decodeRecord, encodeRecord } from '../record/record.ts'
@@ -15,7 +15,13 @@ import {
   STATE_DEPTH,
   type State,
 } from '../state/state.ts'
-import { hashLevel, isValidBranch, isWellFormedBranch, type ProofResult } from '../trees/merkle.ts'
+import {
+  hashLevel,
+  isValidBranch,
+  isWellFormedBranch,
+  type ProofResult,
+  refuseProof,
+} from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { type NoElectionProof, proveNoElection, verifyNoElections } from './absence.ts'
@@ -103,21 +109,21 @@ export function verifyRecordRange(
   for (const [i, { index, isTurnout, bytes }] of updates.entries()) {
     const record = isTurnout ? applyTurnout(known[index]?.record, bytes) : decodeRecord(bytes)
     if (!record.ok || index <= (updates[i - 1]?.index ?? from - 1) || index >= end)
-      return refuse('bad-proof', `the record at place ${index} is malformed or out of place`)
+      return refuseProof(`the record at place ${index} is malformed or out of place`)
     changed.set(index, { record: record.value, root: hashElectionRecordCached(record.value) })
   }
 
   const roots: Uint8Array[] = []
   for (let index = from; index < end; index++) {
     const root = (changed.get(index) ?? known[index])?.root
-    if (root === undefined) return refuse('bad-proof', `the election at place ${index} is left out`)
+    if (root === undefined) return refuseProof(`the election at place ${index} is left out`)
     roots.push(root)
   }
   if (
     roots.length === 0 ||
     ![first, last].every((branch) => isWellFormedBranch(branch, RECORD_BRANCH_LENGTH))
   )
-    return refuse('bad-proof', 'the range of records is malformed')
+    return refuseProof('the range of records is malformed')
 
   let nodes = concatAll(roots)
   for (let level = 0; level < ELECTIONS_DEPTH; level++) {
@@ -128,20 +134,14 @@ export function verifyRecordRange(
   // The list's length is the first sibling above its tree.
   const upper = last.slice(ELECTIONS_DEPTH)
   if (!isValidBranch(stateRoot, 1 + STATE_DEPTH, 2 * ELECTIONS_FIELD, nodes, upper))
-    return refuse(
-      'bad-proof',
-      'the state root does not commit to these records: a change is left out or false',
-    )
+    return refuseProof('the state root does not commit to these records: a change is left out or false')
 
   const length = new DataView(upper[0]!.buffer, upper[0]!.byteOffset).getUint32(0, true)
-  if (end < length && !isFull(updates))
-    return refuse('bad-proof', `the range ends early, at ${end} of ${length}`)
+  if (end < length && !isFull(updates)) return refuseProof(`the range ends early, at ${end} of ${length}`)
   return ok({ changed, next: end < length ? end : undefined, decisionsHash: upper.at(-1) })
 }
 
 function applyTurnout(record: ElectionRecord | undefined, bytes: Uint8Array): ProofResult<ElectionRecord> {
   const turnout = turnoutCodec.decode(bytes)
-  return record && turnout.ok
-    ? ok(withTurnoutFields(record, turnout.value))
-    : refuse('bad-proof', 'no turnout')
+  return record && turnout.ok ? ok(withTurnoutFields(record, turnout.value)) : refuseProof('no turnout')
 }

@@ -3,14 +3,13 @@
  * age. The state root covers no selection, so clients merge those of two peers. Reads only records.
  */
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { MAX_ELECTORATES } from '../limits.ts'
 import { companionOf } from '../record/companion.ts'
-import { electorateUuid } from '../record/poll.ts'
+import { listElectorateUuids } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { memberUuids, seriesIdIn } from '../record/series.ts'
 import { summariseElection } from '../state/brief.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import { findElectionEntry, type State } from '../state/state.ts'
+import { createElectionFinder, findElectionEntry, type State } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -48,7 +47,10 @@ export function selectRecentAndLinkedElections(state: State, newest: number): re
     const id = seriesIdIn(uuid) ?? pollIdIn(uuid)
     if (id === undefined || seenGroups.has(id)) return listLinkedUuids(state, record)
     seenGroups.add(id)
-    return [...listLinkedUuids(state, record), id, ...iterateElectionGroupUuids(state, record, id)]
+    const { series } = companionOf(record)
+    const members =
+      series === undefined ? listElectorateUuids(id, createElectionFinder(state)) : memberUuids(id, series)
+    return [...listLinkedUuids(state, record), id, ...members]
   })
 }
 
@@ -67,18 +69,6 @@ function listLinkedUuids(state: State, record: ElectionRecord): readonly (string
     exchangeIn(draft.questions)?.election,
     ...exchangeUuidsWhile(draft.uuid, (uuid) => findElectionEntry(state, uuid) !== undefined),
   ]
-}
-
-/** Yields the uuids of the members of the series or poll `id`. */
-function* iterateElectionGroupUuids(state: State, record: ElectionRecord, id: string): Generator<string> {
-  const { series } = companionOf(record)
-  if (series !== undefined) return yield* memberUuids(id, series)
-  for (
-    let number = 0;
-    number < MAX_ELECTORATES && findElectionEntry(state, electorateUuid(id, number));
-    number++
-  )
-    yield electorateUuid(id, number)
 }
 
 /** Adds related elections until none is missing, and sorts the indexes. */

@@ -4,7 +4,7 @@
  * devices need an exchange's public key before the exchange's roll is complete. The devices compute that key
  * from the ceremony, so that they need not trust a registrar.
  */
-import { equalBytes, toHex } from '../../base/index.ts'
+import { equalBytes, sumOf, toHex } from '../../base/index.ts'
 import { type AnyElection, electionKey } from '../../election/index.ts'
 import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../election/internal.ts'
 import { MAX_EXCHANGES } from '../limits.ts'
@@ -35,7 +35,7 @@ export function isExchangeSpoiltByStandstill(record: ElectionRecord): boolean {
 
   const { opensAt, closesAt } = draft
   const standstills = changes.standstills.filter(({ from }) => from < closesAt)
-  const lostMs = standstills.reduce((sum, { from, to }) => sum + to - Math.max(from, opensAt), 0)
+  const lostMs = sumOf(standstills, ({ from, to }) => to - Math.max(from, opensAt))
   const isStalled = standstills.some(({ to }) => to >= closesAt) || 2 * lostMs >= closesAt - opensAt
   return isStalled && exchangeIn(draft.questions) !== undefined
 }

@@ -23,8 +23,7 @@ export function listOriginalsOfElectionCopy(
 ): readonly ElectionRecord[] {
   const originals: ElectionRecord[] = []
   for (;;) {
-    const { corrects } = companionOf(originals.at(-1) ?? record)
-    const earlier = corrects === undefined ? undefined : find(corrects)
+    const earlier = findCorrectedElection(originals.at(-1) ?? record, find)
     if (earlier === undefined) return originals
     originals.push(earlier)
   }
@@ -88,4 +87,13 @@ export function computeElectionGroupKey(record: ElectionRecord, find: FindRecord
   const origin = findFirstOriginalElection(record, find)
   const { uuid } = origin.draft
   return membershipOf(origin)?.id ?? `${pollIdIn(uuid) ?? `/${uuid}`}/${toHex(origin.administrator)}`
+}
+
+/** Returns the election that a copy corrects; undefined if it is no copy, or names an unknown election. */
+export function findCorrectedElection<T>(
+  copy: WithCompanion,
+  find: (uuid: string) => T | undefined,
+): T | undefined {
+  const { corrects } = companionOf(copy)
+  return corrects === undefined ? undefined : find(corrects)
 }

@@ -89,7 +89,7 @@ export function unbalancedQuestion(
     const valid = details.weight - (details.invalid[i] ?? 0n)
     if (valid < 0n || valid > details.weight) return true
     if (isNumbers(question))
-      return sumBigInts((details.numbers[i] ?? []).map(({ count }) => BigInt(count))) !== valid
+      return sumBigInts(details.numbers[i] ?? [], ({ count }) => BigInt(count)) !== valid
     const row = counts[i] ?? []
     return isLists(question)
       ? !arePaperListCountsPossible(question, row, valid)

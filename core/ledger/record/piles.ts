@@ -3,8 +3,11 @@
  * are distinct and ascending, so registrars who type the same ballots in different orders state the same
  * totals.
  */
+
+import { sumOf } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import type { AnyQuestion } from '../../election/index.ts'
+import { isIntegerIn } from '../checks.ts'
 import { MAX_PAPER_PILE_BYTES, PILE_COUNT_BYTES } from '../limits.ts'
 import type { PaperPile } from '../types/paper.ts'
 
@@ -25,13 +28,16 @@ export function maxPaperPiles({ answers }: AnyQuestion): number {
 
 /** Returns the size that counts towards `MAX_PAPER_PILE_BYTES`. */
 export function countPileBytes(piles: readonly PaperPile[]): number {
-  return piles.reduce((sum, { numbers }) => sum + numbers.length + PILE_COUNT_BYTES, 0)
+  return sumOf(piles, ({ numbers }) => numbers.length + PILE_COUNT_BYTES)
 }
 
 /** Describes what is wrong with the form of a ranked or graded question's piles; undefined if nothing is. */
 export function findPilesError({ answers }: AnyQuestion, piles: readonly PaperPile[]): string | undefined {
   for (const [i, pile] of piles.entries()) {
-    if (pile.numbers.length !== answers.length || !pile.numbers.every(isByte))
+    if (
+      pile.numbers.length !== answers.length ||
+      !pile.numbers.every((number) => isIntegerIn(number, 0, 255))
+    )
       return `each ballot needs ${answers.length} whole numbers from 0 to 255`
     if (!Number.isSafeInteger(pile.count) || pile.count < 1) return 'each pile needs at least one ballot'
 
@@ -39,10 +45,6 @@ export function findPilesError({ answers }: AnyQuestion, piles: readonly PaperPi
     if (previous && comparePiles(previous, pile) >= 0) return 'the piles must be distinct and ascending'
   }
   return undefined
-}
-
-function isByte(number: number): boolean {
-  return Number.isInteger(number) && number >= 0 && number <= 255
 }
 
 function comparePiles(a: PaperPile, b: PaperPile): number {

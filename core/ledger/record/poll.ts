@@ -184,3 +184,17 @@ function computePollId(
   )
   return base58Digits(bigEndian(hash), POLL_ID_LENGTH)
 }
+
+/** Lists the uuids of a poll's electorates, up to the first one that is missing. */
+export function listElectorateUuids(
+  id: string,
+  find: (uuid: string) => object | undefined,
+): readonly string[] {
+  const uuids: string[] = []
+  while (uuids.length < MAX_ELECTORATES) {
+    const uuid = electorateUuid(id, uuids.length)
+    if (find(uuid) === undefined) break
+    uuids.push(uuid)
+  }
+  return uuids
+}

@@ -40,7 +40,7 @@ const QUESTION: ssz.SszSchema<AnyQuestion> = ssz.converted(
 export const QUESTIONS: ssz.SszSchema<readonly AnyQuestion[]> = ssz.listOf(QUESTION, limits.MAX_QUESTIONS)
 
 function toStoredQuestion(question: AnyQuestion): Question {
-  if (!isLists(question) && !isNumbers(question)) return question
+  if (!isListsOrNumbers(question)) return question
   return {
     question: '',
     answers: splitTextIntoChunks(anyQuestionsJson([question]).slice(1, -1)),
@@ -80,4 +80,9 @@ function splitTextIntoChunks(text: string): readonly string[] {
 
 function areSameTexts(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((text, i) => equalBytes(utf8(text), utf8(b[i] ?? '')))
+}
+
+/** Whether a question has lists, rankings or grades, which came with protocol version 2. */
+export function isListsOrNumbers(question: AnyQuestion): question is Exclude<AnyQuestion, Question> {
+  return isLists(question) || isNumbers(question)
 }

@@ -22,10 +22,10 @@ export function measureElectionQuotaCost(election: SizedRecord): number {
 
 const memoryCostOf = memoizeByDraft(({ draft, companion }) => {
   const bytes = draftCodec.encode(draft).length + utf8(companion ?? '').length
-  const choices = sumOf(draft.questions, (question) => choiceCount(question))
+  const choices = sumOf(draft.questions, choiceCount)
   const coefficients = draft.trustees.length * draft.trusteeThreshold
   const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
-  return parts.reduce((sum, part) => sum + Math.floor(part), 1)
+  return 1 + sumOf(parts, Math.floor)
 })
 
 /**

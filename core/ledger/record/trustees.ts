@@ -9,7 +9,7 @@
  *
  * A trustee that was left out of the ceremony has a place but no owner number.
  */
-import { assert, equalBytes, memoize, toHex, unwrap } from '../../base/index.ts'
+import { assert, equalBytes, getOrInsert, memoize, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
 import {
   canCombine,
@@ -79,16 +79,13 @@ const structures = new WeakMap<Ceremony, readonly TrusteeKind[]>()
  * if anything that a trustee published is missing or cannot be decoded.
  */
 export function buildBeleniosTrustees(draft: ElectionDraft, ceremony: Ceremony): readonly TrusteeKind[] {
-  const cached = structures.get(ceremony)
-  if (cached !== undefined) return cached
-  const singles = ceremony.mandatory.map(({ key }): TrusteeKind => {
-    assert(key !== undefined, 'every mandatory trustee has published a key')
-    return { kind: 'single', key: unwrap(decodeTrusteeKey(key)) }
+  return getOrInsert(structures, ceremony, () => {
+    const singles = ceremony.mandatory.map(({ key }): TrusteeKind => {
+      assert(key !== undefined, 'every mandatory trustee has published a key')
+      return { kind: 'single', key: unwrap(decodeTrusteeKey(key)) }
+    })
+    return ceremony.members.length === 0 ? singles : [...singles, buildPedersenTrusteeGroup(draft, ceremony)]
   })
-  const structure =
-    ceremony.members.length === 0 ? singles : [...singles, buildPedersenTrusteeGroup(draft, ceremony)]
-  structures.set(ceremony, structure)
-  return structure
 }
 
 function buildPedersenTrusteeGroup({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): TrusteeKind {
@@ -179,4 +176,14 @@ export function areDecryptionsComplete(record: ElectionRecord, ceremony: Ceremon
     buildBeleniosTrustees(record.draft, ceremony),
     new Set(record.decryptions.map(({ owner }) => owner)),
   )
+}
+
+/** Returns the owner number of the trustee with this key; undefined if the key has no share. */
+export function findTrusteeOwnerNumber(
+  { draft }: ElectionRecord,
+  ceremony: Ceremony,
+  trustee: Uint8Array,
+): number | undefined {
+  const place = trusteePlace(draft, trustee)
+  return place === undefined ? undefined : ownerOf(draft, ceremony, place)
 }

@@ -5,6 +5,7 @@
 import { equalBytes, unreachable } from '../../base/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
 import { faultOfChange, findActStatusError } from '../changes/allowed.ts'
+import { includesKey } from '../checks.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-totals.ts'
 import { hasUnmatchedOrSealedBallots } from '../paper/uncertain.ts'
@@ -131,14 +132,12 @@ function findSeatChangeError(
 ): string | undefined {
   const holders = listOfficeSeatHolders(record, office)
   const successions = successionsOf(record)
-  if (!holders.some((key) => equalBytes(key, leaving)))
-    return `the leaving ${office} has no seat in this election`
+  if (!includesKey(holders, leaving)) return `the leaving ${office} has no seat in this election`
 
   const former = successions
     .filter((succession) => succession.office === office)
     .map((succession) => succession.leaving)
-  if ([...holders, ...former].some((key) => equalBytes(key, joining)))
-    return 'the successor has or had a seat in this election'
+  if (includesKey([...holders, ...former], joining)) return 'the successor has or had a seat in this election'
   return successions.length < MAX_SUCCESSIONS
     ? undefined
     : `${MAX_SUCCESSIONS} seats have got successors already`

@@ -15,11 +15,12 @@
  * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to
  * the roll's steps and lapses at the opening; a request only retracts that signature.
  */
-import { assert, equalBytes, ok, refuse, sumOf, toHex, unreachable } from '../../base/index.ts'
+import { assert, equalBytes, refuse, sumOf, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
 import { applyAndRecordPlanChange } from '../changes/effects.ts'
 import { findConcurrentRequestsError, findReasonError, maxRequestsPerRegistrar } from '../changes/requests.ts'
 import { findChangedCredentialsError } from '../changes/spares.ts'
+import { includesKey, PASSED } from '../checks.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
 import { findBallotIdsToStrike, findWithdrawnBallotId } from '../paper/paper.ts'
@@ -238,7 +239,7 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
         parts.length > 1 ? `election ${record.draft.uuid}: ${error}` : error,
       )
   }
-  return ok(undefined)
+  return PASSED
 }
 
 function checkRollSignatureRetraction(
@@ -249,9 +250,7 @@ function checkRollSignatureRetraction(
   if (!signature.isRetraction)
     return refuse('roll-invalid', 'a roll is signed by the transaction rollSignature')
 
-  const hasSigned = election.rolls.some(({ signers }) =>
-    signers.some((key) => equalBytes(key, signature.registrar)),
-  )
+  const hasSigned = election.rolls.some(({ signers }) => includesKey(signers, signature.registrar))
   if (!hasSigned) return refuse('roll-invalid', 'this registrar has no signature to retract')
 
   const error = findSignatureLimitError(election.record, seat, 'roll')
@@ -268,7 +267,7 @@ function checkRequestSignatureRetraction(parts: readonly Part[], id: Uint8Array)
     const waiting = findWaitingRequestById(election.record, id)
     return waiting !== undefined && supportersOf(waiting).includes(seat)
   })
-  return isSupporter ? ok(undefined) : refuse('change-invalid', 'this registrar has no signature to retract')
+  return isSupporter ? PASSED : refuse('change-invalid', 'this registrar has no signature to retract')
 }
 
 function checkRegistrarMaySignRequest(parts: readonly Part[], { request, registrar }: Signature): Checked {
@@ -286,7 +285,7 @@ function checkRegistrarMaySignRequest(parts: readonly Part[], { request, registr
       (waiting === undefined ? findOpenRequestLimitError(record, act, registrar) : undefined)
     if (error !== undefined) return refuse('change-invalid', error)
   }
-  return ok(undefined)
+  return PASSED
 }
 
 const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'unstrike', 'totals', 'release', 'declare', 'succeed']

@@ -14,8 +14,9 @@
  * By default, a draft names no maker. A named maker who is absent would stop the election, and naming one
  * rules out choosing log-ins after the draft.
  */
-import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { equalBytes, refuse } from '../../base/index.ts'
 import { hasSignedSpares } from '../changes/spares.ts'
+import { PASSED } from '../checks.ts'
 import { findNamedCodeMaker, isNamedCodeMaker, lacksCodeMakerRollSignature } from '../record/maker.ts'
 import { isKeyRemovedFromOffice } from '../state/offices.ts'
 import type { CheckContext } from '../transactions/kind.ts'
@@ -29,7 +30,7 @@ export const WITHOUT_MAKER =
 /** Checks that a registrar may publish a roll [M1]. */
 export function checkRollPublisher(record: ElectionRecord, registrar: Uint8Array): Checked {
   return findNamedCodeMaker(record) === undefined || isNamedCodeMaker(record, registrar)
-    ? ok(undefined)
+    ? PASSED
     : refuse('roll-invalid', `only the maker of the codes publishes a roll; if it cannot, ${WITHOUT_MAKER}`)
 }
 
@@ -42,18 +43,18 @@ export function checkRegisterFingerprint(
   const maker = findNamedCodeMaker(record)
   if (maker === undefined)
     return fingerprint === undefined
-      ? ok(undefined)
+      ? PASSED
       : refuse('roll-invalid', 'the draft names no maker, so a signature names no register')
 
   if (fingerprint === undefined)
     return refuse('roll-invalid', 'the draft names a maker, so a signature must name the sealed register')
-  if (equalBytes(registrar, maker)) return ok(undefined)
+  if (equalBytes(registrar, maker)) return PASSED
 
   if (lacksCodeMakerRollSignature(record))
     return refuse('roll-invalid', 'the maker of the codes must sign first')
   if (isKeyRemovedFromOffice(state, 'registrar', maker))
     return refuse('roll-invalid', "the validators have removed the maker's key; its seat needs a successor")
   return hasSignedSpares(record, maker, spares, fingerprint)
-    ? ok(undefined)
+    ? PASSED
     : refuse('roll-invalid', 'the maker of the codes has signed another register or other spare codes')
 }

@@ -1,6 +1,7 @@
 /** Takes the chunks in which a registrar publishes a roll. */
 import { addTo, equalBytes, memoize, ok, refuse, toHex } from '../../base/index.ts'
 import { encodePoint, findPointFaults, IDENTITY } from '../../crypto/index.ts'
+import { PASSED } from '../checks.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
@@ -50,7 +51,7 @@ const NEUTRAL = encodePoint(IDENTITY)
 
 function checkNoRollAccepted({ record: { roll } }: ElectionEntry): Checked {
   return roll === undefined
-    ? ok(undefined)
+    ? PASSED
     : refuse('roll-exists', 'the roll is accepted and cannot change any more')
 }
 
@@ -97,9 +98,9 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
 function checkRollReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
   const earlierRoll = rolls.find((roll) => equalBytes(roll.registrar, registrar))
   if (!applies('strictRolls', record) || earlierRoll === undefined || isNamedCodeMaker(record, registrar))
-    return ok(undefined)
+    return PASSED
   return earlierRoll.signers.every((signer) => equalBytes(signer, registrar))
-    ? ok(undefined)
+    ? PASSED
     : refuse(
         'roll-invalid',
         "another registrar has signed this registrar's earlier roll; that registrar must publish the new one",
@@ -114,13 +115,13 @@ function checkRollFitsMixnet(
   record: ElectionRecord,
   { isWeighted, index, count, entries }: TransactionOf<'rollChunk'>,
 ): Checked {
-  if (countMixnetQuestions(record.draft) === 0) return ok(undefined)
+  if (countMixnetQuestions(record.draft) === 0) return PASSED
   if (isWeighted) return refuse('roll-invalid', 'with rankings or grades, every voter has one vote')
 
   const voters = (count - 1) * CHUNK_ENTRIES + (index === count - 1 ? entries.length : 1)
   const maxVoters = maxMixedVoters(record)
   return voters <= maxVoters
-    ? ok(undefined)
+    ? PASSED
     : refuse('roll-invalid', `with rankings or grades, at most ${maxVoters} voters`)
 }
 
@@ -131,10 +132,8 @@ function checkRollFitsMixnet(
 const countPendingChunks = memoize(({ elections, live }: StateInternals): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>()
   for (const index of live)
-    for (const { registrar, chunks } of elementAt(elections, index).rolls) {
-      const key = toHex(registrar)
-      addTo(counts, key, chunks.size)
-    }
+    for (const { registrar, chunks } of elementAt(elections, index).rolls)
+      addTo(counts, toHex(registrar), chunks.size)
   return counts
 })
 
@@ -143,7 +142,7 @@ const countPendingChunks = memoize(({ elections, live }: StateInternals): Readon
  * counted yet. The limit exists because every node keeps a pending roll in memory.
  */
 function checkPendingRollChunkLimit({ inside }: State, registrar: Uint8Array): Checked {
-  if ((countPendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return ok(undefined)
+  if ((countPendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return PASSED
   return refuse(
     'roll-invalid',
     `this registrar's rolls that wait for signatures take the room of ${MAX_PENDING_CHUNKS * CHUNK_ENTRIES} ` +
@@ -168,7 +167,7 @@ function verifyRollChunk(chunk: TransactionOf<'rollChunk'>): Checked {
     chunk.count === 1
       ? addChunkToPendingRoll(newPendingRoll(chunk), index, packRollEntries(entries))
       : undefined
-  return wholeRoll?.ok === false ? wholeRoll : ok(undefined)
+  return wholeRoll?.ok === false ? wholeRoll : PASSED
 }
 
 /**

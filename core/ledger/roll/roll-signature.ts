@@ -8,6 +8,7 @@ import {
   markSparesUnused,
   withSignedSpares,
 } from '../changes/spares.ts'
+import { includesKey, PASSED } from '../checks.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { isNamedCodeMaker } from '../record/maker.ts'
@@ -18,7 +19,7 @@ import { isKeyRemovedFromOffice } from '../state/offices.ts'
 import { findCompleteRollByHash } from '../state/pending-roll.ts'
 import { removeStoredRollChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
-import { capCostAtBlockLimit, computePolynomialCombiningCost } from '../transactions/kind.ts'
+import { computePolynomialCombiningCost, costByCeremony } from '../transactions/kind.ts'
 import {
   checkTransactionStepNumber,
   computeExpectedStepNumber,
@@ -35,17 +36,12 @@ export const ROLL_SIGNATURE: KindRules<'rollSignature'> = {
   check: checkRollSignature,
   proofs: 'none',
   apply: applyRollSignature,
-  cost: ({ uuid }, { ceremonyOf }) => {
-    // After the ceremony's last key, a signature can freeze the election.
-    const size = ceremonyOf(uuid)
-    return size !== undefined && size.keys >= size.members
-      ? capCostAtBlockLimit(computePolynomialCombiningCost(size))
-      : 0
-  },
+  // After the ceremony's last key, a signature can freeze the election.
+  cost: costByCeremony((size) => (size.keys >= size.members ? computePolynomialCombiningCost(size) : 0)),
 }
 
 function checkNoRollAccepted({ record: { roll } }: ElectionEntry): Checked {
-  return roll === undefined ? ok(undefined) : refuse('roll-exists', 'the roll is accepted already')
+  return roll === undefined ? PASSED : refuse('roll-exists', 'the roll is accepted already')
 }
 
 function checkRollSignature(
@@ -70,7 +66,7 @@ function checkRollSignature(
   const error = findCopyError(election.record, at.find)
   if (error !== undefined) return refuse('roll-invalid', error)
 
-  const isSigner = pending.signers.some((key) => equalBytes(key, registrar))
+  const isSigner = includesKey(pending.signers, registrar)
   return isSigner && hasSignedSpares(election.record, registrar, spares, fingerprint)
     ? refuse('already-signed', 'this registrar has signed this roll already')
     : checkTransactionStepNumber(signature, computeExpectedStepNumber(election.record, signature))

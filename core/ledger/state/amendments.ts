@@ -3,11 +3,12 @@
  * (*amendments*) to the genesis file. The file itself never changes, because its hash is the network id. The
  * amendments are stored in the state.
  */
-import { type CodedError, equalBytes, memoize, ok, type Result } from '../../base/index.ts'
+import { type CodedError, equalBytes, getOrInsert, memoize, ok, type Result } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
+import { includesKey } from '../checks.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES, MAX_AMENDMENTS_EVER } from '../limits.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
-import type { Genesis, GenesisValidator, Party } from '../types.ts'
+import type { Genesis, Party } from '../types.ts'
 import { encodeAmendmentsDbKey } from './image.ts'
 import { type Amending, MEASURE, type Office, type OfficeChange } from './measure.ts'
 
@@ -94,13 +95,9 @@ export function amendedAt(genesis: Genesis, list: readonly Amendment[], height: 
   if (list.length === 0) return genesis
 
   const inForce = list.filter(({ measure, isAccepted }) => isAccepted && measure.from <= height)
-  const files = amendedFilesOf(list)
-  const cached = files.get(inForce.length)
-  if (cached !== undefined) return cached
-
-  const file = inForce.reduce((amended, { measure }) => withMeasure(amended, measure), genesis)
-  files.set(inForce.length, file)
-  return file
+  return getOrInsert(amendedFilesOf(list), inForce.length, () =>
+    inForce.reduce((amended, { measure }) => withMeasure(amended, measure), genesis),
+  )
 }
 
 export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
@@ -116,31 +113,17 @@ export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
   return { ...genesis, validators }
 }
 
-function applyOfficeChangeToGenesis(genesis: Genesis, change: OfficeChange): Genesis {
-  const { office } = change
-  if (office === 'validator')
-    return {
-      ...genesis,
-      validators: applyOfficeChangeToHolders(genesis.validators, change, (holder) => holder),
-    }
-  return {
-    ...genesis,
-    [`${office}s`]: applyOfficeChangeToHolders(holdersOf(genesis, office), change, toNameAndPublicKey),
-  }
-}
-
-function toNameAndPublicKey({ name, publicKey }: GenesisValidator): Party {
-  return { name, publicKey }
-}
-
-function applyOfficeChangeToHolders<P extends Party>(
-  seats: readonly P[],
-  { leaving, joining }: OfficeChange,
-  toSeat: (holder: GenesisValidator) => P,
-): readonly P[] {
-  const newcomer = joining === undefined ? [] : [toSeat(joining)]
-  if (leaving === undefined) return [...seats, ...newcomer]
-  return seats.flatMap((seat) => (equalBytes(seat.publicKey, leaving) ? newcomer : [seat]))
+function applyOfficeChangeToGenesis(genesis: Genesis, { office, leaving, joining }: OfficeChange): Genesis {
+  const seats = holdersOf(genesis, office)
+  // Only validators have addresses.
+  const seated =
+    office === 'validator' ? joining : joining && { name: joining.name, publicKey: joining.publicKey }
+  const newcomer = seated === undefined ? [] : [seated]
+  const holders =
+    leaving === undefined
+      ? [...seats, ...newcomer]
+      : seats.flatMap((seat) => (equalBytes(seat.publicKey, leaving) ? newcomer : [seat]))
+  return { ...genesis, [`${office}s`]: holders }
 }
 
 export function holdersOf(genesis: Genesis, office: Office): readonly Party[] {
@@ -152,10 +135,9 @@ export function holdersOf(genesis: Genesis, office: Office): readonly Party[] {
  */
 export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array): boolean {
   return (
-    genesis.validators.some(({ publicKey }) => equalBytes(publicKey, key)) ||
+    includesKey(validatorKeysOf(genesis), key) ||
     inside.amendments.some(
-      ({ measure, isAccepted }) =>
-        isAccepted && listValidatorKeysAddedBy(measure).some((joining) => equalBytes(joining, key)),
+      ({ measure, isAccepted }) => isAccepted && includesKey(listValidatorKeysAddedBy(measure), key),
     )
   )
 }
@@ -175,8 +157,7 @@ export function changesValidators(measure: Amending): boolean {
 /** Finds the amendment that offers this key a validator's seat, if the offer is not accepted yet. */
 export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
-    ({ measure, isAccepted }) =>
-      !isAccepted && listValidatorKeysAddedBy(measure).some((joining) => equalBytes(joining, key)),
+    ({ measure, isAccepted }) => !isAccepted && includesKey(listValidatorKeysAddedBy(measure), key),
   )
 }
 

@@ -65,31 +65,34 @@ function encodeDbKey(kind: string, ...parts: readonly (number | Uint8Array)[]): 
   return new Uint8Array(bytes)
 }
 
-export const encodeHeadDbKey = (): Uint8Array => encodeDbKey('h')
-export const encodeGovernanceDbKey = (): Uint8Array => encodeDbKey('g')
+type EncodeDbKey<Parts extends readonly (number | Uint8Array)[]> = (...parts: Parts) => Uint8Array
+
+/* @__NO_SIDE_EFFECTS__ */
+function keysOfKind(kind: string): EncodeDbKey<readonly (number | Uint8Array)[]> {
+  return (...parts) => encodeDbKey(kind, ...parts)
+}
+
+export const encodeHeadDbKey: EncodeDbKey<[]> = keysOfKind('h')
+export const encodeGovernanceDbKey: EncodeDbKey<[]> = keysOfKind('g')
 /**
  * Returns the key of the amendments. It sorts first, so that they can be read without the rest of the state.
  */
-export const encodeAmendmentsDbKey = (): Uint8Array => encodeDbKey('a')
-export const encodeElectionRecordDbKey = (election: number): Uint8Array => encodeDbKey('r', election)
-export const encodeTurnoutDbKey = (election: number): Uint8Array => encodeDbKey('u', election)
-export const encodeCompanionDbKey = (election: number): Uint8Array => encodeDbKey('o', election)
-export const encodeCeremonyDbKey = (election: number): Uint8Array => encodeDbKey('k', election)
-export const encodeRollChunkDbKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
-  encodeDbKey('c', election, registrar, chunk)
-export const encodeBoardDbKey = (election: number, position: number): Uint8Array =>
-  encodeDbKey('b', election, position)
-export const encodeStrikeDbKey = (election: number, rollIndex: number): Uint8Array =>
-  encodeDbKey('s', election, rollIndex)
+export const encodeAmendmentsDbKey: EncodeDbKey<[]> = keysOfKind('a')
+export const encodeElectionRecordDbKey: EncodeDbKey<[election: number]> = keysOfKind('r')
+export const encodeTurnoutDbKey: EncodeDbKey<[election: number]> = keysOfKind('u')
+export const encodeCompanionDbKey: EncodeDbKey<[election: number]> = keysOfKind('o')
+export const encodeCeremonyDbKey: EncodeDbKey<[election: number]> = keysOfKind('k')
+export const encodeRollChunkDbKey: EncodeDbKey<[election: number, registrar: Uint8Array, chunk: number]> =
+  keysOfKind('c')
+export const encodeBoardDbKey: EncodeDbKey<[election: number, position: number]> = keysOfKind('b')
+export const encodeStrikeDbKey: EncodeDbKey<[election: number, rollIndex: number]> = keysOfKind('s')
 export const encodeVoterCiphertextsDbKey = (election: number, rollIndex: number): Uint8Array =>
   encodeDbKey('n', election, rollIndex)
-export const encodeMixingPartDbKey = (election: number, owner: number, part: number): Uint8Array =>
-  encodeDbKey('p', election, owner, part)
-export const encodeMixnetOutputDbKey = (election: number, number: number): Uint8Array =>
-  encodeDbKey('m', election, number)
-export const encodeTicketDbKey = (election: number, number: number): Uint8Array =>
-  encodeDbKey('t', election, number)
-export const encodeConvictionDbKey = (number: number): Uint8Array => encodeDbKey('v', number)
+export const encodeMixingPartDbKey: EncodeDbKey<[election: number, owner: number, part: number]> =
+  keysOfKind('p')
+export const encodeMixnetOutputDbKey: EncodeDbKey<[election: number, number: number]> = keysOfKind('m')
+export const encodeTicketDbKey: EncodeDbKey<[election: number, number: number]> = keysOfKind('t')
+export const encodeConvictionDbKey: EncodeDbKey<[number: number]> = keysOfKind('v')
 
 /** The keys from `from` up to, but not including, `to`. Without `to`, the range has no end. */
 export interface KeyRange {

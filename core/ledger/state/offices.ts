@@ -5,7 +5,7 @@ import { registrarsOf } from '../record/registrars.ts'
 import type { ElectionOffice, ElectionRecord, Genesis, Party } from '../types.ts'
 import { type Amended, genesisAt, holdersOf } from './amendments.ts'
 import type { OfficeChange } from './measure.ts'
-import { isKeyAmongParties, nextBlockVersionContextOf, type State } from './state.ts'
+import { isKeyAmongParties, nextBlockVersionContextOf, nextHeightOf, type State } from './state.ts'
 
 /**
  * Whether a key has lost its office by `height`. Trustees from outside the network hold no office, so only a
@@ -28,14 +28,14 @@ export function hasLeftOffice(
 export function isKeyRemovedFromOffice(state: State, office: ElectionOffice, key: Uint8Array): boolean {
   return (
     applies('successors', nextBlockVersionContextOf(state)) &&
-    hasLeftOffice(state, office, key, state.head.height + 1)
+    hasLeftOffice(state, office, key, nextHeightOf(state))
   )
 }
 
 /** Returns the registrars' seats whose keys are removed. */
 export function findVacantRegistrarSeats(state: State, record: ElectionRecord): readonly number[] {
   return applies('successors', nextBlockVersionContextOf(state))
-    ? findVacantRegistrarSeatsAt(state, record, state.head.height + 1)
+    ? findVacantRegistrarSeatsAt(state, record, nextHeightOf(state))
     : []
 }
 

@@ -19,6 +19,7 @@ import {
 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { compareCredentials, type HashedRoll, rollEntries } from '../../election/index.ts'
+import { PASSED } from '../checks.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT, ROLL_CHUNKS_DEPTH } from '../limits.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
@@ -96,7 +97,7 @@ export function checkRollChunkForm(chunk: Unsigned<Chunk>): Checked {
     if (weight < 1n || weight > MAX_TOTAL_WEIGHT || (!isWeighted && weight !== 1n))
       return refuse('roll-invalid', `entry ${i} of chunk ${index} has a wrong weight`)
   }
-  return ok(undefined)
+  return PASSED
 }
 
 export function checkChunkFitsPendingRoll(pending: PendingRoll, chunk: Chunk): Checked {
@@ -113,7 +114,7 @@ export function checkChunkFitsPendingRoll(pending: PendingRoll, chunk: Chunk): C
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend from the one before`)
   if (nextChunk && compareCredentials(last.credential, unpackRollEntry(nextChunk.bytes, 0).credential) >= 0)
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend to the one after`)
-  return ok(undefined)
+  return PASSED
 }
 
 function lastCredentialOf({ bytes }: HashedChunk): Uint8Array {

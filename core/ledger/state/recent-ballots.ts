@@ -77,9 +77,6 @@ export function rebuildRecentBallots(
   if (minute === 0) return NO_RECENT_BALLOTS
 
   const counts = new Map<number, number>()
-  for (let position = from; position < length; position++) {
-    const rollIndex = voterAt(position)
-    addTo(counts, rollIndex)
-  }
+  for (let position = from; position < length; position++) addTo(counts, voterAt(position))
   return { minute, from, counts: [counts] }
 }

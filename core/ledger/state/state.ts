@@ -23,6 +23,7 @@ import { assert, copyWith, equalBytes, isSameValue, memoize } from '../../base/i
 import { BYTES32, codecOf, listOf, type SszCodec } from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { AnyBallot, AnyElection } from '../../election/index.ts'
+import { isIntegerIn } from '../checks.ts'
 import {
   ELECTIONS_DEPTH,
   MAX_ELECTIONS,
@@ -56,20 +57,20 @@ import {
 } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { type Agenda, computeElectionAgenda, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
-import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
+import { type Amendment, amendmentsRoot, genesisAt, validatorsAt } from './amendments.ts'
 import { type ElectionBrief, summariseElection } from './brief.ts'
 import {
   type ElectionEntry,
   type ElectionState,
   type FindElection,
   findBallotPositionOnBoard,
-  findIdOfBallotThatCounts,
+  findIdsOfBallotsThatCount,
   hasElectionListsLoaded,
   requireElectionListsLoaded,
 } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
 import { decidedProtocolVersionAt, type Governance, governanceRoot, newGovernance } from './governance-ssz.ts'
-import { findBallotRollIndex, findIndexOnRoll } from './roll.ts'
+import { findBallotRollIndex } from './roll.ts'
 
 /**
  * One version of the state. Immutable; versions share their structure, so a block copies only the parts that
@@ -174,9 +175,8 @@ const keyRootsOf = memoize(({ validators, administrators, registrars }: Genesis)
 })
 
 export function withOfficerKeyRootsAt(state: State, height: number): State {
-  const { inside } = state
   const keyRoots = keyRootsOf(genesisAt(state, height))
-  return keyRoots === inside.keyRoots ? state : { ...state, inside: { ...inside, keyRoots } }
+  return keyRoots === state.inside.keyRoots ? state : withStateInternals(state, { keyRoots })
 }
 
 /** Computes the SSZ root of the state: the 32 bytes that a block's header certifies. */
@@ -207,7 +207,7 @@ export function isRecordProvedInStateRoot(
   root: Uint8Array,
   { index, branch }: { readonly index: number; readonly branch: readonly Uint8Array[] },
 ): boolean {
-  if (!Number.isSafeInteger(index) || index < 0 || index >= MAX_ELECTIONS) return false
+  if (!isIntegerIn(index, 0, MAX_ELECTIONS - 1)) return false
   // The factor 2 accounts for the list's length, which SSZ mixes in as the right sibling of the list's tree.
   return isValidBranch(
     stateRoot,
@@ -364,11 +364,11 @@ export function listActiveElections(state: State): readonly ElectionEntry[] {
 export function withConviction(state: State, conviction: Conviction): State {
   const { inside } = state
   assert(inside.convictions.length < MAX_VALIDATORS, 'each validator is convicted once')
-  return { ...state, inside: { ...inside, convictions: [...inside.convictions, conviction] } }
+  return withStateInternals(state, { convictions: [...inside.convictions, conviction] })
 }
 
 export function elections(state: State): readonly ElectionRecord[] {
-  return [...iterateElements(state.inside.elections)].map((election) => election.record)
+  return Array.from(iterateElements(state.inside.elections), ({ record }) => record)
 }
 
 export function listElectionBriefs({ inside }: State): readonly ElectionBrief[] {
@@ -403,10 +403,7 @@ export function voterNumber(state: State, ballot: AnyBallot): number | undefined
 /** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */
 export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
   const election = findElectionAndRequireLists(state, uuid)
-  const rollIndex = election?.roll && findIndexOnRoll(election.roll, credential)
-  return election === undefined || rollIndex === undefined
-    ? undefined
-    : findIdOfBallotThatCounts(election, rollIndex)
+  return election && findIdsOfBallotsThatCount(election, [credential])[0]
 }
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */
@@ -441,4 +438,23 @@ export function nextBlockRulesOf(state: State): VersionRules | undefined {
 /** Returns the next block, for questions to `applies`. */
 export function nextBlockVersionContextOf(state: State): VersionedBlock {
   return { versionRules: nextBlockRulesOf(state) }
+}
+
+/** Returns the height of the block that follows a state. */
+export function nextHeightOf({ head }: State): number {
+  return head.height + 1
+}
+
+/** Returns the genesis file as it is amended for the next block. */
+export function nextGenesisOf(state: State): Genesis {
+  return genesisAt(state, nextHeightOf(state))
+}
+
+/** Returns the keys of the next block's validators. */
+export function nextValidatorsOf(state: State): readonly Uint8Array[] {
+  return validatorsAt(state, nextHeightOf(state))
+}
+
+export function withStateInternals(state: State, changes: Partial<StateInternals>): State {
+  return { ...state, inside: { ...state.inside, ...changes } }
 }

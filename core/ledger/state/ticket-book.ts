@@ -2,9 +2,9 @@
  * Stores the tickets that registrars have named for striking off (tickets.ts). They are kept in an immutable
  * list, in the order in which they were first named. An index maps each ticket to its position in the list.
  */
-import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
+import { includesKey } from '../checks.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
 import { recordCodec, recordsUpTo } from '../schemas.ts'
 import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, withIdInTrie } from '../trees/id-trie.ts'
@@ -139,7 +139,12 @@ export function hasRegistrarNamedTicket({ by }: NamedTicket, registrar: number):
 /** Returns the ids of the transactions that named any of these tickets, without duplicates. */
 export function listTransactionIdsNamingTickets(entries: readonly NamedTicket[]): readonly Uint8Array[] {
   const lists: Uint8Array[] = []
-  for (const { by } of entries)
-    for (const { list } of by) if (!lists.some((known) => equalBytes(known, list))) lists.push(list)
+  for (const { by } of entries) for (const { list } of by) if (!includesKey(lists, list)) lists.push(list)
   return lists
+}
+
+/** Returns the entry of a ticket; undefined if no registrar has named it. */
+export function findNamedTicket(book: TicketBook, ticket: Uint8Array): NamedTicket | undefined {
+  const position = ticketPosition(book, ticket)
+  return position === undefined ? undefined : elementAt(book.entries, position)
 }

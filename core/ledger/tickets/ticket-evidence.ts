@@ -10,7 +10,7 @@ import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'
 import { currentOrFormerRegistrarSeatOf } from '../record/registrars.ts'
-import { computeVerificationKey, neededOwners, ownerOf, trusteePlace } from '../record/trustees.ts'
+import { computeVerificationKey, findTrusteeOwnerNumber, neededOwners } from '../record/trustees.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
@@ -135,15 +135,6 @@ function verifyTicketShuffleChain(
   return neededOwners({ draft: record.draft, decryptions: owners }, ceremony).length === 0
     ? ok(latest)
     : refuseUnproven('too few trustees have shuffled')
-}
-
-function findTrusteeOwnerNumber(
-  { draft }: ElectionRecord,
-  ceremony: Ceremony,
-  trustee: Uint8Array,
-): number | undefined {
-  const place = trusteePlace(draft, trustee)
-  return place === undefined ? undefined : ownerOf(draft, ceremony, place)
 }
 
 /**

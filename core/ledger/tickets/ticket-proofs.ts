@@ -17,10 +17,11 @@ import {
   ok,
   type Result,
   refuse,
-  toHex,
+  sha256Hex,
+  splitBytes,
   unwrap,
 } from '../../base/index.ts'
-import { POINT_BYTES, type Point, type Random, sha256 } from '../../crypto/index.ts'
+import { POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
 import {
   type AnyElection,
   createPartialDecryption,
@@ -54,13 +55,10 @@ type Proved = Result<Uint8Array, CodedError<'shuffle-invalid' | 'decryption-inva
 
 /** Splits bytes into ciphertexts. */
 export function ticketRow(bytes: Uint8Array): readonly EncodedCiphertext[] {
-  return Array.from({ length: bytes.length / CIPHERTEXT_BYTES }, (_, i) => {
-    const at = i * CIPHERTEXT_BYTES
-    return {
-      alpha: bytes.slice(at, at + POINT_BYTES),
-      beta: bytes.slice(at + POINT_BYTES, at + CIPHERTEXT_BYTES),
-    }
-  })
+  return splitBytes(bytes, CIPHERTEXT_BYTES).map((pair) => ({
+    alpha: pair.slice(0, POINT_BYTES),
+    beta: pair.slice(POINT_BYTES),
+  }))
 }
 
 export function ticketBytes(row: readonly EncodedCiphertext[]): Uint8Array {
@@ -173,10 +171,7 @@ function joinFactors(factors: PartialDecryption['factors']): Uint8Array {
 }
 
 function splitFactors(factors: Uint8Array): PartialDecryption {
-  const row = Array.from({ length: factors.length / POINT_BYTES }, (_, i) =>
-    factors.slice(i * POINT_BYTES, (i + 1) * POINT_BYTES),
-  )
-  return { factors: [row], proofs: [] }
+  return { factors: [splitBytes(factors, POINT_BYTES)], proofs: [] }
 }
 
 /**
@@ -187,5 +182,5 @@ function bindFingerprintToFactors(
   ciphertexts: Uint8Array,
   factors: Uint8Array,
 ): Pick<AnyElection, 'fingerprint'> {
-  return { fingerprint: `${fingerprint}|tickets|${toHex(sha256(concat(ciphertexts, factors)))}` }
+  return { fingerprint: `${fingerprint}|tickets|${sha256Hex(concat(ciphertexts, factors))}` }
 }

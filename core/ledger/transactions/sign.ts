@@ -1,6 +1,7 @@
 /** Signs transactions, and determines and verifies their authors. */
-import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
+import { assert, equalBytes, refuse } from '../../base/index.ts'
 import { publicKeyOf, type Signer, sign, verifySignature } from '../../crypto/index.ts'
+import { PASSED } from '../checks.ts'
 import type { Checked, Transaction } from './transaction.ts'
 import {
   type AuthoredTransaction,
@@ -44,6 +45,6 @@ export function transactionAuthorKeyOf(body: UnsignedTransaction): Uint8Array {
 export function verifyAuthor(networkId: Uint8Array, transaction: AuthoredTransaction): Checked {
   const bytes = encodeTransactionForSigning(networkId, transaction)
   return verifySignature(bytes, transaction.signature, transactionAuthorKeyOf(transaction))
-    ? ok(undefined)
+    ? PASSED
     : refuse('bad-signature', 'not the signature of its author for this network and these contents')
 }

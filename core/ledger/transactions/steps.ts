@@ -23,7 +23,8 @@
  * A list of all executed transactions could not replace the steps, because an attacker could withhold a
  * transaction and send it much later.
  */
-import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { equalBytes, refuse } from '../../base/index.ts'
+import { PASSED } from '../checks.ts'
 import { applies } from '../protocol-version.ts'
 import { registrarSeatOf } from '../record/registrars.ts'
 import { trusteePlace } from '../record/trustees.ts'
@@ -86,7 +87,7 @@ export function checkTransactionStepNumber(
   expected: number,
 ): Checked {
   return step === expected
-    ? ok(undefined)
+    ? PASSED
     : refuse('wrong-step', `signed for step ${step}, but its author is at step ${expected}; sign it again`)
 }
 

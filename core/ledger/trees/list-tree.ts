@@ -71,11 +71,7 @@ export function buildMerkleListFromGetter(
       return left === undefined && right === undefined ? undefined : new ListBranch(left, right)
     }
 
-    const values: [number, Uint8Array][] = []
-    for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
-      const value = getValue(index)
-      if (value !== undefined) values.push([index, value])
-    }
+    const values = collectListValues(start, Math.min(length, start + 2 ** level), getValue)
     return applyChangesToListSubtree(undefined, level, values, 0, values.length)
   }
   return { depth, length, tree: buildSubtree(computeListTreeHeight({ depth, length }), 0), root: undefined }
@@ -341,4 +337,18 @@ function buildPageBranch(page: ListPage | undefined, slot: number, level: number
     if (siblings.length < level) hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
   }
   return siblings
+}
+
+/** Returns the values from index `from` to just before `to`, without those that are undefined. */
+export function collectListValues(
+  from: number,
+  to: number,
+  getValue: (index: number) => Uint8Array | undefined,
+): ListChanges {
+  const values: [number, Uint8Array][] = []
+  for (let index = from; index < to; index++) {
+    const value = getValue(index)
+    if (value !== undefined) values.push([index, value])
+  }
+  return values
 }

@@ -5,11 +5,12 @@
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { type CodedError, concat, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
+import { isIntegerIn } from '../checks.ts'
 
 export type ProofResult<T = void> = Result<T, CodedError<'bad-proof'>>
 
 export function toProofResult(isProved: boolean, detail: string): ProofResult {
-  return isProved ? ok(undefined) : refuse('bad-proof', detail)
+  return isProved ? ok(undefined) : refuseProof(detail)
 }
 
 export const ROOT_BYTES = 32
@@ -67,7 +68,7 @@ export function isProvedInMerkleList(
   leaf: Uint8Array,
   branch: readonly Uint8Array[],
 ): boolean {
-  const isValidIndex = Number.isSafeInteger(index) && index >= 0 && index < 2 ** depth
+  const isValidIndex = isIntegerIn(index, 0, 2 ** depth - 1)
   return isValidIndex && leaf.length === ROOT_BYTES && isValidBranch(root, depth + 1, index, leaf, branch)
 }
 
@@ -91,4 +92,9 @@ export function isWellFormedBranch(branch: readonly Uint8Array[], length: number
 
 export function isZeroRoot(value: Uint8Array): boolean {
   return equalBytes(value, ZERO_ROOT)
+}
+
+/** Refuses a proof. The detail of a `cause` follows after a colon. */
+export function refuseProof(detail: string, cause?: CodedError): ProofResult<never> {
+  return refuse('bad-proof', cause === undefined ? detail : `${detail}: ${cause.detail}`)
 }

@@ -12,7 +12,7 @@ import {
   toDamageRefusalOrRethrow,
 } from '../../../core/ledger/loading/load.ts'
 import { rebuildElectionLists } from '../../../core/ledger/loading/load-lists.ts'
-import { runSlicesWithoutPause } from '../../../core/ledger/loading/slices.ts'
+import type { SlicedWork } from '../../../core/ledger/loading/slices.ts'
 import { buildTallyToDecrypt } from '../../../core/ledger/mixing/mixing.ts'
 import type { LoadPiece } from '../../../core/ledger/mixing/review-job.ts'
 import type { Release } from '../../../core/ledger/protocol-version.ts'
@@ -122,4 +122,11 @@ export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undef
 export function choiceElectionOf(record: ElectionRecord): Election | undefined {
   const election = electionOf(record)
   return election !== undefined && isHomomorphic(election) ? election : undefined
+}
+
+function runSlicesWithoutPause<T>(work: SlicedWork<T>): T {
+  for (;;) {
+    const step = work.next()
+    if (step.done) return step.value
+  }
 }

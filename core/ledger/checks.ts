@@ -1,0 +1,14 @@
+/** The small parts that the ledger's checks have in common. */
+import { equalBytes } from '../base/index.ts'
+
+/** The outcome of a check that has found no fault. */
+export const PASSED = { ok: true, value: undefined } as const
+
+/** Whether a value is a whole number from `min` to `max`. */
+export function isIntegerIn(value: number, min: number, max: number): boolean {
+  return Number.isSafeInteger(value) && value >= min && value <= max
+}
+
+export function includesKey(keys: readonly Uint8Array[], key: Uint8Array): boolean {
+  return keys.some((other) => equalBytes(other, key))
+}

@@ -6,7 +6,7 @@
 
 import * as z from 'zod'
 import { isSigned, serverKeyBytes } from '../../client/index.ts'
-import { fromHex, fromJson, toHex } from '../../core/base/index.ts'
+import { fromHex, fromJson, hasErrorCode, toHex } from '../../core/base/index.ts'
 import {
   PRIVATE_KEY_BYTES,
   PUBLIC_KEY_BYTES,
@@ -91,19 +91,15 @@ interface KeyScope {
 
 /** Reads the key of an enrolment server for this election. */
 export async function readEnrolmentKey(path: string, scope: KeyScope): Promise<EnrolmentSigner> {
-  const hint = rewordMissingKey(`no key can be read at ${path}: make one with psephos enrolment key`)
-  return parseEnrolmentKey(await readKeyFile(path).catch(hint), path, scope)
-}
-
-/**
- * Returns a handler for errors of {@link readKeyFile}. If the file is missing, the handler throws an error
- * with `message`. It rethrows other errors.
- */
-export function rewordMissingKey(message: string): (error: unknown) => never {
-  return (error) => {
-    if ((error as { readonly code?: unknown }).code !== 'key-missing') throw error
-    throw new OfficeError('key-missing', message, error)
-  }
+  const bytes = await readKeyFile(path).catch((error: unknown) => {
+    if (!hasErrorCode(error, 'key-missing')) throw error
+    throw new OfficeError(
+      'key-missing',
+      `no key can be read at ${path}: make one with psephos enrolment key`,
+      error,
+    )
+  })
+  return parseEnrolmentKey(bytes, path, scope)
 }
 
 /** Parses an enrolment server's key file. */

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import type { TrustRoot } from '../../client/index.ts'
+import type { Client, TrustRoot } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { hasEndedWithoutResult } from '../../core/ledger/index.ts'
 import type { Logger } from '../../node/system/index.ts'
@@ -12,12 +12,11 @@ import { openLevelDatabase } from '../../storage/index.ts'
 import { interrupted, makePrivateDirectory, OfficeError, type Reporter } from '../office/base/index.ts'
 import { readVoters, rescaleList, unclearText, type VoterList } from '../office/importing/index.ts'
 import { loadSecretFile } from '../office/mail/index.ts'
-import { knownPeers, type NetworkConnection, readTrust, withClient } from '../office/network/index.ts'
+import { knownPeers, readTrust, withClient } from '../office/network/index.ts'
 import { findMissingColumn } from './entries/people.ts'
 import { readEnrolmentKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
 import { importClientKey } from './log-in/authentication.ts'
-import type { SubmitterOptions } from './serving/ballot-submitter.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 import { type ElectionFacts, loadFacts, readFacts, saveFacts } from './serving/facts.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -127,14 +126,10 @@ export async function openEnrolmentServer(
   }
 
   const database = await openLevelDatabase(join(settings.data, 'entries'))
-  const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
-    withConnection(settings, files, reporter, ({ client }) => use(client))
-  const ask = async (): Promise<boolean> => {
-    const election = await withConnection(settings, files, reporter, ({ client }) =>
-      client.election(settings.election),
-    )
-    return hasEndedWithoutResult(election.record)
-  }
+  const withNetwork = <T>(use: (client: Client) => Promise<T>): Promise<T> =>
+    withNodes(settings, files, reporter, use)
+  const ask = (): Promise<boolean> =>
+    withNetwork(async (client) => hasEndedWithoutResult((await client.election(settings.election)).record))
 
   return startEnrolmentServer(options, {
     cancellation: { ask },
@@ -144,14 +139,16 @@ export async function openEnrolmentServer(
   })
 }
 
-/** Connects to the nodes named in the settings, and calls `use` with the connection. */
-export function withConnection<T>(
+/** Connects to the nodes named in the settings, and calls `use` with a client. */
+export function withNodes<T>(
   { peers }: Pick<EnrolmentSettings, 'peers'>,
   { trust }: Pick<ServerFiles, 'trust'>,
   { signal }: Pick<Reporter, 'signal'>,
-  use: (connection: NetworkConnection) => Promise<T>,
+  use: (client: Client) => Promise<T>,
 ): Promise<T> {
-  return withClient(trust, peers ?? knownPeers(trust), { signal, warn: () => {} }, use)
+  return withClient(trust, peers ?? knownPeers(trust), { signal, warn: () => {} }, ({ client }) =>
+    use(client),
+  )
 }
 
 /** Returns the list with its weights in the scale of the election and its exchanges. */
@@ -176,7 +173,7 @@ async function fetchFacts(
 ): Promise<ElectionFacts> {
   const { data, election } = settings
   const ask = (): Promise<ElectionFacts | undefined> =>
-    withConnection(settings, files, reporter, ({ client }) => readFacts(client, election))
+    withNodes(settings, files, reporter, (client) => readFacts(client, election))
 
   const saved = await loadFacts(data, election)
   for (let isTold = false; ; isTold = true) {

@@ -62,6 +62,8 @@ const HEADERS = {
   'x-content-type-options': 'nosniff',
 }
 
+const MALFORMED = new RejectedEntryError('malformed', 'the request is malformed or too long')
+
 const RETRY_LATER = { 'retry-after': '30' }
 
 const TRIAL_TEXT =
@@ -137,8 +139,7 @@ function defineRoutes(
   app.setErrorHandler((error: Error & { readonly statusCode?: number }, _request, reply) => {
     if (error instanceof RejectedEntryError) return refuse(reply, error)
     const { statusCode = 500 } = error
-    if (statusCode < 500)
-      return refuse(reply, new RejectedEntryError('malformed', 'the request is malformed or too long'))
+    if (statusCode < 500) return refuse(reply, MALFORMED)
 
     // Log only the first failure in a series, because a line for each request would show when people enrol.
     // Never log the error's message, because it could quote what a person sent.
@@ -153,8 +154,8 @@ function defineRoutes(
       .headers({
         'access-control-allow-methods': 'GET, POST',
         'access-control-allow-headers': 'content-type',
+        'access-control-max-age': '86400',
       })
-      .header('access-control-max-age', '86400')
       .code(204)
       .send(),
   )
@@ -241,7 +242,7 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
   try {
     for await (const part of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       const end = length + part.length
-      if (end > maxBytes) throw new RejectedEntryError('malformed', 'the request is malformed or too long')
+      if (end > maxBytes) throw MALFORMED
       if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, maxBytes))
       if (end > SMALL_REQUEST_BYTES && bytes.length > taken) {
         if (!take(bytes.length - taken))
@@ -252,8 +253,7 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
     }
 
     const json = isForm ? decodeForm(bytes.subarray(0, length)) : bytes.subarray(0, length)
-    if (json === undefined || json.length > ENTRY_BYTES_MAX)
-      throw new RejectedEntryError('malformed', 'the request is malformed or too long')
+    if (json === undefined || json.length > ENTRY_BYTES_MAX) throw MALFORMED
 
     const text = new TextDecoder().decode(json)
     if (countValues(text) > ENTRY_VALUES_MAX)

@@ -35,6 +35,9 @@ const ISSUER = ADDRESS.refine(
   'must begin with https, so that nobody can pretend to be the provider',
 )
 
+const optionalText = (description: string) => TEXT.exactOptional().describe(description)
+const flag = (description: string) => z.boolean().exactOptional().describe(description)
+
 /** The schema of the file, with the description of each setting. */
 export const ENROLMENT_SETTINGS = z.strictObject({
   election: TEXT.refine(
@@ -49,7 +52,7 @@ export const ENROLMENT_SETTINGS = z.strictObject({
     .describe('Web addresses or multiaddrs of nodes to ask, instead of those of the genesis file.'),
   opens: TEXT.describe('When enrolment begins, such as 2027-04-01 08:00.'),
   closes: TEXT.describe('When enrolment ends.'),
-  timeZone: TEXT.exactOptional().describe('The zone of these times, such as Europe/Athens.'),
+  timeZone: optionalText('The zone of these times, such as Europe/Athens.'),
   listen: TEXT.refine(
     (text) => parseListenAddress(text) !== undefined,
     'expected HOST:PORT, like 127.0.0.1:9800',
@@ -61,13 +64,11 @@ export const ENROLMENT_SETTINGS = z.strictObject({
     .exactOptional()
     .describe('Where the server serves its metrics, as HOST:PORT on loopback.'),
   address: ADDRESS.describe('The address that voters use.'),
-  certificate: TEXT.exactOptional().describe(
-    'A file with the certificate. Without it, a proxy must provide TLS.',
-  ),
-  certificateKey: TEXT.exactOptional().describe('A file with the private key of the certificate.'),
+  certificate: optionalText('A file with the certificate. Without it, a proxy must provide TLS.'),
+  certificateKey: optionalText('A file with the private key of the certificate.'),
   key: TEXT.describe('The file that `psephos enrolment key` wrote.'),
   data: TEXT.describe('The directory for the entries.'),
-  contact: TEXT.exactOptional().describe('How voters reach the office that helps them.'),
+  contact: optionalText('How voters reach the office that helps them.'),
   pages: z.array(ADDRESS).max(64).default([]).describe("The voters' pages to which a log-in may return."),
   provider: z
     .strictObject({
@@ -75,14 +76,14 @@ export const ENROLMENT_SETTINGS = z.strictObject({
       issuer: ISSUER.describe('The address by which the provider names itself in its tokens.'),
       name: TEXT.describe('The name of the log-in that voters see.'),
       clientId: TEXT.describe("This server's client id at the provider."),
-      secretFile: TEXT.exactOptional().describe(
+      secretFile: optionalText(
         'A file with the client secret. For `private_key_jwt`, it has a private key in PEM, RSA or P-256.',
       ),
       authentication: z
         .enum(AUTHENTICATIONS)
         .exactOptional()
         .describe('How the server proves its identity. Without it, by `client_secret_basic` if offered.'),
-      keyId: TEXT.exactOptional().describe("The provider's name (`kid`) for the private key."),
+      keyId: optionalText("The provider's name (`kid`) for the private key."),
       omit: z
         .array(z.enum(OMISSIONS))
         .max(OMISSIONS.length)
@@ -92,32 +93,24 @@ export const ENROLMENT_SETTINGS = z.strictObject({
             '`prompt=login`. Omit `pkce` only if the provider refuses it: a thief of an unused code ' +
             "and its nonce can then read the person's claims.",
         ),
-      prompt: TEXT.exactOptional().describe('Another value for the parameter `prompt`.'),
+      prompt: optionalText('Another value for the parameter `prompt`.'),
       scopes: z
         .array(TEXT)
         .max(32)
         .exactOptional()
         .describe('The scopes to ask for. Without it or a `kind`: openid, profile and email.'),
       acr: z.array(TEXT).max(16).exactOptional().describe('The ways of logging in that are strong enough.'),
-      signedUserinfo: z
-        .boolean()
-        .exactOptional()
-        .describe(
-          "Takes the claims from the provider's userinfo address, and keeps the answer as evidence. " +
-            'It must be signed, with `iss`, `aud`, `sub` and `iat`. Set it at all servers.',
-        ),
-      acceptsSessions: z
-        .boolean()
-        .exactOptional()
-        .describe('Accepts tokens without a new log-in. No `kind` sets this, because it weakens the proof.'),
-      assignsAddresses: z
-        .boolean()
-        .exactOptional()
-        .describe('The provider assigns e-mail addresses itself, so they count without `email_verified`.'),
-      assignsNames: z
-        .boolean()
-        .exactOptional()
-        .describe('Users cannot change their own names, at a provider that lets them by default.'),
+      signedUserinfo: flag(
+        "Takes the claims from the provider's userinfo address, and keeps the answer as evidence. " +
+          'It must be signed, with `iss`, `aud`, `sub` and `iat`. Set it at all servers.',
+      ),
+      acceptsSessions: flag(
+        'Accepts tokens without a new log-in. No `kind` sets this, because it weakens the proof.',
+      ),
+      assignsAddresses: flag(
+        'The provider assigns e-mail addresses itself, so they count without `email_verified`.',
+      ),
+      assignsNames: flag('Users cannot change their own names, at a provider that lets them by default.'),
     })
     .describe('The identity provider at which voters log in.'),
   desks: z
@@ -136,17 +129,15 @@ export const ENROLMENT_SETTINGS = z.strictObject({
   voters: z
     .strictObject({
       file: TEXT.describe('The file with the list.'),
-      mapping: TEXT.exactOptional().describe(
-        'The file that says what the columns mean, as `--save-mapping` writes it.',
-      ),
-      nameColumn: TEXT.exactOptional().describe('The column with the names.'),
-      weightColumn: TEXT.exactOptional().describe('The column with the numbers of votes.'),
-      sheet: TEXT.exactOptional().describe('The sheet of a workbook.'),
+      mapping: optionalText('The file that says what the columns mean, as `--save-mapping` writes it.'),
+      nameColumn: optionalText('The column with the names.'),
+      weightColumn: optionalText('The column with the numbers of votes.'),
+      sheet: optionalText('The sheet of a workbook.'),
       hiddenRows: z
         .enum(['keep', 'skip'])
         .exactOptional()
         .describe('What happens to the rows that a filter hides in a workbook.'),
-      encoding: TEXT.exactOptional().describe('The encoding of a text file, such as windows-1252.'),
+      encoding: optionalText('The encoding of a text file, such as windows-1252.'),
     })
     .describe('The list of the people who may enrol.'),
   person: z
@@ -255,24 +246,17 @@ function describeIssue(issue: z.core.$ZodIssue, written: unknown): string {
 }
 
 function resolvePaths(settings: EnrolmentSettings, directory: string): EnrolmentSettings {
-  const toAbsolute = (file: string): string => resolve(directory, file)
-  const { certificate, certificateKey, provider, voters, confirmation } = settings
+  const withAbsolute = <T extends object>(section: T, ...names: readonly (keyof T)[]): T => {
+    const paths = names.flatMap((name) =>
+      section[name] ? [[name, resolve(directory, `${section[name]}`)]] : [],
+    )
+    return { ...section, ...Object.fromEntries(paths) }
+  }
+  const { provider, voters, confirmation } = settings
   return {
-    ...settings,
-    genesis: toAbsolute(settings.genesis),
-    key: toAbsolute(settings.key),
-    data: toAbsolute(settings.data),
-    ...(certificate !== undefined && { certificate: toAbsolute(certificate) }),
-    ...(certificateKey !== undefined && { certificateKey: toAbsolute(certificateKey) }),
-    provider: { ...provider, ...(provider.secretFile && { secretFile: toAbsolute(provider.secretFile) }) },
-    voters: {
-      ...voters,
-      file: toAbsolute(voters.file),
-      ...(voters.mapping !== undefined && { mapping: toAbsolute(voters.mapping) }),
-    },
-    confirmation:
-      confirmation === 'post' || confirmation.passwordFile === undefined
-        ? confirmation
-        : { ...confirmation, passwordFile: toAbsolute(confirmation.passwordFile) },
+    ...withAbsolute(settings, 'genesis', 'key', 'data', 'certificate', 'certificateKey'),
+    provider: withAbsolute(provider, 'secretFile'),
+    voters: withAbsolute(voters, 'file', 'mapping'),
+    confirmation: confirmation === 'post' ? confirmation : withAbsolute(confirmation, 'passwordFile'),
   }
 }

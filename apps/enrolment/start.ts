@@ -6,22 +6,23 @@ import type { Logger } from '../../node/system/index.ts'
 import { parseListenAddress } from '../../node/web/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { VoterList } from '../office/importing/index.ts'
-import { EntryCheck } from './entries/entry.ts'
+import { EntryCheck, findNamedVoter } from './entries/entry.ts'
 import { EntryStore } from './entries/entry-store.ts'
 import { VoterIndex } from './entries/people.ts'
 import { buildTerms, type EnrolmentTerms, indexExchanges } from './entries/terms.ts'
 import { STATE_LENGTH_MAX } from './limits.ts'
-import { ProviderKeyCache } from './log-in/key-cache.ts'
+import { startKeyCache } from './log-in/key-cache.ts'
 import { findImposture } from './log-in/kinds.ts'
-import { LogInStates } from './log-in/log-in-state.ts'
-import { OidcProvider } from './log-in/provider.ts'
-import { ProviderFailureLog } from './log-in/provider-failures.ts'
-import { logInTime, unverifiedClaims, unverifiedParts } from './log-in/token.ts'
+import { createLogInStates } from './log-in/log-in-state.ts'
+import { providerOf } from './log-in/provider.ts'
+import { createFailureLog } from './log-in/provider-failures.ts'
+import { logInTime, unverifiedParts } from './log-in/token.ts'
 import { type RunningServer, startServer } from './server.ts'
-import { BallotSubmitter, type SubmitterOptions } from './serving/ballot-submitter.ts'
-import { type CancellationOptions, untilCancelled } from './serving/cancellation.ts'
+import type { CastState } from './serving/ballot-submitter.ts'
+import { type SubmitterOptions, submitBallots } from './serving/ballot-submitter.ts'
+import { type CancellationOptions, watchForCancellation } from './serving/cancellation.ts'
 import { type AddresseeLookup, ConfirmationMailer } from './serving/confirmation-mailer.ts'
-import { DayCount } from './serving/day-count.ts'
+import { startDayCount } from './serving/day-count.ts'
 import { EnrolmentServer, type EnrolmentSigner } from './serving/enrolment-server.ts'
 import { type MeteredServer, serveMetrics } from './serving/metrics.ts'
 import { buildMailerOptions } from './serving/notice-text.ts'
@@ -89,16 +90,12 @@ export async function startEnrolmentServer(
   // The server cannot see whether the provider has locked the names, so it still starts.
   if (imposture !== undefined) logger.warn('users may choose their names', { reason: imposture })
 
-  const provider = new OidcProvider({
-    ...idp,
-    claims: Object.keys(terms.person),
-    clientSecret: options.clientSecret,
-  })
-  const keys = await ProviderKeyCache.start(book, provider, logger)
+  const provider = providerOf(settings, options)
+  const keys = await startKeyCache(book, provider, logger)
 
   const { electionName, registrar, mailPassword: password } = options
   const { contact, confirmation } = settings
-  const { acceptsSessions } = terms
+  const { network, election, opensAt, closesAt, acceptsSessions } = terms
   const messages = buildMailerOptions(confirmation, {
     electionName,
     registrar,
@@ -113,19 +110,17 @@ export async function startEnrolmentServer(
   }
   const mailer = messages && new ConfirmationMailer(messages, book, addressee, logger)
 
-  const count = new DayCount(logger, now)
-  const faults = new ProviderFailureLog(count, logger, now)
+  const count = startDayCount(logger, now)
+  const faults = createFailureLog(count, logger, now)
   const stateLengthMax = idp.kind === 'digital-authentication-app' ? STATE_LENGTH_MAX : undefined
   const enrolment = new EnrolmentServer({
     notice: {
       version: 1,
-      network: terms.network,
-      election: terms.election,
-      opensAt: terms.opensAt,
-      closesAt: terms.closesAt,
-      desks: [address, ...settings.desks.map((server) => server.address)].map(
-        (server) => new URL(server).href,
-      ),
+      network,
+      election,
+      opensAt,
+      closesAt,
+      desks: [settings, ...settings.desks].map((server) => new URL(server.address).href),
       registrar,
       provider: idp.name,
       ...present({ contact }),
@@ -138,25 +133,27 @@ export async function startEnrolmentServer(
     keys,
     provider,
     faults,
-    logInStates: new LogInStates(key.privateKey, now, settings.pages, stateLengthMax),
+    logInStates: createLogInStates(key.privateKey, now, settings.pages, stateLengthMax),
     now,
     ...(mailer && { onEntry: (id) => mailer.add(id) }),
   })
 
-  let submitter: BallotSubmitter | undefined
+  const eligible = people.all.length
+  const exchanges: Record<string, CastState> = {}
   const metered: MeteredServer = {
     terms,
-    eligible: people.all.length,
+    eligible,
+    exchanges,
     count,
     now,
     enrolled: () => book.enrolled,
-    isProviderUp: () => keys.isUp && !faults.isRefused,
+    isProviderUp: () => keys.isUp() && !faults.isRefused(),
     isMailUp: () => mailer?.isUp,
-    exchanges: () => submitter?.states ?? {},
   }
 
+  let submitting: Promise<void> | undefined
   const stopAll = async (): Promise<void> => {
-    await Promise.all([mailer?.stop(), submitter?.stop()])
+    await Promise.all([mailer?.stop(), submitting])
     keys.stop()
     count.stop()
     await book.close()
@@ -167,26 +164,22 @@ export async function startEnrolmentServer(
   })
 
   await mailer?.start()
-  const exchanges = [...indexExchanges(terms).keys()]
-  if (casting !== undefined && exchanges.length > 0)
-    submitter = new BallotSubmitter({ ...casting, exchanges }, book, logger)
+  const stopping = new AbortController()
+  const parts = { book, logger, signal: stopping.signal }
+  const uuids = [...indexExchanges(terms).keys()]
+  if (casting !== undefined && uuids.length > 0)
+    submitting = submitBallots({ ...casting, exchanges: uuids }, exchanges, parts)
+  const watch = cancellation && watchForCancellation(cancellation, enrolment, parts)
 
-  const watching = new AbortController()
-  const watch =
-    cancellation &&
-    untilCancelled(cancellation, watching.signal, logger).then(
-      (isCancelled) => isCancelled && enrolment.cancel(),
-    )
-
-  logger.info('the enrolment server is open', { enrolled: book.enrolled, eligible: people.all.length })
+  logger.info('the enrolment server is open', { enrolled: book.enrolled, eligible })
   return {
     address,
     port: server.port,
     terms,
     book,
-    eligible: people.all.length,
+    eligible,
     stop: async () => {
-      watching.abort()
+      stopping.abort()
       await server.stop()
       await Promise.all([stopAll(), watch])
       logger.info('the enrolment server is closed')
@@ -213,19 +206,19 @@ async function openStore(
   const unlisted = strangers - unverified
   if (unlisted > 0)
     logger.warn('some enrolled people are no longer on the list of voters', { entries: unlisted })
-  if (unverified > 0)
-    logger.error('stored entries will not get on the roll with these settings', {
-      entries: unverified,
-      reason:
-        'their tokens do not say that the e-mail address is verified; ' +
-        'if people cannot choose their addresses, set provider.assignsAddresses: true at all servers',
-    })
-  if (unfit > 0)
-    logger.error('stored entries will not get on the roll with these settings', {
-      entries: unfit,
-      reason:
-        'provider.kind, acceptsSessions or signedUserinfo has changed; undo that, or have voters enrol again',
-    })
+  const logLost = (entries: number, reason: string): void => {
+    if (entries > 0)
+      logger.error('stored entries will not get on the roll with these settings', { entries, reason })
+  }
+  logLost(
+    unverified,
+    'their tokens do not say that the e-mail address is verified; ' +
+      'if people cannot choose their addresses, set provider.assignsAddresses: true at all servers',
+  )
+  logLost(
+    unfit,
+    'provider.kind, acceptsSessions or signedUserinfo has changed; undo that, or have voters enrol again',
+  )
 
   return book
 }
@@ -253,6 +246,5 @@ async function serve(
  * must already be verified.
  */
 export function voterIndexOf(people: VoterIndex, { token }: Pick<Entry, 'token'>): number | undefined {
-  const person = people.find(unverifiedClaims(token))
-  return person === undefined || person === 'several' ? undefined : person.place
+  return findNamedVoter(people, token)?.place
 }

@@ -11,7 +11,7 @@ import { type IdentityClaims, type IndexedVoter, VoterIndex } from './entries/pe
 import { buildTerms } from './entries/terms.ts'
 import { QUOTE_LENGTH_MAX } from './limits.ts'
 import { TRIAL_STATE } from './log-in/log-in-state.ts'
-import { OidcProvider, ProviderError } from './log-in/provider.ts'
+import { ProviderError, providerOf } from './log-in/provider.ts'
 import { ageError, ProviderKeys, unverifiedParts, verifyToken } from './log-in/token.ts'
 import type { ServerFiles } from './open.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -33,12 +33,7 @@ export async function tryLogIn(
   files: Files,
   visit: (address: string, redirect: string) => Promise<string>,
 ): Promise<TrialLogIn> {
-  const { clientSecret } = files
-  const provider = new OidcProvider({
-    ...settings.provider,
-    claims: Object.keys(settings.person),
-    clientSecret,
-  })
+  const provider = providerOf(settings, files)
 
   const redirect = new URL('logged-in', settings.address).href
   const random = (): string => randomBytes(32).toString('hex')
@@ -92,8 +87,7 @@ async function judgeLogIn(
   if (missing.length > 0)
     return refuse('not-on-list', `the provider has not signed ${listText(missing)}, which person names`)
 
-  const people = new VoterIndex(files.voters, terms.person, terms.assignsAddresses)
-  return findPerson(people, claims)
+  return findPerson(new VoterIndex(files.voters, terms.person, terms.assignsAddresses), claims)
 }
 
 function failedTrial(text: string): TrialLogIn {

@@ -15,8 +15,9 @@ import { findUnusualDates, type UnmatchedPeople, VoterIndex } from './entries/pe
 import { indexExchanges } from './entries/terms.ts'
 import { PROVIDER_TIMEOUT_MS, UNFINDABLE_MAX } from './limits.ts'
 import { findImposture, findObstacle, SESSIONS_RISK } from './log-in/kinds.ts'
-import { OidcProvider } from './log-in/provider.ts'
-import { registrarOf, type ServerFiles, scaleVoters, tryServerFiles, withConnection } from './open.ts'
+import { providerOf } from './log-in/provider.ts'
+import { registrarOf, type ServerFiles, scaleVoters, tryServerFiles, withNodes } from './open.ts'
+import { dayOf } from './serving/day-count.ts'
 import { readFacts } from './serving/facts.ts'
 import { buildMailerOptions } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -125,7 +126,7 @@ async function tryNetwork(
   reporter: Pick<Reporter, 'signal'>,
 ): Promise<readonly TrialResult[]> {
   const { election, closesAt } = settings
-  const facts = await withConnection(settings, files, reporter, ({ client }) => readFacts(client, election))
+  const facts = await withNodes(settings, files, reporter, (client) => readFacts(client, election))
   if (facts === undefined)
     return [warning('the trustees are still making the keys of the exchange; the server waits for them')]
 
@@ -135,14 +136,12 @@ async function tryNetwork(
     exchanges.length === 0
       ? 'It has no exchange, so registrars can see who voted'
       : `Its ${exchangesHide} who voted`
-  return [
+  return compact([
     fine(`"${electionName}"; this server belongs to ${registrarOf(facts, files.key)}. ${hiding}`),
-    ...(closesAt < opensAt
-      ? []
-      : [problem('enrolment ends after the election has opened: set an earlier closes')]),
+    closesAt >= opensAt && problem('enrolment ends after the election has opened: set an earlier closes'),
     ...keyGapWarnings(settings.opensAt, opensAt).map(warning),
     ...checkWeights(exchanges, scaleVoters(facts, files)),
-  ]
+  ])
 }
 
 function checkWeights(exchanges: readonly string[], { voters }: VoterList): readonly TrialResult[] {
@@ -160,16 +159,14 @@ function checkWeights(exchanges: readonly string[], { voters }: VoterList): read
   ]
 }
 
-async function tryProvider(
-  { provider, person, address }: EnrolmentSettings,
-  { clientSecret }: ServerFiles,
-): Promise<readonly TrialResult[]> {
+async function tryProvider(settings: EnrolmentSettings, files: ServerFiles): Promise<readonly TrialResult[]> {
+  const { provider, person, address } = settings
   const claims = Object.keys(person)
   const { issuer, clientId } = provider
   const obstacle = findObstacle(provider, claims)
   if (obstacle !== undefined) return [problem(obstacle)]
 
-  const oidcProvider = new OidcProvider({ ...provider, claims, clientSecret })
+  const oidcProvider = providerOf(settings, files)
   const description = await oidcProvider.describe()
   const redirect = new URL('logged-in', address).href
   const refusals = await oidcProvider.trySecret(redirect).then(
@@ -218,9 +215,7 @@ async function tryCertificate({
   const checked = await readAndCheckTlsCertificate('.', { certificate, key, address })
   if (!checked.ok) return [problem(checked.error.detail)]
   if (checked.value === undefined) return []
-  return [
-    fine(`the certificate is valid until ${new Date(checked.value.expiresAt).toISOString().slice(0, 10)}`),
-  ]
+  return [fine(`the certificate is valid until ${dayOf(checked.value.expiresAt)}`)]
 }
 
 async function tryMail(

@@ -20,7 +20,7 @@
 
 import type { JWK } from 'jose'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
-import { concat, fromHex, fromJson, present, toHex, utf8 } from '../../../core/base/index.ts'
+import { concat, fromHex, fromJson, present, sumOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { BatchOperation, Database } from '../../../storage/index.ts'
 import { compact } from '../../office/base/index.ts'
@@ -129,15 +129,13 @@ export class EntryStore {
 
   /** The number of people whose entries cancel each other. */
   get cancelled(): number {
-    let count = 0
-    for (const { ids } of this.#people.values()) if (ids.length > 1) count++
-    return count
+    return sumOf(this.#people.values(), ({ ids }) => Number(ids.length > 1))
   }
 
   /** Returns the nonce of the entry that counts for a person; undefined if no entry counts. */
   standing(index: number): string | undefined {
-    const { ids } = this.#people.get(index) ?? { ids: [] }
-    return ids.length === 1 ? nonceIn(ids[0]!) : undefined
+    const ids = this.#people.get(index)?.ids
+    return ids?.length === 1 ? nonceIn(ids[0]!) : undefined
   }
 
   /** Whether the person has had entries with different nonces. Release 0.5 did not store this. */
@@ -162,9 +160,8 @@ export class EntryStore {
     })
   }
 
-  async *entries(): AsyncIterable<readonly [id: string, kept: StoredEntry]> {
-    for await (const [key, value] of this.#database.entries(rangeOf(ENTRIES)))
-      yield [toHex(key.subarray(1)), fromJson(value) as StoredEntry]
+  entries(): AsyncIterable<readonly [id: string, kept: StoredEntry]> {
+    return this.#read(ENTRIES)
   }
 
   async get(id: string): Promise<StoredEntry | undefined> {
@@ -179,17 +176,12 @@ export class EntryStore {
 
   /** Returns the state of each e-mail, keyed by entry id. */
   async notices(): Promise<ReadonlyMap<string, NoticeState>> {
-    const notices = new Map<string, NoticeState>()
-    for await (const [key, value] of this.#database.entries(rangeOf(NOTICES)))
-      notices.set(toHex(key.subarray(1)), fromJson(value) as NoticeState)
-    return notices
+    return new Map(await Array.fromAsync(this.#read<NoticeState>(NOTICES)))
   }
 
   /** Returns the identity provider's public keys that this enrolment server has seen. */
-  async keys(): Promise<readonly JWK[]> {
-    const keys: JWK[] = []
-    for await (const [, value] of this.#database.entries(rangeOf(KEYS))) keys.push(fromJson(value) as JWK)
-    return keys
+  keys(): Promise<readonly JWK[]> {
+    return Array.fromAsync(this.#read<JWK>(KEYS), ([, key]) => key)
   }
 
   async keepKeys(keys: readonly JWK[]): Promise<void> {
@@ -200,6 +192,13 @@ export class EntryStore {
   async close(): Promise<void> {
     await this.#written
     await this.#database.close()
+  }
+
+  /** Yields the ids and values in a bucket. */
+  async *#read<T>(bucket: number): AsyncIterable<readonly [id: string, value: T]> {
+    const range = { from: Uint8Array.of(bucket), to: Uint8Array.of(bucket + 1) }
+    for await (const [key, value] of this.#database.entries(range))
+      yield [toHex(key.subarray(1)), fromJson(value) as T]
   }
 
   async #writeAll(): Promise<void> {
@@ -399,8 +398,4 @@ function keyIn(bucket: number, id: string): Uint8Array {
 
 function encodePut(bucket: number, id: string, value: unknown): BatchOperation {
   return { type: 'put', key: keyIn(bucket, id), value: utf8(JSON.stringify(value)) }
-}
-
-function rangeOf(bucket: number): { readonly from: Uint8Array; readonly to: Uint8Array } {
-  return { from: Uint8Array.of(bucket), to: Uint8Array.of(bucket + 1) }
 }

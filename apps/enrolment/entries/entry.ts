@@ -15,7 +15,7 @@ import {
 } from '../../../core/election/index.ts'
 import { groupOf, listBallotFaults, parseAnyBallot } from '../../../core/election/internal.ts'
 import { TOKEN_LENGTH_MAX } from '../limits.ts'
-import { type ProviderKeys, verifyToken } from '../log-in/token.ts'
+import { type ProviderKeys, unverifiedClaims, verifyToken } from '../log-in/token.ts'
 import type { IdentityClaims, IndexedVoter, VoterIndex } from './people.ts'
 import { type EnrolmentTerms, indexExchanges, type KnownExchange } from './terms.ts'
 
@@ -193,4 +193,10 @@ function checkBallot(
   if (!equalBytes(ballot.value.credential, credentialBytes)) return 'the ballot belongs to another ticket'
 
   return listBallotFaults(belenios, [ballot.value])[0]?.[0]?.detail
+}
+
+/** Returns the one person on the list whom a token names, without verifying the token. */
+export function findNamedVoter(people: VoterIndex, token: string): IndexedVoter | undefined {
+  const person = people.find(unverifiedClaims(token))
+  return person === 'several' ? undefined : person
 }

@@ -6,6 +6,8 @@
  *
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
+
+import { appendTo } from '../../../core/base/index.ts'
 import { compact } from '../../office/base/index.ts'
 import { cleanName, headingKey, type ListedVoter, type VoterList } from '../../office/importing/index.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
@@ -77,11 +79,7 @@ export class VoterIndex {
       const digits = (text: string, i: number): string =>
         this.#claims[i] !== 'birthdate' && GROUPED_NUMBER.test(text) ? text.replace(/\D/g, '') : text
       const plain = formatted.has(list.lines[voter.place]!) ? this.#keyOf(texts.map(digits))! : key
-      for (const form of new Set([key, plain])) {
-        const alike = this.#found.get(form) ?? []
-        alike.push(voter)
-        this.#found.set(form, alike)
-      }
+      for (const form of new Set([key, plain])) appendTo(this.#found, form, voter)
     }
   }
 
@@ -130,7 +128,7 @@ export class VoterIndex {
     const keys = texts.map((text, i) =>
       (this.#claims[i] === 'birthdate' ? this.#dateOf(text) : cleanName(text)).toLowerCase(),
     )
-    return keys.some((key) => key === '') ? undefined : keys.join('\n')
+    return keys.includes('') ? undefined : keys.join('\n')
   }
 }
 
@@ -232,4 +230,9 @@ function createDateWriter(dates: readonly string[]): (date: string) => string {
 /** Whether a provider can send this date: a year, or a date with 00 for an unknown month or day. */
 function isClaimDate(date: string): boolean {
   return /^\d{4}(-(0\d|1[0-2])-([0-2]\d|3[01]))?$/.test(date)
+}
+
+/** Returns the names of people in the order of the list of voters. */
+export function namesInListOrder(people: Iterable<IndexedVoter>): readonly string[] {
+  return [...people].sort((a, b) => a.place - b.place).map(({ name }) => name)
 }

@@ -8,7 +8,7 @@ import { rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import { copyLevelDatabase, openLevelDatabase, StorageError } from '../../../storage/index.ts'
-import { OfficeError, requireFree, writeTable } from '../../office/base/index.ts'
+import { compact, OfficeError, requireFree, writeTable } from '../../office/base/index.ts'
 import { readTrust } from '../../office/network/index.ts'
 import { writeEvidence } from '../evidence/file.ts'
 import { readEnrolmentKey } from '../key.ts'
@@ -83,10 +83,6 @@ export async function readStatus(
 ): Promise<EnrolmentCounts> {
   return withRecords(settings, async (people, store) => {
     const isEnrolled = ({ place: index }: IndexedVoter): boolean => store.standing(index) !== undefined
-    const write = (path: string, listed: readonly IndexedVoter[]): Promise<void> =>
-      writePeople(path, people, listed, {
-        replaced: ({ place: index }) => (store.hasReplaced(index) ? 'yes' : ''),
-      })
 
     if (missing !== undefined)
       await writePeople(
@@ -94,11 +90,11 @@ export async function readStatus(
         people,
         people.all.filter((person) => !isEnrolled(person)),
       )
-    if (letters !== undefined) await write(letters, people.all.filter(isEnrolled))
+    if (letters !== undefined) await writePeople(letters, people, people.all.filter(isEnrolled), store)
 
     const untold = await findByNotice('refused', people, store)
     const waiting = await findByNotice('waiting', people, store)
-    if (unconfirmed !== undefined) await write(unconfirmed, [...untold, ...waiting])
+    if (unconfirmed !== undefined) await writePeople(unconfirmed, people, [...untold, ...waiting], store)
 
     return {
       eligible: people.all.length,
@@ -126,20 +122,23 @@ async function findByNotice(
   return people.all.filter(({ place: index }) => indexes.has(index))
 }
 
-/** Writes people with the columns of the list. `more` has further columns, by their headings. */
+/** Writes people with the columns of the list. With `store`, a last column marks the replaced entries. */
 async function writePeople(
   path: string,
   { headings }: VoterIndex,
   listed: readonly IndexedVoter[],
-  more: Readonly<Record<string, (person: IndexedVoter) => string>> = {},
+  store?: EntryStore,
 ): Promise<void> {
-  const rows = listed.map((person) => {
-    const { name, id = '', email = '', others = [] } = person
-    const cells = headings.map((_, i) => others[i] ?? '')
-    return [name, id, email, ...cells, ...Object.values(more).map((cellOf) => cellOf(person))]
-  })
-
-  await writeTable(path, ['name', 'number', 'email', ...headings, ...Object.keys(more)], rows, 0o600)
+  const rows = listed.map(({ name, id = '', email = '', others = [], place }) =>
+    compact([
+      name,
+      id,
+      email,
+      ...headings.map((_, i) => others[i] ?? ''),
+      store && (store.hasReplaced(place) ? 'yes' : ''),
+    ]),
+  )
+  await writeTable(path, compact(['name', 'number', 'email', ...headings, store && 'replaced']), rows, 0o600)
 }
 
 /** Writes the evidence of an enrolment server for the other registrars, and returns the number of entries. */

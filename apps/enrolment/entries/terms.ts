@@ -87,18 +87,18 @@ export function listPreparedExchanges(
  * Serialises the terms in a canonical form, so that the terms of several enrolment servers can be compared.
  */
 export function encodeTerms(terms: EnrolmentTerms): string {
-  const { person, audiences, acr, exchanges } = terms
+  const { network, election, opensAt, closesAt, issuer, person, audiences, acr, exchanges } = terms
   return JSON.stringify({
-    network: terms.network,
-    election: terms.election,
-    opensAt: terms.opensAt,
-    closesAt: terms.closesAt,
-    issuer: terms.issuer,
-    audiences: [...audiences].sort(),
-    acr: [...acr].sort(),
+    network,
+    election,
+    opensAt,
+    closesAt,
+    issuer,
+    audiences: audiences.toSorted(),
+    acr: acr.toSorted(),
     person: Object.entries(person).sort(([a], [b]) => (a < b ? -1 : 1)),
     assignsAddresses: terms.assignsAddresses === true,
-    exchanges: [...exchanges].sort(),
+    exchanges: exchanges.toSorted(),
     backdatesTokens: terms.backdatesTokens === true,
     acceptsSessions: terms.acceptsSessions === true,
     signedUserinfo: terms.signedUserinfo === true,
@@ -122,10 +122,10 @@ export function buildTerms(
     acr,
     person,
     exchanges,
-    ...(provider.assignsAddresses === true && { assignsAddresses: true }),
+    ...(provider.assignsAddresses && { assignsAddresses: true }),
     ...(provider.kind === 'entra' && { backdatesTokens: true }),
-    ...(provider.acceptsSessions === true && { acceptsSessions: true }),
-    ...(provider.signedUserinfo === true && { signedUserinfo: true }),
+    ...(provider.acceptsSessions && { acceptsSessions: true }),
+    ...(provider.signedUserinfo && { signedUserinfo: true }),
     issuer: new URL(issuer).href,
     audiences: [clientId, ...servers.map((server) => server.clientId)],
   }

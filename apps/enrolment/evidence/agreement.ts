@@ -7,7 +7,7 @@ import { encodeTerms } from '../entries/terms.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
 import { keyId, ProviderKeys } from '../log-in/token.ts'
 import type { EvidenceHead } from './file.ts'
-import { quoted } from './names.ts'
+import { findMajority, quoted } from './names.ts'
 
 /** A way in which one evidence file's first line differs from the first line of most other files. */
 export interface HeadMismatch {
@@ -28,7 +28,7 @@ export function selectAgreeingFiles<T extends { readonly head: EvidenceHead }>(
   files: readonly T[],
 ): readonly T[] {
   const texts = files.map(({ head }) => encodeTerms(head.terms))
-  const majority = texts.find((text) => 2 * texts.filter((other) => other === text).length > texts.length)
+  const majority = findMajority(texts)
   return files.filter((_, i) => texts[i] === majority)
 }
 

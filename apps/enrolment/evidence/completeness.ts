@@ -34,8 +34,6 @@ export function checkCompleteness(
   terms: EnrolmentTerms,
   now: number,
 ): readonly string[] {
-  const namesOf = (listed: readonly EvidenceHead[]): string =>
-    listText(listed.map(({ registrar }) => registrar))
   const warnings: string[] = []
 
   const absent = findAbsentRegistrars(heads)
@@ -51,10 +49,10 @@ export function checkCompleteness(
     )
 
   const end = finalFrom(terms)
-  const early = heads.filter((head) => exportTime(head, now) < end)
+  const early = heads.filter((head) => exportTime(head, now) < end).map(({ registrar }) => registrar)
   if (early.length > 0)
     warnings.push(
-      `The files of these servers were exported while entries could still come: ${namesOf(early)}. ` +
+      `The files of these servers were exported while entries could still come: ${listText(early)}. ` +
         'The roll can lack voters, or have keys that they have replaced. ' +
         'Before you publish or sign it, get files ' +
         `that were exported after ${isoTime(Math.max(0, end - 1))}.`,

@@ -26,6 +26,7 @@
  *   voter. A later log-in that a cheating server obtains can still replace the entry.
  */
 
+import { appendTo, groupBy } from '../../../core/base/index.ts'
 import type { IdentifiedEntry } from '../entries/entry.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 
@@ -97,20 +98,18 @@ interface PersonStatus {
 
 /** Decides which entries count, and names the people with conflicts. */
 export function resolveConflicts(entries: readonly VerifiedEntry[], servers: number): PersonStatus {
-  const entriesByPerson = [...groupByKeys(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
-  const conflicts: { readonly code: Conflict; readonly name: string }[] = []
+  const entriesByPerson = [...groupBy(entries, ({ person }) => person.place)].sort(([a], [b]) => a - b)
+  const conflicts = new Map<Conflict, string[]>()
   const chosen: VerifiedEntry[] = []
   const common: VerifiedEntry[] = []
 
   for (const [, personEntries] of entriesByPerson) {
-    const held = [...groupByKeys(personEntries, ({ nonce }) => [nonce]).values()].map((copies) =>
-      mergeCopies(copies, servers),
-    )
+    const held = mergeByKey(personEntries, ({ nonce }) => nonce, servers)
     common.push(...held.filter(({ isCommon }) => isCommon))
 
     const { entry, conflict } = chooseEntry(held)
     const { name } = personEntries[0]!.person
-    if (conflict !== undefined) conflicts.push({ code: conflict, name })
+    if (conflict !== undefined) appendTo(conflicts, conflict, name)
     if (entry === undefined) continue
 
     // One usable copy is enough, so an enrolment server gains nothing by corrupting its own copy.
@@ -118,15 +117,15 @@ export function resolveConflicts(entries: readonly VerifiedEntry[], servers: num
       ({ nonce, problem }) => nonce === entry.nonce && problem === undefined,
     )
     if (usable.length > 0) chosen.push({ ...mergeCopies(usable, servers), files: entry.files })
-    else conflicts.push({ code: 'entries-unusable', name })
+    else appendTo(conflicts, 'entries-unusable', name)
   }
 
   const losers = findSharedKeys(chosen, entries, servers)
-  for (const { person } of losers.keys()) conflicts.push({ code: 'ticket-shared', name: person.name })
+  for (const { person } of losers.keys()) appendTo(conflicts, 'ticket-shared', person.name)
 
   const faults = (Object.keys(DETAILS) as Conflict[]).flatMap((code) => {
-    const people = conflicts.filter((conflict) => conflict.code === code).map(({ name }) => name)
-    return people.length === 0 ? [] : [{ code, people, detail: DETAILS[code] }]
+    const people = conflicts.get(code)
+    return people === undefined ? [] : [{ code, people, detail: DETAILS[code] }]
   })
 
   const standing = chosen.filter((entry) => !losers.has(entry))
@@ -148,8 +147,10 @@ export function findSharedKeys(
   entries: readonly VerifiedEntry[],
   servers: number,
 ): ReadonlyMap<VerifiedEntry, EntryConflict> {
+  const claims = new Map<string, VerifiedEntry[]>()
+  for (const entry of entries) for (const ticket of new Set(entry.listed)) appendTo(claims, ticket, entry)
   const owners = new Map<string, readonly IndexedVoter[]>()
-  for (const [ticket, copies] of groupByKeys(entries, ({ listed }) => new Set(listed)))
+  for (const [ticket, copies] of claims)
     if (copies.some(({ person }) => person !== copies[0]!.person))
       owners.set(ticket, findOwners(ticket, copies, servers))
 
@@ -180,7 +181,9 @@ function findOwners(
   copies: readonly VerifiedEntry[],
   servers: number,
 ): readonly IndexedVoter[] {
-  const proofs = copies.filter((entry) => entry.isProven && listRollCredentials(entry).includes(ticket))
+  const proofs = copies.filter(
+    ({ isProven, tickets }) => isProven && tickets.some(({ credential }) => credential === ticket),
+  )
   const proven = new Set(proofs.map(({ nonce }) => nonce))
 
   const compare = (a: Held, b: Held): number =>
@@ -188,9 +191,9 @@ function findOwners(
     a.issuedAt - b.issuedAt ||
     Number(b.isCommon) - Number(a.isCommon)
 
-  const claims = [...groupByKeys(copies, ({ person, nonce }) => [`${person.place} ${nonce}`]).values()]
-    .map((same) => mergeCopies(same, servers))
-    .sort((a, b) => compare(a, b) || a.person.place - b.person.place)
+  const claims = mergeByKey(copies, ({ person, nonce }) => `${person.place} ${nonce}`, servers).sort(
+    (a, b) => compare(a, b) || a.person.place - b.person.place,
+  )
 
   const best = claims[0]!
   const tied = claims.find(
@@ -240,21 +243,11 @@ function chooseEntry(held: readonly Held[]): { readonly entry?: Held; readonly c
   return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
 }
 
-function listRollCredentials({ tickets }: VerifiedEntry): readonly string[] {
-  return tickets.map(({ credential }) => credential)
-}
-
-/** Groups items by their keys. An item with several keys is put into several groups. */
-function groupByKeys<T, K>(
-  items: readonly T[],
-  keysOf: (one: T) => Iterable<K>,
-): ReadonlyMap<K, readonly T[]> {
-  const groups = new Map<K, T[]>()
-  for (const item of items)
-    for (const key of keysOf(item)) {
-      const group = groups.get(key) ?? []
-      group.push(item)
-      groups.set(key, group)
-    }
-  return groups
+/** Merges the copies that have the same key. */
+function mergeByKey(
+  copies: readonly VerifiedEntry[],
+  keyOf: (copy: VerifiedEntry) => string,
+  servers: number,
+): Held[] {
+  return [...groupBy(copies, keyOf).values()].map((same) => mergeCopies(same, servers))
 }

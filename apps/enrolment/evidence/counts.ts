@@ -38,22 +38,18 @@ export function* countSelections(
 ): Iterable<SelectionCount> {
   const numbers = [...sources.keys()]
   const counting = numbers.filter((file) => sources[file]!.isCounting)
-  const changes = numbers.map((file) => ({ registrar: sources[file]!.registrar, file }))
-
-  const applyChange = (
-    files: readonly number[],
-    { registrar, file }: (typeof changes)[number],
-  ): readonly number[] => {
-    const others = files.filter((other) => sources[other]!.registrar !== registrar)
+  const isOfOtherServer = (file: number, other: number): boolean =>
+    sources[file]!.registrar !== sources[other]!.registrar
+  /** Omits a file that is in use, or else swaps it in. */
+  const toggle = (files: readonly number[], file: number): readonly number[] => {
+    const others = files.filter((other) => isOfOtherServer(file, other))
     return counting.includes(file) ? others : [...others, file]
   }
-
-  const once = changes.map((change) => applyChange(counting, change))
-  const twice = changes.flatMap((first, i) =>
-    changes
-      .slice(i + 1)
-      .filter(({ registrar }) => registrar !== first.registrar)
-      .map((second) => applyChange(once[i]!, second)),
+  const once = numbers.map((file) => toggle(counting, file))
+  const twice = once.flatMap((files, first) =>
+    numbers
+      .filter((second) => second > first && isOfOtherServer(first, second))
+      .map((second) => toggle(files, second)),
   )
 
   for (const files of [counting, ...once, ...twice]) {
@@ -74,7 +70,7 @@ export function selectHeld(
   const sets = new Map<string, Set<number>>()
   return valid.flatMap((entry) => {
     const holders = files.filter((file) => entry.files.has(file))
-    if (!sets.has(holders.join())) sets.set(holders.join(), new Set(holders))
-    return holders.length === 0 ? [] : { ...entry, files: sets.get(holders.join())! }
+    if (holders.length === 0) return []
+    return { ...entry, files: sets.getOrInsertComputed(holders.join(), () => new Set(holders)) }
   })
 }

@@ -9,7 +9,7 @@ import { createReadStream } from 'node:fs'
 import type { JWK } from 'jose'
 import * as z from 'zod'
 import { isSigned, serverKeyBytes } from '../../../client/index.ts'
-import { reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
+import { isObject, reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import {
   isFailure,
@@ -130,7 +130,7 @@ export async function* readEntries(path: string): AsyncGenerator<StoredEntry> {
   let malformed = 0
 
   for await (const text of readLines(path)) {
-    if (head === undefined) head = parseHead(path, text)
+    head ??= parseHead(path, text)
     if (previousLine !== undefined) {
       // The last line is the signature, so a line is known to be an entry only when another line follows.
       if (entries > 0) {
@@ -205,9 +205,8 @@ async function* readLines(path: string): AsyncGenerator<string> {
 
 function parseStoredEntry(path: string, text: string): StoredEntry {
   const stored = parseJson(path, text)
-  if (typeof stored !== 'object' || stored === null)
-    throw invalidFileError(path, 'has a line that is no entry')
-  return stored as StoredEntry
+  if (!isObject(stored)) throw invalidFileError(path, 'has a line that is no entry')
+  return stored as unknown as StoredEntry
 }
 
 function parseJson(path: string, text: string): unknown {

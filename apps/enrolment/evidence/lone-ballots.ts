@@ -18,7 +18,6 @@ import { readEntry, TICKET } from '../entries/entry.ts'
 import { LONE_BALLOTS_BYTES_MAX } from '../limits.ts'
 import type { VerifiedEntry } from './conflicts.ts'
 import type { EntryVerifier } from './entry-verifier.ts'
-import { readEntries } from './file.ts'
 
 const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).ok))
 
@@ -58,9 +57,7 @@ export async function collectBallots(
   for (const [file, path] of paths.entries()) {
     if (![...wanted.values()].some(({ files }) => files.has(file))) continue
 
-    const verifyEntry = verifier.forFile()
-    for await (const stored of readEntries(path)) {
-      const verified = await verifyEntry(stored.entry)
+    for await (const [verified, stored] of verifier.readFile(path)) {
       const entry = readEntry(stored.entry)
       if (typeof verified === 'string' || !entry.ok || verified.problem !== undefined) continue
       if (!wanted.delete(idOf(verified))) continue
@@ -76,8 +73,9 @@ export async function collectBallots(
 
 /** Writes the ballots next to the rolls, and returns the path. */
 export async function writeLoneBallots(directory: string, ballots: readonly HandedTicket[]): Promise<string> {
-  await writeNewFile(fileIn(directory), `${JSON.stringify(ballots)}\n`, 0o600)
-  return fileIn(directory)
+  const path = fileIn(directory)
+  await writeNewFile(path, `${JSON.stringify(ballots)}\n`, 0o600)
+  return path
 }
 
 /**

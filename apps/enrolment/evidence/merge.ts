@@ -19,11 +19,11 @@
  */
 
 import type { HandedTicket } from '../../../client/index.ts'
-import { fromHex } from '../../../core/base/index.ts'
+import { addTo, fromHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
 import type { VoterList } from '../../office/importing/index.ts'
 import { EntryCheck } from '../entries/entry.ts'
-import { findMissingColumn, type IndexedVoter, VoterIndex } from '../entries/people.ts'
+import { findMissingColumn, type IndexedVoter, namesInListOrder, VoterIndex } from '../entries/people.ts'
 import { type EnrolmentTerms, encodeTerms, indexExchanges } from '../entries/terms.ts'
 import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from '../limits.ts'
 import { SESSIONS_RISK } from '../log-in/kinds.ts'
@@ -37,10 +37,10 @@ import {
 } from './agreement.ts'
 import { type EntryConflict, resolveConflicts, type VerifiedEntry } from './conflicts.ts'
 import { countSelections, type EvidenceSource, type SelectionCount, selectHeld } from './counts.ts'
-import { EntryVerifier } from './entry-verifier.ts'
+import { createEntryVerifier, type EntryVerifier } from './entry-verifier.ts'
 import { type EvidenceHead, readEntries, readHead } from './file.ts'
 import { collectBallots, findLoneEntries } from './lone-ballots.ts'
-import { quoted, withAgreedNames } from './names.ts'
+import { countOf, quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
 import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
 
@@ -142,28 +142,25 @@ export async function mergeChoices(
 
   const people = new VoterIndex(voters, terms.person, terms.assignsAddresses)
   const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
-  const verifier = new EntryVerifier(new EntryCheck(terms, people, provider))
+  const verifier = createEntryVerifier(new EntryCheck(terms, people, provider))
 
   const faults: MergeWarning[] = [...warnOfSessions(terms), ...differing, ...unknownKeys]
   let done = 0
-  for (const [file, { path, head }] of files.entries())
-    faults.push(...(await verifyFile(verifier, { path, head }, file, () => onEntry?.(++done))))
+  for (const [index, file] of files.entries())
+    faults.push(...(await verifyFile(verifier, file, index, () => onEntry?.(++done))))
 
   const sources = heads.map((head) => sourceOf(head, true))
   const sourcePaths = files.map(({ path }) => path)
   for (const path of otherPaths) {
     const head = await readHead(path)
     if (encodeTerms(head.terms) !== encodeTerms(terms)) continue
-    const verifyEntry = verifier.forFile()
-    for await (const stored of readEntries(path)) {
-      const verified = await verifyEntry(stored.entry)
+    for await (const [verified] of verifier.readFile(path))
       if (typeof verified !== 'string') verified.files.add(sources.length)
-    }
     sources.push(sourceOf(head, false))
     sourcePaths.push(path)
   }
 
-  const { valid } = verifier
+  const valid = verifier.valid()
   const held = selectHeld(valid, [...files.keys()])
   const { standing, common, faults: conflicts } = resolveConflicts(held, files.length)
   const { kept, dropped } = capGroups(standing, terms)
@@ -201,9 +198,7 @@ async function verifyFile(
 ): Promise<readonly MergeWarning[]> {
   const refused = new Map<string, number>()
   const replaced = new Set<IndexedVoter>()
-  const verifyEntry = verifier.forFile()
-  for await (const stored of readEntries(path)) {
-    const verified = await verifyEntry(stored.entry)
+  for await (const [verified, stored] of verifier.readFile(path)) {
     const problem = typeof verified === 'string' ? verified : verified.problem
     if (problem !== undefined) countReason(refused, quoted(problem))
     if (typeof verified !== 'string') {
@@ -279,20 +274,17 @@ async function selectCountingFiles(
  * incomplete or was altered.
  */
 export async function verifyEvidence(path: string): Promise<void> {
-  const entries = readEntries(path)
-  while ((await entries.next()).done !== true);
+  for await (const _ of readEntries(path));
 }
 
 function countReason(counts: Map<string, number>, reason: string): void {
-  const counted = counts.has(reason) || counts.size < FILE_NOTES_MAX ? reason : 'other reasons'
-  counts.set(counted, (counts.get(counted) ?? 0) + 1)
+  addTo(counts, counts.has(reason) || counts.size < FILE_NOTES_MAX ? reason : 'other reasons')
 }
 
 /** Returns the election name that appears in the most files. */
 function findCommonName(heads: readonly EvidenceHead[]): string {
   const names = heads.map(({ electionName }) => electionName)
-  const countUses = (name: string): number => names.filter((other) => other === name).length
-  return quoted(names.toSorted((first, other) => countUses(other) - countUses(first))[0]!)
+  return quoted(names.toSorted((first, other) => countOf(names, other) - countOf(names, first))[0]!)
 }
 
 /** Throws if two files of one enrolment server have no export time, or are for different elections or networks. */
@@ -342,8 +334,7 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
  */
 function warnOfReplaced(registrar: string, replaced: ReadonlySet<IndexedVoter>): readonly MergeWarning[] {
   if (replaced.size === 0) return []
-
-  const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  const people = namesInListOrder(replaced)
   const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
   return [{ code: 'entries-replaced', desk: registrar, people, detail }]
 }
@@ -379,15 +370,22 @@ function warnOfMissing(
 }
 
 function buildRolls(
-  { election, exchanges }: EnrolmentTerms,
+  terms: EnrolmentTerms,
   entries: readonly VerifiedEntry[],
 ): ReadonlyMap<string, readonly Enrollee[]> {
-  const rolls = new Map<string, Enrollee[]>()
-  if (exchanges.length === 0) rolls.set(election, [])
-  for (const uuid of indexExchanges({ exchanges }).keys()) rolls.set(uuid, [])
+  const uuids = terms.exchanges.length === 0 ? [terms.election] : [...indexExchanges(terms).keys()]
+  return new Map(uuids.map((uuid) => [uuid, buildRoll(uuid, entries)]))
+}
 
-  for (const { person, tickets } of entries)
-    for (const ticket of tickets)
-      rolls.get(ticket.election)!.push({ person, credential: fromHex(ticket.credential, 32)! })
-  return rolls
+/** Returns the people whose entries put a key on the roll of an election or exchange. */
+export function buildRoll(election: string, entries: readonly VerifiedEntry[]): readonly Enrollee[] {
+  return entries.flatMap((entry) => {
+    const key = keyIn(election, entry)
+    return key === undefined ? [] : [{ person: entry.person, credential: fromHex(key, 32)! }]
+  })
+}
+
+/** Returns the key that an entry puts on the roll of an election or exchange. */
+export function keyIn(election: string, { tickets }: VerifiedEntry): string | undefined {
+  return tickets.find((ticket) => ticket.election === election)?.credential
 }

@@ -27,7 +27,7 @@ export function withAgreedNames(heads: readonly EvidenceHead[]): readonly Eviden
   const names = heads.map(({ registrar }, i) => quoted(agreed[i] ?? registrar))
   return heads.map((head, i) => {
     const name = names[i]!
-    const isClear = agreed[i] !== undefined && names.indexOf(name) === names.lastIndexOf(name)
+    const isClear = agreed[i] !== undefined && countOf(names, name) === 1
     const registrar = isClear ? name : `${name} (key ${head.key.registrar.slice(0, KEY_DIGITS)})`
     return { ...head, registrar }
   })
@@ -37,7 +37,14 @@ function findAgreedName(subject: EvidenceHead, heads: readonly EvidenceHead[]): 
   const statedNames = heads
     .map((head) => (head === subject ? subject.registrar : head.names[subject.key.registrar]))
     .filter((name) => name !== undefined)
-  return statedNames.find(
-    (name) => 2 * statedNames.filter((other) => other === name).length > statedNames.length,
-  )
+  return findMajority(statedNames)
+}
+
+export function countOf(texts: readonly string[], text: string): number {
+  return texts.filter((other) => other === text).length
+}
+
+/** Returns the text that makes up more than half of a list, if any. */
+export function findMajority(texts: readonly string[]): string | undefined {
+  return texts.find((text) => 2 * countOf(texts, text) > texts.length)
 }

@@ -35,14 +35,13 @@ export function capGroups(
   entries: readonly VerifiedEntry[],
   terms: Pick<EnrolmentTerms, 'exchanges'>,
 ): CappedEntries {
-  const exchanges = indexExchanges(terms)
-  const groups = groupBy(exchanges, ([, { weight, group }]) => `${weight}/${group}`)
+  const groups = groupBy(indexExchanges(terms).values(), ({ weight, group }) => `${weight}/${group}`)
 
   const dropped = new Set<VerifiedEntry>()
   for (const group of groups.values()) {
-    const uuids = group.map(([uuid]) => uuid)
+    const uuids = group.map(({ belenios }) => belenios.uuid)
     const members = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
-    const max = Math.min(...uuids.map((uuid) => maxTickets(exchanges.get(uuid)!)))
+    const max = Math.min(...group.map(maxTickets))
     if (members.length > max) for (const entry of orderByTurns(members).slice(max)) dropped.add(entry)
   }
 

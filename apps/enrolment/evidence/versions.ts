@@ -7,11 +7,12 @@
  * empty file.
  */
 
-import { createHash } from 'node:crypto'
+import { sha256Hex } from '../../../core/base/index.ts'
 import { unique } from '../../office/base/index.ts'
 import { readEntry } from '../entries/entry.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { finalFrom } from './completeness.ts'
+import { hashEntry } from './entry-verifier.ts'
 import { computeFingerprint, type EvidenceHead, readEntries } from './file.ts'
 
 export interface EvidenceFile {
@@ -63,10 +64,9 @@ async function areContradictory(files: readonly EvidenceFile[]): Promise<boolean
   for (const { path, head } of files) {
     // Hashing also verifies the file's signature, so a forged file cannot exclude or replace an honest one.
     const entries = await hashEntries(path)
-    const terms = encodeTerms(head.terms)
-    if (isFinal(head)) byTerms.set(terms, (byTerms.get(terms) ?? new Set<string>()).add(entries))
+    if (isFinal(head)) byTerms.getOrInsert(encodeTerms(head.terms), new Set()).add(entries)
   }
-  return [...byTerms.values()].some(({ size }) => size > 1)
+  return byTerms.values().some(({ size }) => size > 1)
 }
 
 /** Hashes the entries of a file, ignoring their metadata, such as the arrival time. */
@@ -74,10 +74,8 @@ async function hashEntries(path: string): Promise<string> {
   const hashes = new Set<string>()
   for await (const stored of readEntries(path)) {
     const entry = readEntry(stored.entry)
-    if (entry.ok) hashes.add(createHash('sha256').update(JSON.stringify(entry.value)).digest('base64'))
+    if (entry.ok) hashes.add(hashEntry(entry.value))
   }
 
-  const digest = createHash('sha256')
-  for (const hash of [...hashes].sort()) digest.update(hash)
-  return digest.digest('hex')
+  return sha256Hex([...hashes].sort().join(''))
 }

@@ -7,7 +7,7 @@
  * address stays in memory. After a restart or a flood of such addresses, the voter returns to the same page
  * without its query.
  */
-import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes } from 'node:crypto'
+import { createCipheriv, createDecipheriv, createHmac, hash, randomBytes } from 'node:crypto'
 import { fromJson, LruMap } from '../../../core/base/index.ts'
 import { LOG_IN_MS, LONG_RETURNS_MAX } from '../limits.ts'
 
@@ -34,83 +34,76 @@ const HASH_BYTES = 16
 const IV_BYTES = 12
 const TAG_BYTES = 16
 
-export class LogInStates {
-  readonly #key: Buffer
-  readonly #pkce: Buffer
-  readonly #now: () => number
-  readonly #pages: ReadonlyMap<string, string>
-  readonly #lengthMax: number
-  readonly #longReturns = new LruMap<string>(LONG_RETURNS_MAX)
-
-  /**
-   * `secret` is one of this enrolment server's private keys. The encryption key is derived from it, so log-in
-   * states can still be decrypted after a restart. `pages` are the voters' pages of the settings.
-   */
-  constructor(
-    secret: Uint8Array,
-    now: () => number,
-    pages: readonly string[] = [],
-    lengthMax: number = Infinity,
-  ) {
-    const derive = (purpose: string): Buffer =>
-      createHmac('sha256', secret).update(`psephos/log-in-${purpose}/1`).digest()
-    this.#key = derive('state')
-    this.#pkce = derive('verifier')
-    this.#now = now
-    this.#lengthMax = lengthMax
-    this.#pages = new Map(pages.map((page) => new URL(page).href).map((page) => [hashAddress(page), page]))
-  }
-
-  encrypt({ nonce, returnTo }: LogInState): EncryptedLogInState {
-    const stateWith = (target: string | Hashes): string =>
-      this.#encryptText(JSON.stringify([this.#now(), nonce, target]))
-    const whole = stateWith(returnTo)
-    const state = whole.length <= this.#lengthMax ? whole : stateWith(this.#remember(returnTo))
-    return { state, verifier: this.#verifierOf(state) }
-  }
-
+export interface LogInStates {
+  encrypt(logIn: LogInState): EncryptedLogInState
   /**
    * Decrypts a log-in state. Returns undefined if this enrolment server did not make the state, or if the
    * state is too old or its return address is forgotten.
    */
-  open(state: string): (LogInState & EncryptedLogInState) | undefined {
-    const bytes = Buffer.from(state, 'base64url')
-    if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined
+  open(state: string): (LogInState & EncryptedLogInState) | undefined
+}
 
-    try {
-      const decipher = createDecipheriv('aes-256-gcm', this.#key, bytes.subarray(0, IV_BYTES))
-      decipher.setAuthTag(bytes.subarray(-TAG_BYTES))
-      const plain = Buffer.concat([decipher.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), decipher.final()])
+/**
+ * `secret` is one of this enrolment server's private keys. The encryption key is derived from it, so log-in
+ * states can still be decrypted after a restart. `pages` are the voters' pages of the settings.
+ */
+export function createLogInStates(
+  secret: Uint8Array,
+  now: () => number,
+  pages: readonly string[] = [],
+  lengthMax: number = Infinity,
+): LogInStates {
+  const derive = (purpose: string): Buffer =>
+    createHmac('sha256', secret).update(`psephos/log-in-${purpose}/1`).digest()
+  const key = derive('state')
+  const pkce = derive('verifier')
+  const withVerifier = (state: string): EncryptedLogInState => ({
+    state,
+    verifier: createHmac('sha256', pkce).update(state).digest('base64url'),
+  })
+  const pagesByHash = new Map(
+    pages.map((page) => new URL(page).href).map((page) => [hashAddress(page), page]),
+  )
+  const longReturns = new LruMap<string>(LONG_RETURNS_MAX)
 
-      const [at, nonce, target] = fromJson(plain) as [number, string, string | Hashes]
-      const returnTo = typeof target === 'string' ? target : this.#recall(target)
-      if (returnTo === undefined || this.#now() - at > LOG_IN_MS) return undefined
-      return { nonce, returnTo, state, verifier: this.#verifierOf(state) }
-    } catch {
-      return undefined
-    }
-  }
+  return {
+    encrypt({ nonce, returnTo }) {
+      const stateWith = (target: string | Hashes): string =>
+        encryptText(key, JSON.stringify([now(), nonce, target]))
+      const whole = stateWith(returnTo)
+      if (whole.length <= lengthMax) return withVerifier(whole)
 
-  #encryptText(text: string): string {
-    const iv = randomBytes(IV_BYTES)
-    const cipher = createCipheriv('aes-256-gcm', this.#key, iv)
-    return Buffer.concat([iv, cipher.update(text), cipher.final(), cipher.getAuthTag()]).toString('base64url')
-  }
+      const address = hashAddress(returnTo)
+      longReturns.set(address, returnTo)
+      return withVerifier(stateWith([address, hashAddress(returnTo.split('?')[0]!)]))
+    },
+    open(state) {
+      const bytes = Buffer.from(state, 'base64url')
+      if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined
 
-  #remember(returnTo: string): Hashes {
-    this.#longReturns.set(hashAddress(returnTo), returnTo)
-    return [hashAddress(returnTo), hashAddress(returnTo.split('?')[0]!)]
-  }
+      try {
+        const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, IV_BYTES))
+        decipher.setAuthTag(bytes.subarray(-TAG_BYTES))
+        const plain = Buffer.concat([decipher.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), decipher.final()])
 
-  #recall([address, page]: Hashes): string | undefined {
-    return this.#longReturns.get(address) ?? this.#pages.get(page)
-  }
-
-  #verifierOf(state: string): string {
-    return createHmac('sha256', this.#pkce).update(state).digest('base64url')
+        const [at, nonce, target] = fromJson(plain) as [number, string, string | Hashes]
+        const returnTo =
+          typeof target === 'string' ? target : (longReturns.get(target[0]) ?? pagesByHash.get(target[1]))
+        if (returnTo === undefined || now() - at > LOG_IN_MS) return undefined
+        return { nonce, returnTo, ...withVerifier(state) }
+      } catch {
+        return undefined
+      }
+    },
   }
 }
 
+function encryptText(key: Buffer, text: string): string {
+  const iv = randomBytes(IV_BYTES)
+  const cipher = createCipheriv('aes-256-gcm', key, iv)
+  return Buffer.concat([iv, cipher.update(text), cipher.final(), cipher.getAuthTag()]).toString('base64url')
+}
+
 function hashAddress(address: string): string {
-  return createHash('sha256').update(address).digest().toString('base64url', 0, HASH_BYTES)
+  return hash('sha256', address, 'buffer').toString('base64url', 0, HASH_BYTES)
 }

@@ -107,27 +107,20 @@ export function findTokenFailures(
   return faults
 }
 
-/** Counts every failure, but logs each kind once a day, because more lines would show when people log in. */
-export class ProviderFailureLog {
-  readonly #count: DayCount
-  readonly #logger: Logger
-  readonly #now: () => number
-  #refusedAt = Number.NEGATIVE_INFINITY
-
-  constructor(count: DayCount, logger: Logger, now: () => number) {
-    this.#count = count
-    this.#logger = logger
-    this.#now = now
-  }
-
+export interface ProviderFailureLog {
   /** Whether the provider has refused this enrolment server in the last minutes. */
-  get isRefused(): boolean {
-    return this.#now() - this.#refusedAt < FAILURE_LOG_MS
-  }
+  isRefused(): boolean
+  add(fault: ProviderFailure): void
+}
 
-  add(fault: ProviderFailure): void {
-    if (fault === 'client-refused') this.#refusedAt = this.#now()
-    if (this.#count.add(`fault-${fault}`) === 1)
-      this.#logger.error('log-ins fail', { fault, reason: ADVICE[fault] })
+/** Counts every failure, but logs each kind once a day, because more lines would show when people log in. */
+export function createFailureLog(count: DayCount, logger: Logger, now: () => number): ProviderFailureLog {
+  let refusedAt = Number.NEGATIVE_INFINITY
+  return {
+    isRefused: () => now() - refusedAt < FAILURE_LOG_MS,
+    add: (fault) => {
+      if (fault === 'client-refused') refusedAt = now()
+      if (count.add(`fault-${fault}`) === 1) logger.error('log-ins fail', { fault, reason: ADVICE[fault] })
+    },
   }
 }

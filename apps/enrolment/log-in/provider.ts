@@ -17,6 +17,7 @@ import {
   PROVIDER_TIMEOUT_MS,
   QUOTE_LENGTH_MAX,
 } from '../limits.ts'
+import type { EnrolmentSettings } from '../settings.ts'
 import { createAuthentication } from './authentication.ts'
 import type { RequestSettings } from './kinds.ts'
 import { ADVICE, classifyFailure, type ProviderFailure } from './provider-failures.ts'
@@ -67,9 +68,8 @@ export class OidcProvider {
 
   /** Returns the address at which a person logs in. */
   async logInAddress({ redirect, nonce, state, verifier }: LogInRequest): Promise<string> {
-    const { scopes, claims, acr, omit = [], signedUserinfo = false } = this.#settings
+    const { scopes, claims, acr, acrValues, omit = [], signedUserinfo } = this.#settings
     const { prompt = omit.includes('max_age') ? 'login' : undefined } = this.#settings
-    const acrValues = acr.length > 0 ? acr.join(' ') : this.#settings.acrValues
 
     const configuration = await this.#discover()
     const { claims_parameter_supported: takesClaims } = configuration.serverMetadata()
@@ -97,7 +97,7 @@ export class OidcProvider {
       // Force a new log-in, even if the browser still has a session at the provider.
       ...(!omit.includes('max_age') && { max_age: '0' }),
       ...(prompt !== undefined && !omit.includes('prompt') && { prompt }),
-      ...present({ acr_values: acrValues }),
+      ...present({ acr_values: acr.length > 0 ? acr.join(' ') : acrValues }),
       ...(takesClaims === true && !omit.includes('claims') && { claims: JSON.stringify(wanted) }),
     })
     return url.href
@@ -119,15 +119,14 @@ export class OidcProvider {
 
       const idToken = answer.id_token!
       if (this.#settings.signedUserinfo !== true) return idToken
-      return idToken + TOKEN_SEPARATOR + (await this.#userinfo(idToken, answer.access_token))
+      return idToken + TOKEN_SEPARATOR + (await this.#userinfo(configuration, idToken, answer.access_token))
     } catch (error) {
       throw explainTokenError(error)
     }
   }
 
   /** Fetches the userinfo answer with its signature, which the library's own function would drop. */
-  async #userinfo(idToken: string, accessToken: string): Promise<string> {
-    const configuration = await this.#discover()
+  async #userinfo(configuration: oidc.Configuration, idToken: string, accessToken: string): Promise<string> {
     const { userinfo_endpoint: endpoint } = configuration.serverMetadata()
     const unusable = new ProviderError('provider-down', 'voters cannot log in', undefined, 'userinfo')
     if (endpoint === undefined) throw unusable
@@ -223,7 +222,7 @@ export class OidcProvider {
     )
 
     const authentication = createAuthentication(this.#settings, clientSecret)
-    const discovery = oidc
+    this.#configuration = oidc
       .discovery(endpoint, clientId, { [oidc.clockTolerance]: 120 }, authentication, {
         [oidc.customFetch]: (address, init) => fetchThroughProxy(address, init as RequestInit),
         timeout: PROVIDER_TIMEOUT_MS / 1000,
@@ -242,8 +241,7 @@ export class OidcProvider {
         throw toProviderDown(error)
       })
 
-    this.#configuration = discovery
-    return discovery
+    return this.#configuration
   }
 }
 
@@ -284,4 +282,12 @@ function explainTokenError(error: unknown): ProviderError {
   return code !== undefined && /JWT|CLAIM|ATTRIBUTE|INVALID_RESPONSE/.test(code)
     ? new ProviderError('token-invalid', 'the provider sent a wrong token', error, classifyFailure(error))
     : toProviderDown(error)
+}
+
+/** Returns the identity provider that an enrolment server's settings name. */
+export function providerOf(
+  { provider, person }: Pick<EnrolmentSettings, 'provider' | 'person'>,
+  { clientSecret }: Pick<ProviderSettings, 'clientSecret'>,
+): OidcProvider {
+  return new OidcProvider({ ...provider, claims: Object.keys(person), clientSecret })
 }

@@ -8,34 +8,34 @@
 import { randomBytes } from 'node:crypto'
 import { REFERENCE_MS, REFERENCES_MAX } from '../limits.ts'
 
-export class TokenReferences {
-  /** The tokens by reference, oldest first. They are only in memory: after a restart, people log in again. */
-  readonly #tokens = new Map<string, { readonly token: string; readonly until: number }>()
-  readonly #now: () => number
-
-  constructor(now: () => number) {
-    this.#now = now
-  }
-
+export interface TokenReferences {
   /**
    * Stores a token, and returns a random reference to it in hexadecimal. If the store is full, the oldest
    * token is dropped.
    */
-  keep(token: string): string {
-    for (const [reference, { until }] of this.#tokens) {
-      if (until >= this.#now() && this.#tokens.size < REFERENCES_MAX) break
-      this.#tokens.delete(reference)
-    }
-
-    const reference = randomBytes(32).toString('hex')
-    this.#tokens.set(reference, { token, until: this.#now() + REFERENCE_MS })
-    return reference
-  }
-
+  keep(token: string): string
   /** Returns a token and forgets it. Undefined if the reference is unknown, used or too old. */
-  take(reference: string): string | undefined {
-    const stored = this.#tokens.get(reference)
-    this.#tokens.delete(reference)
-    return stored !== undefined && stored.until >= this.#now() ? stored.token : undefined
+  take(reference: string): string | undefined
+}
+
+export function createTokenReferences(now: () => number): TokenReferences {
+  /** The tokens by reference, oldest first. They are only in memory: after a restart, people log in again. */
+  const tokens = new Map<string, { readonly token: string; readonly until: number }>()
+  return {
+    keep(token) {
+      for (const [reference, { until }] of tokens) {
+        if (until >= now() && tokens.size < REFERENCES_MAX) break
+        tokens.delete(reference)
+      }
+
+      const reference = randomBytes(32).toString('hex')
+      tokens.set(reference, { token, until: now() + REFERENCE_MS })
+      return reference
+    },
+    take(reference) {
+      const stored = tokens.get(reference)
+      tokens.delete(reference)
+      return stored && stored.until >= now() ? stored.token : undefined
+    },
   }
 }

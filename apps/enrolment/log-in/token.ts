@@ -22,7 +22,6 @@
  * - The provider learns who enrols. False log-ins can make it throttle a server.
  */
 
-import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
 import {
   type CodedError,
@@ -32,6 +31,7 @@ import {
   present,
   type Result,
   refuse,
+  sha256Hex,
 } from '../../../core/base/index.ts'
 import type { IdentityClaims } from '../entries/people.ts'
 import { BACKDATED_S, CLOCK_SKEW_S, ENTRY_AGE_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
@@ -132,10 +132,11 @@ export class ProviderKeys {
       if (header.kid !== undefined && key.kid !== undefined && key.kid !== header.kid) continue
       if (++tries > this.#triesMax) break
 
-      const imported = `${id} ${header.alg}`
-      if (!this.#imported.has(imported)) this.#imported.set(imported, importJWK(key, header.alg))
+      const imported = this.#imported.getOrInsertComputed(`${id} ${header.alg}`, () =>
+        importJWK(key, header.alg),
+      )
       try {
-        const { payload } = await compactVerify(token, await this.#imported.get(imported)!, {
+        const { payload } = await compactVerify(token, await imported, {
           algorithms: [header.alg],
         })
         const claims = JSON.parse(fromUtf8(payload) ?? '') as unknown
@@ -150,9 +151,7 @@ export class ProviderKeys {
 
 /** Returns a hash that identifies a key by its content. The key's `kid` field is ignored. */
 export function keyId({ kty, n, e, crv, x, y }: JWK): string {
-  return createHash('sha256')
-    .update(JSON.stringify([kty, n, e, crv, x, y]))
-    .digest('hex')
+  return sha256Hex(JSON.stringify([kty, n, e, crv, x, y]))
 }
 
 /** Returns the unverified claims of the ID token and of its userinfo answer. A malformed part has none. */
@@ -269,5 +268,5 @@ function refuseToken(detail: string): Result<never, CodedError<'token-invalid'>>
 
 /** Compares two addresses as URLs, because some providers leave out the final `/`. */
 function isAddress(text: unknown, href: string): boolean {
-  return typeof text === 'string' && URL.canParse(text) && new URL(text).href === href
+  return typeof text === 'string' && URL.parse(text)?.href === href
 }

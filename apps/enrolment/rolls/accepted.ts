@@ -6,12 +6,13 @@
  * never used to build a roll that has yet to be signed, because a cheating registrar can choose which roll is
  * accepted first.
  */
-import { fromHex } from '../../../core/base/index.ts'
 import type { IndexedVoter } from '../entries/people.ts'
+import { namesInListOrder } from '../entries/people.ts'
 import { indexExchanges } from '../entries/terms.ts'
 import { findSharedKeys, type VerifiedEntry } from '../evidence/conflicts.ts'
 import type { SelectionCount } from '../evidence/counts.ts'
 import type { Enrollee, MergedChoices, MergedEvidence, MergeWarning } from '../evidence/merge.ts'
+import { buildRoll, keyIn } from '../evidence/merge.ts'
 
 /** The people on an accepted roll. */
 interface NamedRoll {
@@ -119,7 +120,7 @@ function buildWarning(
   code: keyof typeof DETAILS,
   listed: ReadonlySet<IndexedVoter>,
 ): readonly MergeWarning[] {
-  const people = [...listed].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  const people = namesInListOrder(listed)
   return people.length === 0 ? [] : [{ code, detail: DETAILS[code], people }]
 }
 
@@ -168,16 +169,4 @@ function findKeyOwners(
   // overrule this, because a single enrolment server can sign any number of files.
   for (const entry of merged) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
-}
-
-/** Returns the key that an entry puts on the roll of an election or exchange. */
-function keyIn(election: string, { tickets }: VerifiedEntry): string | undefined {
-  return tickets.find((ticket) => ticket.election === election)?.credential
-}
-
-function buildRoll(election: string, entries: readonly VerifiedEntry[]): readonly Enrollee[] {
-  return entries.flatMap((entry) => {
-    const key = keyIn(election, entry)
-    return key === undefined ? [] : [{ person: entry.person, credential: fromHex(key, 32)! }]
-  })
 }

@@ -5,7 +5,7 @@
  */
 
 import { join } from 'node:path'
-import { listText, shell, toHex } from '../../../core/base/index.ts'
+import { listText, shell, sumOf, toHex } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry, rollEntries } from '../../../core/election/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../core/election/internal.ts'
 import { pathExists } from '../../../node/home/index.ts'
@@ -46,17 +46,15 @@ export async function readLetters(
 ): Promise<readonly LetterRoll[]> {
   const directory = new PersonDirectory<IndexedVoter>(people.all)
   const find = finderOf(people.all, directory)
-  const enrolled = new Set(
-    [...rolls.values()].flatMap((enrollees) => enrollees.map(({ person }) => person.place)),
-  )
+  const onRolls = [...rolls.values()].flat()
+  const enrolled = new Set(onRolls.map(({ person }) => person.place))
 
   const readHolders = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const registerFile = await readRegisterFile(election, register)
     const sealed = registerFile.proven()
     if (sealed === undefined && reporter !== undefined) warn(reporter, say.unsealed({ file: register }))
     if (sealed !== undefined && sealed.uuid !== election)
-      throw new OfficeError(
-        'letters-invalid',
+      throw invalidLetters(
         `${register} was made for ${sealed.uuid}, so its codes cannot vote in ${election}; ` +
           'ask for new letters',
       )
@@ -68,21 +66,20 @@ export async function readLetters(
         directory.find(holder) === 'several'
           ? 'is the name of several voters'
           : 'is not on the list of voters'
-      throw new OfficeError('letters-invalid', `${register}: "${labelOf(holder)}" ${fault}`)
+      throw invalidLetters(`${register}: "${labelOf(holder)}" ${fault}`)
     })
   }
 
   const letters: LetterRoll[] = []
   const reserveRegisters: ReserveRegister[] = []
-  for (const option of (
-    await Promise.all(options.map((option) => expandDirectory(option, [...rolls.keys()])))
-  ).flat()) {
-    const { election, directory } = parseLettersOption(option, [...rolls.keys()])
+  const elections = [...rolls.keys()]
+  const expanded = await Promise.all(options.map((option) => expandDirectory(option, elections)))
+  for (const option of expanded.flat()) {
+    const { election, directory } = parseLettersOption(option, elections)
     const register = await registerIn(directory)
     if (!(await pathExists(register))) {
       if (exchanges.get(election)?.isReserve !== true)
-        throw new OfficeError(
-          'letters-invalid',
+        throw invalidLetters(
           `${directory} has no register, so its letters belong to no person on the list; ask for ` +
             'register.csv of these letters',
         )
@@ -94,16 +91,14 @@ export async function readLetters(
     const holders = await readHolders(election, register)
     const twice = holders.filter(({ person }) => enrolled.has(person.place)).map(({ person }) => person.name)
     if (twice.length > 0)
-      throw new OfficeError(
-        'letters-invalid',
+      throw invalidLetters(
         `${listText(twice)} got a letter and have also logged in, so they could vote twice; ` +
           'make letters only for the people in missing.csv',
       )
 
     for (const { person } of holders) {
       const problem = checkHolder(person, enrolled, exchanges.get(election))
-      if (problem !== undefined)
-        throw new OfficeError('letters-invalid', `${register}: "${person.name}" ${problem}`)
+      if (problem !== undefined) throw invalidLetters(`${register}: "${person.name}" ${problem}`)
       enrolled.add(person.place)
     }
 
@@ -116,7 +111,7 @@ export async function readLetters(
 
   requireNamedReserves(letters, exchanges)
   requireRoom(letters, rolls, exchanges)
-  requireNewKeys(letters, rolls)
+  requireNewKeys(letters, onRolls)
   return reserveRegisters.reduce(withOwners, letters)
 }
 
@@ -142,7 +137,7 @@ function withOwners(
   { reserve, file, holders, owners }: ReserveRegister,
 ): readonly LetterRoll[] {
   const invalid = (fault: string): OfficeError =>
-    new OfficeError('letters-invalid', `${file} ${fault}; ask for the files of these letters again`)
+    invalidLetters(`${file} ${fault}; ask for the files of these letters again`)
   const placesOf = (enrollees: readonly Enrollee[]): string =>
     `${enrollees.map(({ person }) => person.place).sort()}`
   const ticketsOf = (holders: readonly { readonly credential: Uint8Array }[]): string =>
@@ -167,17 +162,12 @@ function withOwners(
  * Throws if a letter contains another voter's key. An enrolment server sees all tickets, so it could copy one
  * into a letter. Striking off the letter's recipient would then strike off the ticket's real owner.
  */
-function requireNewKeys(
-  letters: readonly LetterRoll[],
-  rolls: ReadonlyMap<string, readonly Enrollee[]>,
-): void {
-  const owners = new Map<string, IndexedVoter>()
-  for (const { person, credential } of [...rolls.values()].flat()) owners.set(toHex(credential), person)
+function requireNewKeys(letters: readonly LetterRoll[], onRolls: readonly Enrollee[]): void {
+  const owners = new Map(onRolls.map(({ person, credential }) => [toHex(credential), person]))
   const requireFree = (election: string, credential: Uint8Array): void => {
     const owner = owners.get(toHex(credential))
     if (owner !== undefined)
-      throw new OfficeError(
-        'letters-invalid',
+      throw invalidLetters(
         `a letter for ${election} has the key of another voter, "${owner.name}"; ask for new letters`,
       )
   }
@@ -199,12 +189,11 @@ function requireRoom(
 ): void {
   for (const [uuid, exchange] of exchanges) {
     const room = maxTickets(exchange) - rolls.get(uuid)!.length
-    const count = letters
-      .filter(({ election }) => election === uuid)
-      .reduce((sum, { people, unnamed }) => sum + people.length + unnamed.length, 0)
+    const count = sumOf(letters, ({ election, people, unnamed }) =>
+      election === uuid ? people.length + unnamed.length : 0,
+    )
     if (count > room)
-      throw new OfficeError(
-        'letters-invalid',
+      throw invalidLetters(
         `exchange ${uuid} has room for ${room} letters, but there are ${count}; ` +
           shell`make the letters again with --skip ${uuid}`,
       )
@@ -233,15 +222,14 @@ function requireNamedReserves(
   exchanges: ReadonlyMap<string, ExchangeTerms>,
 ): void {
   for (const [uuid, reserve] of exchanges) {
-    const tickets = letters.filter(({ election }) => election === uuid).flatMap(({ unnamed }) => unnamed)
-    const named = letters
-      .filter(({ election }) => isReserveOf(reserve, exchanges.get(election)!))
-      .flatMap(({ people }) => people)
-    if (tickets.length > named.length)
-      throw new OfficeError(
-        'letters-invalid',
-        `the letters have ${tickets.length} tickets for exchange ${uuid}, which is in reserve, but the ` +
-          `register of its first exchange names ${named.length} people; ` +
+    const tickets = sumOf(letters, ({ election, unnamed }) => (election === uuid ? unnamed.length : 0))
+    const named = sumOf(letters, ({ election, people }) =>
+      isReserveOf(reserve, exchanges.get(election)!) ? people.length : 0,
+    )
+    if (tickets > named)
+      throw invalidLetters(
+        `the letters have ${tickets} tickets for exchange ${uuid}, which is in reserve, but the ` +
+          `register of its first exchange names ${named} people; ` +
           'give the letters of both exchanges, each once',
       )
   }
@@ -269,4 +257,8 @@ function parseLettersOption(
         `${elections.map((uuid) => `${uuid}=DIR`).join(' or ')}`,
     )
   return { election, directory }
+}
+
+function invalidLetters(message: string): OfficeError {
+  return new OfficeError('letters-invalid', message)
 }

@@ -105,11 +105,11 @@ export async function makeRolls(
   options: MakeRollOptions,
   reporter: Reporter,
 ): Promise<MadeRolls> {
-  const { list, out, format = 'csv' } = options
+  const { list, out, registrars, registrarName, format = 'csv' } = options
   const reportProgress = throttleProgress(reporter)
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
-    registrars: options.registrars,
-    registrarName: options.registrarName,
+    registrars,
+    registrarName,
     onEntry: (done) => reportProgress(() => `entries: ${done} verified`),
   })
 
@@ -169,7 +169,8 @@ export async function makeRolls(
     written.push({ election, isReserve, voters: entries.length, roll, register })
   }
 
-  const onRoll = new Set(rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person.place)))
+  const voters = rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person))
+  const onRoll = new Set(voters.map(({ place }) => place))
   const absent = people.all.filter(({ place }) => !onRoll.has(place))
   const missing = join(out, `missing.${format}`)
   if (absent.length > 0) await writeMissing(missing, absent, list)
@@ -186,12 +187,7 @@ export async function makeRolls(
     empty: allRolls.filter((roll) => !rolls.includes(roll)).map(({ election }) => election),
     byLetter: sumOf(letters, (letter) => letter.people.length),
     ...(absent.length > 0 && { missing }),
-    ...(!isExchange && {
-      weights: warnOfWeights(
-        rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person)),
-        reporter,
-      ),
-    }),
+    ...(!isExchange && { weights: warnOfWeights(voters, reporter) }),
   }
 }
 
@@ -239,8 +235,8 @@ function warnOfUnnamed(reserve: string, count: number, reporter: Reporter): void
 }
 
 async function writeRegister(path: string, enrollees: readonly Enrollee[]): Promise<void> {
-  const rows = [...enrollees]
-    .sort((a, b) => a.person.place - b.person.place)
+  const rows = enrollees
+    .toSorted((a, b) => a.person.place - b.person.place)
     .map(({ person: { name, id = '', email = '' }, credential }) => [name, toHex(credential), id, email])
   await writeTable(path, ['name', 'credential', 'number', 'email'], rows, 0o600)
 }
@@ -260,15 +256,14 @@ async function writeMissing(
   const heading = compact(['name', isWeighted && 'weight', 'number', 'email', ...otherColumns])
   await writeTable(path, heading, rows, 0o600)
 
-  const columnsOf = (name: string): readonly number[] => [heading.indexOf(name)]
   const printed = Object.entries({ ...address, papers: paperColumns }).map(
     ([role, names]) => [role, names.map((name) => heading.lastIndexOf(name))] as const,
   )
   const roles = {
     name: [0],
     weight: isWeighted ? [1] : [],
-    id: columnsOf('number'),
-    email: columnsOf('email'),
+    id: [heading.indexOf('number')],
+    email: [heading.indexOf('email')],
     ...Object.fromEntries(printed),
   }
   await saveMapping(mappingBeside(path), {

@@ -10,14 +10,15 @@
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Client, type HandedTicket, summariseSubmission } from '../../../client/index.ts'
-import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
+import { batchesOf, fromHex, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import type { Logger } from '../../../node/system/index.ts'
-import { readInput, replaceFile } from '../../office/base/index.ts'
+import { replaceFile } from '../../office/base/index.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { readLoneBallots } from '../evidence/lone-ballots.ts'
-import { BALLOTS_AT_ONCE, BALLOTS_IN_REQUEST, CAST_PAUSE_MS, FACTS_BYTES_MAX } from '../limits.ts'
+import { BALLOTS_AT_ONCE, BALLOTS_IN_REQUEST, CAST_PAUSE_MS } from '../limits.ts'
+import { loadSavedJson } from './facts.ts'
 
 /** The progress of submitting the ballots of one exchange. */
 export interface CastState {
@@ -45,142 +46,118 @@ export interface SubmitterOptions {
 
 /** The tickets of an exchange, grouped by the state of their ballots. */
 interface Progress {
+  readonly uuid: string
   readonly sent: Set<string>
   readonly onBoard: Set<string>
   readonly notOnRoll: Set<string>
 }
 
-export class BallotSubmitter {
-  readonly #options: SubmitterOptions
-  readonly #store: EntryStore
-  readonly #logger: Logger
-  readonly #stop = new AbortController()
-  readonly #done: Promise<void>
-  readonly #states: Record<string, CastState> = {}
-  readonly #progress = new Map<string, Progress>()
-  #lone: readonly HandedTicket[] = []
-  #isDown = false
+/**
+ * Submits ballots until all exchanges are over, or until `signal` aborts. Keeps the progress of each exchange
+ * in `states`.
+ */
+export async function submitBallots(
+  { exchanges, withNetwork, directory, pauseMs = CAST_PAUSE_MS }: SubmitterOptions,
+  states: Record<string, CastState>,
+  {
+    book,
+    logger,
+    signal,
+  }: { readonly book: EntryStore; readonly logger: Logger; readonly signal: AbortSignal },
+): Promise<void> {
+  const logFailure = (message: string, error: unknown): void =>
+    logger.error(message, { code: (error as { readonly code?: unknown }).code })
+  const lone = await readLoneBallots(directory).catch((error: unknown) => {
+    logFailure('ballots.json cannot be read; copy it again, and restart the server', error)
+    return []
+  })
+  if (lone.length > 0) logger.info('the server has read ballots.json', { ballots: lone.length })
 
-  constructor(options: SubmitterOptions, store: EntryStore, logger: Logger) {
-    this.#options = options
-    this.#store = store
-    this.#logger = logger
-    this.#done = this.#run()
-  }
-
-  /** The progress of each exchange, by its id (UUID). */
-  get states(): CastStates {
-    return this.#states
-  }
-
-  async stop(): Promise<void> {
-    this.#stop.abort()
-    await this.#done
-  }
-
-  async #run(): Promise<void> {
-    const { signal } = this.#stop
-    const { exchanges, withNetwork, directory, pauseMs = CAST_PAUSE_MS } = this.#options
-    this.#lone = await readLoneBallots(directory).catch((error: unknown) => {
-      this.#logger.error('ballots.json cannot be read; copy it again, and restart the server', {
-        code: (error as { readonly code?: unknown }).code,
-      })
-      return []
-    })
-    if (this.#lone.length > 0)
-      this.#logger.info('the server has read ballots.json', { ballots: this.#lone.length })
-
-    while (!signal.aborted && exchanges.some((uuid) => this.#states[uuid]?.isOver !== true)) {
-      try {
-        await withNetwork(async (client) => {
-          for (const uuid of exchanges)
-            if (!signal.aborted && this.#states[uuid]?.isOver !== true) await this.#cast(client, uuid)
-        })
-        this.#isDown = false
-      } catch (error) {
-        if (!this.#isDown && !signal.aborted)
-          this.#logger.error('the ballots of the exchange cannot be handed in now; the server tries again', {
-            code: (error as { readonly code?: unknown }).code,
-          })
-        this.#isDown = true
-      }
-      await wait(pauseMs, undefined, { signal }).catch(() => {})
-    }
-  }
-
-  async #cast(client: Client, uuid: string): Promise<void> {
+  const cast = async (client: Client, progress: Progress): Promise<void> => {
+    const { uuid, onBoard, notOnRoll } = progress
     const exchange = await client.turnout(uuid)
-    const { phase } = exchange
     if (isUpcoming(exchange)) return
 
-    const progress = this.#progress.get(uuid) ?? { sent: new Set(), onBoard: new Set(), notOnRoll: new Set() }
-    this.#progress.set(uuid, progress)
-    const { onBoard, notOnRoll } = progress
-
+    const isOpen = takesBallots(exchange)
     let ballots = 0
-    let waiting: HandedTicket[] = []
+    const waiting: HandedTicket[] = []
     // An abandoned exchange has no board.
     if (!hasEndedWithoutResult(exchange))
-      for await (const ticket of readBallots(this.#store, this.#lone, uuid)) {
+      for await (const ticket of readBallots(book, lone, uuid)) {
         ballots++
-        if (onBoard.has(ticket.credential) || notOnRoll.has(ticket.credential)) continue
-        waiting.push(ticket)
+        if (isMissing(ticket, progress)) waiting.push(ticket)
         if (waiting.length < BALLOTS_AT_ONCE) continue
-        await this.#handIn(client, uuid, waiting, takesBallots(exchange))
-        waiting = []
-        if (this.#stop.signal.aborted) return
+        await handIn(client, progress, waiting.splice(0), isOpen)
+        if (signal.aborted) return
       }
-    await this.#handIn(client, uuid, waiting, takesBallots(exchange))
+    await handIn(client, progress, waiting, isOpen)
 
-    const state = {
-      ballots,
-      onBoard: onBoard.size,
-      notOnRoll: notOnRoll.size,
-      isOver: !takesBallots(exchange) || onBoard.size + notOnRoll.size === ballots,
-    }
-
-    const before = this.#states[uuid]
-    this.#states[uuid] = state
-    if (before?.onBoard === state.onBoard && before.isOver === state.isOver) return
-    await replaceFile(fileIn(this.#options.directory), `${JSON.stringify(this.#states)}\n`, 0o600)
-    this.#logger.info('ballots of an exchange are on the board', { exchange: uuid, phase, ...state })
+    const isOver = !isOpen || onBoard.size + notOnRoll.size === ballots
+    const state = { ballots, onBoard: onBoard.size, notOnRoll: notOnRoll.size, isOver }
+    const before = states[uuid]
+    states[uuid] = state
+    if (before?.onBoard === state.onBoard && before.isOver === isOver) return
+    await replaceFile(fileIn(directory), `${JSON.stringify(states)}\n`, 0o600)
+    logger.info('ballots of an exchange are on the board', {
+      exchange: uuid,
+      phase: exchange.phase,
+      ...state,
+    })
   }
 
-  /** Checks which ballots have already reached the bulletin board, and submits the remaining ballots. */
-  async #handIn(
-    client: Client,
-    uuid: string,
-    tickets: readonly HandedTicket[],
-    isOpen: boolean,
-  ): Promise<void> {
-    const { sent, onBoard, notOnRoll } = this.#progress.get(uuid)!
-    const lookUp = async ({ credential }: HandedTicket): Promise<void> => {
-      const voter = await client.voter(uuid, fromHex(credential, 32)!)
-      if (!voter.isOnRoll) notOnRoll.add(credential)
-      else if (voter.tracker !== undefined) onBoard.add(credential)
+  const all = exchanges.map(
+    (uuid): Progress => ({ uuid, sent: new Set(), onBoard: new Set(), notOnRoll: new Set() }),
+  )
+  const isDue = ({ uuid }: Progress): boolean => !signal.aborted && !states[uuid]?.isOver
+  let isDown = false
+  while (all.some(isDue)) {
+    try {
+      await withNetwork(async (client) => {
+        for (const progress of all) if (isDue(progress)) await cast(client, progress)
+      })
+      isDown = false
+    } catch (error) {
+      if (!isDown && !signal.aborted)
+        logFailure('the ballots of the exchange cannot be handed in now; the server tries again', error)
+      isDown = true
     }
-    await Promise.all(tickets.filter(({ credential }) => sent.has(credential) || !isOpen).map(lookUp))
-    if (!isOpen) return
-
-    const missing = tickets.filter(({ credential }) => !onBoard.has(credential) && !notOnRoll.has(credential))
-    const requests: Promise<void>[] = []
-    while (missing.length > 0)
-      requests.push(this.#submit(client, uuid, missing.splice(0, BALLOTS_IN_REQUEST)))
-    await Promise.all(requests)
+    await wait(pauseMs, undefined, { signal }).catch(() => {})
   }
+}
 
-  async #submit(client: Client, uuid: string, tickets: readonly HandedTicket[]): Promise<void> {
-    const { sent } = this.#progress.get(uuid)!
+function isMissing({ credential }: HandedTicket, { onBoard, notOnRoll }: Progress): boolean {
+  return !onBoard.has(credential) && !notOnRoll.has(credential)
+}
+
+/** Checks which ballots have already reached the bulletin board, and submits the remaining ballots. */
+async function handIn(
+  client: Client,
+  progress: Progress,
+  tickets: readonly HandedTicket[],
+  isOpen: boolean,
+): Promise<void> {
+  const { uuid, sent, onBoard, notOnRoll } = progress
+  const lookUp = async ({ credential }: HandedTicket): Promise<void> => {
+    const voter = await client.voter(uuid, fromHex(credential, 32)!)
+    if (!voter.isOnRoll) notOnRoll.add(credential)
+    else if (voter.tracker !== undefined) onBoard.add(credential)
+  }
+  await Promise.all(tickets.filter(({ credential }) => sent.has(credential) || !isOpen).map(lookUp))
+  if (!isOpen) return
+
+  const submit = async (batch: readonly HandedTicket[]): Promise<void> => {
     const submissions = await client.submit(
-      tickets.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
+      batch.map(({ ballot }) => ({ kind: 'ballot', ballot: unwrap(parseAnyBallot(ballot!)) })),
     )
-    for (const [i, { credential }] of tickets.entries()) {
+    for (const [i, { credential }] of batch.entries()) {
       const { takenBy, refusals } = summariseSubmission(submissions, i)
       // If all peers were busy, the next attempt just resends the ballot. After any other answer, mark the
       // ballot as sent, so that the next attempt checks the board first.
       if (takenBy.length > 0 || refusals.some(({ code }) => code !== 'busy')) sent.add(credential)
     }
   }
+  const missing = tickets.filter((ticket) => isMissing(ticket, progress))
+  await Promise.all(batchesOf(missing, BALLOTS_IN_REQUEST).map(submit))
 }
 
 /** Yields each ticket of an exchange once, even if two people have handed in the same ticket. */
@@ -206,6 +183,5 @@ const fileIn = (directory: string): string => join(directory, 'exchanges.json')
 
 /** Reads the saved progress of the exchanges. The result is empty until they open. */
 export async function readCastStates(directory: string): Promise<CastStates> {
-  const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
-  return bytes === undefined ? {} : ((fromJson(bytes) ?? {}) as CastStates)
+  return ((await loadSavedJson(fileIn(directory))) ?? {}) as CastStates
 }

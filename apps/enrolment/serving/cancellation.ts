@@ -2,6 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Logger } from '../../../node/system/index.ts'
 import { CANCELLATION_PAUSE_MS } from '../limits.ts'
+import type { EnrolmentServer } from './enrolment-server.ts'
 
 export interface CancellationOptions {
   /** Asks the network whether the election is cancelled. If it fails, voters can still enrol. */
@@ -9,16 +10,15 @@ export interface CancellationOptions {
   readonly pauseMs?: number
 }
 
-/** Asks at intervals until the election is cancelled, and then returns true. Returns false after `signal`. */
-export async function untilCancelled(
+/** Asks at intervals until the election is cancelled, and then tells the server. `signal` ends the watch. */
+export async function watchForCancellation(
   { ask, pauseMs = CANCELLATION_PAUSE_MS }: CancellationOptions,
-  signal: AbortSignal,
-  logger: Logger,
-): Promise<boolean> {
+  enrolment: EnrolmentServer,
+  { logger, signal }: { readonly logger: Logger; readonly signal: AbortSignal },
+): Promise<void> {
   while (await wait(pauseMs, true, { signal }).catch(() => false)) {
     if (!(await ask().catch(() => false))) continue
     logger.error('the election is cancelled or abandoned, so the server enrols no more voters; stop it')
-    return true
+    return enrolment.cancel()
   }
-  return false
 }

@@ -3,63 +3,61 @@
  * once a day. Individual events are not logged, because their times could reveal which person was behind
  * them.
  */
+
+import { isoTime } from '../../../core/base/index.ts'
 import type { Logger } from '../../../node/system/index.ts'
 
 /** How often to check whether a new day has begun. */
 const LOOK_MS = 60_000
 
-export class DayCount {
-  readonly #logger: Logger
-  readonly #now: () => number
-  readonly #timer: NodeJS.Timeout
-  #day: string
-  #counts: Record<string, number> = {}
-  #lastDay: Readonly<Record<string, number>> = {}
+export interface DayCount {
   /** When a request last failed with an internal error, in milliseconds since 1970. */
-  failedAt = 0
-
-  constructor(logger: Logger, now: () => number) {
-    this.#logger = logger
-    this.#now = now
-    this.#day = this.#today()
-    this.#timer = setInterval(() => this.#rollOver(), LOOK_MS)
-    this.#timer.unref()
-  }
-
-  /** The counts of the last whole day; empty on the first day. */
-  get lastDay(): Readonly<Record<string, number>> {
-    this.#rollOver()
-    return this.#lastDay
-  }
-
+  failedAt: number
+  /** Returns the counts of the last whole day; empty on the first day. */
+  lastDay(): Readonly<Record<string, number>>
   /** Counts one more, and returns the count of the current day. */
-  add(event: string): number {
-    this.#rollOver()
-    this.#counts[event] = (this.#counts[event] ?? 0) + 1
-    return this.#counts[event]
-  }
-
+  add(event: string): number
   /** Stops the timer, and logs the counts of the current day. */
-  stop(): void {
-    clearInterval(this.#timer)
-    this.#logCounts()
-  }
+  stop(): void
+}
 
-  #today(): string {
-    return new Date(this.#now()).toISOString().slice(0, 10)
-  }
+export function startDayCount(logger: Logger, now: () => number): DayCount {
+  let day = dayOf(now())
+  let counts: Record<string, number> = {}
+  let lastDay = {}
 
-  #rollOver(): void {
-    const today = this.#today()
-    if (today === this.#day) return
-    this.#lastDay = this.#counts
-    this.#logCounts()
-    this.#day = today
+  const logCounts = (): void => {
+    if (Object.keys(counts).length > 0) logger.info('entries and refusals of a day', { day, ...counts })
+    counts = {}
   }
+  const rollOver = (): void => {
+    const today = dayOf(now())
+    if (today === day) return
+    lastDay = counts
+    logCounts()
+    day = today
+  }
+  const timer = setInterval(rollOver, LOOK_MS).unref()
 
-  #logCounts(): void {
-    if (Object.keys(this.#counts).length > 0)
-      this.#logger.info('entries and refusals of a day', { day: this.#day, ...this.#counts })
-    this.#counts = {}
+  return {
+    failedAt: 0,
+    lastDay: () => {
+      rollOver()
+      return lastDay
+    },
+    add: (event) => {
+      rollOver()
+      counts[event] = (counts[event] ?? 0) + 1
+      return counts[event]
+    },
+    stop: () => {
+      clearInterval(timer)
+      logCounts()
+    },
   }
+}
+
+/** Returns the day (UTC) of a time, such as `2027-04-19`. */
+export function dayOf(ms: number): string {
+  return isoTime(ms).slice(0, 10)
 }

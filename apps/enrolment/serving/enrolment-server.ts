@@ -9,7 +9,6 @@ import {
   type DeskNotice,
   type EnrolledAs,
   type EnrolmentStanding,
-  type Entry,
   type EntryReceipt,
   type HandedTicket,
   personBytes,
@@ -36,7 +35,7 @@ import type { ProviderKeyCache } from '../log-in/key-cache.ts'
 import type { LogInStates } from '../log-in/log-in-state.ts'
 import { type OidcProvider, ProviderError } from '../log-in/provider.ts'
 import { findTokenFailures, type ProviderFailureLog } from '../log-in/provider-failures.ts'
-import { TokenReferences } from '../log-in/references.ts'
+import { createTokenReferences, type TokenReferences } from '../log-in/references.ts'
 import { ageError } from '../log-in/token.ts'
 
 /** The key of an enrolment server, with its private part. */
@@ -115,7 +114,7 @@ export class EnrolmentServer {
 
   constructor(parts: EnrolmentParts) {
     this.#parts = parts
-    this.#references = new TokenReferences(parts.now)
+    this.#references = createTokenReferences(parts.now)
   }
 
   get notice(): DeskNotice {
@@ -144,7 +143,7 @@ export class EnrolmentServer {
    * with a question mark.
    */
   async loggedIn(query: string, host = ''): Promise<string> {
-    const { logInStates, provider } = this.#parts
+    const { logInStates, provider, check, faults, now } = this.#parts
     const logInState = logInStates.open(new URLSearchParams(query).get('state') ?? '')
     if (logInState === undefined)
       throw new RejectedEntryError('not-logged-in', 'it was not begun at this server, or took too long')
@@ -155,7 +154,8 @@ export class EnrolmentServer {
 
     try {
       const token = await provider.token(new URL(query, this.#redirect), logInState)
-      this.#noteFaults(token)
+      // Log why an entry with this token, which came straight from the provider, will be refused.
+      for (const fault of findTokenFailures(token, check, now())) faults.add(fault)
       return `${returnTo}#log-in-reference=${logInState.nonce}.${this.#references.keep(token)}`
     } catch (error) {
       return `${returnTo}#log-in-refused=${this.#refusalOf(error).code}`
@@ -182,9 +182,8 @@ export class EnrolmentServer {
    * voter's own machine.
    */
   returnAddress(text: string): string | undefined {
-    if (text.length > RETURN_LENGTH_MAX || !URL.canParse(text)) return undefined
-    const url = new URL(text)
-    if (url.username !== '' || url.password !== '') return undefined
+    const url = text.length > RETURN_LENGTH_MAX ? null : URL.parse(text)
+    if (url === null || url.username !== '' || url.password !== '') return undefined
 
     url.hash = ''
     const place = url.origin + url.pathname
@@ -239,7 +238,7 @@ export class EnrolmentServer {
       else if (entered !== 'same') throw REFUSED[entered]
     }
 
-    return { ...this.#receipt(entry), person: this.#person(identified) }
+    return this.#signResponse(identified)
   }
 
   /**
@@ -250,12 +249,6 @@ export class EnrolmentServer {
     const { nonce, person } = await this.#identify(body, host)
     const standing = this.#parts.book.standing(person.place)
     return { enrolled: standing !== undefined, isOwn: standing === nonce }
-  }
-
-  /** Logs why an entry with this token, which came straight from the provider, will be refused. */
-  #noteFaults(token: string): void {
-    const { check, faults, now } = this.#parts
-    for (const fault of findTokenFailures(token, check, now())) faults.add(fault)
   }
 
   #refusalOf(error: unknown): RejectedEntryError {
@@ -309,20 +302,19 @@ export class EnrolmentServer {
     }
   }
 
-  #person({ entry: { tickets, token }, person }: IdentifiedEntry): EntryResponse['person'] {
-    const { key, check } = this.#parts
-    const { network, election } = check.terms
-    const named = { name: person.name, votes: ownVotes(person) }
-    const signature = sign(personBytes({ network, election, tickets, token }, named), key.privateKey)
-    return { ...named, signature: toHex(signature) }
-  }
-
-  #receipt({ tickets: handed }: Entry): EntryReceipt {
+  #signResponse({ entry: { tickets, token }, person }: IdentifiedEntry): EntryResponse {
     const { key, check, now } = this.#parts
-    const signed = { tickets: ticketsHash(handed), time: now() }
     const { network, election } = check.terms
-    const signature = toHex(sign(receiptBytes(network, election, signed), key.privateKey))
-    return { ...signed, key: publicPart(key), signature }
+    const signatureOf = (bytes: Uint8Array): string => toHex(sign(bytes, key.privateKey))
+
+    const receipt = { tickets: ticketsHash(tickets), time: now() }
+    const named = { name: person.name, votes: ownVotes(person) }
+    return {
+      ...receipt,
+      key: publicPart(key),
+      signature: signatureOf(receiptBytes(network, election, receipt)),
+      person: { ...named, signature: signatureOf(personBytes({ network, election, tickets, token }, named)) },
+    }
   }
 }
 

@@ -44,24 +44,25 @@ export async function readFacts(
   uuid: string,
 ): Promise<ElectionFacts | undefined> {
   const election = await client.election(uuid)
-  const { draft, reason } = election.record
-  requireCurrent([election.record])
+  const { record } = election
+  const { draft, reason } = record
+  requireCurrent([record])
 
-  const cancelled = cancellationOf(election.record)
+  const cancelled = cancellationOf(record)
   if (cancelled !== undefined)
     throw new OfficeError('election-cancelled', `election ${uuid} was cancelled: ${cancelled.request.reason}`)
-  if (hasEndedWithoutResult(election.record))
+  if (hasEndedWithoutResult(record))
     throw new OfficeError(
       'election-abandoned',
-      `election ${uuid} ${statusOf(election.record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,
+      `election ${uuid} ${statusOf(record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,
     )
-  if (provisionsOf(election.record).spares !== undefined || companionOf(election.record).series !== undefined)
+  if (provisionsOf(record).spares !== undefined || companionOf(record).series !== undefined)
     throw new OfficeError(
       'draft-invalid',
       `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +
         'For log-ins, draft a single election with "logIn: true"',
     )
-  requireEligible(election.record)
+  requireEligible(record)
 
   const genesis = await client.genesis()
   const exchanges = listPreparedExchanges(await client.exchanges(election))
@@ -71,8 +72,8 @@ export async function readFacts(
       electionName: draft.name,
       opensAt: draft.opensAt,
       exchanges,
-      ...present({ weightScale: companionOf(election.record).rules?.weightScale }),
-      registrars: registrarsOf(election.record).map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
+      ...present({ weightScale: companionOf(record).rules?.weightScale }),
+      registrars: registrarsOf(record).map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
     }
   )
 }
@@ -87,7 +88,11 @@ export async function saveFacts(directory: string, facts: ElectionFacts): Promis
  * Reads the facts that the enrolment server has saved. Returns undefined if there are none for this election.
  */
 export async function loadFacts(directory: string, election: string): Promise<ElectionFacts | undefined> {
-  const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
-  const parsed = bytes && FACTS.safeParse(fromJson(bytes))
-  return parsed?.success === true && parsed.data.election === election ? parsed.data : undefined
+  const { data } = FACTS.safeParse(await loadSavedJson(fileIn(directory)))
+  return data?.election === election ? data : undefined
+}
+
+/** Reads a small JSON file that the server has saved. Returns undefined if it is missing or damaged. */
+export function loadSavedJson(path: string): Promise<unknown> {
+  return readInput(path, FACTS_BYTES_MAX).then(fromJson, () => undefined)
 }

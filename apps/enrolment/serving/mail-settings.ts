@@ -2,32 +2,31 @@
 import * as z from 'zod'
 import { listFields, MAIL_ACCOUNT, SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/mail/index.ts'
 
-const FIELDS_RULE = 'only {voter} may stand in braces'
-const hasKnownFields = (text: string): boolean => listFields(text).every((field) => field === 'voter')
+/** Declares an optional text of the e-mail. */
+function mailText(
+  string: z.ZodString,
+  lengthMax: number,
+  description: string,
+): z.ZodExactOptional<z.ZodString> {
+  return string
+    .min(1)
+    .max(lengthMax)
+    .refine(
+      (text) => listFields(text).every((field) => field === 'voter'),
+      'only {voter} may stand in braces',
+    )
+    .exactOptional()
+    .describe(description)
+}
 
 export const MAIL = MAIL_ACCOUNT.safeExtend({
-  subject: z
-    .string()
-    .min(1)
-    .max(SUBJECT_LENGTH_MAX)
-    .refine(hasKnownFields, FIELDS_RULE)
-    .exactOptional()
-    .describe('Your own subject.'),
-  text: z
-    .string()
-    .min(1)
-    .max(TEXT_LENGTH_MAX)
-    .refine(hasKnownFields, FIELDS_RULE)
-    .exactOptional()
-    .describe("Your own text. `{voter}` stands for the voter's name."),
-  replacedText: z
-    .string()
-    .trim()
-    .min(1)
-    .max(TEXT_LENGTH_MAX)
-    .refine(hasKnownFields, FIELDS_RULE)
-    .exactOptional()
-    .describe('The warning before the text if the entry has replaced an earlier one.'),
+  subject: mailText(z.string(), SUBJECT_LENGTH_MAX, 'Your own subject.'),
+  text: mailText(z.string(), TEXT_LENGTH_MAX, "Your own text. `{voter}` stands for the voter's name."),
+  replacedText: mailText(
+    z.string().trim(),
+    TEXT_LENGTH_MAX,
+    'The warning before the text if the entry has replaced an earlier one.',
+  ),
 }).refine((mail) => mail.oauth === undefined || mail.passwordFile !== undefined, {
   path: ['passwordFile'],
   message: 'is missing, but oauth reads its secret there',

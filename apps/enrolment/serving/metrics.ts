@@ -12,6 +12,7 @@ import type { EnrolmentTerms } from '../entries/terms.ts'
 import { FAILURE_LOG_MS } from '../limits.ts'
 import type { CastStates } from './ballot-submitter.ts'
 import type { DayCount } from './day-count.ts'
+import { dayOf } from './day-count.ts'
 
 /** The source of the metrics' current values. */
 export interface MeteredServer {
@@ -25,7 +26,7 @@ export interface MeteredServer {
   isProviderUp(): boolean
   /** Whether the mail server took the last e-mail. Undefined if the enrolment server sends none. */
   isMailUp(): boolean | undefined
-  exchanges(): CastStates
+  readonly exchanges: CastStates
 }
 
 /** Serves the metrics at `/metrics` on the address `listen` (HOST:PORT). */
@@ -52,7 +53,7 @@ export function createMetrics(server: MeteredServer): () => Promise<string> {
 
   return () => {
     const now = server.now()
-    const today = new Date(now).toISOString().slice(0, 10)
+    const today = dayOf(now)
     if (today !== day) enrolled.set(server.enrolled())
     day = today
 
@@ -60,12 +61,12 @@ export function createMetrics(server: MeteredServer): () => Promise<string> {
     open.set(Number(opensAt <= now && now < closesAt))
     eligible.set(server.eligible)
     requests.reset()
-    for (const [what, count] of Object.entries(server.count.lastDay)) requests.set({ what }, count)
+    for (const [what, count] of Object.entries(server.count.lastDay())) requests.set({ what }, count)
     provider.set(Number(server.isProviderUp()))
     mail.set(Number(server.isMailUp() ?? true))
     failing.set(Number(now - server.count.failedAt < FAILURE_LOG_MS))
 
-    const states = Object.values(server.exchanges())
+    const states = Object.values(server.exchanges)
     const sum = (of: 'ballots' | 'onBoard' | 'notOnRoll'): number => sumOf(states, (state) => state[of])
     ballots.set({ state: 'all' }, sum('ballots'))
     ballots.set({ state: 'on-board' }, sum('onBoard'))
@@ -78,38 +79,35 @@ export function createMetrics(server: MeteredServer): () => Promise<string> {
 /** Registers the metrics of an enrolment server. */
 export function registerGauges(instruments: Instruments) {
   const gauge = (name: string, help: string) => instruments.gauge(`enrolment_${name}`, help)
-  const open = gauge('open', 'Whether voters can log in now.')
-  const eligible = gauge('eligible', 'People on the list of voters.')
-  const enrolled = gauge(
-    'enrolled',
-    'People who had enrolled when the day began (UTC), or when the server was started.',
-  )
-  const requests = instruments.gauge(
-    'enrolment_last_day',
-    'Entries, and refusals by their code, of the last whole day. Bad: many not-on-list mean that the ' +
-      'list or the setting person is wrong.',
-    'what',
-  )
-  const provider = gauge(
-    'provider_up',
-    'Whether the identity provider answers, and has not refused the server in the last ten minutes. Bad: ' +
-      'at 0, voters cannot log in.',
-  )
-  const mail = gauge(
-    'mail_up',
-    'Whether the mail server takes e-mails. Bad: at 0, no confirmations are sent.',
-  )
-  const failing = gauge(
-    'failing',
-    'Whether requests failed in the last ten minutes because of this machine. Bad: at 1, see the log; ' +
-      'often the disk is full.',
-  )
-  const ballots = instruments.gauge(
-    'enrolment_exchange_ballots',
-    'Ballots of exchanges: all, on-board and not-on-roll. Bad: fewer on the board than in all, shortly ' +
-      'before an exchange closes.',
-    'state',
-  )
-
-  return { open, eligible, enrolled, requests, provider, mail, failing, ballots }
+  return {
+    open: gauge('open', 'Whether voters can log in now.'),
+    eligible: gauge('eligible', 'People on the list of voters.'),
+    enrolled: gauge(
+      'enrolled',
+      'People who had enrolled when the day began (UTC), or when the server was started.',
+    ),
+    requests: instruments.gauge(
+      'enrolment_last_day',
+      'Entries, and refusals by their code, of the last whole day. Bad: many not-on-list mean that the ' +
+        'list or the setting person is wrong.',
+      'what',
+    ),
+    provider: gauge(
+      'provider_up',
+      'Whether the identity provider answers, and has not refused the server in the last ten minutes. Bad: ' +
+        'at 0, voters cannot log in.',
+    ),
+    mail: gauge('mail_up', 'Whether the mail server takes e-mails. Bad: at 0, no confirmations are sent.'),
+    failing: gauge(
+      'failing',
+      'Whether requests failed in the last ten minutes because of this machine. Bad: at 1, see the log; ' +
+        'often the disk is full.',
+    ),
+    ballots: instruments.gauge(
+      'enrolment_exchange_ballots',
+      'Ballots of exchanges: all, on-board and not-on-roll. Bad: fewer on the board than in all, shortly ' +
+        'before an exchange closes.',
+      'state',
+    ),
+  }
 }

@@ -8,7 +8,7 @@ import { encodeTerms } from '../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { RETURN_LENGTH_MAX } from '../../../apps/enrolment/limits.ts'
-import { LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
+import { createLogInStates, type LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
 import { OidcProvider } from '../../../apps/enrolment/log-in/provider.ts'
 import { ProviderKeys, verifyToken } from '../../../apps/enrolment/log-in/token.ts'
 import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
@@ -219,7 +219,8 @@ describe('a signed userinfo answer', () => {
 })
 
 describe('the state of a log-in', () => {
-  const started = (): LogInStates => new LogInStates(new Uint8Array(32), () => 1_800_000_000_000, [PAGE], 255)
+  const started = (): LogInStates =>
+    createLogInStates(new Uint8Array(32), () => 1_800_000_000_000, [PAGE], 255)
   const nonce = 'a'.repeat(64)
 
   it('has at most 255 characters for every return address', () => {
@@ -232,7 +233,7 @@ describe('the state of a log-in', () => {
   })
 
   it('keeps the whole return address over a restart, unless the provider has a limit', () => {
-    const [before, after] = [0, 1].map(() => new LogInStates(new Uint8Array(32), () => 0, [PAGE]))
+    const [before, after] = [0, 1].map(() => createLogInStates(new Uint8Array(32), () => 0, [PAGE]))
     const returnTo = `${PAGE}?election=${nonce}`
     assert.equal(after!.open(before!.encrypt({ nonce, returnTo }).state)?.returnTo, returnTo)
   })

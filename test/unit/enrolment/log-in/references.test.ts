@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { REFERENCE_MS, REFERENCES_MAX } from '../../../../apps/enrolment/limits.ts'
-import { TokenReferences } from '../../../../apps/enrolment/log-in/references.ts'
+import { createTokenReferences } from '../../../../apps/enrolment/log-in/references.ts'
 import { fetchToken } from '../../../../client/index.ts'
 import { anEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../../../support/enrolment/identity-provider.ts'
@@ -30,7 +30,7 @@ describe('the token of a log-in', () => {
 
   it('waits for a limited time, and among a limited number', () => {
     let now = 0
-    const references = new TokenReferences(() => now)
+    const references = createTokenReferences(() => now)
     const [first, second, third, fourth] = Array.from({ length: REFERENCES_MAX + 1 }, (_, i) =>
       references.keep(`${i}`),
     )

@@ -8,7 +8,7 @@ import { EntryStore } from '../../../../apps/enrolment/entries/entry-store.ts'
 import type { VerifiedEntry } from '../../../../apps/enrolment/evidence/conflicts.ts'
 import { capGroups } from '../../../../apps/enrolment/evidence/overfull.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
-import { BallotSubmitter } from '../../../../apps/enrolment/serving/ballot-submitter.ts'
+import { submitBallots } from '../../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readVoters } from '../../../../apps/office/importing/voters/voters-file.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -232,20 +232,23 @@ describe('a ballot for an exchange that one server alone holds', () => {
     await writeFile(join(data, 'ballots.json'), ballots)
     const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     await book.enter({ entry: max, at: 1, nonce: max.salt, place: 1, isTold: false })
-    return new Promise((done) => {
-      const client = {
-        turnout: async () => ({ phase: 'open' }),
-        submit: async (all: readonly { readonly ballot: { readonly credential: Uint8Array } }[]) => {
-          void caster.stop().then(() => done(all.map(({ ballot }) => toHex(ballot.credential)).sort()))
-          return []
-        },
-      }
-      const caster: BallotSubmitter = new BallotSubmitter(
-        { exchanges: [town.uuids[4]!], directory: data, withNetwork: (use) => use(client as never) },
-        book,
-        { info() {}, error: (text: string) => errors.push(text) } as never,
-      )
-    })
+    const stopping = new AbortController()
+    let cast: readonly string[] = []
+    const client = {
+      turnout: async () => ({ phase: 'open' }),
+      submit: async (all: readonly { readonly ballot: { readonly credential: Uint8Array } }[]) => {
+        cast = all.map(({ ballot }) => toHex(ballot.credential)).sort()
+        stopping.abort()
+        return []
+      },
+    }
+    const logger = { info() {}, error: (text: string) => errors.push(text) } as never
+    await submitBallots(
+      { exchanges: [town.uuids[4]!], directory: data, withNetwork: (use) => use(client as never) },
+      {},
+      { book, logger, signal: stopping.signal },
+    )
+    return cast
   }
 
   for (const honest of [1, 2])

@@ -1,6 +1,6 @@
 /** Derived secrets, commitments and identifiers. */
 
-import { LogInStates } from '../../../../apps/enrolment/log-in/log-in-state.ts'
+import { createLogInStates } from '../../../../apps/enrolment/log-in/log-in-state.ts'
 import { deriveUuid } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import type { SigningKey } from '../../../../apps/office/network/session.ts'
 import { fingerprintOf } from '../../../../apps/office/register/codes/fixed-registers.ts'
@@ -61,7 +61,7 @@ function wholeDraftOf(the: ChallengeInputs): ElectionDraft {
 /** Two states that a desk has sealed. They differ, because each has a random nonce. */
 const DESK_KEY = new Uint8Array(32)
 const STATES = [0, 1].map(
-  () => new LogInStates(DESK_KEY, () => 0).encrypt({ nonce: 'n', returnTo: 'r' }).state,
+  () => createLogInStates(DESK_KEY, () => 0).encrypt({ nonce: 'n', returnTo: 'r' }).state,
 )
 
 export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
@@ -119,9 +119,10 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
       },
     ]),
   'the verifier of a log-in (PKCE)': (the) =>
-    new LogInStates(the.either("enrolment server's key", DESK_KEY, new Uint8Array(32).fill(1)), () => 0).open(
-      the.either('state', STATES[0]!, STATES[1]!),
-    )?.verifier,
+    createLogInStates(
+      the.either("enrolment server's key", DESK_KEY, new Uint8Array(32).fill(1)),
+      () => 0,
+    ).open(the.either('state', STATES[0]!, STATES[1]!))?.verifier,
   'the uuid of an exchange': (the) => exchangeUuid(the.text('election'), the.number('number')),
   'the group of a ticket': (the) => groupOf(the.bytes('ticket'), 1000 + the.number('groups')),
   'the uuid of an election with exchanges': (the) => {

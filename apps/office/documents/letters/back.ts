@@ -12,6 +12,7 @@ import { MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { printable } from '../../base/format/text.ts'
 import { compact } from '../../base/lists.ts'
+import { boldParagraph, paragraph } from '../report/markup.ts'
 import { widthOf } from './letterhead.ts'
 import { PAGE_MM, paginate, type UnbreakableBlock } from './pagination.ts'
 import { backTextsIn } from './texts.ts'
@@ -77,7 +78,7 @@ export function drawPagedLetter(
   const backs = paginate([...drawRules(content), ...papers])
 
   const pages = [...front, ...backs.map((blocks) => html`<div class="back">${blocks}</div>`)]
-  if (pages.length % 2 === 1) pages.push(html`<p>${t.empty}</p>`)
+  if (pages.length % 2 === 1) pages.push(paragraph(t.empty))
   const sides = pages.map((page, i) => {
     const foot = html`<div class="foot">${userText(name)} · ${t.page({ page: i + 1, pages: pages.length })}</div>`
     return html`<div class="side">\n${page}${foot}</div>\n`
@@ -88,22 +89,18 @@ export function drawPagedLetter(
 function drawRules({ back, language, contact = '', isSpare }: BackContent): readonly UnbreakableBlock[] {
   const t = backTextsIn(language.tag)
   const isSeries = back.papers.length > 1
-  const sentence = (text: string): UnbreakableBlock => ({
-    html: html`<p>${text}</p>`,
+  const sentence = (text: string, draw = paragraph): UnbreakableBlock => ({
+    html: draw(text),
     mm: estimateHeight([text], SENTENCE_WIDTH_MAX),
-  })
-  const stressed = (text: string): UnbreakableBlock => ({
-    ...sentence(text),
-    html: html`<p><strong>${text}</strong></p>`,
   })
 
   return compact([
     { html: html`<h2>${t.title}</h2>`, mm: 10 },
-    back.isCopy && stressed(t.copy),
-    isSpare && stressed(t.spare),
+    back.isCopy && sentence(t.copy, boldParagraph),
+    isSpare && sentence(t.spare, boldParagraph),
     sentence(compact([t.compare, isSeries && t.papers, isSeries && isSpare && t.ticked]).join(' ')),
-    stressed(t.wrong),
-    { html: html`<p><strong>${userText(contact)}</strong></p>`, mm: estimateHeight([contact]) },
+    sentence(t.wrong, boldParagraph),
+    { html: boldParagraph(userText(contact)), mm: estimateHeight([contact]) },
     sentence(t.early),
     sentence(t.secret),
   ])
@@ -153,7 +150,7 @@ function drawQuestion(
   const countsCrosses = lines.some(({ kind, value }) => kind === 'count' && value > 0)
   const notes = countsCrosses ? [blank ? `${t.crosses} ${t.blankAlone}` : t.crosses] : []
   const heading = {
-    html: html`<h4>${labelHtml(label(question))}</h4>${notes.map((note) => html`<p>${note}</p>`)}\n`,
+    html: html`<h4>${labelHtml(label(question))}</h4>${notes.map(paragraph)}\n`,
     mm: estimateHeight(label(question)) + estimateHeight(notes, SENTENCE_WIDTH_MAX),
     aheadMm: Math.min(
       OPENING_MM,

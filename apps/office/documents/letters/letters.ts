@@ -8,7 +8,7 @@
 
 import { dirname, join } from 'node:path'
 import { votesText } from '../../../../client/format/index.ts'
-import { groupBy, refuse, toHex } from '../../../../core/base/index.ts'
+import { groupBy, present, refuse, toHex } from '../../../../core/base/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
@@ -310,8 +310,7 @@ async function readContent(
     opens: writeTime(opensAt),
     closes: canMove ? phrasesIn(language.tag).movable({ time }) : time,
     assumedZone: knownZone === undefined ? zone : undefined,
-    ...(pages && { pages }),
-    ...(contact !== undefined && { contact }),
+    ...present({ pages, contact }),
     ...(isPrinted(address) && !laysOutAddress(address, columnsIn(template)) && { address }),
   }
 }
@@ -337,8 +336,10 @@ async function loadTemplate(
   isExchange: boolean,
 ): Promise<readonly TemplateBlock[]> {
   const kind = isExchange ? 'exchange' : options.page === undefined ? 'plain' : 'page'
-  const stated = (['page', 'contact'] as const).filter((field) => options[field] !== undefined)
-  const free = columns.filter((column) => !stated.some((field) => field === headingKey(column)))
+  const stated: readonly string[] = (['page', 'contact'] as const).filter(
+    (field) => options[field] !== undefined,
+  )
+  const free = columns.filter((column) => !stated.includes(headingKey(column)))
 
   const template =
     options.template === undefined

@@ -13,6 +13,7 @@ import type { AddressColumns } from '../../importing/voters/addresses/address-ro
 import type { PrivateCredential } from '../../register/codes/credentials-file.ts'
 import { LETTERS_MARK } from '../../register/codes/forget.ts'
 import type { VotersPages } from '../../register/codes/voters-page.ts'
+import { bold, boldParagraph } from '../report/markup.ts'
 import { BASE_STYLE } from '../report/style.ts'
 import { BACK_STYLE, drawPagedLetter, type LetterBack, type LetterCheckNumbers } from './back.ts'
 import type { LetterField } from './fields.ts'
@@ -73,26 +74,26 @@ export interface LetterContent {
 
 /** Returns the HTML before the first letter. `part` names the range of letters if there are several files. */
 export function lettersHead(content: LetterContent, count: number, part = ''): string {
-  const { language, election, pages, trial, notice = englishNotice(content, count, part) } = content
-  const head = pageHead({
+  const { language, election, pages, head, trial, notice = englishNotice(content, count, part) } = content
+  const start = pageHead({
     language: language.tag,
     direction: language.direction,
     title: `Letters: ${election}`,
     style: [
       STYLE,
       pages && PAGES_STYLE,
-      content.head && letterheadStyle(content.head),
+      head && letterheadStyle(head),
       content.back && BACK_STYLE,
       trial && TRIAL_STYLE,
     ].join(''),
-    hasPictures: content.head?.logo !== undefined,
+    hasPictures: head?.logo !== undefined,
   })
 
   const top = trial === undefined ? noticeHtml(notice) : html`<h1 class="trial">${trial}</h1>`
-  return html`${head}
+  return html`${start}
 ${new Html(LETTERS_MARK)}
 <main>
-${top}${content.head && logoSymbol(content.head)}
+${top}${head && logoSymbol(head)}
 `.text
 }
 
@@ -129,8 +130,7 @@ export function drawLetter(
       : html`<p>${joinWithBreaks(lines.map(line))}</p>\n`,
   )
 
-  const practice =
-    content.isPractice && html`<p><strong>${phrasesIn(content.language.tag).practice}</strong></p>`
+  const practice = content.isPractice && boldParagraph(phrasesIn(content.language.tag).practice)
   const { head, address, back } = content
   const top = html`${head && letterheadHtml(head, address !== undefined)}${addressHtml(content, voter)}${practice}`
   if (back === undefined) return html`<section>\n${top}${blocks}</section>\n`.text
@@ -144,7 +144,7 @@ export function drawLetter(
 /** Divides the front of a letter with check numbers into pages. It ends with a pointer to these numbers. */
 function paginateFront(content: LetterContent, top: Html, blocks: readonly Html[]): readonly Html[] {
   const heights = estimateHeights(content)
-  const pointer = html`<p><strong>${backTextsIn(content.language.tag).turn}</strong></p>\n`
+  const pointer = html`${boldParagraph(backTextsIn(content.language.tag).turn)}\n`
   return paginate([
     { html: top, mm: heights.top + estimateSurplus(content) },
     ...blocks.map((block, i) => ({ html: block, mm: heights.blocks[i]! })),
@@ -158,7 +158,7 @@ function addressHtml(
 ): Html | undefined {
   if (address === undefined) return undefined
   const lines = formatAddressLines(name, address, columns, language.tag)
-  return html`<address>${joinWithBreaks(lines.map((line) => userText(line)))}</address>\n`
+  return html`<address>${joinWithBreaks(lines.map(userText))}</address>\n`
 }
 
 function joinWithBreaks(lines: readonly Html[]): Html {
@@ -200,12 +200,7 @@ function fieldHtml(
     case 'where':
       return content.where === '' ? pagesHtml(content) : userText(content.where)
     case 'papers':
-      return listHtml(
-        content,
-        'conjunction',
-        content.papers ?? [],
-        (name) => html`<strong>${userText(name)}</strong>`,
-      )
+      return listHtml(content, 'conjunction', content.papers ?? [], (name) => bold(userText(name)))
     case 'election':
     case 'description':
     case 'contact':

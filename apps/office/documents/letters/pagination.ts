@@ -9,6 +9,7 @@ import type { Html } from '../../base/format/html.ts'
 import type { LetterField } from './fields.ts'
 import { widthOf } from './letterhead.ts'
 import type { TemplateBlock, TemplatePart } from './template.ts'
+import { lineHas } from './template.ts'
 
 /** The printable height of US Letter, which is less than that of A4. */
 export const PAGE_MM = 244
@@ -96,12 +97,12 @@ export function estimateHeights({
     'text' in part ? widthOf(part.text) : ('field' in part && widths[part.field]) || FIELD_LENGTH
   const lineHeight = (parts: readonly TemplatePart[]): number => {
     // Text flows beside a QR code that stands alone.
-    if (parts.some((part) => 'field' in part && part.field === 'code')) return parts.length > 1 ? codeMm : 0
-    return lineMm * Math.ceil(sumOf(parts.map(partWidth)) / perLine)
+    if (lineHas(parts, 'code')) return parts.length > 1 ? codeMm : 0
+    return lineMm * Math.ceil(sumOf(parts, partWidth) / perLine)
   }
 
   const blocks = template.map(({ kind, lines }) =>
-    kind === 'heading' ? HEADING_MM : GAP_MM + sumOf(lines.map(lineHeight)),
+    kind === 'heading' ? HEADING_MM : GAP_MM + sumOf(lines, lineHeight),
   )
   const window = /^ja\b/.test(language.tag) ? 42 : 67
   return { top: address ? window : head ? 26 : 0, blocks }

@@ -56,7 +56,7 @@ export function readTemplate(
 
 /** Whether the template has this field. */
 export function hasField(blocks: readonly TemplateBlock[], field: LetterField): boolean {
-  return blocks.some(({ lines }) => lines.flat().some((part) => 'field' in part && part.field === field))
+  return blocks.some(({ lines }) => lineHas(lines.flat(), field))
 }
 
 /** Returns the headings of the columns that the template prints. */
@@ -97,7 +97,7 @@ export function dropLinesOf(blocks: readonly TemplateBlock[], field: LetterField
   return blocks
     .map(({ kind, lines }) => ({
       kind,
-      lines: lines.filter((line) => !line.some((part) => 'field' in part && part.field === field)),
+      lines: lines.filter((line) => !lineHas(line, field)),
     }))
     .filter(({ lines }) => lines.length > 0)
 }
@@ -133,4 +133,8 @@ function findFault(part: TemplatePart, columns: readonly string[]): string | und
   return wrong === undefined
     ? undefined
     : `only fields may have braces; the fields are ${known.join(', ')}; correct "${wrong}"`
+}
+
+export function lineHas(line: readonly TemplatePart[], field: LetterField): boolean {
+  return line.some((part) => 'field' in part && part.field === field)
 }

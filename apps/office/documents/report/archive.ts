@@ -36,25 +36,14 @@ export function loadArchiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts
   if (!read.ok) return facts
 
   const files = read.value
-  let first: number | undefined
-  let last: number | undefined
-  let eventCount = 0
-  for (let index = 0; index < files.count; index++) {
-    if (files.isData(index)) continue
-    eventCount += 1
-    first ??= index
-    last = index
-  }
+  const events = [...Array(files.count).keys()].filter((index) => !files.isData(index))
+  if (events.length === 0) return facts
 
-  const dataOf = (hash: Uint8Array | undefined): Uint8Array => {
-    const index = files.dataOf(hash ?? new Uint8Array(0))
-    return index === undefined ? new Uint8Array(0) : loadFile(source, files, index).content
-  }
-  const textOf = (hash: Uint8Array | undefined): string => fromUtf8(dataOf(hash)) ?? ''
-  if (first === undefined || last === undefined) return facts
-
-  const head = { height: eventCount - 1, hash: toHex(files.hash(last)) }
-  const event = parseEvent(fromUtf8(loadFile(source, files, first).content) ?? '')
+  const textAt = (index: number | undefined): string =>
+    index === undefined ? '' : (fromUtf8(loadFile(source, files, index).content) ?? '')
+  const textOf = (hash: Uint8Array | undefined): string => textAt(files.dataOf(hash ?? new Uint8Array(0)))
+  const head = { height: events.length - 1, hash: toHex(files.hash(events.at(-1)!)) }
+  const event = parseEvent(textAt(events[0]))
   const setup = parseSetup(event.ok && event.value.type === 'Setup' ? textOf(event.value.payload) : '')
   if (!setup.ok) return { ...facts, head }
   const election = parseAnyElection(textOf(setup.value.election))
@@ -67,11 +56,16 @@ export function loadArchiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts
   }
 }
 
-const HASHED_BYTES: number = 1024 * 1024
-
 function hashArchive(source: ByteSource): string {
   const hash = createHash('sha256')
-  for (let at = 0; at < source.length; at += HASHED_BYTES)
-    hash.update(source.read(at, Math.min(HASHED_BYTES, source.length - at)))
+  for (const piece of piecesOf(source)) hash.update(piece)
   return hash.digest('hex')
+}
+
+/** The number of bytes that are read at a time. */
+const PIECE_BYTES: number = 1024 * 1024
+
+export function* piecesOf(source: ByteSource): Generator<Uint8Array> {
+  for (let at = 0; at < source.length; at += PIECE_BYTES)
+    yield source.read(at, Math.min(PIECE_BYTES, source.length - at))
 }

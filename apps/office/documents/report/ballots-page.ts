@@ -5,12 +5,14 @@
  */
 
 import { COUNT_TEXTS, mistakesOf } from '../../../../client/counting/index.ts'
-import { optionArgs, shell } from '../../../../core/base/index.ts'
+import { groupBy, optionArgs, shell } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { type Html, html, listed, pageHead, userText } from '../../base/format/html.ts'
 import { count } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import type { FileRankings } from '../../counting/ballots/rankings.ts'
 import { ENGLISH } from './locale.ts'
+import { bold } from './markup.ts'
 import { BASE_STYLE } from './style.ts'
 
 /** The content of the printed ballots of one question. */
@@ -47,11 +49,11 @@ function drawInstructions(content: BallotsContent): Html {
   const { election, uuid, question, number, method, ballots, record } = content
   const mistakes = method && mistakesOf(method, content.mistakes)
   const total = ENGLISH.format.number(ballots.length)
-  const steps = [
+  const steps = compact([
     `Check that there are ${total} pages with ballots, numbered from 1.`,
-    ...(mistakes === undefined ? [] : [`${COUNT_TEXTS.mistakes[mistakes]} ${ASIDE}`]),
-    ...(method === undefined ? [] : COUNT_BY_HAND[method]),
-  ]
+    mistakes && `${COUNT_TEXTS.mistakes[mistakes]} ${ASIDE}`,
+    ...(method ? COUNT_BY_HAND[method] : []),
+  ])
 
   return html`<header><p class="kind">Ballots to count by hand</p><h1>${userText(election)}</h1>
 <h2>${userText(question)}</h2>
@@ -110,7 +112,7 @@ function drawBallot(content: BallotsContent, ballot: readonly number[], index: n
 
   const row = ([mark, names]: Rows['rows'][number]): Html => {
     const answers = html`<span>${names.map((name, i) => html`${i > 0 ? ' = ' : undefined}${userText(name)}`)}</span>`
-    const marked = html`<strong>${userText(mark)}</strong>`
+    const marked = bold(userText(mark))
     return html`<li>${isByAnswer ? [answers, ' ', marked] : [marked, ' ', answers]}</li>\n`
   }
 
@@ -146,13 +148,10 @@ function arrangeMarks({ answers, method, grades = [] }: BallotsContent, ballot: 
     return { rows: marked.length === 0 ? [] : rows, rest: [], isByAnswer: true }
   }
 
-  const places = [...new Set(marked.map(({ number }) => number))].sort((a, b) => a - b)
+  const places = [...groupBy(marked, ({ number }) => number)].sort(([a], [b]) => a - b)
   return {
     isByAnswer: false,
-    rows: places.map((place) => [
-      String(place),
-      marked.filter(({ number }) => number === place).map(({ name }) => name),
-    ]),
+    rows: places.map(([place, equals]) => [String(place), equals.map(({ name }) => name)]),
     rest: named.filter(({ number }) => number === 0).map(({ name }) => name),
   }
 }

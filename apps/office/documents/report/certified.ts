@@ -18,6 +18,7 @@ import {
   proofsFileOf,
   recordFigures,
 } from '../../../../client/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import type { ByteSource } from '../../../../core/election/index.ts'
 import { companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import type { Language } from '../../../locales/index.ts'
@@ -33,8 +34,9 @@ import { OfficeError, orFail } from '../../base/error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../../base/files/read-write.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { requireAddable } from '../../network/queries/other-questions.ts'
-import { loadArchiveFacts } from './archive.ts'
+import { loadArchiveFacts, piecesOf } from './archive.ts'
 import type { ReportContent } from './figures.ts'
+import { recordOf } from './figures.ts'
 import { groupPage } from './group-page.ts'
 import { loadReportLocale, type ReportLocale } from './locale.ts'
 import { reportPage } from './page.ts'
@@ -71,23 +73,20 @@ export async function savePublicRecord(
   calls?: number,
 ): Promise<CertifiedContent> {
   const content = await contentOf(uuid, network, reporter, (archive) => copyTo(files.archive, archive))
-  await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
-  await writeCompanion(files.archive, content.chain.records.read.record)
+  const record = recordOf(content.chain)
+  await writeProofs(files.archive, proofsFileOf(record))
+  await writeCompanion(files.archive, record)
   await replaceFile(files.report, reportPage({ ...content, calls }, await wordsFor(content, language)))
   return content
 }
 
 function wordsFor(content: CertifiedContent | undefined, language?: Language): Promise<ReportLocale> {
-  return loadReportLocale(language, content && companionOf(content.chain.records.read.record).timeZone)
+  return loadReportLocale(language, content && companionOf(recordOf(content.chain)).timeZone)
 }
-
-/** The number of bytes that are copied at a time. */
-const PIECE_BYTES: number = 1024 * 1024
 
 async function copyTo(path: string, archive: ByteSource): Promise<void> {
   await replaceFileBy(path, async (draft) => {
-    for (let at = 0; at < archive.length; at += PIECE_BYTES)
-      await draft.write(archive.read(at, Math.min(PIECE_BYTES, archive.length - at)))
+    for (const piece of piecesOf(archive)) await draft.write(piece)
   })
 }
 
@@ -124,7 +123,7 @@ export async function groupReport(
   }
 
   const page = groupPage({ ...group, ...differences }, contents, await wordsFor(contents[0], language), calls)
-  const electorates = isPoll ? contents.map(({ chain }) => recordFigures(chain.records.read.record)) : []
+  const electorates = isPoll ? contents.map(({ chain }) => recordFigures(recordOf(chain))) : []
   return { page, sum: addFigures(electorates), problem }
 }
 
@@ -159,16 +158,16 @@ function contentOf(
     const logo = fetched.ok ? fetched.value : undefined
     if (certified === undefined) return { chain, logo }
 
-    const proofs = proofsFileOf(certified.record)
+    const { record } = certified
     const audit = await runTimedAudit(
       archive.shared(),
       partOf(reporter, 0.5, 1),
       undefined,
       reporter.signal(),
       {
-        proofs,
-        companion: companionFileOf(certified.record),
-        record: certified.record,
+        proofs: proofsFileOf(record),
+        companion: companionFileOf(record),
+        record,
       },
     )
     const source = sourceOfShared(archive.shared())
@@ -177,7 +176,7 @@ function contentOf(
     const facts = loadArchiveFacts(source)
     await keep?.(source)
     const board = { facts, audit: audit.report }
-    return { chain, logo, board, summary: audit.summary, ...(problem === undefined ? {} : { problem }) }
+    return { chain, logo, board, summary: audit.summary, problem }
   })
 }
 
@@ -203,10 +202,7 @@ async function readAtOnce(
     if (record.board === undefined) return { records }
     await archive.restart()
     const certified = await fetchArchive(client, uuid, archive, reporter)
-    const { decryptions } = certified.record
-    if (statusOf(certified.record) !== statusOf(record) || decryptions.length !== record.decryptions.length)
-      continue
-    if (actCount(certified.record) !== actCount(record)) continue
+    if (progressOf(certified.record) !== progressOf(record)) continue
     // More ballots may have arrived between the two reads, so use the record that was certified with the
     // archive.
     const { height, time } = certified
@@ -216,7 +212,7 @@ async function readAtOnce(
   throw new OfficeError('untrusted-answer', 'the peers have different states; try again, or name others')
 }
 
-/** Counts the registrars' signatures and retractions of requests. */
-function actCount({ changes }: ElectionRecord): number {
-  return (changes?.acts ?? []).reduce((sum, acts) => sum + acts, 0)
+/** Sums up an election's status, its decryptions, and the registrars' signatures and retractions of requests. */
+function progressOf(record: ElectionRecord): string {
+  return [statusOf(record), record.decryptions.length, sumOf(record.changes?.acts ?? [])].join()
 }

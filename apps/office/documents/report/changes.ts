@@ -9,8 +9,10 @@ import {
 import type { ElectionRecords } from '../../../../client/index.ts'
 import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { type Html, html, listed } from '../../base/format/html.ts'
+import { compact } from '../../base/lists.ts'
 import { lineHtml } from './custody.ts'
 import type { ReportLocale } from './locale.ts'
+import { listItems, paragraph } from './markup.ts'
 
 export type ChangeStatements = Readonly<Record<'notes' | 'provisions' | 'acts' | 'outages', readonly Html[]>>
 
@@ -30,12 +32,12 @@ export function changeStatements(
     board !== undefined &&
     applies('standstills', record) &&
     closingOf(record) - draft.opensAt > longestRestMs(NEWEST_VERSION)
-  const notes = [
+  const notes = compact([
     ...originLines(record, changes),
-    ...(course?.successor === undefined ? [] : [texts.changes.successor({ uuid: course.successor })]),
-    ...(isUnrecorded ? [texts.changes.unrecorded] : []),
-    ...(canHaveRested ? [texts.changes.rests] : []),
-  ]
+    course?.successor && texts.changes.successor({ uuid: course.successor }),
+    isUnrecorded && texts.changes.unrecorded,
+    canHaveRested && texts.changes.rests,
+  ])
 
   return {
     notes: notes.map(lineHtml),
@@ -56,7 +58,7 @@ export function changesHtml(
   const { record } = records.read
   const allActs = agreedActs(record, records.genesis, changes).length
   return html`${[
-    ...notes.map((line) => html`<p>${line}</p>`),
+    notes.map(paragraph),
     listUnder(headings.provisions, provisions),
     listUnder(agreedHeading(record, allActs, changes), acts),
     listUnder(headings.outages, outages),
@@ -64,6 +66,5 @@ export function changesHtml(
 }
 
 function listUnder(heading: string, lines: readonly Html[]): Html | undefined {
-  const items = lines.map((line) => html`<li>${line}</li>`)
-  return items.length === 0 ? undefined : html`<h3>${heading}</h3><ul>${items}</ul>`
+  return lines.length === 0 ? undefined : html`<h3>${heading}</h3><ul>${listItems(lines)}</ul>`
 }

@@ -7,14 +7,14 @@ import {
 } from '../../../../core/election/audit/index.ts'
 import { type Html, html } from '../../base/format/html.ts'
 import { inEnglish, type ReportLocale } from './locale.ts'
+import { bold, headedTable } from './markup.ts'
 
 export function checksSection(audit: AuditReport, locale: ReportLocale): Html {
   const t = locale.texts.checks
   const { what, outcome } = locale.results.recount
-  return html`<p><strong>${outcomeText(audit, locale)}</strong> ${t.story}</p>
-    <table class="checks"><caption>${t.caption}</caption>
-    <thead><tr><th scope="col">${t.number}</th><th scope="col">${what}</th><th scope="col">${outcome}</th></tr></thead>
-    <tbody>${audit.checks.map((check) => checkRow(check, locale))}</tbody></table>`
+  const rows = audit.checks.map((check) => checkRow(check, locale))
+  return html`<p>${bold(outcomeText(audit, locale))} ${t.story}</p>
+${headedTable('checks', t.caption, [t.number, what, outcome], rows)}`
 }
 
 export function outcomeText({ checks, ok, result, unproven }: AuditReport, locale: ReportLocale): string {
@@ -36,7 +36,7 @@ function checkRow(check: AuditCheck, locale: ReportLocale): Html {
   const sentences: Readonly<Record<string, string>> = t.words
 
   const passed = isPending(check) ? t.notYet : t.passed
-  const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
+  const outcome = ok ? passed : bold(t.failed)
   // A translated report says in its own words that steps are still to come.
   const isTold = detail === undefined || (ok && isNotYet(detail) && locale.texts.tag !== 'en')
   const more = isTold ? undefined : html`<br><small>${inEnglish(locale, detail)}</small>`

@@ -4,6 +4,7 @@ import { causeText } from '../../../../client/causes/index.ts'
 import { holderText } from '../../../../client/custody/index.ts'
 import {
   actSentence,
+  type CertifiedGenesis,
   condenseActs,
   custodyOf,
   type ElectionRecords,
@@ -13,18 +14,18 @@ import {
   trusteeParts,
   trusteeViews,
 } from '../../../../client/index.ts'
-import { allTrustees, buildFaultCause } from '../../../../core/ledger/index.ts'
+import { allTrustees, buildFaultCause, type Party } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { clockTime } from '../../base/format/local-time.ts'
 import { daysText } from '../text/records-text.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
 import { type ReportLocale, zoneOf } from './locale.ts'
+import { code, headedTable, note, pairsTable, row } from './markup.ts'
 
 export function trusteesSection({ read, genesis }: ElectionRecords, locale: ReportLocale): Html {
   const t = locale.texts.key
   const isMade = read.ceremony.step === 'done'
-  const plain = { ...locale.custody, name: (name: string) => name }
-  const names = allTrustees(read.record.draft).map((party) => holderText(keyHolder(party, genesis), plain))
+  const names = holderNames(allTrustees(read.record.draft), genesis, locale)
   const custody = custodyOf(read, genesis)
   const roles = {
     mandatory: t.mandatory,
@@ -40,15 +41,13 @@ export function trusteesSection({ read, genesis }: ElectionRecords, locale: Repo
     const inCount = locale.format.names(
       trusteeParts(read, index).map((key) => locale.changes.acts.parts[key]),
     )
-    return html`<tr><th scope="row">${userText(names[index] ?? '')}</th><td>${inKey}</td><td>${inCount}</td></tr>`
+    return row(userText(names[index] ?? ''), inKey, inCount)
   })
 
   const story = read.record.mixing === undefined ? t.sum : t.mixed
   return html`<p>${isMade ? story : t.none}</p>
     ${custodyHtml(custody, locale.custody)}
-    <table class="people"><caption>${t.trustees}</caption>
-    <thead><tr><th scope="col">${locale.results.trustee}</th><th scope="col">${t.inKey}</th><th scope="col">${t.inCount}</th></tr></thead>
-    <tbody>${rows}</tbody></table>`
+    ${headedTable('people', t.trustees, [locale.results.trustee, t.inKey, t.inCount], rows)}`
 }
 
 export function courseSection({ acts, blocks, days }: ElectionRecords, locale: ReportLocale): Html {
@@ -56,32 +55,27 @@ export function courseSection({ acts, blocks, days }: ElectionRecords, locale: R
   const times = new Map(blocks.map(({ height, time }) => [height, time]))
   const rows = condenseActs(acts).map((act) => {
     const time = times.get(act.height)
-    const transaction = act.transaction && html`<br><code>${act.transaction}</code>`
+    const transaction = act.transaction && html`<br>${code(act.transaction)}`
     const clock = time === undefined ? '' : clockTime(time, zoneOf(locale))
     return html`<tr><td class="short">${clock}</td><td>${drawAct(act, locale)}${transaction}</td>
       <td class="short">${t.place({ height: act.height, bound: act.bound ?? 'exact' })}</td></tr>`
   })
 
-  return html`<table class="course"><caption>${t.caption}</caption>
-    <thead><tr>
-      <th scope="col">${t.time({ zone: zoneOf(locale) })}</th>
-      <th scope="col">${t.what}</th>
-      <th scope="col">${locale.results.records.block}</th>
-    </tr></thead>
-    <tbody>${rows}</tbody></table>${days.length === 0 ? undefined : daysTable(days, locale)}
-    <p class="note">${t.note}</p>`
+  const headings = [t.time({ zone: zoneOf(locale) }), t.what, locale.results.records.block]
+  return html`${headedTable('course', t.caption, headings, rows)}${days.length === 0 ? undefined : daysTable(days, locale)}
+${note(t.note)}`
 }
 
 function daysTable(days: ElectionRecords['days'], locale: ReportLocale): Html {
   const { texts, format } = locale
-  const rows = days.map((row) => {
+  const rows = days.map((period) => {
     const name =
-      locale.texts.tag === 'en'
-        ? daysText(row)
-        : format.days(row.from, row.to).replace(/\p{Bidi_Control}/gu, '')
-    return html`<tr><th scope="row">${name}</th><td class="number">${format.number(row.ballots)}</td></tr>`
+      texts.tag === 'en'
+        ? daysText(period)
+        : format.days(period.from, period.to).replace(/\p{Bidi_Control}/gu, '')
+    return html`<tr><th scope="row">${name}</th><td class="number">${format.number(period.ballots)}</td></tr>`
   })
-  return html`<table class="pairs"><caption>${texts.course.days}</caption><tbody>${rows}</tbody></table>`
+  return pairsTable(rows, texts.course.days)
 }
 
 function drawAct(act: RecordedAct, locale: ReportLocale): Html {
@@ -92,4 +86,13 @@ function drawAct(act: RecordedAct, locale: ReportLocale): Html {
 
 export function officeText({ office }: NonNullable<RecordedAct['by']>, locale: ReportLocale): string {
   return locale.texts.tag === 'en' ? office : locale.results.records.offices[office]
+}
+
+/** Names the holders of trustees' keys, as plain text. */
+export function holderNames(
+  trustees: readonly Party[],
+  genesis: CertifiedGenesis,
+  { custody }: ReportLocale,
+): readonly string[] {
+  return trustees.map((party) => holderText(keyHolder(party, genesis), { ...custody, name: (name) => name }))
 }

@@ -3,14 +3,13 @@ import { type CustodyLocale, custodyLines, ENGLISH_CUSTODY } from '../../../../c
 import type { Custody } from '../../../../client/index.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { printable } from '../../base/format/text.ts'
+import { panel, paragraph } from './markup.ts'
 
 /** Formats who can decrypt: first the warnings in bold, then the other sentences. */
 export function custodyHtml(custody: Custody, locale: CustodyLocale = ENGLISH_CUSTODY): Html {
   const safe = { ...locale, name: (name: string) => locale.name(printable(name)) }
   const { dangers, facts } = custodyLines(custody, safe)
-  const warnings = dangers.map((line) => html`<p class="panel"><strong>${lineHtml(line)}</strong></p>`)
-  const sentences = facts.map((line) => html`<p>${lineHtml(line)}</p>`)
-  return html`${warnings}${sentences}`
+  return html`${dangers.map(lineHtml).map(panel)}${facts.map(lineHtml).map(paragraph)}`
 }
 
 /**

@@ -34,7 +34,6 @@ import {
   applies,
   companionOf,
   type ElectionRecord,
-  electorateUuid,
   type FindRecord,
   findFirstOriginalElection,
   findLatestElectionCopy,
@@ -42,6 +41,7 @@ import {
   hasResult,
   isRoster,
   isSeriesId,
+  listElectorateUuids,
   MAX_UUID_LENGTH,
   membershipOf,
   statusOf,
@@ -222,7 +222,7 @@ function findResults(
 ): readonly DeclaredResult[] {
   const byUuid = new Map(elections.map((election) => [election.record.draft.uuid, election]))
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
-  if (!byUuid.has(id) && !isSeriesId(id)) return findPollResults(id, byUuid, trust)
+  if (!byUuid.has(id) && !isSeriesId(id)) return findPollResults(id, byUuid, find, trust)
 
   const declared = [...byUuid.values()]
     .map((one) => ({ one, member: membershipOf(findFirstOriginalElection(one.record, find)) }))
@@ -243,12 +243,10 @@ function findResults(
 function findPollResults(
   id: string,
   byUuid: ReadonlyMap<string, ProvedElection>,
+  find: FindRecord,
   { networkId }: TrustRoot,
 ): readonly DeclaredResult[] {
-  const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
-  const originals: ElectionRecord[] = []
-  while (byUuid.has(electorateUuid(id, originals.length)))
-    originals.push(find(electorateUuid(id, originals.length))!)
+  const originals = listElectorateUuids(id, find).map((uuid) => find(uuid)!)
   const names = verifyPoll(networkId, id, originals)
   if (!names.ok) return []
 

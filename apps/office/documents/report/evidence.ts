@@ -8,9 +8,12 @@ import { decodeCertificate } from '../../../../consensus/index.ts'
 import { shell, toHex } from '../../../../core/base/index.ts'
 import { type Html, html, listed, userText } from '../../base/format/html.ts'
 import { clockTime } from '../../base/format/local-time.ts'
+import type { HtmlPart } from '../../base/index.ts'
+import { compact } from '../../base/lists.ts'
 import { officeText } from './course.ts'
-import { pair, type ReportContent } from './figures.ts'
+import { type ReportContent, recordOf } from './figures.ts'
 import { type ReportLocale, zoneOf } from './locale.ts'
+import { code, hashesTable, headedTable, row } from './markup.ts'
 
 type Texts = ReportLocale['texts']['evidence']
 
@@ -24,64 +27,63 @@ export function evidenceSection(content: ReportContent, locale: ReportLocale): H
 }
 
 function drawSignatures(records: ElectionRecords, locale: ReportLocale): Html {
-  const t = locale.texts.evidence
-  return html`<h3>${t.whoSigned}</h3>${drawKeys(records, locale)}${drawBlocks(records, locale)}${drawLastCertificate(records, locale)}`
+  const parts = [drawKeys, drawBlocks, drawLastCertificate].map((draw) => draw(records, locale))
+  return html`<h3>${locale.texts.evidence.whoSigned}</h3>${parts}`
 }
 
 function drawFingerprints({ chain, board }: ReportContent, t: Texts): Html {
-  const row = (name: string, hash: string | undefined): Html | undefined =>
-    hash === undefined ? undefined : pair(name, html`<code>${hash}</code>`)
   const facts = board?.facts
-  const record = chain?.records.read.record
+  const record = chain && recordOf(chain)
   const election = record?.electionHash ?? facts?.election?.hash
-  return html`<table class="pairs hashes"><caption>${t.fingerprints}</caption><tbody>
-    ${row(t.network, chain && toHex(chain.trust.networkId))}
-    ${row(t.election, election && toHex(election))}
-    ${row(t.roll, record?.roll && toHex(record.roll.hash))}
-    ${row(t.record, facts?.hash)}
-    ${row(t.lastEntry({ number: facts?.head?.height ?? 0 }), facts?.head?.hash)}
-    </tbody></table>`
+  return hashesTable(
+    [
+      [t.network, chain && toHex(chain.trust.networkId)],
+      [t.election, election && toHex(election)],
+      [t.roll, record?.roll && toHex(record.roll.hash)],
+      [t.record, facts?.hash],
+      [t.lastEntry({ number: facts?.head?.height ?? 0 }), facts?.head?.hash],
+    ],
+    t.fingerprints,
+  )
 }
 
-const command = (text: string): Html => html`<pre><code>${text}</code></pre>`
+/** Draws one step of the instructions, with its command. */
+const step = (text: string, line: string): Html => html`<li>${text} <pre>${code(line)}</pre></li>\n`
 
 /**
  * Lists the steps for verifying a report that was made from an archive alone. The steps also say what an
  * archive cannot prove.
  */
-function drawFileSteps(t: Texts): Html {
-  return html`<li>${t.sameFile} ${command('sha256sum FILE.bel')}</li>
-    <li>${t.repeat} ${command('psephos audit FILE.bel')}</li>
-    <li>${t.fileAlone}
-      ${command('psephos verify IDENTIFIER --genesis genesis.json --peer ADDRESS')}</li>`
+function drawFileSteps(t: Texts): HtmlPart {
+  return [
+    step(t.sameFile, 'sha256sum FILE.bel'),
+    step(t.repeat, 'psephos audit FILE.bel'),
+    step(t.fileAlone, 'psephos verify IDENTIFIER --genesis genesis.json --peer ADDRESS'),
+  ]
 }
 
-function drawNetworkSteps({ board }: ReportContent, { read }: ElectionRecords, t: Texts): Html {
+function drawNetworkSteps({ board }: ReportContent, { read }: ElectionRecords, t: Texts): HtmlPart {
   const { draft, result } = read.record
   const network = ['--genesis', 'genesis.json', '--peer', 'ADDRESS']
-  const recount = html`<li>${t.fetch} ${command(shell`psephos export ${draft.uuid} --out election.bel ${network}`)}</li>
-    <li>${t.mustPrint({ isFinal: result !== undefined })} ${command('sha256sum election.bel')}</li>
-    <li>${t.repeat} ${command('psephos audit election.bel')}</li>`
-  const verify = command(shell`psephos verify ${draft.uuid} ${network}`)
-  const paper = hasPaperBallots(recordFigures(read.record))
-    ? html`<li>${t.withPaper} ${verify}</li>`
-    : undefined
-
-  return html`<li>${t.genesis} ${command('sha256sum genesis.json')}</li>
-    ${board && recount}${board && paper}
-    <li>${t.course} ${command(shell`psephos records ${draft.uuid} --json ${network}`)}</li>`
+  const recount = compact([
+    step(t.fetch, shell`psephos export ${draft.uuid} --out election.bel ${network}`),
+    step(t.mustPrint({ isFinal: result !== undefined }), 'sha256sum election.bel'),
+    step(t.repeat, 'psephos audit election.bel'),
+    hasPaperBallots(recordFigures(read.record)) &&
+      step(t.withPaper, shell`psephos verify ${draft.uuid} ${network}`),
+  ])
+  return [
+    step(t.genesis, 'sha256sum genesis.json'),
+    board && recount,
+    step(t.course, shell`psephos records ${draft.uuid} --json ${network}`),
+  ]
 }
 
 function drawKeys({ acts }: ElectionRecords, locale: ReportLocale): Html {
   const t = locale.texts.evidence
   const people = new Map(acts.flatMap(({ by }) => (by === undefined ? [] : [[by.publicKey, by] as const])))
-  const rows = [...people].map(
-    ([key, by]) =>
-      html`<tr><th scope="row">${userText(by.name)}</th><td>${officeText(by, locale)}</td><td><code>${key}</code></td></tr>`,
-  )
-  return html`<table class="people"><caption>${t.keys}</caption>
-    <thead><tr><th scope="col">${t.name}</th><th scope="col">${t.office}</th><th scope="col">${t.publicKey}</th></tr></thead>
-    <tbody>${rows}</tbody></table>`
+  const rows = [...people].map(([key, by]) => row(userText(by.name), officeText(by, locale), code(key)))
+  return headedTable('people', t.keys, [t.name, t.office, t.publicKey], rows)
 }
 
 function drawBlocks({ blocks }: ElectionRecords, locale: ReportLocale): Html {
@@ -89,15 +91,14 @@ function drawBlocks({ blocks }: ElectionRecords, locale: ReportLocale): Html {
   const rows = blocks.map(
     ({ height, time, blockId, signers }) =>
       html`<tr><th scope="row">${height}</th><td class="short">${clockTime(time, zoneOf(locale))}</td>
-        <td><code>${blockId}</code><br>${listed(signers)}</td></tr>`,
+        <td>${code(blockId)}<br>${listed(signers)}</td></tr>`,
   )
-  return html`<table><caption>${texts.evidence.blocks}</caption>
-    <thead><tr>
-      <th scope="col">${locale.results.records.block}</th>
-      <th scope="col">${texts.course.time({ zone: zoneOf(locale) })}</th>
-      <th scope="col">${texts.evidence.signers}</th>
-    </tr></thead>
-    <tbody>${rows}</tbody></table>`
+  const headings = [
+    locale.results.records.block,
+    texts.course.time({ zone: zoneOf(locale) }),
+    texts.evidence.signers,
+  ]
+  return headedTable(undefined, texts.evidence.blocks, headings, rows)
 }
 
 /**
@@ -114,13 +115,11 @@ function drawLastCertificate(
   if (last === undefined || !certificate?.ok) return undefined
 
   const { round, signatures } = certificate.value
-  const rows = signatures.map(
-    ({ signature }, i) =>
-      html`<tr><th scope="row">${userText(last.signers[i] ?? '')}</th><td><code>${toHex(signature)}</code></td></tr>`,
+  const rows = signatures.map(({ signature }, i) =>
+    row(userText(last.signers[i] ?? ''), code(toHex(signature))),
   )
   return html`<h3>${t.certificate({ height: last.height })}</h3>
     <p>${t.covers({ round })}</p>
-    <p><code>${toHex(last.head.header)}</code></p>
-    <table class="people"><caption>${t.signatures}</caption>
-    <thead><tr><th scope="col">${t.institution}</th><th scope="col">${results.signature}</th></tr></thead><tbody>${rows}</tbody></table>`
+    <p>${code(toHex(last.head.header))}</p>
+${headedTable('people', t.signatures, [t.institution, results.signature], rows)}`
 }

@@ -10,10 +10,12 @@ import { assert } from '../../../../core/base/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import type { Picture } from '../../../../core/election/files/index.ts'
 import type { Companion, ElectionOrganiser, Provisions } from '../../../../core/election/rules/index.ts'
-import { companionOf, madeChanges, provisionsOf, statusOf } from '../../../../core/ledger/index.ts'
-import { type Html, html } from '../../base/format/html.ts'
+import type { ElectionRecord, ElectionStatus } from '../../../../core/ledger/index.ts'
+import { companionOf, madeChanges, statusOf } from '../../../../core/ledger/index.ts'
+import type { Html } from '../../base/format/html.ts'
 import type { ArchiveFacts } from './archive.ts'
 import type { ReportLocale } from './locale.ts'
+import { paragraph, section } from './markup.ts'
 
 export interface ReportContent {
   /**
@@ -30,7 +32,7 @@ export interface ReportContent {
    * Describes the first problem found, if any. Some problems cannot be seen in the archive alone, such as a
    * mismatch between the archive and the certified record.
    */
-  readonly problem?: string
+  readonly problem?: string | undefined
   /** The number of calls about wrong or missing check numbers, as the report's writer counted them. */
   readonly calls?: number | undefined
 }
@@ -46,17 +48,26 @@ export function figuresOf(content: ReportContent, { texts }: ReportLocale): Elec
 }
 
 function claimedFigures({ chain, board, companion }: ReportContent): ElectionFigures {
-  if (chain !== undefined) return recordFigures(chain.records.read.record)
+  if (chain !== undefined) return recordFigures(recordOf(chain))
   assert(board !== undefined, 'a report is made from the chain or from an archive')
   return auditFigures(board.audit, companion)
 }
 
-export function organiserIn({ chain, companion }: ReportContent): ElectionOrganiser | undefined {
-  return (chain === undefined ? companion : companionOf(chain.records.read.record))?.appearance?.organiser
+export function organiserIn(content: ReportContent): ElectionOrganiser | undefined {
+  return companionIn(content)?.appearance?.organiser
 }
 
-export function provisionsIn({ chain, companion }: ReportContent): Provisions {
-  return chain === undefined ? (companion?.provisions ?? {}) : provisionsOf(chain.records.read.record)
+export function provisionsIn(content: ReportContent): Provisions {
+  return companionIn(content)?.provisions ?? {}
+}
+
+function companionIn({ chain, companion }: ReportContent): Companion | undefined {
+  return chain === undefined ? companion : companionOf(recordOf(chain))
+}
+
+/** Returns the certified record of a report's election. */
+export function recordOf({ records }: NonNullable<ReportContent['chain']>): ElectionRecord {
+  return records.read.record
 }
 
 /** The exceptions to the rule that the last of a voter's ballots counts. */
@@ -70,19 +81,18 @@ export interface BallotExceptions {
 
 /** Returns the exceptions in one election, or in any electorate of a sum. */
 export function exceptionsIn(...contents: readonly ReportContent[]): BallotExceptions {
-  const records = contents.map(({ chain }) => chain?.records.read.record)
+  const records = contents.map(({ chain }) => chain && recordOf(chain))
+  const areAll = (status: ElectionStatus): boolean =>
+    records.every((record) => record && statusOf(record) === status)
   return {
     isOneBallot: contents.some((content) => provisionsIn(content).oneBallot),
-    isCancelled: records.every((record) => record !== undefined && statusOf(record) === 'cancelled'),
-    hasFailed: records.every((record) => record !== undefined && statusOf(record) === 'failed'),
+    isCancelled: areAll('cancelled'),
+    hasFailed: areAll('failed'),
     hasRevoked: records.some((record) => record && madeChanges(record).some(({ hadBallot }) => hadBallot)),
   }
 }
 
-export function callsHtml(calls: number | undefined, { texts, format }: ReportLocale): Html | undefined {
-  return calls === undefined ? undefined : html`<p>${texts.calls.count({ count: format.number(calls) })}</p>`
-}
-
-export function pair(name: string, value: Html | string | readonly Html[]): Html {
-  return html`<tr><th scope="row">${name}</th><td>${value}</td></tr>`
+export function callsSection(calls: number | undefined, { texts, format }: ReportLocale): Html | undefined {
+  if (calls === undefined) return undefined
+  return section(texts.calls.title, paragraph(texts.calls.count({ count: format.number(calls) })))
 }

@@ -13,8 +13,9 @@ import { changesHtml } from './changes.ts'
 import { auditErrorHtml, outcomeText } from './checks.ts'
 import { lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
-import { callsHtml, exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
+import { callsSection, exceptionsIn, figuresOf, type ReportContent, recordOf } from './figures.ts'
 import { isolated, type ReportLocale } from './locale.ts'
+import { bold, boldParagraph, hashesTable, panel, paragraph, section } from './markup.ts'
 import { overviewHtml } from './overview.ts'
 import { drawReportFile } from './page.ts'
 import { resultSections } from './result.ts'
@@ -51,7 +52,7 @@ export function groupPage(
     locale,
   )
   const title = (isPoll ? texts.poll : texts).title({ name })
-  const called = callsHtml(calls, locale)
+
   const check = isPoll ? shell`psephos election result ${id}` : shell`psephos verify ${id}`
   const chain = isPoll ? first?.chain : undefined
 
@@ -59,7 +60,7 @@ export function groupPage(
     { kind, title, id, figures: { name, description }, first, chain, verdict },
     [
       ...sections,
-      called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
+      callsSection(calls, locale),
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${(isPoll ? texts.poll : texts.series).story}</p>
 <pre><code>${check} --genesis genesis.json --peer ADDRESS
@@ -106,20 +107,23 @@ function drawPollParts(
   const unlike = drawNaming(t.otherDescriptions, otherDescriptions, locale)
   const lacking = drawNaming(t.lacksPaper, unfinished, locale)
   const heading = missing.length + unfinished.length === 0 ? t.result : t.sum
-  const electorates = contents.map(
-    (content, i) => html`<section><h2>${userText(names[i]!)}</h2>
-${unlike && proseHtml(figures[i]!.description)}${partSection(content, figures[i]!, locale)}</section>`,
+  const electorates = contents.map((content, i) =>
+    section(
+      userText(names[i]!),
+      unlike && proseHtml(figures[i]!.description),
+      partSection(content, figures[i]!, locale),
+    ),
   )
   return {
     kind: t.kind({ count: names.length }),
     description: unlike ? '' : first.description,
-    verdict: html`<strong>${state}</strong>${without && html` ${without}`}\n${unsound && html` <strong>${unsound}</strong>`}`,
+    verdict: html`${bold(state)}${without && html` ${without}`}\n${unsound && html` ${bold(unsound)}`}`,
     sections: [
-      unlike && html`<p class="panel"><strong>${unlike}</strong></p>`,
+      unlike && panel(unlike),
       sum && overviewHtml([{ decision: decide(sum) }], locale),
       sum === undefined
-        ? html`<section><h2>${locale.results.questions}</h2>${resultSections(first, locale).questions}</section>`
-        : html`<section><h2>${heading}</h2>${lacking && strongHtml(lacking)}${figuresHtml(sum, contents, locale)}</section>`,
+        ? section(locale.results.questions, resultSections(first, locale).questions)
+        : section(heading, lacking && boldParagraph(lacking), figuresHtml(sum, contents, locale)),
       ...electorates,
     ],
   }
@@ -129,7 +133,7 @@ function drawSeriesParts(group: ReportedGroup, members: readonly Member[], local
   const { missing } = group
   const { poll, series: t } = locale.texts
   const kind = group.kind === 'meeting' ? 'meeting' : 'papers'
-  const records = members.map(({ chain }) => chain.records.read.record)
+  const records = members.map(({ chain }) => recordOf(chain))
   const votes = records.filter((record) => !isRoster(record) && record.course?.successor === undefined)
   const open = [...votes.flatMap(({ result, draft }) => (result === undefined ? draft.name : [])), ...missing]
   const unsound = records.flatMap(({ draft }, i) => (members[i]!.problem === undefined ? [] : draft.name))
@@ -151,13 +155,13 @@ function drawSeriesParts(group: ReportedGroup, members: readonly Member[], local
   return {
     kind: t[kind],
     description,
-    verdict: html`<strong>${standing}</strong> ${drawNaming(poll.without, open, locale)}`,
+    verdict: html`${bold(standing)} ${drawNaming(poll.without, open, locale)}`,
     sections: [
       papers.length === 0 ? undefined : overviewHtml(papers, locale),
-      html`${statements.period}${statements.status.map((line) => html`<p>${line}</p>`)}${statements.holders}`,
+      html`${[statements.period, statements.status.map(paragraph), statements.holders]}`,
       // The current papers come first, so that sections and papers have the same numbers.
       ...current.map(sectionOf),
-      changes?.text.trim() ? html`<section><h2>${t.shared[kind]}</h2>${changes}</section>` : undefined,
+      changes?.text.trim() ? section(t.shared[kind], changes) : undefined,
       ...others.map(sectionOf),
     ],
   }
@@ -182,7 +186,7 @@ function memberSection(member: Member, shared: SharedParts, locale: ReportLocale
     record.course?.successor === undefined
       ? userText(figures.name)
       : lineHtml(locale.texts.series.corrected({ name: isolated(figures.name) }))
-  return html`<section><h2>${title}</h2>${description}${content}</section>`
+  return section(title, description, content)
 }
 
 /** Renders the result, if there is one, and the turnout. */
@@ -204,7 +208,10 @@ function partSection(
 ): Html {
   const { status, holders } = statements
   const { chain, board, problem } = content
-  const hash = board?.facts.hash
+  const hashes = hashesTable([
+    [locale.texts.rules.identifier, figures.uuid],
+    [locale.texts.evidence.record, board?.facts.hash],
+  ])
   const isCorrected = chain?.records.read.record.course?.successor !== undefined
   const isUnused = isCorrected && figures.ballots === 0 && !figures.paper?.struck && !figures.result
   const outcome =
@@ -213,11 +220,6 @@ function partSection(
   return html`${status.length > 0 || outcome ? html`<p>${status} ${outcome}</p>` : undefined}
     ${isUnused ? undefined : figuresHtml(figures, [content], locale)}
     ${holders}
-    <table class="pairs hashes"><tbody>${pair(locale.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
-    ${hash && pair(locale.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
+    ${hashes}
     ${chain && changesHtml(chain.records, locale, statements)}`
-}
-
-function strongHtml(text: string | Html): Html {
-  return html`<p><strong>${text}</strong></p>`
 }

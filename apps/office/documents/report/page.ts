@@ -14,13 +14,22 @@ import type { Companion, ElectionOrganiser } from '../../../../core/election/rul
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import { writeNewFile } from '../../base/files/read-write.ts'
 import { type Html, html, pageHead, userText } from '../../base/format/html.ts'
+import { compact } from '../../base/lists.ts'
 import { loadArchiveFacts } from './archive.ts'
 import { auditErrorHtml, checksSection, outcomeText } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
-import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
+import {
+  callsSection,
+  exceptionsIn,
+  figuresOf,
+  organiserIn,
+  type ReportContent,
+  recordOf,
+} from './figures.ts'
 import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
+import { bold, boldParagraph, section } from './markup.ts'
 import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
 import { networkAndTime, rulesSection, statusHtml } from './rules.ts'
@@ -33,18 +42,16 @@ export function reportPage(content: ReportContent, locale: ReportLocale = ENGLIS
   const { questions, turnout } = resultSections(figures, locale, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
 
-  const sections: readonly (readonly [string, Html | undefined])[] = [
-    [questionTitle(figures, locale), isReadable ? questions : undefined],
-    [locale.results.turnout, isReadable ? turnout : undefined],
-    [texts.calls.title, callsHtml(content.calls, locale)],
-    [texts.checks.title, board && checksSection(board.audit, locale)],
-    [texts.rules.title, isReadable ? rulesSection(content, figures, locale) : undefined],
-    [texts.key.title, chain && trusteesSection(chain.records, locale)],
-    [texts.course.title, chain && courseSection(chain.records, locale)],
-    [texts.evidence.title, evidenceSection(content, locale)],
-  ]
-
-  const body = sections.map(([title, part]) => part && html`<section><h2>${title}</h2>${part}</section>`)
+  const body = compact([
+    isReadable && section(questionTitle(figures, locale), questions),
+    isReadable && section(locale.results.turnout, turnout),
+    callsSection(content.calls, locale),
+    board && section(texts.checks.title, checksSection(board.audit, locale)),
+    isReadable && section(texts.rules.title, rulesSection(content, figures, locale)),
+    chain && section(texts.key.title, trusteesSection(chain.records, locale)),
+    chain && section(texts.course.title, courseSection(chain.records, locale)),
+    section(texts.evidence.title, evidenceSection(content, locale)),
+  ])
   return drawReportFile(
     {
       kind: texts.kind,
@@ -86,7 +93,7 @@ export function drawReportFile(
   const organiser = organiserIn(first)
   const style = buildStyle(id, texts) + (organiser ? letterheadStyle(organiser) : '')
   const hasPictures = first.logo !== undefined
-  const practice = chain?.trust.genesis.practice && html`<p><strong>${texts.practice}</strong></p>`
+  const practice = chain?.trust.genesis.practice && boldParagraph(texts.practice)
 
   const page = html`${pageHead({ language: texts.tag, direction, title, style, hasPictures })}
 <body>
@@ -118,12 +125,11 @@ function drawVerdict(
   { result }: ElectionFigures,
   locale: ReportLocale,
 ): Html {
-  if (board !== undefined && !board.audit.ok)
-    return html`<strong>${outcomeText(board.audit, locale)}</strong>`
+  if (board !== undefined && !board.audit.ok) return bold(outcomeText(board.audit, locale))
   if (problem !== undefined) return auditErrorHtml(problem, locale)
   const alone = result === undefined ? locale.texts.noResult : locale.texts.hasResult
-  const standing = chain === undefined ? alone : statusHtml(chain.records.read.record, locale)
-  return html`<strong>${standing}</strong> ${board && outcomeText(board.audit, locale)}`
+  const standing = chain === undefined ? alone : statusHtml(recordOf(chain), locale)
+  return html`${bold(standing)} ${board && outcomeText(board.audit, locale)}`
 }
 
 export async function writeReport(

@@ -4,6 +4,7 @@
  */
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
+import { present } from '../../../../core/base/index.ts'
 import { companionNote } from '../../audit/companion.ts'
 import { requireKind, sourceOfShared } from '../../audit/file-source.ts'
 import { requireSound } from '../../audit/require-sound.ts'
@@ -53,9 +54,7 @@ export async function printBallots(
     question: title,
     answers,
     ballots,
-    ...(question !== undefined && { number: question }),
-    ...(grades !== undefined && { grades }),
-    ...(method !== undefined && { method }),
+    ...present({ number: question, grades, method }),
     ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
     record: loadArchiveFacts(bytes).hash,
   }

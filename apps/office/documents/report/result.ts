@@ -18,9 +18,12 @@ import { statedMethod } from '../../../../core/election/internal.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { ruleText } from '../../acts/draft/preview.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
+import type { HtmlPart } from '../../base/index.ts'
+import { compact } from '../../base/lists.ts'
 import { drawingHtml } from './drawing.ts'
-import { type BallotExceptions, pair } from './figures.ts'
+import type { BallotExceptions } from './figures.ts'
 import { ENGLISH, type ReportLocale } from './locale.ts'
+import { bold, listItems, note, pairsTable, row } from './markup.ts'
 
 /** Renders the questions and the turnout. Until there is a result, a question shows its rule and answers. */
 export function resultSections(
@@ -38,10 +41,13 @@ export function resultSections(
     return html`<h3>${userText(shown.question)} <small>(${describeRule(decided.question, locale)})</small></h3>${content}`
   })
 
-  const note = figures.paper?.totals && html`<p class="note">${locale.results.paperUnchecked}</p>`
+  const unchecked = figures.paper?.totals && note(locale.results.paperUnchecked)
   const lines = figures.roll === undefined ? quorumLines(figures.rules, locale.verdicts) : view.turnout
   const numbers = turnoutTable(decision, figures.mayLackPaper ? 'unknown' : figures.paper, exceptions, locale)
-  return { questions: html`${questions}${note}`, turnout: html`${drawingHtml(paragraphs(lines))}${numbers}` }
+  return {
+    questions: html`${questions}${unchecked}`,
+    turnout: html`${drawingHtml(paragraphs(lines))}${numbers}`,
+  }
 }
 
 function answersHtml(decided: DecidedQuestion, view: QuestionView, { verdicts }: ReportLocale): Html {
@@ -49,13 +55,13 @@ function answersHtml(decided: DecidedQuestion, view: QuestionView, { verdicts }:
   const labels =
     decided.kind === 'numbers'
       ? decided.question.answers.map(userText)
-      : decided.rows.map((row) => labelHtml(row, verdicts.verdict.blank))
+      : decided.rows.map((answer) => labelHtml(answer, verdicts.verdict.blank))
   const items = labels.map((label, i) => {
     const cost = costText(i, rule, verdicts)
-    return html`<li>${label}${cost && ` (${cost})`}</li>`
+    return [label, cost && ` (${cost})`]
   })
   const lines = [...view.rule, ...tieRules(question, countLocaleOf(verdicts))]
-  return html`${drawingHtml(paragraphs(lines))}<ul>${items}</ul>`
+  return html`${drawingHtml(paragraphs(lines))}<ul>${listItems(items)}</ul>`
 }
 
 /** Says what a voter may choose. English reports use the same sentence as the draft's preview. */
@@ -79,9 +85,9 @@ function describeRule(question: AnyQuestion, locale: ReportLocale): string {
 }
 
 /** Returns the label of an answer. A list's name is bold, so that it stands out from its candidates. */
-function labelHtml(row: ResultRow, blank: string): Html {
-  if (row.kind === 'blank') return html`${blank}`
-  return row.kind === 'list' ? html`<strong>${userText(row.name)}</strong>` : userText(row.name)
+function labelHtml(answer: ResultRow, blank: string): HtmlPart {
+  if (answer.kind === 'blank') return blank
+  return answer.kind === 'list' ? bold(userText(answer.name)) : userText(answer.name)
 }
 
 /**
@@ -94,41 +100,34 @@ function turnoutTable(
   locale: ReportLocale,
 ): Html {
   const { roll, voters, cast, replaced, weights } = turnout
-  const { number } = locale.format
-  const t = locale.texts.turnout
-
-  const rows: Html[] = []
-  if (roll !== undefined) rows.push(pair(t.roll, number(roll)))
-  if (paper !== 'unknown') rows.push(pair(locale.results.voted, number(voters.sum)))
-  if (paper !== undefined) rows.push(pair(locale.results.votedElectronically, number(voters.electronic)))
-  rows.push(
-    pair(t.cast, number(cast)),
-    pair(hasRevoked ? locale.texts.changes.replaced : t.replaced, number(replaced)),
-  )
+  const { texts, results, format } = locale
+  const t = texts.turnout
   const hasPaper = typeof paper === 'object'
-  if (hasPaper) rows.push(...paperRows(paper, locale))
-  const votes = (weight: bigint): string => votesText(weight, rules?.weightScale, locale.format)
-  if (weights !== undefined)
-    rows.push(pair(t.weightOfAll, votes(weights.roll)), pair(t.weightOfVoted, votes(weights.voted)))
+  const counted = (name: string, count: number | bigint): Html => row(name, format.number(count))
+  const weighed = (name: string, weight: bigint): Html =>
+    row(name, votesText(weight, rules?.weightScale, format))
+  const rows = compact<HtmlPart>([
+    roll !== undefined && counted(t.roll, roll),
+    paper !== 'unknown' && counted(results.voted, voters.sum),
+    paper && counted(results.votedElectronically, voters.electronic),
+    counted(t.cast, cast),
+    counted(hasRevoked ? texts.changes.replaced : t.replaced, replaced),
+    hasPaper && [
+      counted(t.struck, paper.struck),
+      counted(t.leftOut, paper.leftOut),
+      paper.undecided > 0 ? counted(t.undecided, paper.undecided) : undefined,
+      row(results.paperBallots, paperBallotsText(paper, locale)),
+    ],
+    weights && [weighed(t.weightOfAll, weights.roll), weighed(t.weightOfVoted, weights.voted)],
+  ])
 
   const rule = isOneBallot ? locale.changes.changes.provisions.oneBallot : t.note({ hasPaper })
-  const note = isCancelled ? locale.results.recount.cancelled : rule
-  return html`<table class="pairs"><tbody>${rows}</tbody></table>
-    ${hasFailed ? undefined : html`<p class="note">${note}</p>`}`
+  return html`${pairsTable(rows)}
+${hasFailed ? undefined : note(isCancelled ? results.recount.cancelled : rule)}`
 }
 
-function paperRows(
-  { struck, undecided, leftOut, totals }: PaperFigures,
-  locale: ReportLocale,
-): readonly Html[] {
-  const { number } = locale.format
-  const t = locale.texts.turnout
-  const rows = [pair(t.struck, number(struck)), pair(t.leftOut, number(leftOut))]
-  if (undecided > 0) rows.push(pair(t.undecided, number(undecided)))
-  if (totals === undefined) return [...rows, pair(locale.results.paperBallots, t.noTotals)]
-  const ballots = number(totals.ballots)
-  return [
-    ...rows,
-    pair(locale.results.paperBallots, totals.ballots === struck ? ballots : t.mismatch({ ballots })),
-  ]
+function paperBallotsText({ struck, totals }: PaperFigures, { texts, format }: ReportLocale): string {
+  if (totals === undefined) return texts.turnout.noTotals
+  const ballots = format.number(totals.ballots)
+  return totals.ballots === struck ? ballots : texts.turnout.mismatch({ ballots })
 }

@@ -5,11 +5,9 @@
 
 import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
 import { courseLines, originLines } from '../../../../client/changes/index.ts'
-import { holderText } from '../../../../client/custody/index.ts'
 import {
   type ElectionFigures,
   type ElectionRecords,
-  keyHolder,
   lacksPaperVotes,
   recordFigures,
   thresholdText,
@@ -29,9 +27,11 @@ import {
 import { type Html, type HtmlPart, html, listed, userText } from '../../base/format/html.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { changesHtml } from './changes.ts'
+import { holderNames } from './course.ts'
 import { lineHtml } from './custody.ts'
-import { pair, provisionsIn, type ReportContent } from './figures.ts'
+import { provisionsIn, type ReportContent } from './figures.ts'
 import { isolated, type ReportLocale, timeText } from './locale.ts'
+import { code, pairsTable, paragraph, row } from './markup.ts'
 
 export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, locale: ReportLocale): Html {
   const { chain, board } = content
@@ -39,7 +39,7 @@ export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, 
   const t = locale.texts.rules
   const rows = chain === undefined ? archiveRows(board?.facts ?? {}, locale) : chainRows(chain, locale)
   return html`<p>${hasProvisions ? locale.texts.changes.story : t.story}</p>
-    <table class="pairs"><tbody>${pair(t.identifier, html`<code>${uuid}</code>`)}${rows}</tbody></table>
+    ${pairsTable([row(t.identifier, code(uuid)), rows])}
     ${chain && changesHtml(chain.records, locale)}${chain && signersTable(chain.records, locale)}`
 }
 
@@ -54,13 +54,13 @@ function chainRows(
   const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
 
   return [
-    pair(t.network, userText(trust.genesis.network)),
-    pair(t.draftedBy, named('administrator', [administrator])),
-    pair(t.voting, period === undefined ? locale.texts.changes.notOpened : t.period(period)),
-    pair(t.registrars, named('registrar', registrarsOf(read.record))),
-    pair(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
-    roll && pair(t.signed, named('registrar', roll.signers)),
-    pair(t.needed, userText(neededText(records, locale))),
+    row(t.network, userText(trust.genesis.network)),
+    row(t.draftedBy, named('administrator', [administrator])),
+    row(t.voting, period === undefined ? locale.texts.changes.notOpened : t.period(period)),
+    row(t.registrars, named('registrar', registrarsOf(read.record))),
+    row(t.mustSign, t.someOf({ needed: draft.registrarThreshold, all: draft.registrars.length })),
+    roll && row(t.signed, named('registrar', roll.signers)),
+    row(t.needed, userText(neededText(records, locale))),
   ]
 }
 
@@ -69,10 +69,10 @@ function signersTable({ read, genesis }: ElectionRecords, locale: ReportLocale):
   const t = locale.texts.rules
   const { validators } = genesis.at(read.height)
   const rows = [
-    pair(t.institutions, listed(validators.map(({ name }) => name))),
-    pair(t.certified, t.atHeight({ height: read.height, time: timeText(locale, read.time) })),
+    row(t.institutions, listed(validators.map(({ name }) => name))),
+    row(t.certified, t.atHeight({ height: read.height, time: timeText(locale, read.time) })),
   ]
-  return html`<h3>${t.now}</h3><table class="pairs"><tbody>${rows}</tbody></table>`
+  return html`<h3>${t.now}</h3>${pairsTable(rows)}`
 }
 
 /** Says which trustees are needed to decrypt. English reports use the same sentence as the commands. */
@@ -81,8 +81,7 @@ function neededText({ read, genesis }: ElectionRecords, locale: ReportLocale): s
 
   const t = locale.texts.rules
   const { mandatoryTrustees, trustees, trusteeThreshold } = read.record.draft
-  const plain = { ...locale.custody, name: (name: string) => name }
-  const first = plain.all(mandatoryTrustees.map((party) => holderText(keyHolder(party, genesis), plain)))
+  const first = locale.custody.all(holderNames(mandatoryTrustees, genesis, locale))
   if (trustees.length === 0) return first
   const second = t.any({ needed: trusteeThreshold, all: read.ceremony.members.length })
   return mandatoryTrustees.length === 0 ? second : t.both({ first, second })
@@ -97,10 +96,10 @@ function archiveRows(
   const { administrator, credentialAuthority } = election ?? {}
   const [first = '', ...others] = trustees?.map((trustee) => kindText(trustee, locale)) ?? []
   return [
-    administrator && pair(t.administrator, userText(administrator)),
-    credentialAuthority && pair(t.authority, userText(credentialAuthority)),
+    administrator && row(t.administrator, userText(administrator)),
+    credentialAuthority && row(t.authority, userText(credentialAuthority)),
     trustees &&
-      pair(
+      row(
         t.mustDecrypt,
         others.reduce((first, second) => t.both({ first, second }), first),
       ),
@@ -121,7 +120,7 @@ export function networkAndTime(
 ): Html | undefined {
   const period = periodOf(records.read.record, locale)
   const network = isolated(trust.genesis.network)
-  return period && html`<p>${lineHtml(locale.texts.placeAndTime({ ...period, network }))}</p>`
+  return period && paragraph(lineHtml(locale.texts.placeAndTime({ ...period, network })))
 }
 
 /** Returns the times of the voting after all changes; undefined if it has no opening time. */

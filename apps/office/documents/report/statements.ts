@@ -1,10 +1,12 @@
 /** Lists what a report says about an election besides its figures, so that a series can say shared things once. */
 import { custodyOf } from '../../../../client/index.ts'
-import { type Html, html } from '../../base/format/html.ts'
+import { addTo } from '../../../../core/base/index.ts'
+import type { Html } from '../../base/format/html.ts'
 import { type ChangeStatements, changeStatements } from './changes.ts'
 import { custodyHtml } from './custody.ts'
 import type { ReportContent } from './figures.ts'
 import type { ReportLocale } from './locale.ts'
+import { bold } from './markup.ts'
 import { networkAndTime, statusHtml } from './rules.ts'
 
 export type ReportStatements = ChangeStatements &
@@ -17,7 +19,7 @@ export function listStatements({ chain }: ReportContent, locale: ReportLocale): 
   const period = networkAndTime(chain, locale)
   return {
     period: period ? [period] : [],
-    status: [html`<strong>${statusHtml(read.record, locale)}</strong>`],
+    status: [bold(statusHtml(read.record, locale))],
     holders: [custodyHtml(custodyOf(read, genesis), locale.custody)],
     ...changeStatements(chain.records, locale),
   }
@@ -33,11 +35,10 @@ export function sharedStatements([first, ...others]: readonly ReportStatements[]
 export function dropStatements(statements: ReportStatements, stated: ReportStatements): ReportStatements {
   return byKind((kind) => {
     const counts = new Map<string, number>()
-    for (const { text } of stated[kind]) counts.set(text, (counts.get(text) ?? 0) + 1)
+    for (const { text } of stated[kind]) addTo(counts, text)
     return statements[kind].filter(({ text }) => {
-      const count = counts.get(text) ?? 0
-      counts.set(text, count - 1)
-      return count <= 0
+      addTo(counts, text, -1)
+      return counts.get(text)! < 0
     })
   })
 }

@@ -3,12 +3,7 @@
 import { extname } from 'node:path'
 import type { ElectionFigures } from '../../../../client/index.ts'
 import { asStandalone } from '../../../../client/result/index.ts'
-import {
-  type DecidedElection,
-  type DecidedQuestion,
-  decide,
-  resultView,
-} from '../../../../client/verdict/index.ts'
+import { type DecidedQuestion, decide, resultView } from '../../../../client/verdict/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
@@ -64,8 +59,8 @@ function chooseFormat(path: string, hasBallots: boolean): ResultFile['format'] {
 
 /** Writes the file, and returns a sentence about its content. `table` begins with its heading. */
 export async function saveResult(file: ResultFile, figures: ElectionFigures, table: Rows): Promise<string> {
-  if (file.format === 'pb') return saveBudget(file, figures, decide(figures))
-  if (file.format !== 'table') return saveBallots(file, figures, decide(asStandalone(figures)))
+  if (file.format === 'pb') return saveBudget(file, figures)
+  if (file.format !== 'table') return saveBallots(file, figures)
 
   const [heading = [], ...rows] = table
   const cover = resultSheet('Result', figures, resultView(decide(figures), ENGLISH_VERDICTS))
@@ -73,12 +68,8 @@ export async function saveResult(file: ResultFile, figures: ElectionFigures, tab
   return `${file.path} has this result as a table.`
 }
 
-async function saveBallots(
-  file: ResultFile,
-  figures: ElectionFigures,
-  decision: DecidedElection,
-): Promise<string> {
-  const ranked = decision.questions.map((decided) =>
+async function saveBallots(file: ResultFile, figures: ElectionFigures): Promise<string> {
+  const ranked = decide(asStandalone(figures)).questions.map((decided) =>
     decided.kind === 'numbers' && exchangeIn([decided.question]) === undefined ? decided : undefined,
   )
   const decided = chooseQuestion(ranked, file, 'rankings or grades')
@@ -89,27 +80,24 @@ async function saveBallots(
         'A table in .csv or .xlsx has the figures, and the archive has all ballots',
     )
 
-  const write = createBallotWriters(decided, figures, figures.name)[file.format === 'blt' ? 'blt' : 'csv']
+  const isBlt = file.format === 'blt'
+  const write = createBallotWriters(decided, figures, figures.name)[isBlt ? 'blt' : 'csv']
   if (write === undefined)
     throw new Refusal(
       'usage',
-      file.format === 'blt'
+      isBlt
         ? 'a BLT file needs a method that counts rankings'
         : 'a CSV file of rankings cannot say that a candidate has withdrawn',
-      file.format === 'blt' ? 'save-csv' : 'save-blt',
+      isBlt ? 'save-csv' : 'save-blt',
     )
   await writeNewFile(file.path, write(), 0o644)
-  return file.format === 'blt'
+  return isBlt
     ? `${file.path} has each ranking as far as it counts, and no invalid ballots.`
     : `${file.path} has the rankings or grades of ${count(decided.ballots.length, 'ballot')}.`
 }
 
-async function saveBudget(
-  file: ResultFile,
-  figures: ElectionFigures,
-  decision: DecidedElection,
-): Promise<string> {
-  const budgets = decision.questions.map((decided) => (isBudget(decided) ? decided : undefined))
+async function saveBudget(file: ResultFile, figures: ElectionFigures): Promise<string> {
+  const budgets = decide(figures).questions.map((decided) => (isBudget(decided) ? decided : undefined))
   const decided = chooseQuestion(budgets, file, 'a budget')
   requireComplete(decided, file)
   await writeNewFile(file.path, formatBudgetFile(decided, figures), 0o644)

@@ -64,7 +64,7 @@ import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { briefTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
-import { compact } from '../../base/lists.ts'
+import { compact, joinLines } from '../../base/lists.ts'
 import { resultFields, verdictLines } from '../../base/terminal/result-text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { namesOf } from '../../network/party-names.ts'
@@ -90,12 +90,11 @@ function describeTurnout(record: ElectionRecord, decision: DecidedElection, word
   const sum = voters.sum + sealed
 
   const ways = paper > offRoll ? `: ${paper - offRoll} on paper, and ${electronic} electronically` : ''
-  const further = offRoll > 0n ? [ENGLISH_VERDICTS.verdict.offRoll({ voters: String(offRoll) })] : []
-  return [
+  return compact([
     `${sum - offRoll} of ${eligible} voters voted${ways}.`,
-    ...further,
+    offRoll > 0n && ENGLISH_VERDICTS.verdict.offRoll({ voters: String(offRoll) }),
     ballotsText(record, wording),
-  ].join(' ')
+  ]).join(' ')
 }
 
 /** Says how many electronic ballots were cast, and why some of them do not count. */
@@ -161,9 +160,12 @@ export function electionJson(
     custody: custodyOf(read, genesis),
     registrars: registrars(registrarsOf(record)),
     registrarThreshold: draft.registrarThreshold,
-    rolls: record.rolls.map(({ hash, chunks, received, signers }) => {
-      return { hash: toHex(hash), chunks, received, signers: registrars(signers) }
-    }),
+    rolls: record.rolls.map(({ hash, chunks, received, signers }) => ({
+      hash: toHex(hash),
+      chunks,
+      received,
+      signers: registrars(signers),
+    })),
     paper: paperView(record, genesis, time),
     ...(roll && {
       roll: {
@@ -245,7 +247,7 @@ export function electionText(
     roleText(read, i),
     partText(read, i),
   ])
-  const questions = questionsText(draft.uuid, decision)
+
   const people = table([['trustee', 'role', 'what it has published'], ...trustees])
   const known = rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]))
 
@@ -283,13 +285,11 @@ export function electionText(
     )
   }
 
-  const plans = [
-    ...(changed.length > 0 ? ['', ...changed] : []),
-    ...provisionsPreview(record, machineTimeZone()),
-  ]
-  return [
+  return joinLines(
     pairs(known),
-    ...plans,
+    changed.length > 0 && '',
+    ...changed,
+    ...provisionsPreview(record, machineTimeZone()),
     ...before,
     '',
     indent(people),
@@ -297,8 +297,8 @@ export function electionText(
     ...dangers,
     ...facts,
     '',
-    questions,
-  ].join('\n')
+    questionsText(draft.uuid, decision),
+  )
 }
 
 function phaseText(record: ElectionRecord): string {
@@ -340,10 +340,11 @@ function describePendingRolls({ rolls }: ElectionRecord): string {
 
 /** Says why an election has no result, and what can be done about it. */
 export function whyNoResult(read: CertifiedElection): string {
-  const { draft, reason, course = {} } = read.record
-  const cancelled = cancellationOf(read.record)
+  const { record } = read
+  const { draft, reason, course = {} } = record
+  const cancelled = cancellationOf(record)
   const copy = course.successor === undefined ? '' : ` (its corrected copy is ${course.successor})`
-  const ended = isCancelledAfterCount(read.record)
+  const ended = isCancelledAfterCount(record)
     ? 'was counted, but its result is voided'
     : 'was cancelled and is not counted'
   const when = course.awaitsOpening ? 'by hand' : `on ${localTime(draft.opensAt)}`
@@ -353,9 +354,9 @@ export function whyNoResult(read: CertifiedElection): string {
   const reasons: Readonly<Record<ElectionStatus, string>> = {
     draft: opening,
     frozen: opening,
-    open: `is open until ${localTime(closingOf(read.record))}; there is no result before then`,
+    open: `is open until ${localTime(closingOf(record))}; there is no result before then`,
     'on-hold': `is closed, but its count is on hold until ${localTime(course.heldUntil ?? 0)}`,
-    closed: `is closed. ${waitText(read.record)}`,
+    closed: `is closed. ${waitText(record)}`,
     sorting:
       waiting !== undefined
         ? `is closed and ${waiting}`
@@ -367,7 +368,7 @@ export function whyNoResult(read: CertifiedElection): string {
     tallied: 'has no result',
     declared: 'has no result',
   }
-  return `election ${draft.uuid} ${reasons[statusOf(read.record)]}`
+  return `election ${draft.uuid} ${reasons[statusOf(record)]}`
 }
 
 /** Says why the count of a closed election waits, until when, and how registrars can end the wait. */

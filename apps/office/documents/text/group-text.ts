@@ -36,6 +36,7 @@ import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { clockTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { count, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
+import { compact } from '../../base/lists.ts'
 import { resultFields, resultText } from '../../base/terminal/result-text.ts'
 import { requireAddable } from '../../network/queries/other-questions.ts'
 import { descriptionMessages } from '../../network/queries/polls.ts'
@@ -72,13 +73,13 @@ export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPe
   })
   const waiting = poll.members.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)
-    const awaited = text === undefined || statusOf(read.record) === 'cancelled' ? [] : [text]
-    return [...awaited, ...requestsText(read, genesis), ...changedLines(read.record, read.time)].map(
+    const awaited = statusOf(read.record) !== 'cancelled' && text
+    return compact([awaited, ...requestsText(read, genesis), ...changedLines(read.record, read.time)]).map(
       (line) => `${oneLine(name)}: ${line}`,
     )
   })
 
-  return [
+  return compact([
     pairs([
       ['poll', poll.id],
       ['name', poll.name],
@@ -87,11 +88,11 @@ export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPe
     ]),
     table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
     ...descriptionWarnings(poll),
-    ...(waiting.length > 0 ? [waiting.join('\n')] : []),
-    ...(provisions.size > 0 ? [[...provisions].join('\n').trim()] : []),
-    ...(poll.otherQuestions ? [] : [questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first)))]),
-    pollCustody(poll, genesis).join('\n'),
-  ].join('\n\n')
+    waiting.length > 0 && waiting.join('\n'),
+    provisions.size > 0 && [...provisions].join('\n').trim(),
+    !poll.otherQuestions && questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first))),
+    byElectorate(poll, (read) => custodyText(custodyOf(read, genesis))).join('\n'),
+  ]).join('\n\n')
 }
 
 /** Lists the ballot papers of a series, or the roster and motions of a meeting. */
@@ -122,18 +123,13 @@ function standingLines(read: ElectionWithCeremony): readonly string[] {
   const voters = eligibleOf(record)?.voters
   const turnout =
     voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
-  const waiting = statusOf(record) === 'decrypting' ? waitingText(read) : undefined
-  return [
-    `${uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
-    ...(statusOf(record) !== 'cancelled' ? [`${statusText(record)}; ${turnout}`] : []),
-    ...(waiting === undefined ? [] : [waiting]),
-    ...courseLines(record, ENGLISH_CHANGES),
-  ]
-}
 
-/** Says who can decrypt a poll's ballots. */
-function pollCustody(poll: ElectionGroup, genesis: CertifiedGenesis): readonly string[] {
-  return byElectorate(poll, (read) => custodyText(custodyOf(read, genesis)))
+  return compact([
+    `${uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
+    statusOf(record) !== 'cancelled' && `${statusText(record)}; ${turnout}`,
+    statusOf(record) === 'decrypting' && waitingText(read),
+    ...courseLines(record, ENGLISH_CHANGES),
+  ])
 }
 
 /** Returns each line once. A line that applies to only some electorates begins with their names. */
@@ -194,7 +190,7 @@ export function pollResultJson(poll: GroupResult): object {
     ...sumJson(poll),
     electorates: poll.members.map(({ name, read: { record }, result, paper }) => {
       const { draft, phase, ballots, voted } = record
-      const counted = { ...resultJson(result, paper), ...resultFields(decide(recordFigures(record))) }
+
       return {
         name,
         election: draft.uuid,
@@ -203,7 +199,8 @@ export function pollResultJson(poll: GroupResult): object {
         ...courseFields(record),
         ballots,
         voted,
-        ...counted,
+        ...resultJson(result, paper),
+        ...resultFields(decide(recordFigures(record))),
       }
     }),
   }

@@ -59,9 +59,9 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
     ...changedFields(record),
     ...outageFields(record),
     acts: acts.map(({ phrase: _, ...act }) => ({ ...act, time: times.get(act.height) })),
-    blocks: blocks.map(({ blockId, signers, head, ...block }) => ({
-      height: block.height,
-      time: isoTime(block.time),
+    blocks: blocks.map(({ height, time, blockId, signers, head }) => ({
+      height,
+      time: isoTime(time),
       id: blockId,
       signers,
       header: toBase64(head.header),
@@ -87,9 +87,8 @@ export function recordsText(
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, clockTime(block.time)]))
   const lines = condenseActs(acts).flatMap((act) => {
-    const { transaction } = act
     const line = `${times.get(act.height) ?? ''}  ${blockText(act)}  ${actText(act)}`
-    return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
+    return [line, act.transaction && `${' '.repeat(21)}transaction ${act.transaction}`]
   })
   const paper = record.paper && paperText(record, wording, time)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
@@ -112,7 +111,7 @@ export function recordsText(
     '',
     'Keys that signed these transactions:',
     '',
-    pairs([...people].map(([key, name]) => [key, name])),
+    pairs([...people]),
     '',
     `Blocks with these acts. A quorum of the validators that "${network}" had then certified each block, and this command verified their signatures:`,
     '',

@@ -44,9 +44,24 @@ export function lineHtml(line: string): Layout1Html {
 }
 
 export function linesHtml(lines: readonly string[]): Layout1Html {
-  return html`${lines.map((line) => html`<p>${lineHtml(line)}</p>`)}`
+  return html`${lines.map(lineHtml).map(paragraph)}`
 }
 
 export function listed(names: readonly string[]): Layout1Html {
   return html`${names.map((name, i) => html`${i > 0 ? ', ' : ''}${userText(name)}`)}`
+}
+
+export function paragraph(content: Part): Layout1Html {
+  return html`<p>${content}</p>`
+}
+
+/** Draws a term with its value, for a `<dl>`. */
+export function termHtml(term: Part, value: Part): Layout1Html {
+  return html`<div><dt>${term}</dt><dd>${value}</dd></div>`
+}
+
+/** Draws the head of a table of figures. */
+export function figuresHead(first: string, headings: readonly Part[]): Layout1Html {
+  const cells = headings.map((heading) => html`<th scope="col" class="number">${heading}</th>`)
+  return html`<thead><tr><th scope="col">${first}</th>${cells}</tr></thead>`
 }

@@ -15,7 +15,7 @@ import {
 } from '../../../../../client/index.ts'
 import { answerNames } from '../../../../../client/rules/index.ts'
 import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/index.ts'
-import { toBase64, toHex } from '../../../../../core/base/index.ts'
+import { sumOf, toBase64, toHex } from '../../../../../core/base/index.ts'
 import { sha256 } from '../../../../../core/crypto/index.ts'
 import {
   closingOf,
@@ -34,7 +34,17 @@ import {
 import { drawQuestion, finalityLines, questionSentences, turnoutLines } from './decision.ts'
 import type { Layout1Language } from './format.ts'
 import { hasLanguage, type Layout1Locale, layoutLocale } from './locale.ts'
-import { html, isolated, type Layout1Html, lineHtml, linesHtml, listed, userText } from './markup.ts'
+import {
+  html,
+  isolated,
+  type Layout1Html,
+  lineHtml,
+  linesHtml,
+  listed,
+  paragraph,
+  termHtml,
+  userText,
+} from './markup.ts'
 import { STYLE } from './style.ts'
 
 export const LAYOUT_1: DeclarationLayout = {
@@ -118,7 +128,7 @@ export function sheetHtml(
   const turnout = turnoutLines(decision, locale).filter((line) => !said.has(line))
 
   return html`<article>
-<header><p class="kind">${t.kind}</p>${above.map((name) => html`<p>${userText(name)}</p>`)}
+<header><p class="kind">${t.kind}</p>${above.map(userText).map(paragraph)}
 <h1>${userText(result.name)}</h1>${trust.genesis.practice && html`<p><strong>${t.practice}</strong></p>`}
 <p>${lineHtml(t.placeAndTime(period))}</p></header>
 ${questions.map(({ section }) => section)}
@@ -160,15 +170,13 @@ function sumsHtml(
   { reconciliation: t, format }: Layout1Locale,
 ): Layout1Html {
   const sum = (key: keyof typeof t.rows | 'cutOffStrikes'): number | undefined =>
-    figures.some((part) => part[key] !== undefined)
-      ? figures.reduce((total, part) => total + (part[key] ?? 0), 0)
-      : undefined
+    figures.some((part) => part[key] !== undefined) ? sumOf(figures, (part) => part[key] ?? 0) : undefined
   const row = (
     name: keyof typeof t.rows,
     value: number | string | undefined = sum(name),
   ): Layout1Html | undefined => {
     const text = typeof value === 'number' ? format.number(value) : value
-    return text === undefined ? undefined : html`<div><dt>${t.rows[name]}</dt><dd>${text}</dd></div>`
+    return text === undefined ? undefined : termHtml(t.rows[name], text)
   }
 
   const { lacksPaperTotals, waitingTickets } = figures[0]!

@@ -7,7 +7,6 @@ import {
   type QuestionAnswers,
 } from '../../../../../client/rules/index.ts'
 import {
-  type BasePart,
   type ContestRule,
   type ElectionRules,
   type ListsRule,
@@ -25,7 +24,6 @@ export function ruleLines(
   locale: Layout1Locale,
 ): readonly string[] {
   const { rules: t } = locale
-  const names = answerNames(question).map(locale.name)
   const portion = (majority: Majority): string => majorityText(majority, rule.kind, locale)
 
   switch (rule.kind) {
@@ -42,7 +40,7 @@ export function ruleLines(
         t.mostVotes,
         ...(rule.majority === undefined ? [] : [t.winnerNeeds({ portion: portion(rule.majority) })]),
         ...meaningLines(question, rule, locale),
-        tieLine(rule, names, locale),
+        tieLine(question, rule, locale),
       ]
     case 'lists':
       return listLines(question, rule, locale)
@@ -54,7 +52,7 @@ export function ruleLines(
           ? []
           : [t.minimumVotes({ votes: weightText(rule.minimumVotes, locale) })]),
         ...meaningLines(question, rule, locale),
-        tieLine(rule, names, locale),
+        tieLine(question, rule, locale),
       ]
     case 'ranked':
       return [t.mistakes[rule.mistakes]]
@@ -87,19 +85,19 @@ function listLines(question: QuestionAnswers, rule: ListsRule, locale: Layout1Lo
       t.listNeeds({ portion: majorityText(majority, rule.kind, locale) }),
     ),
     ...meaningLines(question, rule, locale),
-    tieLine(rule, answerNames(question).map(locale.name), locale),
+    tieLine(question, rule, locale),
     ...(hasCandidates ? [t.candidates[candidates], t.unfilled[unfilled]] : []),
   ]
 }
 
 function tieLine(
+  question: QuestionAnswers,
   { tieOrder, cannotWin = [] }: ContestRule,
-  names: readonly string[],
-  { rules: t, format }: Layout1Locale,
+  { rules: t, name, format }: Layout1Locale,
 ): string {
   if (tieOrder === undefined) return t.tiesOpen
   const order = tieOrder.filter((answer) => !cannotWin.includes(answer))
-  return t.tieOrder({ order: format.all(order.map((answer) => names[answer]!)) })
+  return t.tieOrder({ order: format.all(order.map((answer) => name(answerNames(question)[answer]!))) })
 }
 
 /** A count for which each language takes its plural of decimal numbers. */
@@ -149,9 +147,7 @@ function portionText(share: RequiredShare, of: string, { rules: t, format }: Lay
 /** Writes a base, such as `of the valid ballots, also counting blank ballots`. */
 export function baseText({ name, plus }: NamedBase, locale: Layout1Locale): string {
   const of = locale.rules.of[name]
-  return plus === undefined ? of : locale.rules.plus({ of, parts: partsText(plus, locale) })
-}
-
-function partsText(parts: readonly BasePart[], { rules: t, format }: Layout1Locale): string {
-  return format.all(parts.map((part) => t.parts[part]))
+  return plus === undefined
+    ? of
+    : locale.rules.plus({ of, parts: locale.format.all(plus.map((part) => locale.rules.parts[part])) })
 }

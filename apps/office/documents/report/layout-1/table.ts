@@ -13,12 +13,12 @@ import { abstentionsOf } from '../../../../../core/election/rules/index.ts'
 import { compareVotes } from '../../../../../core/election/verdict/index.ts'
 import { sideOf } from './format.ts'
 import { amountText, type Layout1Locale, weightText } from './locale.ts'
-import { html, type Layout1Html, userText } from './markup.ts'
+import { figuresHead, html, type Layout1Html, userText } from './markup.ts'
 import { baseText } from './rules.ts'
 
 interface Mark {
   readonly mark?: string
-  readonly isWinner: boolean
+  readonly isWinner?: boolean
 }
 
 interface Row extends Mark {
@@ -36,7 +36,7 @@ interface Column {
   readonly cell: (entry: Row) => string
 }
 
-const UNMARKED: Mark = { isWinner: false }
+const UNMARKED: Mark = {}
 
 export function tableHtml(
   question: DecidedVotes,
@@ -44,8 +44,10 @@ export function tableHtml(
   locale: Layout1Locale,
 ): Layout1Html {
   const columns = listColumns(question, decision, locale)
-  const headings = columns.map(({ heading }) => html`<th scope="col" class="number">${heading}</th>`)
-  const head = html`<thead><tr><th scope="col">${locale.verdict.columns.answer}</th>${headings}</tr></thead>`
+  const head = figuresHead(
+    locale.verdict.columns.answer,
+    columns.map(({ heading }) => heading),
+  )
   const caption = html`<caption>${userText(question.question.question)}</caption>`
   const rows = listRows(question, locale).map((row) => rowHtml(row, columns))
   return html`<table class="votes">${caption}${head}<tbody>${rows}</tbody></table>`
@@ -88,7 +90,7 @@ function listRows(question: DecidedVotes, locale: Layout1Locale): readonly Row[]
     entries.push({
       kind: 'invalid',
       name: t.invalid,
-      ...UNMARKED,
+
       votes: amountsOf(0, invalid),
       isInBase: shown.parts.includes('invalid'),
     })
@@ -106,12 +108,9 @@ function answerMark(
   votes: bigint,
   { verdict: { marks } }: Layout1Locale,
 ): Mark {
-  if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
-  if ('cannotWin' in rule && rule.cannotWin.includes(answer))
-    return { mark: marks.cannotWin, isWinner: false }
-  const others = openTieOf(verdict)?.answers.includes(answer)
-    ? { mark: marks.tied, isWinner: false }
-    : UNMARKED
+  if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn }
+  if ('cannotWin' in rule && rule.cannotWin.includes(answer)) return { mark: marks.cannotWin }
+  const others = openTieOf(verdict)?.answers.includes(answer) ? { mark: marks.tied } : UNMARKED
 
   switch (verdict.kind) {
     case 'motion':
@@ -122,7 +121,7 @@ function answerMark(
       return { ...others, isWinner: verdict.lists[answer]!.seats > 0 }
     case 'budget': {
       if (verdict.funded.includes(answer)) return { mark: marks.funded, isWinner: true }
-      if (verdict.undecided.includes(answer)) return { mark: marks.undecided, isWinner: false }
+      if (verdict.undecided.includes(answer)) return { mark: marks.undecided }
       const isTooCostly =
         rule.kind === 'budget' && votes >= (rule.minimumVotes ?? 1) && rule.costs[answer]! > verdict.left
       return isTooCostly ? { mark: marks.tooCostly, ...others } : others
@@ -138,15 +137,12 @@ function candidateMark(
   candidate: number,
   { verdict: { marks }, format }: Layout1Locale,
 ): Mark {
-  if (withdrawnCandidates(withdrawn, list).includes(candidate))
-    return { mark: marks.withdrawn, isWinner: false }
+  if (withdrawnCandidates(withdrawn, list).includes(candidate)) return { mark: marks.withdrawn }
   if (verdict.kind !== 'lists') return UNMARKED
   const { elected, substitutes } = verdict.lists[list]!
   if (elected.includes(candidate)) return { mark: marks.elected, isWinner: true }
   const place = substitutes.indexOf(candidate)
-  return place < 0
-    ? UNMARKED
-    : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
+  return place < 0 ? UNMARKED : { mark: marks.substitute({ number: format.number(place + 1) }) }
 }
 
 function listColumns(

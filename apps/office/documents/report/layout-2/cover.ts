@@ -8,7 +8,15 @@ import { companionOf } from '../../../../../core/ledger/index.ts'
 import type { DeclaredResult, DeclaringNetwork } from '../declaration-layout.ts'
 import { turnoutLines } from '../layout-1/decision.ts'
 import { type Layout1Locale, weightText } from '../layout-1/locale.ts'
-import { html, type Layout1Html, lineHtml, linesHtml, userText } from '../layout-1/markup.ts'
+import {
+  html,
+  type Layout1Html,
+  lineHtml,
+  linesHtml,
+  paragraph,
+  termHtml,
+  userText,
+} from '../layout-1/markup.ts'
 import { countTable } from './figures.ts'
 import { LABELS } from './labels.ts'
 import { sentencesOf } from './sentences.ts'
@@ -36,7 +44,7 @@ export function coverHtml(
   const practice = trust.genesis.practice && html`<p><strong>${locale.page.practice}</strong></p>`
 
   return html`<section class="cover">
-<p class="kind">${locale.page.kind}</p>${organiser && html`<p>${userText(organiser.name)}</p>`}
+<p class="kind">${locale.page.kind}</p>${organiser && paragraph(userText(organiser.name))}
 <h1>${userText(series)}</h1>${practice}
 <table><caption>${t.title}</caption><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>
 ${signatures}</section>
@@ -57,8 +65,7 @@ function rowsHtml({ name, decision }: Decided, locale: Layout1Locale): readonly 
 
 /** Lists each answer's votes, points or middle grade. Of a count in rounds, it has the first and the last. */
 function votesHtml(decided: DecidedQuestion, locale: Layout1Locale): Layout1Html | undefined {
-  const item = (name: string, value: string): Layout1Html =>
-    html`<div><dt>${lineHtml(name)}</dt><dd>${lineHtml(value)}</dd></div>`
+  const item = (name: string, value: string): Layout1Html => termHtml(lineHtml(name), lineHtml(value))
   if (decided.kind === 'votes') {
     const items = [...answerRows(decided).entries()]
       .sort(([, row], [, other]) => Number(other.sum - row.sum))
@@ -71,8 +78,9 @@ function votesHtml(decided: DecidedQuestion, locale: Layout1Locale): Layout1Html
   }
 
   if (decided.verdict.kind !== 'count' || decided.verdict.counted.outcome.kind === 'pairs') return undefined
-  const { columns, rows } = countTable(decided.verdict.counted, locale)
-  const hasRounds = decided.verdict.counted.outcome.kind === 'rounds'
+  const { counted } = decided.verdict
+  const { columns, rows } = countTable(counted, locale)
+  const hasRounds = counted.outcome.kind === 'rounds'
   const ends = (cells: readonly string[]): string =>
     cells.filter((_, i) => i === cells.length - 1 || (hasRounds && i === 0)).join(' / ')
   return html`<dl>${rows.map(({ name, cells }) => item(name, ends(cells)))}</dl><p class="note">${ends(columns)}</p>`

@@ -3,7 +3,7 @@ import type { CountedNumbers } from '../../../../../client/counting/index.ts'
 import type { DecidedQuestion } from '../../../../../client/verdict/index.ts'
 import { addFractions, type Fraction, remainingAnswers } from '../../../../../core/election/counting/index.ts'
 import type { Layout1Locale } from '../layout-1/locale.ts'
-import { html, type Layout1Html, lineHtml } from '../layout-1/markup.ts'
+import { figuresHead, html, type Layout1Html, lineHtml } from '../layout-1/markup.ts'
 import { LABELS } from './labels.ts'
 
 /** Maximum number of columns of figures on a sheet. A wider table is divided. */
@@ -100,13 +100,13 @@ function tablesHtml(
   return Array.from({ length: Math.ceil(columns.length / MAX_COLUMNS) }, (_, i) => {
     const part = (items: readonly string[]): readonly Layout1Html[] =>
       items.slice(i * MAX_COLUMNS, (i + 1) * MAX_COLUMNS).map(lineHtml)
-    const heads = part(columns).map((head) => html`<th scope="col" class="number">${head}</th>`)
+
     const body = rows.map(({ name, cells, isWinner }) => {
       const figures = part(cells).map((cell) => html`<td class="number">${cell}</td>`)
       const kind = isWinner ? 'is-winner' : 'is-answer'
       return html`<tr class="${kind}"><th scope="row">${lineHtml(name)}</th>${figures}</tr>`
     })
     return html`<table class="votes count"><caption>${caption}</caption>
-<thead><tr><th scope="col">${t.columns.answer}</th>${heads}</tr></thead><tbody>${body}</tbody></table>`
+${figuresHead(t.columns.answer, part(columns))}<tbody>${body}</tbody></table>`
   })
 }

@@ -1,5 +1,5 @@
 /** Defines `PsephosError`, the client's only error class, and its error codes. */
-import { type CodedError, ok, type Result, refuse } from '../core/base/index.ts'
+import { type CodedError, hasErrorCode, ok, type Result, refuse } from '../core/base/index.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */
 export type PsephosErrorCode =
@@ -142,6 +142,15 @@ export function errorOf({ code, detail }: ClientError): PsephosError {
   return new PsephosError(code as PsephosErrorCode, detail)
 }
 
+/** Refuses a whole because one of its parts is refused. The detail is `${part}: ` and that of the cause. */
+export function refusePart<Code extends string>(
+  code: Code,
+  part: string,
+  cause: { readonly error: { readonly detail: string } },
+): ReturnType<typeof refuse<Code>> {
+  return refuse(code, `${part}: ${cause.error.detail}`)
+}
+
 /** Returns the value of a result, or throws its refusal as a {@link PsephosError}. */
 export function orThrow<T>(result: Result<T, ClientError>): T {
   if (!result.ok) throw errorOf(result.error)
@@ -160,6 +169,11 @@ export async function asResult<T>(response: Promise<T>): Promise<Result<T, Clien
 
 /** Awaits `response`. Returns undefined if the network certifies that it has no such election. */
 export async function unlessUnknown<T>(response: Promise<T>): Promise<T | undefined> {
-  const read = await asResult(response)
-  return !read.ok && read.error.code === 'unknown-election' ? undefined : orThrow(read)
+  try {
+    return await response
+  } catch (error) {
+    if (hasErrorCode(error, 'unknown-election')) return undefined
+    // Keep the error itself, because `retryWhileBusy` and its kin recognise it.
+    throw error
+  }
 }

@@ -1,7 +1,7 @@
 /** Implements `psephos/client` for all platforms. The entry points are `programs.ts` and `browsers.ts`. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { equalBytes, fromHex, toHex } from '../core/base/index.ts'
+import { equalBytes, fromHex, present, toHex } from '../core/base/index.ts'
 import {
   createCredential,
   createEnrolment,
@@ -136,6 +136,7 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
 /** Returns the voter's client of a session. */
 export function voterOf(session: Session): Voter {
   const { network, trust, reader, close, last, loadSecrets } = session
+  const withSecrets = async <T>(part: Promise<T>): Promise<T> => (await Promise.all([part, loadSecrets()]))[0]
   const loadKernels = (): Promise<unknown> => {
     const { known, papers } = last
     const records = known === undefined ? papers : [known.record, ...papers]
@@ -155,7 +156,7 @@ export function voterOf(session: Session): Voter {
   }
 
   const ballotOf: Voter['ballotOf'] = async ({ election, credential }) => {
-    const [{ readStatus, credentialOf }] = await Promise.all([loadVoting(), loadSecrets()])
+    const { readStatus, credentialOf } = await withSecrets(loadVoting())
     return readStatus(reader(), election, credentialOf(election, credential).credential, last.known)
   }
 
@@ -191,14 +192,14 @@ export function voterOf(session: Session): Voter {
     document: async (election, question) =>
       (await loadFiles()).fetchDocument(reader(), await recordOf(election), question),
     papers: async (letter) => {
-      const [{ findPapers }] = await Promise.all([awaitModule(import('./voting/papers.ts')), loadSecrets()])
+      const { findPapers } = await withSecrets(awaitModule(import('./voting/papers.ts')))
       const found = await findPapers(reader(), letter)
       last.papers = found.papers.flatMap(({ election }) => recordBehind(election) ?? [])
       void loadKernels()
       return found
     },
     followMeeting: async (following) => {
-      const [part] = await Promise.all([awaitModule(import('./voting/meeting.ts')), loadSecrets()])
+      const part = await withSecrets(awaitModule(import('./voting/meeting.ts')))
       // `reader()` throws after `close`, which ends the following.
       const sleep = (ms: number): Promise<void> => reader().sleep(ms)
       return part.followMeeting({ ...reader(), sleep }, following)
@@ -218,7 +219,7 @@ export function voterOf(session: Session): Voter {
       return { credential, entry: JSON.stringify(enrolmentTexts(enrolment)) }
     },
     lookUp: async ({ election, credential }) => {
-      const [{ lookUpPaper, credentialOf }] = await Promise.all([loadVoting(), loadSecrets()])
+      const { lookUpPaper, credentialOf } = await withSecrets(loadVoting())
       return lookUpPaper(reader(), election, credentialOf(election, credential).credential)
     },
     isOnRoll: async (voter) => (await ballotOf(voter)).isOnRoll,
@@ -254,26 +255,22 @@ export function voterOf(session: Session): Voter {
       const { sum, paper, members, kind, missing, selected, ...poll } = await (
         await loadResults()
       ).readPollResult(reader(), id)
-      return {
+      return present({
         ...poll,
         electorates: members.map(({ name, read }) => ({ name, election: toApiElection(read) })),
-        ...(sum && { result: votesOf(sum) }),
-        ...(paper && { paper: paperOf(paper) }),
-      }
+        result: sum && votesOf(sum),
+        paper: paper && paperOf(paper),
+      })
     },
-    prepareLogIn: async ({ election, earlierEntry }) => {
-      const [{ prepareLogIn }] = await Promise.all([loadLogIns(), loadSecrets()])
-      return prepareLogIn(reader(), election, earlierEntry)
-    },
+    prepareLogIn: async ({ election, earlierEntry }) =>
+      (await withSecrets(loadLogIns())).prepareLogIn(reader(), election, earlierEntry),
     readDesk: async (address) => (await loadLogIns()).readDesk(address, network),
     logInAddress,
     takeToken: async (logIn) => (await loadLogIns()).fetchToken(logIn),
     handIn: async (entry) => (await loadLogIns()).handIn(reader(), entry),
     askStanding: async (entry) => (await loadLogIns()).fetchEnrolmentStatus(entry),
-    prepareExchange: async ({ election, credential }) => {
-      const [{ prepareExchange }] = await Promise.all([loadLogIns(), loadSecrets()])
-      return prepareExchange(reader(), election, credential)
-    },
+    prepareExchange: async ({ election, credential }) =>
+      (await withSecrets(loadLogIns())).prepareExchange(reader(), election, credential),
     verify: (receipt) => {
       const { credential, weight, ...content } = orThrow(verifyReceipt(receipt, trust))
       return content

@@ -2,6 +2,7 @@
  * Makes an archive's figures, with all that they may lack. An archive has only the electronic ballots of one
  * electorate, and the roll as it was signed. The companion says what else the draft allows.
  */
+import { present } from '../../core/base/index.ts'
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { type Companion, MAX_SPARES } from '../../core/election/rules/index.ts'
@@ -39,17 +40,17 @@ export function missingVotes(election: Named, companion?: Companion): readonly M
 export function auditFigures(report: AuditReport, companion: Companion | undefined): ElectionFigures {
   const { election: uuid, name, description = '', roll, ballots, countedWeight } = report
   const questions = report.outcomes.map(({ question }) => question)
-  const counted: ElectionFigures = {
+  const counted: ElectionFigures = present({
     uuid,
     name,
     description: readDescription(description).text,
     questions,
     ...splitVotes(questions, claimedResult(report)),
-    ...(roll && { roll }),
+    roll,
     ballots,
     voted: report.counted,
-    ...(countedWeight !== undefined && { votedWeight: countedWeight }),
-  }
+    votedWeight: countedWeight,
+  })
 
   const figures = markArchived(counted, description, companion)
   return report.ok ? figures : { ...figures, gap: 'unverified' }

@@ -4,6 +4,7 @@
  * declaration. The draft allows them, and the number of eligible voters follows from them. Only the times,
  * the order of ballots and changes, and the holders of offices rest on the validators' word.
  */
+
 import { fromHex, sumBigInts, toHex } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
 import {
@@ -28,6 +29,7 @@ import {
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
+import { itemsAt } from '../lists.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { readGovernance } from '../queries/offices.ts'
 import { readTransaction } from '../queries/transactions.ts'
@@ -101,12 +103,7 @@ export async function verifyChanges(
     const unusedIndexes = agreement.places.filter((index) => !used.has(index))
     for (const index of unusedIndexes) used.add(index)
     const then = withSuccessions(record, agreement.act.kind === 'succeed' ? successions++ : 0)
-    await verifyAgreement(
-      reader,
-      { record, then },
-      { ...agreement, name },
-      unusedIndexes.map((index) => acts[index]!),
-    )
+    await verifyAgreement(reader, { record, then }, { ...agreement, name }, itemsAt(acts, unusedIndexes))
   }
 
   if (closingOf(record) !== madeChanges(record).reduce(closingAfter, record.draft.closesAt))
@@ -144,16 +141,18 @@ async function verifyAgreement(
     const transaction = (await fetchSignedAct(reader, record, signingAct)) as SignatureTransaction
     const signature = signatureIn(transaction, record.draft.uuid)
     const isAlike = act.kind === 'release' || isSameRegistrarAct(act, signature.act)
-    if (signature.isRetraction) supporters.delete(seatOfAuthor(record, signingAct))
-    else if (isAlike) supporters.set(seatOfAuthor(record, signingAct), signature)
+    const seat = seatOfAuthor(record, signingAct)
+    if (signature.isRetraction) supporters.delete(seat)
+    else if (isAlike) supporters.set(seat, signature)
   }
 
   const signed = [...supporters.values()][0]?.act
-  const signatures = { signers: [...supporters.keys()], retracted: [] }
+
   const areEnough = (vacant: readonly number[]): boolean =>
     signed !== undefined &&
     isActAgreedAsWhole(signed) &&
-    countMissingSignatures(then, { act: signed, ...signatures }, vacant) === 0
+    countMissingSignatures(then, { act: signed, signers: [...supporters.keys()], retracted: [] }, vacant) ===
+      0
   if (areEnough([])) return
 
   const last = acts.at(-1)

@@ -14,6 +14,7 @@
  * - The board ends with the certified event, but holds an invalid ballot or shuffle. A quorum must have
  *   finalised that ballot or shuffle, and `fault` reports it.
  */
+
 import {
   assert,
   type CodedError,
@@ -22,6 +23,7 @@ import {
   fromHex,
   fromUtf8,
   type Result,
+  sumBigInts,
   toHex,
 } from '../../core/base/index.ts'
 import {
@@ -54,6 +56,7 @@ import {
   rowsAfter,
 } from '../../core/ledger/index.ts'
 import { RECOUNT_BATCH } from '../limits.ts'
+import { distinct } from '../lists.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 
 /**
@@ -213,8 +216,7 @@ export class BoardCounter {
     if (this.#counting.size !== voted)
       return `the board has ballots of ${this.#counting.size} voters, and ${voted} are certified`
 
-    let weight = 0n
-    for (const credential of this.#counting.keys()) weight += this.#roll.get(credential) ?? 0n
+    const weight = sumBigInts(this.#counting.keys(), (credential) => this.#roll.get(credential) ?? 0n)
     if (weight !== votedWeight) return `the ballots weigh ${weight}, and ${votedWeight} are certified`
 
     return tally !== undefined && equalBytes(encodeTally(this.#tally), tally)
@@ -349,7 +351,7 @@ export function findShufflerShortage(
   { record: { draft, mixing }, ceremony }: ElectionWithCeremony,
   owners: readonly number[],
 ): string | undefined {
-  const decryptions = [...new Set(owners)].map((owner) => ({ owner }))
+  const decryptions = distinct(owners).map((owner) => ({ owner }))
   return mixing?.turn === 0 && neededOwners({ draft, decryptions }, ceremony).length > 0
     ? 'too few trustees have shuffled the ballots'
     : undefined

@@ -23,7 +23,7 @@ import {
   verifyRecord,
 } from '../../core/ledger/index.ts'
 import { encodeUuid, MAX_PROOF_BYTES } from '../../network/index.ts'
-import { orThrow, PsephosError } from '../error.ts'
+import { orThrow, PsephosError, refusePart } from '../error.ts'
 import { DECLARATION_PARTS_MAX } from '../limits.ts'
 import {
   type ChainReader,
@@ -117,7 +117,7 @@ export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot
     if (!decoded.ok || decoded.value.record === undefined)
       return refuse('declaration-malformed', 'it has no record of an election')
     const bare = verifyRecord(head.value.header.stateRoot, decoded.value.record)
-    if (!bare.ok) return refuse('bad-proof', `record: ${bare.error.detail}`)
+    if (!bare.ok) return refusePart('bad-proof', 'record', bare)
 
     const record = withVotesFrom(proof.votes, bare.value)
     if (!record.ok) return record
@@ -137,7 +137,7 @@ function verifyOffices(part: CertifiedPart, trust: TrustRoot): Verified<Certifie
   const { header } = head.value
   const decoded = decodeGovernanceProof(part.proof)
   const proved = decoded.ok ? verifyGovernance(header, decoded.value) : decoded
-  if (!proved.ok) return refuse('bad-proof', `offices: ${proved.error.detail}`)
+  if (!proved.ok) return refusePart('bad-proof', 'offices', proved)
   return ok(certifiedGenesis(trust.genesis, { ...header, amendments: proved.value.amendments }))
 }
 

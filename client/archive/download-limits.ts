@@ -2,6 +2,7 @@
  * Limits the size of the archive that one peer may send, and sets a minimum speed. The size limits come from
  * the certified election record, because the archive itself cannot be trusted until all of it has arrived.
  */
+import { sumOf } from '../../core/base/index.ts'
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
 import { countLeftOutBallots, type ElectionRecord } from '../../core/ledger/index.ts'
 import { ARCHIVE_PART_BYTES, RECOUNT_TIMEOUT_MS } from '../limits.ts'
@@ -21,7 +22,7 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
   const voters = roll?.voters ?? 0
   // Allow for two extra choices per question: one for the question's own proofs, and one for the ciphertext
   // of a ranking.
-  const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question) + 2, 0)
+  const choices = sumOf(draft.questions, (question) => choiceCount(question) + 2)
   const mixed = mixing === undefined ? 0 : Math.min(voters, ballots) * draft.questions.length * choice
   const events = (board?.height ?? 0) + 1
   const otherEvents = Math.max(0, events - ballots + countLeftOutBallots(record))

@@ -140,14 +140,15 @@ export async function exportArchiveTo(
     const responses = await reader.peers.query(query, 1)
     stop.signal.throwIfAborted()
 
-    if (responses.answers.length === 0 && slowPeers > 0 && mayRetry) {
+    const hasFailed = responses.answers.length === 0
+    if (hasFailed && slowPeers > 0 && mayRetry) {
       mayRetry = false
       slowPeers = READ_PEERS
       continue
     }
 
-    if (responses.answers.length > 0 || !hasFailedWith(responses, BUSY) || reader.now() > until) {
-      if (responses.answers.length === 0 && hasFailedWith(responses, OLDER))
+    if (!hasFailed || !hasFailedWith(responses, BUSY) || reader.now() > until) {
+      if (hasFailed && hasFailedWith(responses, OLDER))
         throw new PsephosError(
           'untrusted-answer',
           `the board of ${uuid} has ${board.height + 1} events, but the peers send archives with fewer; try again, or name other peers`,

@@ -11,11 +11,17 @@
 
 import { batchesOf, ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
-import type { Transaction } from '../../core/ledger/index.ts'
-import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
+import {
+  decodeTransaction,
+  MAX_TRANSACTION_BYTES,
+  type Transaction,
+  type TransactionOf,
+  transactionId,
+} from '../../core/ledger/index.ts'
 import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
+import { distinct } from '../lists.ts'
 import { fetchResponseChunks } from '../rpc/query.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { BoardCounter, type CountVerifier, type ShuffleVerifier, type TallyCheck } from './count.ts'
@@ -61,10 +67,8 @@ type Recount = (election: ElectionWithCeremony, options: TallyCheckOptions) => P
 export function createRecount(source: RecountSource): Recount {
   const recount = createArchiveRecount(source)
   const piece = async (id: Uint8Array): Promise<Uint8Array> => {
-    for (let tries = 0; tries < PIECE_REQUESTS_MAX; tries++) {
-      const answer = await asResult(source.client.transaction(id))
-      if (answer.ok && answer.value?.kind === 'mixingPiece') return answer.value.content
-    }
+    const found = await fetchTransaction(source.client, id, 'mixingPiece', PIECE_REQUESTS_MAX)
+    if (found !== undefined) return found.content
     throw new Error('no peer shows a piece of a shuffle')
   }
 
@@ -117,7 +121,7 @@ function createArchiveRecount(source: RecountSource): Recount {
       await verifier.stop()
     }
 
-    return refuse('later', `no peer has shown all ballots: ${[...new Set(faults)].join('; ')}`)
+    return refuse('later', `no peer has shown all ballots: ${distinct(faults).join('; ')}`)
   }
 }
 
@@ -128,8 +132,8 @@ async function recountFrom(
   verifier: CountVerifier,
   { signal, onProgress, onFlaw }: TallyCheckOptions & { readonly onFlaw: (flaw: string) => void },
 ): Promise<TallyCheck> {
-  const { transport, clock, networkId, checkShuffle } = source
-  const counter = new BoardCounter(election, { networkId, verifier, checkShuffle, clock, signal, onProgress })
+  const { transport, clock } = source
+  const counter = new BoardCounter(election, { ...source, verifier, signal, onProgress })
   const response = transport.request(peer, 'archive', encodeUuid(election.record.draft.uuid), signal)
   const chunks = response[Symbol.asyncIterator]()
   const pace = { record: election.record, bytesPerMs: RECOUNT_BYTES_PER_MS, now: () => clock.monotonic() }
@@ -151,8 +155,7 @@ async function recountFrom(
   }
 
   if (!isWhole) throw new Error('the archive ends before the certified head of the board')
-  const { replaced } = counter
-  for (const batch of batchesOf(replaced, RECOUNT_BATCH)) {
+  for (const batch of batchesOf(counter.replaced, RECOUNT_BATCH)) {
     const ids = batch.map(({ id }) => id)
     const ballots = await fetchReplaced(source, peer, ids, signal)
     if (ballots === undefined) return refuse('later', 'no peer shows a ballot that its voter has replaced')
@@ -193,22 +196,25 @@ async function fetchReplaced(
 
   const ballots: AnyBallot[] = []
   for (const id of ids) {
-    const ballot = sent.get(toHex(id)) ?? (await fetchBallot(client, id, signal))
+    const ballot =
+      sent.get(toHex(id)) ?? (await fetchTransaction(client, id, 'ballot', REPLACED_TRIES, signal))?.ballot
     if (ballot === undefined) return undefined
     ballots.push(ballot)
   }
   return ballots
 }
 
-async function fetchBallot(
+async function fetchTransaction<Kind extends Transaction['kind']>(
   client: TransactionReader,
   id: Uint8Array,
-  signal: AbortSignal,
-): Promise<AnyBallot | undefined> {
-  for (let tries = 0; tries < REPLACED_TRIES; tries++) {
-    signal.throwIfAborted()
+  kind: Kind,
+  maxTries: number,
+  signal?: AbortSignal,
+): Promise<TransactionOf<Kind> | undefined> {
+  for (let tries = 0; tries < maxTries; tries++) {
+    signal?.throwIfAborted()
     const answer = await asResult(client.transaction(id))
-    if (answer.ok && answer.value?.kind === 'ballot') return answer.value.ballot
+    if (answer.ok && answer.value?.kind === kind) return answer.value as TransactionOf<Kind>
   }
   return undefined
 }

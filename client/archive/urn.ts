@@ -9,7 +9,15 @@
  * - The registrars' signed lists of struck-off voters. The signatures are verified here.
  * - The tickets that trustees have opened. These are verified in `records/opened-tickets.ts`.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  sumBigInts,
+  toHex,
+} from '../../core/base/index.ts'
 import { type ByteSource, ballotId, type RollEntry, sourceOf, tracker } from '../../core/election/index.ts'
 import {
   ballotsRootOf,
@@ -23,7 +31,7 @@ import {
 import { decodeIndexedBallot, encodeLeftOutRequest } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
-import { type ChainReader, credibleResponses, retryWhileLoading } from '../queries/certified-reads.ts'
+import { type ChainReader, queryFirst, retryWhileLoading } from '../queries/certified-reads.ts'
 import { needsUrn } from '../records/compare-audit.ts'
 import { readActs } from '../records/read.ts'
 import { namedByEnough } from '../records/strikes.ts'
@@ -96,9 +104,10 @@ export async function readUrn(
     )
   if (!hasLeftOut) return undefined
 
-  const urn = { ballots: record.ballots, leftOut: leftOut.size - unexplained.length, struck: struck.size }
   return {
-    ...urn,
+    ballots: record.ballots,
+    leftOut: leftOut.size - unexplained.length,
+    struck: struck.size,
     ...(revokedBallots > 0 && { revoked: revokedBallots }),
     ...(undecrypted.size > 0 && { sealed: undecrypted.size, sealedCredentials: [...undecrypted] }),
   }
@@ -134,10 +143,11 @@ function verifyWeights(
 ): void {
   if (reconciliation === undefined) return
 
-  const entries = roll?.isWeighted && struck.size + undecrypted.size > 0 ? requireRoll(archive) : undefined
+  const entries = roll?.isWeighted && struck.size + undecrypted.size > 0 && requireRoll(archive)
   const weightOf = (voters: ReadonlySet<string>): bigint =>
-    entries?.reduce((sum, entry) => (voters.has(toHex(entry.credential)) ? sum + entry.weight : sum), 0n) ??
-    BigInt(voters.size)
+    entries
+      ? sumBigInts(entries, ({ credential, weight }) => (voters.has(toHex(credential)) ? weight : 0n))
+      : BigInt(voters.size)
   if (weightOf(undecrypted) !== (reconciliation.sealed?.weight ?? 0n))
     throw urnError('the sealed ballots have another weight than the record states')
 
@@ -311,9 +321,7 @@ async function readLeftOut(
   }
 
   try {
-    const read = async () =>
-      credibleResponses(reader, await reader.peers.query({ ...pageAt(0), check }, 1))[0]!
-    return await retryWhileLoading(reader, read)
+    return await retryWhileLoading(reader, () => queryFirst(reader, { ...pageAt(0), check }))
   } finally {
     stop.abort()
   }

@@ -3,6 +3,7 @@
  * sentence, so this file reads that sentence back. It matches names against the draft's trustees, because a
  * name can contain the words and separators of a sentence.
  */
+
 import {
   allTrustees,
   type Cause,
@@ -10,6 +11,7 @@ import {
   listCausePlaceholders,
   SENTENCES,
 } from '../../core/ledger/index.ts'
+import { sortBy } from '../lists.ts'
 
 export interface StoredCause {
   /** The record's English sentence; undefined if the election has not ended without a result. */
@@ -30,7 +32,7 @@ export function storedCause({
   if (reason === undefined || ending !== undefined) return { sentence: reason, cause: ending?.cause }
 
   const names = new Set(allTrustees(draft).map(({ name }) => name))
-  const longestFirst = [...names].sort((a, b) => b.length - a.length)
+  const longestFirst = sortBy(names, ({ length }) => -length)
   return {
     sentence: reason,
     cause: parseCauses(reason, `(?:${longestFirst.map(escapePattern).join('|')})`)[0],

@@ -1,4 +1,5 @@
 /** Lists the acts that an election's registrars have made, each with its sentence and its signers. */
+
 import {
   type ElectionRecord,
   type MadeAct,
@@ -7,6 +8,7 @@ import {
   type Succession,
   successionsOf,
 } from '../../core/ledger/index.ts'
+import { compact, itemsAt, sortBy } from '../lists.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { madeText } from './lines.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
@@ -26,7 +28,7 @@ export function signingKeys(record: ElectionRecord, act: MadeAct): readonly Uint
   const successions =
     index < 0 ? allSuccessions.filter(({ time }) => time <= act.time) : allSuccessions.slice(0, index)
   const holders = registrarsOf({ draft, ...(requests && { requests: { ...requests, successions } }) })
-  return act.signers.map((seat) => holders[seat]!)
+  return itemsAt(holders, act.signers)
 }
 
 /** Returns all acts that registrars have made, apart from the roll and the strikes, the oldest first. */
@@ -48,16 +50,17 @@ export function agreedActs(
     const names = t.succeeds({ leaving, joining: locale.name(succession.name) })
     return describe(succession, `${dated(succession, t.kinds.succeed[succession.office])} ${names}`)
   })
-  const { release, totals, declaration: declare } = record.ending ?? {}
-  const ends = Object.entries({ release, totals, declare }).flatMap(([kind, act]) =>
-    act === undefined ? [] : [describe(act, dated(act, t.kinds[kind as 'release' | 'totals' | 'declare']))],
-  )
+  const { release, totals, declaration } = record.ending ?? {}
+  const describeDated = (act: MadeAct | undefined, change: string) => act && describe(act, dated(act, change))
+  const ends = [
+    describeDated(release, t.kinds.release),
+    describeDated(totals, t.kinds.totals),
+    describeDated(declaration, t.kinds.declare),
+  ]
   const changes = madeChanges(record).map((made) => describe(made, madeText(made, record, locale)))
-  const unstrikes = (record.unstrikes ?? []).map((unstrike) =>
-    describe(unstrike, dated(unstrike, t.kinds.unstrike)),
-  )
+  const unstrikes = (record.unstrikes ?? []).map((unstrike) => describeDated(unstrike, t.kinds.unstrike))
 
-  return [...changes, ...successions, ...unstrikes, ...ends].sort((a, b) => a.time - b.time)
+  return sortBy(compact([...changes, ...successions, ...unstrikes, ...ends]), ({ time }) => time)
 }
 
 /** Returns the heading of an election's {@link agreedActs}. */

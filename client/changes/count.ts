@@ -1,7 +1,9 @@
 /**
  * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
  */
+import { present } from '../../core/base/index.ts'
 import { awaitsCount, type ElectionRecord } from '../../core/ledger/index.ts'
+import { compact } from '../lists.ts'
 import type { BallotShortage } from '../queries/short-members.ts'
 import { type ReconciliationFigures, reconciliationOf } from '../result/reconciliation.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
@@ -27,33 +29,33 @@ export function reconciliationView(figures: ReconciliationFigures, locale: Chang
   const { changes, format } = locale
   const t = changes.reconciliation
   const { eligible, cast, counting, leastBallots, struckOff, halfSigned, paperBallots, releasedAt } = figures
-  const row = (name: ReconciliationRow['name'], value: number | string | undefined): ReconciliationRow[] =>
-    value === undefined
-      ? []
-      : [{ name, label: t.rows[name], value: typeof value === 'string' ? value : format.number(value) }]
 
   const hasPaper = figures.lacksPaperTotals || paperBallots !== undefined || struckOff + halfSigned > 0
-  const paper = [
-    ...row('struckOff', struckOff),
-    ...row('waitingTickets', figures.waitingTickets || undefined),
-    ...row('halfSigned', halfSigned),
-    ...row('paperBallots', paperBallots ?? t.notAgreed),
-  ]
+  const values = present({
+    eligible,
+    cast,
+    counting: counting - (figures.toBeSealed ?? 0),
+    leastBallots,
+    ...(hasPaper && {
+      struckOff,
+      waitingTickets: figures.waitingTickets || undefined,
+      halfSigned,
+      paperBallots: paperBallots ?? t.notAgreed,
+    }),
+  })
 
   return {
     heading: t.heading,
-    rows: [
-      ...row('eligible', eligible),
-      ...row('cast', cast),
-      ...row('counting', counting - (figures.toBeSealed ?? 0)),
-      ...row('leastBallots', leastBallots),
-      ...(hasPaper ? paper : []),
-    ],
+    rows: (Object.entries(values) as [ReconciliationRow['name'], number | string][]).map(([name, value]) => ({
+      name,
+      label: t.rows[name],
+      value: typeof value === 'string' ? value : format.number(value),
+    })),
     doubts: listDoubts(figures, locale),
-    lines: [
-      ...(releasedAt === undefined ? [] : [t.released({ time: changeTime(releasedAt, locale) })]),
+    lines: compact([
+      releasedAt !== undefined && t.released({ time: changeTime(releasedAt, locale) }),
       ...awaitedLines(figures, locale),
-    ],
+    ]),
   }
 }
 
@@ -61,13 +63,14 @@ function listDoubts(
   { struckOff, halfSigned, cutOffStrikes, paperBallots = struckOff, toBeSealed }: ReconciliationFigures,
   { changes: { reconciliation: t }, format }: ChangeLocale,
 ): readonly string[] {
-  const doubts: string[] = []
-  if (cutOffStrikes > 0) doubts.push(t.cutOff({ voters: format.number(cutOffStrikes) }))
-  else if (halfSigned > 0) doubts.push(t.unfinished({ voters: format.number(halfSigned) }))
-  if (paperBallots !== struckOff)
-    doubts.push(t.differs({ ballots: format.number(paperBallots), voters: format.number(struckOff) }))
-  if (toBeSealed !== undefined) doubts.push(t.staysSealed({ ballots: format.number(toBeSealed) }))
-  return doubts
+  return compact([
+    cutOffStrikes > 0
+      ? t.cutOff({ voters: format.number(cutOffStrikes) })
+      : halfSigned > 0 && t.unfinished({ voters: format.number(halfSigned) }),
+    paperBallots !== struckOff &&
+      t.differs({ ballots: format.number(paperBallots), voters: format.number(struckOff) }),
+    toBeSealed !== undefined && t.staysSealed({ ballots: format.number(toBeSealed) }),
+  ])
 }
 
 /** Says "Library has 2 ballots and needs 3." Leave out `name` if the page's title names the election. */

@@ -2,6 +2,7 @@
  * Writes an election's changes as sentences. A reason is the signers' own text, so it is quoted and always
  * comes last in its line.
  */
+
 import {
   type Act,
   cancellationOf,
@@ -14,6 +15,7 @@ import {
   madeChanges,
   type Withdrawal,
 } from '../../core/ledger/index.ts'
+import { compact } from '../lists.ts'
 import { waitLines } from './count.ts'
 import { isMeetingRoll } from './status.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
@@ -99,11 +101,11 @@ export function courseLines(
   }
 
   if (hasEndedWithoutResult(record)) return failureLines(record, locale)
-  return [
-    ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
+  return compact([
+    record.course?.awaitsOpening && t.provisions.opensByHand,
     ...movedLines(record, locale),
     ...waitLines(record, locale, papers),
-  ]
+  ])
 }
 
 function movedLines(record: Changed, locale: ChangeLocale): readonly string[] {

@@ -1,4 +1,5 @@
 /** Writes what a draft says about changes of plans, and about the elections to which it is linked. */
+
 import { MAX_SPARES } from '../../core/election/rules/index.ts'
 import {
   companionOf,
@@ -8,39 +9,40 @@ import {
   provisionsOf,
   type WithCompanion,
 } from '../../core/ledger/index.ts'
+import { compact } from '../lists.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
 
 /** Returns a sentence for each provision of a draft. */
 export function provisionLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
   const t = locale.changes.provisions
   const { opensByHand, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
-  const powers = [
-    ...(opensByHand ? [t.opensByHand] : []),
+  const powers = compact([
+    opensByHand && t.opensByHand,
     ...closingLines(election, locale),
-    ...(spares === undefined ? [] : [spares < MAX_SPARES ? t.spares({ count: spares }) : t.listedSpares]),
-    ...(withdrawals ? [t.withdrawals] : []),
-  ]
+    spares !== undefined && (spares < MAX_SPARES ? t.spares({ count: spares }) : t.listedSpares),
+    withdrawals && t.withdrawals,
+  ])
 
-  return [
+  return compact([
     ...countLines(election, locale),
-    ...(oneBallot ? [t.oneBallot] : []),
-    ...(returnCodes ? [t.returnCodes] : []),
+    oneBallot && t.oneBallot,
+    returnCodes && t.returnCodes,
     ...powers,
-    ...(powers.length === 0 ? [] : [t.signatures({ count: election.draft.registrarThreshold })]),
-  ]
+    powers.length > 0 && t.signatures({ count: election.draft.registrarThreshold }),
+  ])
 }
 
 function countLines(election: WithCompanion, { changes, format }: ChangeLocale): readonly string[] {
   const t = changes.provisions
   const { paper, release, reconcile, releaseMs, countMs, leastBallots } = provisionsOf(election)
   const wait = { duration: format.duration(maxWaitBeforeCountMsOf(election)) }
-  return [
-    ...(paper === undefined ? [] : [paper ? t.paper : t.noPaper]),
-    ...(release ? [reconcile ? t.reconcile : t.release(wait)] : []),
-    ...(!release && releaseMs !== undefined ? [t.longestWait(wait)] : []),
-    ...(leastBallots === undefined ? [] : [t.leastBallots({ count: format.number(leastBallots) })]),
-    ...(countMs === undefined ? [] : [t.longestCount({ duration: format.duration(countMs) })]),
-  ]
+  return compact([
+    paper !== undefined && (paper ? t.paper : t.noPaper),
+    release && (reconcile ? t.reconcile : t.release(wait)),
+    !release && releaseMs !== undefined && t.longestWait(wait),
+    leastBallots !== undefined && t.leastBallots({ count: format.number(leastBallots) }),
+    countMs !== undefined && t.longestCount({ duration: format.duration(countMs) }),
+  ])
 }
 
 function closingLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
@@ -51,21 +53,21 @@ function closingLines(election: WithCompanion, locale: ChangeLocale): readonly s
   const { earliest, latest, reopenMs, leastVoters } = closing
   const { closesAt } = election.draft
   const count = locale.format.number(leastVoters)
-  return [
-    ...(earliest < closesAt ? [t.earlier({ count, time: changeTime(earliest, locale) })] : []),
-    ...(latest > closesAt ? [t.later({ time: changeTime(latest, locale) })] : []),
-    ...(reopenMs > 0 ? [t.reopen({ duration: locale.format.duration(reopenMs) })] : []),
-  ]
+  return compact([
+    earliest < closesAt && t.earlier({ count, time: changeTime(earliest, locale) }),
+    latest > closesAt && t.later({ time: changeTime(latest, locale) }),
+    reopenMs > 0 && t.reopen({ duration: locale.format.duration(reopenMs) }),
+  ])
 }
 
 /** Returns the sentences that name an election's series, and the election that it corrects. */
 export function originLines(election: WithCompanion, locale: ChangeLocale): readonly string[] {
   const member = membershipOf(election)
   const { corrects } = companionOf(election)
-  return [
-    ...(member === undefined ? [] : [memberLine(member, locale)]),
-    ...(corrects === undefined ? [] : [locale.changes.origin.corrects({ uuid: corrects })]),
-  ]
+  return compact([
+    member !== undefined && memberLine(member, locale),
+    corrects !== undefined && locale.changes.origin.corrects({ uuid: corrects }),
+  ])
 }
 
 function memberLine({ number, series }: Membership, locale: ChangeLocale): string {

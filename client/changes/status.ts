@@ -1,4 +1,5 @@
 /** Names an election's status for the table of a vote. */
+import { exchangeIn } from '../../core/election/internal.ts'
 import {
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -16,6 +17,11 @@ export function isMeetingRoll(record: Pick<ElectionRecord, 'draft' | 'companion'
 /** Whether a record is the roster of a meeting that the registrars or its time have ended. */
 export function isPastMeeting(record: ElectionRecord): boolean {
   return isMeetingRoll(record) && hasEndedWithoutResult(record)
+}
+
+/** Whether a record is that of an exchange of credentials, in which nobody votes. */
+export function isExchangeRecord({ draft }: Pick<ElectionRecord, 'draft'>): boolean {
+  return exchangeIn(draft.questions) !== undefined
 }
 
 /** Names the status in a few words. */

@@ -15,6 +15,7 @@ import type { ClientOptions } from '../light/options.ts'
 import { openLightStore } from '../light/trusted-store.ts'
 import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet } from '../rpc/peer-set.ts'
+import { monotonicNow } from '../rpc/query.ts'
 import { databaseBallotStore, memoryBallotStore } from '../voting/ballot-store.ts'
 import type { VotingReader } from '../voting/cast.ts'
 import type { ClientDependencies } from './dependencies.ts'
@@ -114,7 +115,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
     light: new HeaderClient(options, dependencies, peers),
     shelf,
     random: dependencies.random ?? randomBytes,
-    now: dependencies.now ?? (() => performance.now()),
+    now: now ?? monotonicNow,
     timeOfDay: dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0),
     sleep: dependencies.sleep ?? systemSleep,
     onWarning,

@@ -17,6 +17,7 @@ import {
   type StatedMethod,
   statedMethod,
 } from '../../core/election/internal.ts'
+import { compact, itemsAt } from '../lists.ts'
 import {
   blankIn,
   type CountedNumbers,
@@ -25,7 +26,7 @@ import {
   isByLot,
 } from './count-numbers.ts'
 import { arePositions, gradeLabels } from './grade-labels.ts'
-import { type CountPart, type TextPart, textPart } from './parts.ts'
+import { type CountPart, type TextPart, tablePart, textPart } from './parts.ts'
 import { explainGrades, explainPairs, explainPoints, gradeColumns } from './rankings.ts'
 import { explainRounds, tabulateUnfinishedRounds } from './rounds.ts'
 import type { CountLocale } from './texts.ts'
@@ -69,7 +70,7 @@ export function explainDetails(original: CountedNumbers, locale: CountLocale): r
   })
 
   return [
-    ...textPart(texts.method({ method: texts.methods[method], count: seats, seats: number(seats) }), ballots),
+    ...textPart(nameMethod(method, seats, locale), ballots),
     ...textPart(...settingLines(counted, locale)),
     ...(valid === 0 ? [] : tableParts(counted, locale)),
   ]
@@ -80,12 +81,14 @@ export function explainDetails(original: CountedNumbers, locale: CountLocale): r
  * question does not specify a known method. If the question belongs to an exchange, there are no votes to
  * count, so the text explains what an exchange is.
  */
-export function methodText(question: NumbersQuestion, { texts, number }: CountLocale): string | undefined {
-  if (exchangeIn([question]) !== undefined) return texts.exchange
+export function methodText(question: NumbersQuestion, locale: CountLocale): string | undefined {
+  if (exchangeIn([question]) !== undefined) return locale.texts.exchange
   const stated = statedMethod(question)
-  if (stated === undefined) return undefined
-  const count = stated.settings.seats ?? 1
-  return texts.method({ method: texts.methods[stated.method], count, seats: number(count) })
+  return stated && nameMethod(stated.method, stated.settings.seats ?? 1, locale)
+}
+
+function nameMethod(method: CountingMethod, count: number, { texts, number }: CountLocale): string {
+  return texts.method({ method: texts.methods[method], count, seats: number(count) })
 }
 
 /**
@@ -100,7 +103,7 @@ export function tieRules(question: AnyQuestion, { texts, name, all }: CountLocal
   const { listed, lot, given, rounds } = texts.tieRules
   const order = settings.tieOrder?.map((answer) => name(question.answers.flat()[answer]!))
   const fixed = order === undefined ? listed : given({ order: all(order) })
-  return [hasLot ? lot : fixed, ...(looksBack(stated) ? [rounds] : [])]
+  return compact([hasLot ? lot : fixed, looksBack(stated) && rounds])
 }
 
 /** Whether the votes in earlier rounds break a tie before the order does. */
@@ -142,24 +145,20 @@ export function winnersPart(
   locale: CountLocale,
 ): TextPart {
   const { texts, number, name, all } = locale
-  const names = winners.map((answer) => name(answers[answer]!))
+  const names = itemsAt(answers, winners).map(name)
   const empty = seats - winners.length
   const won = names.length === 1 ? texts.winner({ name: names[0]! }) : texts.winners({ names: all(names) })
 
-  if (openTie !== undefined) {
-    const write = openTie.isInconclusive ? texts.tooManyTies : texts.openTie
-    const tie = write({ names: all(openTie.answers.map((answer) => name(answers[answer]!))) })
-    return { kind: 'text', lines: names.length === 0 ? [tie] : [won, tie], isResult: true }
-  }
-
-  return {
-    kind: 'text',
-    lines: [
-      names.length === 0 ? texts.nobodyWins : won,
-      ...(empty === 0 || names.length === 0 ? [] : [texts.emptySeats({ seats: number(empty) })]),
-    ],
-    isResult: true,
-  }
+  const tie =
+    openTie &&
+    (openTie.isInconclusive ? texts.tooManyTies : texts.openTie)({
+      names: all(itemsAt(answers, openTie.answers).map(name)),
+    })
+  const lines =
+    names.length === 0
+      ? [tie ?? texts.nobodyWins]
+      : compact([won, tie ?? (empty !== 0 && texts.emptySeats({ seats: number(empty) }))])
+  return { kind: 'text', lines, isResult: true }
 }
 
 /** Names the withdrawn answers and the rule for mistakes, if the count was given any. */
@@ -169,10 +168,10 @@ function settingLines(
 ): readonly string[] {
   const { withdrawn = [], mistakes } = settings
   const names = answers.filter((_, answer) => withdrawn.includes(answer))
-  return [
-    ...(names.length === 0 ? [] : [texts.withdrawn({ names: all(names) })]),
-    ...(mistakes === undefined || outcome.kind !== 'rounds' ? [] : [texts.mistakes[mistakes]]),
-  ]
+  return compact([
+    names.length > 0 && texts.withdrawn({ names: all(names) }),
+    mistakes !== undefined && outcome.kind === 'rounds' && texts.mistakes[mistakes],
+  ])
 }
 
 function tableParts(
@@ -201,7 +200,7 @@ function tieText(
   { answers, method, settings, lot }: CountedNumbers,
   { texts, number, all }: CountLocale,
 ): string {
-  const namesOf = (indexes: readonly number[]): string => all(indexes.map((answer) => answers[answer]!))
+  const namesOf = (indexes: readonly number[]): string => all(itemsAt(answers, indexes))
   const { answers: tied, chosen, about, by } = tie
   if (lot && by === 'order' && !isByLot(tie, lot)) return texts.idleTie({ tied: namesOf(tied) })
 
@@ -235,21 +234,14 @@ export function tabulateNumbers(
 
   const highest = ballots.reduce((max, numbers) => Math.max(max, ...numbers), 0)
   const last = Math.min(highest, Math.max(answers.length, COLUMNS_MAX))
-  const columns = Array.from({ length: last + 1 }, (_, column) => column)
+  const columns = Array.from({ length: last + 1 }, (_, column) => number(column))
+  if (highest > last) columns.push(texts.over({ number: number(last) }))
   const rows = answers.map((written, answer) => {
-    const counts = [...columns.map(() => 0), 0]
+    const counts = columns.map(() => 0)
     for (const numbers of ballots) counts[Math.min(numbers[answer]!, last + 1)]! += 1
-    return [name(written), ...counts.slice(0, last + (highest > last ? 2 : 1)).map((count) => number(count))]
+    return [name(written), ...counts.map((count) => number(count))]
   })
-
-  const head = [texts.answer, ...columns.map((column) => number(column))]
-  const table: CountPart = {
-    kind: 'table',
-    caption: texts.numbersGiven,
-    head: highest > last ? [...head, texts.over({ number: number(last) })] : head,
-    rows,
-    texts: 1,
-  }
+  const table = tablePart(texts.numbersGiven, [texts.answer, ...columns], rows, 1)
   return stated === undefined ? [table] : [table, ...textPart(texts.columnsAre[meaningOf(stated)])]
 }
 
@@ -266,8 +258,7 @@ function tabulateGrades(
     name(written),
     ...grades.map((_, i) => number(ballots.filter((numbers) => numbers[answer] === i + 1).length)),
   ])
-  const head = [texts.answer, ...heads]
-  return [{ kind: 'table', caption: texts.gradesGiven, head, rows, texts: 1 }, ...textPart(legend)]
+  return [tablePart(texts.gradesGiven, [texts.answer, ...heads], rows, 1), ...textPart(legend)]
 }
 
 function meaningOf({ method, grades }: StatedMethod): 'places' | 'grades' | 'points' {

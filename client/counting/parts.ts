@@ -79,6 +79,16 @@ export function textPart(...lines: readonly string[]): readonly TextPart[] {
   return lines.length === 0 ? [] : [{ kind: 'text', lines }]
 }
 
+/** Creates a table whose first `texts` columns hold text. */
+export function tablePart(
+  caption: string,
+  head: TablePart['head'],
+  rows: TablePart['rows'],
+  texts: number,
+): TablePart {
+  return { kind: 'table', caption, head, rows, texts }
+}
+
 /** Returns the sentences of an explanation that name the winners, or say why there are none. */
 export function winnerLines(parts: readonly CountPart[]): readonly string[] {
   return parts.flatMap((part) => (part.kind === 'text' && part.isResult === true ? part.lines : []))

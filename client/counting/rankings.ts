@@ -2,9 +2,11 @@
  * Explains the results of the counting methods that produce a ranking of all answers: pairwise comparison,
  * grades and points.
  */
+
 import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../core/election/counting/index.ts'
+import { itemsAt, sortNumbers } from '../lists.ts'
 import { gradeLabels, numberInName } from './grade-labels.ts'
-import { type CountPart, decimalsFor, ranksIn, textPart, votesText } from './parts.ts'
+import { type CountPart, decimalsFor, ranksIn, tablePart, textPart, votesText } from './parts.ts'
 import type { CountLocale } from './texts.ts'
 
 /**
@@ -24,13 +26,13 @@ export function explainPairs(
       `${number(i + 1)} ${answers[row]}`,
       ...indexes.map((column) => (row === column ? '–' : number(outcome.pairs[row]![column]!))),
     ])
-  const unsortedRows = rowsIn([...order].sort((a, b) => a - b))
+  const unsortedRows = rowsIn(sortNumbers(order))
   const head = [texts.answer, ...order.map((_, i) => number(i + 1))]
 
   return [
     ...textPart(...reasonLines(outcome, answers, locale)),
-    { kind: 'table', caption: texts.ranking, head: [texts.place, texts.answer], rows: ranking, texts: 2 },
-    { kind: 'table', caption: texts.pairs, head, rows: rowsIn(order), unsortedRows, texts: 1 },
+    tablePart(texts.ranking, [texts.place, texts.answer], ranking, 2),
+    { ...tablePart(texts.pairs, head, rowsIn(order), 1), unsortedRows },
   ]
 }
 
@@ -63,7 +65,7 @@ function reasonLines(
   )
 
   return lines.length === 0
-    ? [texts.unbeaten({ names: all(best.map((answer) => answers[answer]!)) })]
+    ? [texts.unbeaten({ names: all(itemsAt(answers, best)) })]
     : [texts.chainsDecide, ...lines]
 }
 
@@ -89,13 +91,15 @@ export function explainGrades(
   ])
   const head = [texts.place, texts.answer, texts.middleGrade, ...heads]
 
-  const pictures = order.map(({ answer }) => {
-    return { answer: answers[answer]!, counts: grades[answer]!, middle: middles[answer]! }
-  })
+  const pictures = order.map(({ answer }) => ({
+    answer: answers[answer]!,
+    counts: grades[answer]!,
+    middle: middles[answer]!,
+  }))
 
   return [
     ...textPart(legend),
-    { kind: 'table', caption: texts.gradesGiven, head, rows, texts: 3 },
+    tablePart(texts.gradesGiven, head, rows, 3),
     { kind: 'picture', caption: texts.gradesPicture, labels: gradeLabels(names), rows: pictures },
   ]
 }
@@ -125,6 +129,5 @@ export function explainPoints(
     answers[answer]!,
     votesText(points[answer]!, locale, decimals),
   ])
-  const head = [texts.place, texts.answer, texts.points]
-  return [{ kind: 'table', caption: texts.ranking, head, rows, texts: 2 }]
+  return [tablePart(texts.ranking, [texts.place, texts.answer, texts.points], rows, 2)]
 }

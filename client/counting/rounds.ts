@@ -2,13 +2,15 @@
  * Explains a count that proceeds in rounds. A chart and a table show the votes in each round, and a sentence
  * per round says what happened.
  */
+
 import {
   type CountRound,
   compareFractions,
   type Fraction,
   type RoundsOutcome,
 } from '../../core/election/counting/index.ts'
-import { type CountPart, decimalsFor, textPart, votesText } from './parts.ts'
+import { compact, distinct, itemsAt } from '../lists.ts'
+import { type CountPart, decimalsFor, tablePart, textPart, votesText } from './parts.ts'
 import { chartRounds, exhaustedVotes, findFate } from './rounds-picture.ts'
 import type { CountLocale } from './texts.ts'
 
@@ -67,8 +69,7 @@ export function tabulateUnfinishedRounds(
     answers[answer]!,
     ...rounds.map(({ votes }) => (votes[answer] ? votesText(votes[answer], locale, decimals) : '')),
   ])
-  const head = [texts.answer, ...rounds.map((_, i) => number(i + 1))]
-  return { kind: 'table', caption: texts.rounds, head, rows, texts: 1 }
+  return tablePart(texts.rounds, [texts.answer, ...rounds.map((_, i) => number(i + 1))], rows, 1)
 }
 
 /** Says what a winner needs, and whether an instant runoff has ended in a tie instead. */
@@ -95,7 +96,7 @@ function sortByFinish({ rounds }: RoundsOutcome, remaining: readonly number[]): 
   const lasting = remaining
     .filter((answer) => votes[answer] !== undefined && !excluded.includes(answer))
     .sort((a, b) => compareFractions(votes[b]!, votes[a]!))
-  return [...new Set([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...remaining])]
+  return distinct([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...remaining])
 }
 
 function roundText(
@@ -110,14 +111,13 @@ function roundText(
     return texts.reachesMajority({ name: answers[winner]!, votes: won, all: number(majority.of) })
   }
 
-  const namesOf = (indexes: readonly number[]): string => all(indexes.map((answer) => answers[answer]!))
   const dropsOut = excluded !== undefined && isTied(votes, excluded) ? texts.dropsOutInTie : texts.dropsOut
-  return [
-    ...(elected.length === 0 ? [] : [texts.reachesQuota({ names: namesOf(elected) })]),
-    ...(excluded === undefined ? [] : [dropsOut({ name: answers[excluded]! })]),
-    ...(transfer === undefined ? [] : [transferText(transfer, excluded === undefined, answers, locale)]),
-    ...(remaining.length === 0 ? [] : [texts.remaining({ names: namesOf(remaining) })]),
-  ].join(' ')
+  return compact([
+    elected.length > 0 && texts.reachesQuota({ names: all(itemsAt(answers, elected)) }),
+    excluded !== undefined && dropsOut({ name: answers[excluded]! }),
+    transfer !== undefined && transferText(transfer, excluded === undefined, answers, locale),
+    remaining.length > 0 && texts.remaining({ names: all(itemsAt(answers, remaining)) }),
+  ]).join(' ')
 }
 
 function transferText(
@@ -127,14 +127,14 @@ function transferText(
   locale: CountLocale,
 ): string {
   const { texts } = locale
-  const parts = [
-    ...votes.flatMap((received, answer) =>
-      received.numerator === 0n
-        ? []
-        : [texts.votesTo({ votes: votesText(received, locale), name: answers[answer]! })],
+  const parts = compact([
+    ...votes.map(
+      (received, answer) =>
+        received.numerator > 0n &&
+        texts.votesTo({ votes: votesText(received, locale), name: answers[answer]! }),
     ),
-    ...(ended.numerator === 0n ? [] : [texts.votesToNobody({ votes: votesText(ended, locale) })]),
-  ]
+    ended.numerator > 0n && texts.votesToNobody({ votes: votesText(ended, locale) }),
+  ])
 
   if (parts.length === 0) return texts.noVoteMoves
   // Semicolons separate the parts, because names and numbers can contain commas.

@@ -3,7 +3,9 @@
  * name. Lists of numbers are in the same order as `answers`, which has no withdrawn answers.
  */
 
+import { present } from '../../core/base/index.ts'
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
+import { itemsAt } from '../lists.ts'
 import type { CountedNumbers } from './count-numbers.ts'
 import type { CountJson } from './view-types.ts'
 
@@ -11,7 +13,7 @@ import type { CountJson } from './view-types.ts'
 const DECIMALS = 5
 
 export function countView({ answers, method, outcome, grades, settings }: CountedNumbers): CountJson {
-  const namesOf = (indexes: readonly number[]): readonly string[] => indexes.map((answer) => answers[answer]!)
+  const namesOf = (indexes: readonly number[]): readonly string[] => itemsAt(answers, indexes)
   const { seats, valid, blank, invalid, winners, ties } = outcome
   const { withdrawn = [], mistakes } = settings
   const remaining = <T>(values: readonly T[]): readonly T[] => values.filter((_, i) => !withdrawn.includes(i))
@@ -30,13 +32,13 @@ export function countView({ answers, method, outcome, grades, settings }: Counte
       chosen: namesOf(tie.chosen),
     })),
     ...('ranking' in outcome && { ranking: outcome.ranking.map(namesOf) }),
-    ...tabulateOutcome(outcome, namesOf, remaining, grades),
+    ...tabulateOutcome(outcome, answers, remaining, grades),
   }
 }
 
 function tabulateOutcome(
   outcome: MethodOutcome,
-  namesOf: (indexes: readonly number[]) => readonly string[],
+  answers: readonly string[],
   standing: <T>(values: readonly T[]) => readonly T[],
   grades: readonly string[],
 ): CountJson {
@@ -44,19 +46,19 @@ function tabulateOutcome(
     case 'rounds':
       return {
         quota: outcome.quota,
-        rounds: outcome.rounds.map(({ votes, majority, elected, remaining, excluded, transfer }) => ({
-          votes: standing(votes).map((fraction) => (fraction === undefined ? null : numberOf(fraction))),
-          ...(majority !== undefined && { majority }),
-          elected: namesOf([...elected, ...remaining]),
-          ...(excluded !== undefined && { excluded: namesOf([excluded])[0] }),
-          ...(transfer !== undefined && {
-            transfer: {
-              from: namesOf([transfer.from])[0],
+        rounds: outcome.rounds.map(({ votes, majority, elected, remaining, excluded, transfer }) =>
+          present({
+            votes: standing(votes).map((fraction) => (fraction === undefined ? null : numberOf(fraction))),
+            majority,
+            elected: itemsAt(answers, [...elected, ...remaining]),
+            excluded: excluded === undefined ? undefined : answers[excluded],
+            transfer: transfer && {
+              from: answers[transfer.from],
               votes: standing(transfer.votes).map(numberOf),
               ended: numberOf(transfer.ended),
             },
           }),
-        })),
+        ),
       }
     case 'pairs':
       return { pairs: standing(outcome.pairs).map(standing), chains: standing(outcome.chains).map(standing) }

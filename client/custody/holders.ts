@@ -3,7 +3,7 @@
  * draft prove nothing, because the administrator can write any name there. This module therefore compares the
  * draft's keys with the certified keys of the network's trustees, registrars and administrators.
  */
-import { equalBytes, toHex } from '../../core/base/index.ts'
+import { equalBytes, present, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -68,27 +68,27 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
   const { administratorName = '', credentialAuthorityName = '' } = draft
   const loneValidator = loneValidatorOf(record, offices.lone)
 
-  return {
+  return present({
     mandatory,
     members,
     ...(leftOut.length > 0 && { leftOut }),
     threshold,
     alone: distinct.filter((holder) => suffice((other) => isSameHolder(holder, other))),
     outsideSuffice: suffice(({ standing }) => standing === 'outside'),
-    ...(loneValidator !== undefined && { loneValidator }),
+    loneValidator,
     registrars,
     registrarThreshold: draft.registrarThreshold,
     ...(provisionsOf(record).returnCodes && { printer: registrars[0]! }),
     // The codes of an accepted roll stay with its publisher, also if the seat passes to a successor.
-    ...(maker && { maker: nameOf('registrar', record.roll?.registrar ?? maker) }),
-    ...(signer !== undefined && { administrator: signer }),
+    maker: maker && nameOf('registrar', record.roll?.registrar ?? maker),
+    administrator: signer,
     ...(!['', signer].includes(administratorName) && {
       claimedAdministrator: sanitiseName(administratorName),
     }),
     ...(!['', ...registrars].includes(credentialAuthorityName) && {
       claimedCredentialAuthority: sanitiseName(credentialAuthorityName),
     }),
-  }
+  })
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { appendTo } from '../../core/base/index.ts'
 import type { Custody, KeyHolder } from '../api/custody.ts'
+import { compact } from '../lists.ts'
 import { type CustodyLocale, ENGLISH_CUSTODY } from './texts.ts'
 
 /** The sentences that people must read before they publish a draft, sign its roll, or vote. */
@@ -25,9 +26,16 @@ export function holderText({ name, standing }: KeyHolder, locale: CustodyLocale 
  */
 export function custodyLines(custody: Custody, locale: CustodyLocale = ENGLISH_CUSTODY): CustodyLines {
   const { texts, all, name } = locale
-  const { mandatory, members, alone, registrars, claimedAdministrator, claimedCredentialAuthority } = custody
-  const { leftOut = [] } = custody
-  const aloneNames = all(alone.map((holder) => holderText(holder, locale)))
+  const {
+    mandatory,
+    members,
+    leftOut = [],
+    alone,
+    registrars,
+    claimedAdministrator,
+    claimedCredentialAuthority,
+  } = custody
+  const aloneNames = holdersText(alone, locale)
   const hasOutside = [...mandatory, ...members, ...leftOut].some(({ standing }) => standing === 'outside')
   const registrarNames = all(registrars.map(name))
 
@@ -41,14 +49,14 @@ export function custodyLines(custody: Custody, locale: CustodyLocale = ENGLISH_C
   const facts = [
     alone.length === 0 && ruleText(custody, locale),
     alone.length === 0 && texts.together,
-    leftOut.length > 0 && texts.leftOut({ names: all(leftOut.map((holder) => holderText(holder, locale))) }),
+    leftOut.length > 0 && texts.leftOut({ names: holdersText(leftOut, locale) }),
     hasOutside && texts.someOutside,
     texts.revealed,
     custody.printer !== undefined &&
       texts.returnCodes({
         printer: name(custody.printer),
         needed: locale.number(custody.threshold),
-        names: all(members.map((holder) => holderText(holder, locale))),
+        names: holdersText(members, locale),
       }),
     custody.maker !== undefined && texts.maker({ name: name(custody.maker) }),
     custody.registrarThreshold === 1 && texts.oneRegistrar({ names: registrarNames }),
@@ -57,7 +65,7 @@ export function custodyLines(custody: Custody, locale: CustodyLocale = ENGLISH_C
       texts.claimedAuthority({ name: name(claimedCredentialAuthority), registrars: registrarNames }),
   ]
 
-  return { dangers: dangers.filter((line) => line !== false), facts: facts.filter((line) => line !== false) }
+  return { dangers: compact(dangers), facts: compact(facts) }
 }
 
 /**
@@ -69,10 +77,9 @@ export function loneRegistrarLines(
   { texts, all, name }: CustodyLocale = ENGLISH_CUSTODY,
 ): readonly string[] {
   const byLine = new Map<string, string[]>()
-  for (const electorate of electorates.filter(({ custody }) => custody.registrarThreshold === 1)) {
-    const line = texts.oneRegistrar({ names: all(electorate.custody.registrars.map(name)) })
-    appendTo(byLine, line, name(electorate.name))
-  }
+  for (const { name: electorate, custody } of electorates)
+    if (custody.registrarThreshold === 1)
+      appendTo(byLine, texts.oneRegistrar({ names: all(custody.registrars.map(name)) }), name(electorate))
 
   return [...byLine].map(([line, names]) =>
     names.length === electorates.length ? line : `${all(names)}: ${line}`,
@@ -81,13 +88,20 @@ export function loneRegistrarLines(
 
 function ruleText({ mandatory, members, threshold }: Custody, locale: CustodyLocale): string {
   const { texts, number } = locale
-  const names = (holders: readonly KeyHolder[]): string =>
-    locale.all(holders.map((holder) => holderText(holder, locale)))
-  if (threshold >= members.length) return texts.all({ names: names([...mandatory, ...members]) })
 
-  const needed = number(threshold)
-  const all = number(members.length)
+  if (threshold >= members.length)
+    return texts.all({ names: holdersText([...mandatory, ...members], locale) })
+
+  const values = {
+    needed: number(threshold),
+    all: number(members.length),
+    names: holdersText(members, locale),
+  }
   return mandatory.length === 0
-    ? texts.any({ needed, all, names: names(members) })
-    : texts.both({ mandatory: names(mandatory), needed, all, names: names(members) })
+    ? texts.any(values)
+    : texts.both({ mandatory: holdersText(mandatory, locale), ...values })
+}
+
+function holdersText(holders: readonly KeyHolder[], locale: CustodyLocale): string {
+  return locale.all(holders.map((holder) => holderText(holder, locale)))
 }

@@ -1,11 +1,12 @@
 /** Draws the table of a whole vote. In a narrow window, the cells of a row stand below each other. */
+import { distinct } from '../lists.ts'
 import type { OverviewRow, VerdictChart, VerdictTexts } from '../verdict/index.ts'
 import { drawBar } from './pictures.ts'
-import { type Drawing, draw } from './tree.ts'
+import { type Drawing, draw, drawBox } from './tree.ts'
 
 /** Draws outcomes and votes, or else the figures to compare if any row has such. */
 export function drawOverview(rows: readonly OverviewRow[], { overview: t, columns }: VerdictTexts): Drawing {
-  const labels = [...new Set(rows.flatMap(({ checks = [] }) => checks.map(({ label }) => label)))]
+  const labels = distinct(rows.flatMap(({ checks = [] }) => checks.map(({ label }) => label)))
   const hasChecks = labels.length > 0
   const heads = [t.subject, ...(hasChecks ? labels : [t.outcome, columns.votes])]
 
@@ -34,7 +35,7 @@ function drawSubjectCell({ name, href, question, turnout, checks, notes }: Overv
     'th',
     { scope: 'row' },
     draw('div', { class: 'title', translate: 'no' }, href ? draw('a', { href }, title) : title),
-    turnout && draw('div', { class: 'minor' }, turnout),
+    turnout && drawBox('minor', turnout),
     name && question && draw('div', { class: 'asked', translate: 'no' }, question),
     checks && drawNotes(notes),
   )
@@ -49,9 +50,8 @@ function drawCells(row: OverviewRow, labels: readonly string[], width: number): 
     })
 
   const outcome = [
-    draw(
-      'div',
-      { class: 'call' },
+    drawBox(
+      'call',
       call.lines.map((line) => [draw('strong', {}, line), ' ']),
       call.label && draw('span', { class: 'badge' }, call.label),
     ),
@@ -63,7 +63,7 @@ function drawCells(row: OverviewRow, labels: readonly string[], width: number): 
 }
 
 function drawNotes(notes: readonly string[]): Drawing {
-  return notes.map((note) => draw('div', { class: 'caveat' }, note))
+  return notes.map((note) => drawBox('caveat', note))
 }
 
 function drawChart({ captions, bars, lines }: VerdictChart): Drawing {
@@ -79,5 +79,5 @@ function drawChart({ captions, bars, lines }: VerdictChart): Drawing {
   )
 
   const key = [...captions, ...lines.map(({ label }) => label)].join(' · ')
-  return [draw('div', { class: 'chart' }, items), key && draw('div', { class: 'minor' }, key)]
+  return [drawBox('chart', items), key && drawBox('minor', key)]
 }

@@ -6,7 +6,7 @@
 import { sumOf } from '../../core/base/index.ts'
 import type { PicturePart, RoundBar, RoundPicture, RoundsPart } from '../counting/parts.ts'
 import type { SeatGroup } from '../verdict/index.ts'
-import { type Drawing, draw } from './tree.ts'
+import { type Drawing, draw, drawBox } from './tree.ts'
 
 /** Maximum number of rounds in a picture. A longer count shows its first round and its last ones. */
 const MAX_ROUNDS = 8
@@ -49,10 +49,9 @@ export function drawLineKey(label: string): Drawing {
 /** Draws a dot for each seat. Each group has its name below its dots, so the picture needs no colours. */
 export function drawSeats(groups: readonly SeatGroup[]): Drawing {
   const drawn = groups.map(({ kind, name, seats }) =>
-    draw(
-      'div',
-      { class: `is-${kind}` },
-      draw('div', { class: 'dots' }, new Array<Drawing>(seats).fill(draw('span'))),
+    drawBox(
+      `is-${kind}`,
+      drawBox('dots', new Array<Drawing>(seats).fill(draw('span'))),
       kind === 'won' ? { foreign: name } : name,
       seats > 1 && [' ', draw('b', {}, String(seats))],
     ),
@@ -64,15 +63,14 @@ export function drawSeats(groups: readonly SeatGroup[]): Drawing {
 export function drawRounds({ caption, scale, rounds }: RoundsPart): Drawing {
   const shown = rounds.filter((_, i) => i === 0 || i > rounds.length - MAX_ROUNDS)
   const charts = shown.map((round) => drawRound(round, scale))
-  return drawFigure(caption, draw('div', { class: 'rounds' }, charts))
+  return drawFigure(caption, drawBox('rounds', charts))
 }
 
 function drawRound({ title, line, bars, exhausted }: RoundPicture, scale: number): Drawing {
   const lengthOf = (votes: number): number => (100 * votes) / scale
   const drawRow = ({ name, votes, label, gained, fate }: RoundBar, lines: readonly number[]): Drawing =>
-    draw(
-      'div',
-      { class: fate?.kind === 'elected' ? 'runner is-winner' : 'runner' },
+    drawBox(
+      fate?.kind === 'elected' ? 'runner is-winner' : 'runner',
       draw('span', {}, name, fate && [' ', draw('span', { class: 'outcome' }, fate.label)]),
       draw('span', { class: 'number' }, label),
       drawBar(lengthOf(votes), lines, lengthOf(gained?.votes ?? 0)),
@@ -92,9 +90,8 @@ function drawRound({ title, line, bars, exhausted }: RoundPicture, scale: number
 /** Draws a bar of each answer's grades. The best grade is darkest, and a line marks the median. */
 export function drawGrades({ caption, labels, rows }: PicturePart): Drawing {
   const bars = rows.map(({ answer, counts }) =>
-    draw(
-      'div',
-      { class: 'runner' },
+    drawBox(
+      'runner',
       answer,
       draw('svg', { class: 'grades' }, drawSegments(counts, labels), drawUpright(50)),
     ),

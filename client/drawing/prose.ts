@@ -4,6 +4,7 @@
  * typed: line breaks stay, no item is renumbered, only indented lines continue an item, and single stars,
  * HTML and images are text.
  */
+import { compact } from '../lists.ts'
 import { type ProseLink, type ProseSpan, splitAddresses, splitPhrases } from './phrases.ts'
 import { type Drawing, draw } from './tree.ts'
 
@@ -100,11 +101,7 @@ function groupBlocks(lines: readonly Line[], level: number): readonly Block[] {
   const blocks: Block[] = []
   for (const [i, entry] of entries.entries()) {
     const neighbours = [!entry.hasGap && entries[i - 1], !entries[i + 1]?.hasGap && entries[i + 1]]
-    const tag = chooseTag(
-      entry,
-      neighbours.flatMap((neighbour) => neighbour || []),
-      level,
-    )
+    const tag = chooseTag(entry, compact(neighbours), level)
     const last = blocks.at(-1)
     if (last?.tag === tag && !entry.hasGap && !tag.startsWith('h')) last.entries.push(entry)
     else blocks.push({ tag, entries: [entry] })

@@ -3,7 +3,7 @@ import type { CountPart } from '../counting/parts.ts'
 import type { QuestionView } from '../verdict/index.ts'
 import { drawGrades, drawRounds, drawSeats } from './pictures.ts'
 import { drawCountTable, drawVotes } from './tables.ts'
-import { type Drawing, draw, paragraphs } from './tree.ts'
+import { type Drawing, draw, drawBox, paragraphs } from './tree.ts'
 
 /** Draws all that stands below a question's heading. */
 export function drawQuestion(view: QuestionView): Drawing {
@@ -11,15 +11,14 @@ export function drawQuestion(view: QuestionView): Drawing {
   const verdict = headline.map((line) => draw('p', {}, draw('strong', {}, line)))
   const notes = [...(table?.notes ?? []), ...rule]
 
-  return draw(
-    'div',
-    { class: 'decision' },
-    verdict.length > 0 && draw('div', { class: 'headline' }, verdict),
+  return drawBox(
+    'decision',
+    verdict.length > 0 && drawBox('headline', verdict),
     paragraphs(reasons),
     seats.length > 0 && drawSeats(seats),
     table && drawVotes(question, table),
     details.map(drawPart),
-    notes.length > 0 && draw('div', { class: 'small-print' }, paragraphs(notes)),
+    notes.length > 0 && drawBox('small-print', paragraphs(notes)),
   )
 }
 

@@ -1,8 +1,10 @@
 /** Draws the tables of a result. */
+
 import type { TablePart } from '../counting/parts.ts'
+import { sortBy } from '../lists.ts'
 import type { VotesRow, VotesTable } from '../verdict/index.ts'
 import { drawBar, drawLineKey } from './pictures.ts'
-import { type Drawing, draw } from './tree.ts'
+import { type Drawing, draw, drawBox } from './tree.ts'
 
 /** Maximum number of numeric columns that fit on a sheet of paper. */
 const MAX_COLUMNS = 8
@@ -31,7 +33,7 @@ export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): D
       drawHead([heading], columns),
       draw('tbody', {}, body),
     ),
-    [...lines].sort((a, b) => a.percent - b.percent).map(({ label }) => drawLineKey(label)),
+    sortBy(lines, ({ percent }) => percent).map(({ label }) => drawLineKey(label)),
   ]
 }
 
@@ -80,6 +82,6 @@ export function drawCountTable({ caption, head, rows, texts }: TablePart): Drawi
 
 function drawTextCell(text: string): Drawing {
   if (text === '') return draw('td')
-  const content = text.length > MAX_UNBROKEN_LENGTH ? draw('div', { class: 'long' }, text) : text
+  const content = text.length > MAX_UNBROKEN_LENGTH ? drawBox('long', text) : text
   return draw('th', { scope: 'row' }, content)
 }

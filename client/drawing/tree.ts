@@ -1,4 +1,5 @@
 /** Defines the tree of a drawing. Its strings are always text, and are never parsed as markup. */
+import { compact } from '../lists.ts'
 
 /** A string may have names in Unicode isolation marks. A list stands for its items, one after another. */
 export type Drawing = string | DraftText | DrawnElement | readonly Drawing[]
@@ -21,7 +22,15 @@ export function draw(
   attributes: DrawnElement['attributes'] = {},
   ...children: readonly (Drawing | undefined | false)[]
 ): DrawnElement {
-  return { tag, attributes, children: children.filter((child) => child !== undefined && child !== false) }
+  return { tag, attributes, children: compact(children) }
+}
+
+/** Creates a `div` of a class. */
+export function drawBox(
+  className: string,
+  ...children: readonly (Drawing | undefined | false)[]
+): DrawnElement {
+  return draw('div', { class: className }, ...children)
 }
 
 /** Draws a paragraph for each line. */

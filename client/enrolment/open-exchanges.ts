@@ -9,9 +9,9 @@ import {
   isDraftedAfter,
   preparedElection,
 } from '../../core/ledger/index.ts'
-import { PsephosError } from '../error.ts'
+import { PsephosError, unlessUnknown } from '../error.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
-import { type CertifiedExchange, readExchanges, readIfThere } from '../queries/exchanges.ts'
+import { type CertifiedExchange, readExchanges } from '../queries/exchanges.ts'
 import type { CertifiedElection } from '../types.ts'
 import { notOpenText } from '../voting/rejections.ts'
 
@@ -45,7 +45,7 @@ export async function openExchanges(reader: ChainReader, uuid: string): Promise<
  */
 async function requireNoFalseExchange(reader: ChainReader, election: CertifiedElection): Promise<void> {
   const uuid = exchangeUuid(election.record.draft.uuid, 0)
-  const exchange = await readIfThere(reader, uuid)
+  const exchange = await unlessUnknown(electionWithoutVotes(reader, uuid))
   if (exchange === undefined || !equalBytes(exchange.record.administrator, election.record.administrator))
     return
   // Ignore an exchange whose draft was published later than the election's draft. Otherwise the administrator

@@ -9,6 +9,7 @@
  * All encryption keys come from certified records. If an enrolment server could supply its own key, it could
  * decrypt the credential.
  */
+
 import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import {
@@ -27,6 +28,7 @@ import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/electio
 import type { PreparedLogIn } from '../api/enrolment.ts'
 import type { HandedTicket } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
+import { distinct } from '../lists.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 
@@ -84,7 +86,7 @@ function chooseExchanges(
   earlierEntry: string,
   random: Random,
 ): readonly ReadyExchange[] {
-  const weights = [...new Set(exchanges.map(({ weight }) => weight))]
+  const weights = distinct(exchanges.map(({ weight }) => weight))
   const chosen = weights.flatMap((weight) => {
     const ofWeight = exchanges.filter((exchange) => exchange.weight === weight)
     const earlier = ofWeight.find(({ belenios }) => earlierEntry.includes(`"${belenios.uuid}"`))

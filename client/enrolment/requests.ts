@@ -6,12 +6,14 @@
  * - A server can offer a useless log-in to voters who have letters. A prepared link can make the page show a
  *   false refusal.
  */
+
 import { isObject, jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
 import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../network/index.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from '../api/enrolment.ts'
 import type { DeskNotice, Entry } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
 import { ENROLMENT_RESPONSE_BYTES_MAX, ENROLMENT_TIMEOUT_MS } from '../limits.ts'
+import { distinct } from '../lists.ts'
 import { enrolmentServerAddress } from './address.ts'
 import { findAgreedPerson, type NamedReceipt, verifyPerson } from './enrolled-as.ts'
 import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
@@ -47,13 +49,10 @@ export async function fetchEnrolmentStatus({
   ...entry
 }: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding> {
   const desk = enrolmentServerAddress(address)
-  const { json, status, isOk } = await sendRequest(desk, 'standing', entryText(entry))
-  const { enrolled, isOwn } = (json ?? {}) as Fields
-  if (isOk && typeof enrolled === 'boolean' && typeof isOwn === 'boolean') return { enrolled, isOwn }
-  throw deskError(
-    desk,
-    parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`,
-  )
+  const answer = await sendRequest(desk, 'standing', entryText(entry))
+  const { enrolled, isOwn } = (answer.json ?? {}) as Fields
+  if (answer.isOk && typeof enrolled === 'boolean' && typeof isOwn === 'boolean') return { enrolled, isOwn }
+  throw rejectionError(desk, answer)
 }
 
 /**
@@ -68,15 +67,14 @@ export async function fetchToken(
   via?: Fetch,
 ): Promise<string> {
   const desk = enrolmentServerAddress(logIn.desk)
-  const { json, status, isOk } = await sendRequest(
-    desk,
-    'token',
-    JSON.stringify({ reference: logIn.reference }),
-    via,
-  )
-  const { token } = (json ?? {}) as Fields
-  if (isOk && typeof token === 'string') return token
-  throw deskError(
+  const answer = await sendRequest(desk, 'token', JSON.stringify({ reference: logIn.reference }), via)
+  const { token } = (answer.json ?? {}) as Fields
+  if (answer.isOk && typeof token === 'string') return token
+  throw rejectionError(desk, answer)
+}
+
+function rejectionError(desk: string, { json, status }: Answer): PsephosError {
+  return deskError(
     desk,
     parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`,
   )
@@ -91,7 +89,7 @@ export async function handInAt(
 ): Promise<HandedIn> {
   const text = entryText(entry)
   const { tickets } = JSON.parse(text) as Entry
-  const addresses = [...new Set(desks.map((desk) => normaliseWebAddress(desk) ?? desk))]
+  const addresses = distinct(desks.map((desk) => normaliseWebAddress(desk) ?? desk))
   const known = { ...facts, tickets, token: entry.token }
   const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known, via)))
 
@@ -137,14 +135,10 @@ function entryText({ entry, token }: LoggedIn): string {
 }
 
 /** Sends a GET request, or posts `body` as a form. */
-function sendRequest(desk: string, path: string, body?: string, via: Fetch = fetch): Promise<Answer> {
-  return send(via, desk, path, body === undefined ? {} : buildPostOptions(utf8(body)))
-}
-
-async function send(via: Fetch, desk: string, path: string, request: RequestInit): Promise<Answer> {
+async function sendRequest(desk: string, path: string, body?: string, via: Fetch = fetch): Promise<Answer> {
   try {
     const response = await via(new URL(path, desk).href, {
-      ...request,
+      ...(body !== undefined && buildPostOptions(utf8(body))),
       credentials: 'omit',
       referrerPolicy: 'no-referrer',
       cache: 'no-store',

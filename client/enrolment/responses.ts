@@ -1,5 +1,6 @@
 /** Parses the JSON responses of enrolment servers. Fields that this release does not know are dropped. */
 
+import { isObject } from '../../core/base/index.ts'
 import type { EnrolledAs } from '../api/enrolment.ts'
 import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from '../api/enrolment-messages.ts'
 
@@ -16,7 +17,7 @@ function hasType(value: unknown, type: 'string' | 'number'): boolean {
 
 /** Picks the fields named in `types` from `value`. Undefined if a field is missing or has the wrong type. */
 function pickFields<T>(value: unknown, types: Types<T>): T | undefined {
-  if (typeof value !== 'object' || value === null) return undefined
+  if (!isObject(value)) return undefined
   const names = Object.keys(types)
   const isRight = names.every((name) => hasType((value as Fields)[name], types[name as keyof T]))
   return isRight ? (Object.fromEntries(names.map((name) => [name, (value as Fields)[name]])) as T) : undefined

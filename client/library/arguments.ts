@@ -59,6 +59,8 @@ const TIMEOUT = { timeoutMs: ['a number'] } as const
 const LETTER = { election: TEXT, credential: TEXT, ...SIGNAL } as const
 const BALLOT = { election: TEXT, tracker: TEXT, ...SIGNAL } as const
 const ENTRY = { entry: TEXT, token: TEXT, ...SIGNAL } as const
+/** The arguments of a method that takes an id, an address or a receipt. */
+const BY_TEXT = [TEXT, SIGNAL] as const
 const CHOICE: Fields<Choice & Abortable> = { ...LETTER, answers: 'an array' }
 const CASTING: Fields<CastOptions> = {
   ...SIGNAL,
@@ -94,7 +96,7 @@ export const LIGHT: Methods<LightClient> = {
 export const VOTER: Methods<Voter> = {
   elections: [SIGNAL],
   currentElections: [['a number'], SIGNAL],
-  election: [TEXT, SIGNAL],
+  election: BY_TEXT,
   booklet: [ELECTION, SIGNAL],
   logo: [ELECTION, SIGNAL],
   document: [ELECTION, 'a number', SIGNAL],
@@ -108,7 +110,7 @@ export const VOTER: Methods<Voter> = {
       onTrouble: ['a function'],
     },
   ],
-  exchanges: [TEXT, SIGNAL],
+  exchanges: BY_TEXT,
   enrol: [{ election: TEXT, name: TEXT }],
   prepareExchange: [LETTER],
   isOnRoll: [LETTER],
@@ -117,18 +119,18 @@ export const VOTER: Methods<Voter> = {
   prepare: [CHOICE],
   resume: [{ ...BALLOT, ...TIMEOUT, onProgress: ['a function'] }],
   returnCodes: [{ election: TEXT, opening: TEXT, ...TIMEOUT, ...SIGNAL }],
-  check: [TEXT, SIGNAL],
+  check: BY_TEXT,
   ballotOf: [LETTER],
   find: [BALLOT],
-  result: [TEXT, SIGNAL],
-  decision: [TEXT, SIGNAL],
-  followDecision: [TEXT, SIGNAL],
-  follow: [TEXT, SIGNAL],
-  poll: [TEXT, SIGNAL],
-  custody: [TEXT, SIGNAL],
+  result: BY_TEXT,
+  decision: BY_TEXT,
+  followDecision: BY_TEXT,
+  follow: BY_TEXT,
+  poll: BY_TEXT,
+  custody: BY_TEXT,
   verify: [TEXT],
   prepareLogIn: [{ election: TEXT, earlierEntry: [TEXT], ...SIGNAL }],
-  readDesk: [TEXT, SIGNAL],
+  readDesk: BY_TEXT,
   logInAddress: [TEXT, TEXT, TEXT],
   takeToken: [{ desk: TEXT, reference: TEXT, ...SIGNAL }],
   handIn: [{ ...ENTRY, desks: 'an array of strings' }],

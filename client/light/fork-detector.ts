@@ -14,9 +14,19 @@
  * Two different blocks below the checkpoint's floor are no fork, because former validators could then stop
  * every client. The client only refuses to use a block that another peer disputes.
  */
-import { type CodedError, equalBytes, LruMap, ok, type Result, toHex } from '../../core/base/index.ts'
+
+import {
+  type CodedError,
+  equalBytes,
+  getOrInsert,
+  LruMap,
+  ok,
+  type Result,
+  toHex,
+} from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { ADDRESSES_MAX, CACHED_HEADS_MAX } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
 import type { SignedHeader } from '../types.ts'
 import type { LightStore } from './trusted-store.ts'
@@ -82,14 +92,12 @@ export function createForkDetector(
    * Which blocks peers have shown, by peer and block id. An honest peer's chain never changes, so a peer is
    * not asked for the same block twice.
    */
-  const shown = new Set<string>()
+  const shown = new LruMap<true>(CACHED_HEADS_MAX)
   let latestTime = 0
 
   const noteShown = (head: SignedHeader, peer: PeerName): void => {
     latestTime = Math.max(latestTime, head.header.time)
-    const [oldest = ''] = shown
-    if (shown.size >= CACHED_HEADS_MAX) shown.delete(oldest)
-    shown.add(`${peer} ${head.id}`)
+    shown.set(`${peer} ${head.id}`, true)
   }
 
   /**
@@ -128,10 +136,10 @@ export function createForkDetector(
 
   /** Returns the heads that other peers have shown, the highest first. */
   const headsOfOthers = (peer: PeerName): readonly SeenHead[] =>
-    [...newest]
-      .filter(([name]) => name !== peer)
-      .map(([name, head]): SeenHead => ({ head, peer: name }))
-      .sort((a, b) => b.head.header.height - a.head.header.height)
+    sortBy(
+      [...newest].filter(([name]) => name !== peer).map(([name, head]): SeenHead => ({ head, peer: name })),
+      ({ head }) => -head.header.height,
+    )
 
   /**
    * Whether another peer shows that its higher head descends from `head`. If not, its responses do not count.
@@ -276,21 +284,15 @@ function createDescentCheck(
 
   return (lower, higher) => {
     const name = `${higher.peer} ${lower.id} ${higher.head.id}`
-    const check =
-      running.get(name) ??
-      verifyDescent(lower, higher)
-        .then(
-          async (same) => {
-            if (!same.ok) await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
-            return same
-          },
-          async (error: unknown) => {
-            await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
-            throw error
-          },
-        )
-        .finally(() => running.delete(name))
-    running.set(name, check)
-    return check
+    const verifyOrTakeBack = async (): Promise<Result<void, CodedError>> => {
+      let same: Result<void, CodedError> | undefined
+      try {
+        same = await verifyDescent(lower, higher)
+        return same
+      } finally {
+        if (!same?.ok) await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
+      }
+    }
+    return getOrInsert(running, name, () => verifyOrTakeBack().finally(() => running.delete(name)))
   }
 }

@@ -9,6 +9,7 @@ import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../
 import { blockId, decodeHeader, encodeHeader, type Genesis, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
+import { refusePart } from '../error.ts'
 import type { LightBlock, SignedHead, SignedHeader, ValidatorKeys } from '../types.ts'
 
 /**
@@ -47,9 +48,9 @@ export function toTrustedHead({ header, id, nextValidators }: LightBlock): Trust
 /** Decodes a block header and its certificate. */
 export function decodeSignedHead(head: CertifiedHead): Result<SignedHead, CodedError<'malformed'>> {
   const header = decodeHeader(head.header)
-  if (!header.ok) return refuse('malformed', `header: ${header.error.detail}`)
+  if (!header.ok) return refusePart('malformed', 'header', header)
   const certificate = decodeCertificate(head.certificate)
-  if (!certificate.ok) return refuse('malformed', `certificate: ${certificate.error.detail}`)
+  if (!certificate.ok) return refusePart('malformed', 'certificate', certificate)
   return ok({ header: header.value, id: toHex(blockId(header.value)), certificate: certificate.value })
 }
 
@@ -80,16 +81,14 @@ export function decodeSentLightBlock(
   const nextValidators = sentNext.length > 0 ? sentNext : validators
   if (!matchesValidatorsRoot(nextValidators, header.nextValidatorsRoot))
     return refuse('wrong-validators', `after height ${header.height} come other keys than the header names`)
-  if (sentNext.length > 0 && equalBytes(header.validatorsRoot, header.nextValidatorsRoot))
+  if (sentNext.length > 0 && !changesValidatorSet(signed.value))
     return refuse('malformed', 'keys of the next validators that are the same')
   return ok({ ...signed.value, nextValidators })
 }
 
 /** Encodes a light block for sending and storing. */
 export function toSentLightBlock(block: LightBlock): SentLightBlock {
-  const { header, nextValidators } = block
-  const isSame = equalBytes(header.validatorsRoot, header.nextValidatorsRoot)
-  return { ...toSentHeader(block), nextValidators: isSame ? [] : nextValidators }
+  return { ...toSentHeader(block), nextValidators: changesValidatorSet(block) ? block.nextValidators : [] }
 }
 
 /** Encodes a signed header in the format of a light block, with an empty `nextValidators` list. */

@@ -12,14 +12,14 @@
  * the same height above the checkpoint prove a fork. The client then stores the proof and fails all later
  * calls, because people must decide which chain is the real one.
  */
-import { type CodedError, equalBytes, ok, type Result } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, LruMap, ok, type Result } from '../../core/base/index.ts'
 import { longestAwakeBlockGapMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { CACHED_HEADS_MAX, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
 import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
-import type { QueryWaitRules } from '../rpc/query.ts'
+import { monotonicNow, type QueryWaitRules } from '../rpc/query.ts'
 import type { Checkpoint, LightBlock, SignedHead, SignedHeader } from '../types.ts'
 import { AncestryVerifier } from './ancestry.ts'
 import { checkpointHeadOrGenesis, createOutdatedHeadRefusal, hasReplacedValidators } from './checkpoint.ts'
@@ -45,8 +45,8 @@ export class HeaderClient {
   readonly #ancestry: AncestryVerifier
   /** The floor of the checkpoint, or else the genesis. */
   readonly #start: TrustedHead
-  /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
-  readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
+  /** Verified headers, by block id, with their encoded certificates. */
+  readonly #verified = new LruMap<{ whole: SignedHeader; certificate: Uint8Array }>(CACHED_HEADS_MAX)
   readonly #deviceTime: () => number
   readonly #clock: NetworkClock
   readonly #reached: ReachedHeights
@@ -75,7 +75,7 @@ export class HeaderClient {
     this.#reached = dependencies.reached ?? new ReachedHeights()
     this.#ancestry = new AncestryVerifier(options, this.#store, peers, dependencies.wallClock)
     this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
-    this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
+    this.#clock = new NetworkClock(dependencies.now ?? monotonicNow, this.#deviceTime)
     this.#forkDetector = createForkDetector(this.#store, peers, this.#ancestry, (head) =>
       this.#isFresh(head, this.#latestTimeOfAnySource()),
     )
@@ -209,7 +209,7 @@ export class HeaderClient {
     const refused = this.#findForkOrExpiryError()
     if (refused !== undefined) return { ok: false, error: refused }
 
-    const { now = () => performance.now(), sleep = systemSleep } = this.#dependencies
+    const { now = monotonicNow, sleep = systemSleep } = this.#dependencies
     const asker = { peers: this.#peers, light: this, now, sleep }
     const parts = {
       trust: this.#options.trust,
@@ -317,11 +317,7 @@ export class HeaderClient {
     const isKnown = known !== undefined && equalBytes(known.certificate, certificate)
     const whole = isKnown ? ok(known.whole) : await this.#ancestry.verifyHead(signed, peer)
     if (!whole.ok) return whole
-    if (!isKnown) {
-      const [oldest = ''] = this.#verified.keys()
-      if (this.#verified.size >= CACHED_HEADS_MAX) this.#verified.delete(oldest)
-      this.#verified.set(signed.id, { whole: whole.value, certificate })
-    }
+    if (!isKnown) this.#verified.set(signed.id, { whole: whole.value, certificate })
 
     const { height } = signed.header
     if (height < this.#start.height) {

@@ -1,9 +1,11 @@
 /** Follows the chain to the newest head that the peers report, and stores that head. */
+
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import {
   createNoResponseError,
   type PeerQuery,
@@ -158,7 +160,7 @@ async function verifyReceivedLatestHead(
 function sortResponsesHighestFirst({
   answers: responses,
 }: PeerResponses<ShownHead>): readonly PeerResponse<ShownHead>[] {
-  return [...responses].sort((a, b) => b.value.target.header.height - a.value.target.header.height)
+  return sortBy(responses, ({ value }) => -value.target.header.height)
 }
 
 /** Returns how far a head may lag behind the clock or another peer's head before it is stale. */

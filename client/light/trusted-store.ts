@@ -17,6 +17,7 @@
  * - 2, followed by 2: the id of the block from which the client that found the fork had started
  * - 2, followed by 3 or 4: the two light blocks of a fork that a checkpoint has settled
  */
+
 import {
   assert,
   type CodedError,
@@ -34,6 +35,7 @@ import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../n
 import type { BatchOperation, Database } from '../../storage/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import type { LightBlock, SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
 import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
@@ -305,7 +307,7 @@ function createLightStore(
         return known === undefined
       })
 
-      storedBlocks = trimToLimits([...before, ...fresh].sort((a, b) => a.header.height - b.header.height))
+      storedBlocks = trimToLimits(sortBy([...before, ...fresh], ({ header }) => header.height))
       blocks = [...checkpointBlocks, ...storedBlocks]
       return write([
         ...fresh

@@ -38,6 +38,7 @@
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
 import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { refusePart } from '../error.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
 import type { SignedHeader, ValidatorKeys } from '../types.ts'
 import { matchesValidatorsRoot, type TrustedHead } from './light-block.ts'
@@ -137,7 +138,7 @@ export function verifyHeaderCommit(
 
   const keys: ValidatorSet = { keys: validators }
   const signed = verifyCertificate(certificate, keys, networkId)
-  return signed.ok ? signed : refuse('no-quorum', `certificate: ${signed.error.detail}`)
+  return signed.ok ? signed : refusePart('no-quorum', 'certificate', signed)
 }
 
 /**

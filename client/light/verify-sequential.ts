@@ -53,8 +53,7 @@ export function buildHeaderProof(
   keys: ValidatorKeys,
   trust: TrustRoot,
 ): HeaderProof {
-  const last = blocks.at(-1)
-  const announced = (last === undefined ? genesisToTrustedHead(trust) : toTrustedHead(last)).validators
+  const announced = blocks.at(-1)?.nextValidators ?? genesisToTrustedHead(trust).validators
   return {
     path: blocks.map(toSentLightBlock),
     validators: areKeysOfHeader(announced, header) ? [] : keys,

@@ -1,4 +1,5 @@
 /** Converts certified elections to the plain form that the public API of `psephos/client` returns. */
+import { present } from '../../core/base/index.ts'
 import { type Counts, isLists } from '../../core/election/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
@@ -47,26 +48,19 @@ export function paperOf({ ballots, counts }: PaperTotals): PaperCount {
   return { ballots, votes: votesOf(counts) }
 }
 
-function pollField(uuid: string): Pick<Election, 'poll'> {
-  const poll = pollIdIn(uuid)
-  return poll === undefined ? {} : { poll }
-}
-
 export function toApiElection({ record, height, time }: CertifiedElection): Election {
   const { draft, phase, reason, voted, ballots, result } = record
   const { uuid, name, description, questions } = draft
   const paper = agreedTotals(record)
-  const exchange = exchangeIn(questions)
-  const member = membershipOf(record)
 
-  const election: Election = {
+  const election: Election = present({
     uuid,
     name,
     ...splitTelephone(splitDescription(description).text),
     ...companionOf(record),
     phase,
     status: statusOf(record),
-    ...(reason !== undefined && { reason }),
+    reason,
     questions: questions.map(toApiQuestion),
     opensAt: openingOf(record),
     closesAt: closingOf(record),
@@ -76,15 +70,15 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
     voted,
     ballots,
     struckOff: record.paper?.struck ?? 0,
-    ...(result && { result: votesOf(result) }),
-    ...((record.review ?? record.mixing)?.votes && { numbers: numbersIn(record) }),
-    ...(paper && { paper: paperOf(paper) }),
-    ...(exchange && { exchangeFor: exchange.election }),
-    ...pollField(record.ending?.electorates === undefined ? uuid : (companionOf(record).corrects ?? uuid)),
-    ...(member && { seriesId: member.id }),
+    result: result && votesOf(result),
+    numbers: (record.review ?? record.mixing)?.votes && numbersIn(record),
+    paper: paper && paperOf(paper),
+    exchangeFor: exchangeIn(questions)?.election,
+    poll: pollIdIn(record.ending?.electorates === undefined ? uuid : (companionOf(record).corrects ?? uuid)),
+    seriesId: membershipOf(record)?.id,
     height,
     time,
-  }
+  })
 
   records.set(election, record)
   return election
@@ -95,19 +89,21 @@ function endingOf(
 ): Pick<Election, 'awaits' | 'releasedAt' | 'finality' | 'declaration'> {
   if (record.ending === undefined) return {}
   const { awaits, release, declaration } = record.ending
-  return {
-    ...(awaits && { awaits }),
-    ...(release && { releasedAt: release.time }),
-    ...(hasResult(record) && { finality: declaration ? 'declared' : 'provisional' }),
-    ...(declaration && {
-      declaration: { time: declaration.time, remark: declaration.reason, lots: declaration.lots },
-    }),
-  }
+  return present({
+    awaits,
+    releasedAt: release?.time,
+    ...(hasResult(record) && { finality: declaration ? ('declared' as const) : ('provisional' as const) }),
+    declaration: declaration && {
+      time: declaration.time,
+      remark: declaration.reason,
+      lots: declaration.lots,
+    },
+  })
 }
 
 function describeChangedPlans(record: ElectionRecord): ChangedPlans {
   const { awaitsOpening, successor } = record.course ?? {}
-  const heldUntil = latestCountStartOf(record)
+
   const cancellation = cancellationOf(record)
   const move = madeChanges(record).findLast(({ request: { change } }) =>
     ['move', 'close'].includes(change.kind),
@@ -115,14 +111,14 @@ function describeChangedPlans(record: ElectionRecord): ChangedPlans {
   const from = record.draft.closesAt
   const withdrawn = withdrawnAnswers(record)
 
-  return {
-    ...(awaitsOpening && { awaitsOpening }),
-    ...(heldUntil !== undefined && { heldUntil }),
-    ...(cancellation && { cancelled: { time: cancellation.time, reason: cancellation.request.reason } }),
-    ...(successor !== undefined && { successor }),
+  return present({
+    awaitsOpening,
+    heldUntil: latestCountStartOf(record),
+    cancelled: cancellation && { time: cancellation.time, reason: cancellation.request.reason },
+    successor,
     ...(move && closingOf(record) !== from && { moved: { from, reason: move.request.reason } }),
     ...(withdrawn.length > 0 && { withdrawn }),
-  }
+  })
 }
 
 function withdrawnAnswers(record: ElectionRecord): readonly WithdrawnAnswer[] {
@@ -165,20 +161,18 @@ export function listedElections(
   return summaries.map((summary) => {
     const { uuid, name, phase, roll } = summary
     const { cancelledAt, successor } = summary.course ?? {}
-    const exchangeFor = exchanges.get(uuid)
     const origin = origins.get(uuid) ?? uuid
-    const seriesId = seriesIdIn(uuid) ?? seriesIdIn(origin)
     if (successor !== undefined) origins.set(successor, origin)
-    return {
+    return present({
       uuid,
       name,
       phase,
       status: statusOf(summary),
-      ...pollField(summary.ending?.electorates === undefined ? uuid : origin),
-      ...(exchangeFor !== undefined && { exchangeFor }),
-      ...(seriesId !== undefined && { seriesId }),
-      ...(roll && cancelledAt !== undefined && { cancelledAt }),
-      ...(successor !== undefined && { successor }),
-    }
+      poll: pollIdIn(summary.ending?.electorates === undefined ? uuid : origin),
+      exchangeFor: exchanges.get(uuid),
+      seriesId: seriesIdIn(uuid) ?? seriesIdIn(origin),
+      cancelledAt: roll && cancelledAt,
+      successor,
+    })
   })
 }

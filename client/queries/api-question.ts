@@ -1,4 +1,5 @@
 /** Converts an election's questions to the form that the public API of `psephos/client` returns. */
+import { present } from '../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../core/election/index.ts'
 import type { Question } from '../api.ts'
 
@@ -19,11 +20,11 @@ export function toApiQuestion(question: AnyQuestion): Question {
     }
   if (!isNumbers(question)) return question
   const { answers, extra } = question
-  return {
+  return present({
     question: question.question,
     answers,
     ...UNKNOWN,
-    kind: 'numbers',
-    ...(extra !== undefined && { extra }),
-  }
+    kind: 'numbers' as const,
+    extra,
+  })
 }

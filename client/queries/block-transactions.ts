@@ -1,4 +1,5 @@
 /** Describes the transactions of a block, for the library and the HTTP API. */
+
 import { toBase64, toHex, unwrap } from '../../core/base/index.ts'
 import { ballotId, tracker } from '../../core/election/index.ts'
 import {
@@ -10,6 +11,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { FinalTransaction } from '../api.ts'
 import { orThrow } from '../error.ts'
+import { distinct } from '../lists.ts'
 import { readBlock, requireHeight } from './blocks.ts'
 import type { ChainReader } from './certified-reads.ts'
 
@@ -42,6 +44,6 @@ export function describeTransaction(
 function electionsNamedBy(transaction: Transaction): readonly string[] {
   if (transaction.kind === 'draft') return [transaction.draft.uuid]
   if (transaction.kind === 'ballot') return [transaction.ballot.uuid]
-  if (transaction.kind === 'request') return [...new Set(transaction.request.parts.map(({ uuid }) => uuid))]
+  if (transaction.kind === 'request') return distinct(transaction.request.parts.map(({ uuid }) => uuid))
   return 'uuid' in transaction ? [transaction.uuid] : []
 }

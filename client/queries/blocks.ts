@@ -15,7 +15,7 @@ import {
 import { RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { FinalisedBlock, LightBlock, SignedHead } from '../types.ts'
-import { type ChainReader, credibleResponses } from './certified-reads.ts'
+import { type ChainReader, queryFirst } from './certified-reads.ts'
 
 /** A block with its signed header. */
 export interface VerifiedBlock extends FinalisedBlock {
@@ -69,10 +69,7 @@ export async function readBlock(reader: ChainReader, height: number): Promise<Ve
 
 /** Reads the header and the validators of a block. The caller must know that it exists. */
 export async function readHeader(reader: ChainReader, height: number): Promise<LightBlock> {
-  return credibleResponses(
-    reader,
-    await reader.peers.query(reader.light.createVerifiedHeaderQuery(height), 1),
-  )[0]!
+  return queryFirst(reader, reader.light.createVerifiedHeaderQuery(height))
 }
 
 async function queryBlocks(
@@ -99,7 +96,7 @@ async function queryBlocks(
     },
   }
 
-  return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
+  return queryFirst(reader, query)
 }
 
 async function verifyBlock(

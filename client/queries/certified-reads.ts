@@ -21,6 +21,7 @@
  *   chain with another node's block from the last hour. The voters' page skips this comparison for the
  *   node that served it, if their clocks agree, because that node could serve false code anyway.
  */
+
 import {
   type CodedError,
   concatAll,
@@ -41,6 +42,7 @@ import {
   type ElectionProof,
   type ElectionRecord,
   electionOf,
+  MAX_TRANSACTION_BYTES,
   verifyBallot,
   verifyElection,
 } from '../../core/ledger/index.ts'
@@ -48,6 +50,7 @@ import {
   BUSY_LOADING,
   decodeCertifiedResponse,
   encodeBallotRequest,
+  encodeIds,
   encodeUuid,
   type PeerName,
   type Protocol,
@@ -57,7 +60,9 @@ import { errorOf, PsephosError } from '../error.ts'
 import type { HeaderClient } from '../light/light-client.ts'
 import { queryUntilCurrent } from '../light/reached-heights.ts'
 import { READ_AWAY_MS, READ_IN_LINE_MS, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
+import type { BufferedQuery } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'
 import { backOffMs } from './back-off.ts'
 
@@ -134,6 +139,11 @@ export function provedQuery<P, T>(
   }
 }
 
+/** Returns the request for one transaction. The caller adds the check of the response. */
+export function transactionRequest(id: Uint8Array): BufferedQuery {
+  return { protocol: 'transactions', request: encodeIds([id]), chunksMax: 1, bytesMax: MAX_TRANSACTION_BYTES }
+}
+
 /** Asks one given peer for a proof. Returns a refusal if the peer lies, and rejects if it is silent. */
 export async function queryPeer<P, T>(
   reader: ChainReader,
@@ -180,14 +190,19 @@ export function queryCertified<T extends ProvedValue<unknown>>(
   return queryUntilCurrent(reader, timed, enough, ({ head }) => head.header)
 }
 
-/** Asks two peers and returns the response from the newer block. */
+/** Asks `enough` peers, and returns the response from the newest block. */
 export async function queryNewest<T extends ProvedValue<unknown>>(
   reader: ChainReader,
   query: PeerQuery<T>,
+  enough: number = READ_PEERS,
 ): Promise<T> {
-  const found = await queryCertified(reader, query, READ_PEERS)
-  const [best] = credibleResponses(reader, found).sort((a, b) => b.head.header.height - a.head.header.height)
-  return best!
+  const responses = credibleResponses(reader, await queryCertified(reader, query, enough))
+  return sortBy(responses, ({ head }) => -head.header.height)[0]!
+}
+
+/** Returns the first response that passes the query's check. Its block, if it has one, may be old. */
+export async function queryFirst<T>(reader: ChainReader, query: PeerQuery<T>): Promise<T> {
+  return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
 }
 
 /**
@@ -314,7 +329,7 @@ export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
   const ids = votesPiecesOf(read.record)
   const ask = async (query: PeerQuery<Uint8Array>): Promise<Uint8Array> => {
     reader.signal?.throwIfAborted()
-    return credibleResponses(reader, await reader.peers.query(query, 1))[0]!
+    return queryFirst(reader, query)
   }
   const pieces =
     ids.length === 0 ? [] : await (await import('./vote-pieces.ts')).fetchPieces(reader.peers, ask, ids)

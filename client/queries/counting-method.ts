@@ -1,8 +1,10 @@
 /** Describes how voters answer a question of kind `numbers`, and how the answers are counted. */
 
+import { present } from '../../core/base/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
 import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
 import type { Question } from '../api.ts'
+import { sortNumbers } from '../lists.ts'
 import { toApiQuestion } from './api-question.ts'
 
 export interface QuestionMethod extends StatedMethod {
@@ -25,12 +27,14 @@ const NUMBER_MAX = 255
  */
 export function methodOf({ kind, question, answers, extra }: Question): QuestionMethod | undefined {
   if (kind !== 'numbers') return undefined
-  const stated = statedMethod({
-    type: 'NonHomomorphic',
-    question,
-    answers,
-    ...(extra !== undefined && { extra }),
-  })
+  const stated = statedMethod(
+    present({
+      type: 'NonHomomorphic' as const,
+      question,
+      answers,
+      extra,
+    }),
+  )
   return stated && { ...stated, ...numbersOf(stated) }
 }
 
@@ -72,7 +76,7 @@ export function uncountableReason(
   if (numbers === 'grades' && answer.includes(0)) return 'an answer has no grade, but each one needs a grade'
   if (numbers !== 'ranking' || hasEqualPlaces) return undefined
 
-  const ranks = answer.filter((rank) => rank > 0).sort((a, b) => a - b)
+  const ranks = sortNumbers(answer.filter((rank) => rank > 0))
   const wrong = ranks.findIndex((rank, i) => rank !== i + 1)
   if (wrong < 0) return undefined
   return ranks[wrong]! < wrong + 1

@@ -10,6 +10,7 @@
  * Pages, desk and commands begin with a *selection* (`core/ledger/proofs/selection.ts`), also merged
  * from two peers. With fewer responses they read the list as above, so that one peer cannot hide an election.
  */
+
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import {
   decodeSummaryProof,
@@ -28,6 +29,7 @@ import {
   RESPONSE_BYTES_MAX,
   WHOLE_LIST_MAX,
 } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import type { PeerQuery, PeerResponses, PeerSet } from '../rpc/peer-set.ts'
 import type { SignedHead } from '../types.ts'
 import {
@@ -123,7 +125,7 @@ async function fetchUpdates(
   reader: ChainReader,
   answers: readonly ProvedValue<ElectionListPage>[],
 ): Promise<readonly ProvedValue<ElectionListPage>[]> {
-  const pages = [...answers].sort((a, b) => a.head.header.height - b.head.header.height)
+  const pages = sortOldestFirst(answers)
   const height = pages.at(-1)?.head.header.height
   const outdated = new Set<number>()
   for (const { head, value } of pages)
@@ -157,12 +159,12 @@ function rulesOutHiding(
 
 /** Returns all elections of these pages, each as the newest page has it. */
 function mergePages(pages: readonly ProvedValue<ElectionListPage>[]): ProvedValue<ElectionListPage> {
-  const oldestFirst = [...pages].sort((a, b) => a.head.header.height - b.head.header.height)
+  const oldestFirst = sortOldestFirst(pages)
   const byPlace = new Map(
     oldestFirst.flatMap(({ value }) => value.entries.map((entry) => [entry.place, entry] as const)),
   )
   const { head, value } = oldestFirst.at(-1)!
-  return { head, value: { ...value, entries: [...byPlace.values()].sort((a, b) => a.place - b.place) } }
+  return { head, value: { ...value, entries: sortBy(byPlace.values(), ({ place }) => place) } }
 }
 
 /** Reads the whole list, however long it is. */
@@ -206,7 +208,7 @@ async function fetchLive(
       long.length = Math.max(long.length, value.length)
     }
   }
-  return [...byPlace.values()].filter(isLive).sort((a, b) => a.place - b.place)
+  return sortBy([...byPlace.values()].filter(isLive), ({ place }) => place)
 }
 
 /**
@@ -276,6 +278,10 @@ function verifyPage(
   return next === length || entries.length >= ELECTIONS_PAGE_MIN
     ? ok({ entries, length })
     : refuse('bad-proof', `lists ${entries.length} elections and leaves out the rest of ${length}`)
+}
+
+function sortOldestFirst(pages: readonly ProvedValue<ElectionListPage>[]): ProvedValue<ElectionListPage>[] {
+  return sortBy(pages, ({ head }) => head.header.height)
 }
 
 /** Returns the position after the last election of a page. */

@@ -2,10 +2,12 @@
  * Reads the certified, complete list of an election's valid exchanges. `core/ledger/record/exchange.ts`
  * defines which exchanges are valid.
  */
+
 import { type ExchangeTerms, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
 import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
-import { PsephosError } from '../error.ts'
+import { unlessUnknown } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
+import { countFrom } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'
 
@@ -38,22 +40,16 @@ async function readNumbered(
   const exchanges: CertifiedElection[] = []
   // The first request asks for only one exchange, because most elections have no exchange.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
-    const numbers = Array.from({ length: count }, (_, i) => from + i)
-    const reads = await Promise.all(numbers.map((number) => readIfThere(reader, exchangeUuid(uuid, number))))
+    const numbers = countFrom(from, count)
+    const reads = await Promise.all(
+      numbers.map((number) => unlessUnknown(electionWithoutVotes(reader, exchangeUuid(uuid, number)))),
+    )
     for (const read of reads) {
       if (read === undefined || isDraftedAfter(read.record, record)) return exchanges
       exchanges.push(read)
     }
   }
   return exchanges
-}
-
-/** Reads an election without the votes of a large count; undefined if there is none. */
-export async function readIfThere(reader: ChainReader, uuid: string): Promise<CertifiedElection | undefined> {
-  return electionWithoutVotes(reader, uuid).catch((error: unknown) => {
-    if (error instanceof PsephosError && error.code === 'unknown-election') return undefined
-    throw error
-  })
 }
 
 /**
@@ -65,7 +61,8 @@ export function noVoteText({
   questions,
 }: Pick<ElectionDraft, 'uuid' | 'questions'>): string | undefined {
   const exchange = exchangeIn(questions)
-  return exchange === undefined
-    ? undefined
-    : `nobody votes in ${uuid}: it exchanges credentials for election ${exchange.election}. Vote there, with the credential that your device made`
+  return (
+    exchange &&
+    `nobody votes in ${uuid}: it exchanges credentials for election ${exchange.election}. Vote there, with the credential that your device made`
+  )
 }

@@ -15,15 +15,13 @@ import {
   companionOf,
   decodeTransaction,
   type ElectionRecord,
-  MAX_TRANSACTION_BYTES,
   pieceId,
   pieceName,
   pieceNames,
 } from '../../core/ledger/index.ts'
-import { encodeIds } from '../../network/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { type ChainReader, credibleResponses } from './certified-reads.ts'
+import { type ChainReader, queryFirst, transactionRequest } from './certified-reads.ts'
 
 /** Fetches the organiser's logo; undefined if there is none. */
 export async function fetchLogo(reader: ChainReader, record: ElectionRecord): Promise<Picture | undefined> {
@@ -81,17 +79,14 @@ async function fetchFile(
         'files-missing',
         "the administrator has not published all of the election's files",
       )
-    pieces.push(credibleResponses(reader, await reader.peers.query(pieceQuery(id, name), 1))[0]!)
+    pieces.push(await queryFirst(reader, pieceQuery(id, name)))
   }
   return concatAll(pieces)
 }
 
 function pieceQuery(id: Uint8Array, name: string): PeerQuery<Uint8Array> {
   return {
-    protocol: 'transactions',
-    request: encodeIds([id]),
-    chunksMax: 1,
-    bytesMax: MAX_TRANSACTION_BYTES,
+    ...transactionRequest(id),
     check: ([chunk]) => {
       if (chunk === undefined) throw new Error("does not have the election's files")
       const sent = decodeTransaction(chunk)

@@ -6,7 +6,7 @@ import { orThrow } from '../error.ts'
 import { type TrustedHead, toTrustedHead } from '../light/light-block.ts'
 import { FOLLOW_PAUSE_MS, HEADER_BATCH_MIN, POLL_INTERVAL_MAX_MS } from '../limits.ts'
 import { readBlockBatch, requireHeight } from './blocks.ts'
-import { type ChainReader, credibleResponses } from './certified-reads.ts'
+import { type ChainReader, queryFirst } from './certified-reads.ts'
 import { type OpenReader, startFollowing } from './following.ts'
 
 /** Yields the header of each block from the height `from` on, or else from the newest block on. */
@@ -39,7 +39,7 @@ async function readHeaders(
   signal?: AbortSignal,
 ): Promise<readonly TrustedHead[]> {
   const query = { ...reader.light.createVerifiedHeaderQuery(range.from), signal }
-  const block = credibleResponses(reader, await reader.peers.query(query, 1))[0]!
+  const block = await queryFirst(reader, query)
   const first = toTrustedHead(block)
   // A batch has whole blocks, which are far larger than their headers while people vote.
   const isEmpty = equalBytes(block.header.transactionsRoot, transactionsRoot([]))

@@ -16,13 +16,12 @@ import { correctionOf, toApiElection } from './api-election.ts'
 import { type ChainReader, readElection, retryWhileBusy } from './certified-reads.ts'
 import { type OpenReader, startFollowing } from './following.ts'
 import {
-  contestsIn,
   currentRecords,
   type ElectionGroup,
-  followCopies,
   type GroupSource,
   groupOfOne,
-  readGroup,
+  readCurrentGroup,
+  votesIn,
 } from './group.ts'
 import { groupDecision } from './group-decision.ts'
 import { groupSource } from './group-source.ts'
@@ -56,11 +55,7 @@ export function followDecision(
   id: string,
   signal?: AbortSignal,
 ): AsyncGenerator<DecisionProgress> {
-  const find: FindGroup = async (source) => {
-    const group = await readGroup(source, id)
-    return group.kind === 'election' ? groupOfOne(await followCopies(source, group.selected[0]!)) : group
-  }
-  return followGroup(open, id, find, signal)
+  return followGroup(open, id, (source) => readCurrentGroup(source, id), signal)
 }
 
 type FindGroup = (source: GroupSource) => Promise<ElectionGroup>
@@ -133,7 +128,7 @@ async function describeGroup(
   const hasResult = counted.members.some(({ result }) => result !== undefined)
 
   const elections: Election[] = []
-  for (const { read } of group.kind === 'meeting' ? contestsIn(group).flat() : group.members)
+  for (const { read } of votesIn(group))
     elections.push(Object.assign(toApiElection(read), await correctionOf(reader, read.record)))
 
   const { name, kind } = group
@@ -150,7 +145,7 @@ function isFinal(group: ElectionGroup): boolean {
   if (group.missing.length > 0 || (group.kind === 'meeting' && !isClosed)) return false
 
   return currentRecords({
-    members: group.kind === 'meeting' ? contestsIn(group).flat() : group.members,
+    members: votesIn(group),
   }).every(
     (record) =>
       isDeclared(record) || (hasEndedWithoutResult(record) && (isClosed || !canElectionBeCopied(record))),

@@ -7,6 +7,7 @@
  * administrator can give an election a uuid that looks like the id of a poll, and before protocol version 4
  * also like that of a series. Each election is read by itself, so members can be certified at different heights.
  */
+import { batchesOf } from '../../core/base/index.ts'
 import type { ElectionSeries } from '../../core/election/rules/index.ts'
 import {
   canSharePoll,
@@ -28,6 +29,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import { ELECTORATES_AT_ONCE, MEMBERS_AT_ONCE } from '../limits.ts'
+import { compact, countFrom } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 
 export interface GroupMember {
@@ -90,6 +92,12 @@ export async function readGroup(source: GroupSource, id: string): Promise<Electi
   const read = await unlessUnknown(source.election(id))
   if (read === undefined) throw new PsephosError('unknown-election', poll)
   return groupOfOne({ read, corrected: [] })
+}
+
+/** Like {@link readGroup}, but follows a single election to its latest copy. */
+export async function readCurrentGroup(source: GroupSource, id: string): Promise<ElectionGroup> {
+  const group = await readGroup(source, id)
+  return group.kind === 'election' ? groupOfOne(await followCopies(source, group.selected[0]!)) : group
 }
 
 /** Reads the whole group to which an id belongs, also if the id names only one member or one of its copies. */
@@ -160,6 +168,11 @@ export function contestsIn({ kind, members }: ElectionGroup): readonly (readonly
   return members.filter((member) => !isRoster(firstRecord(member))).map((member) => [member])
 }
 
+/** Returns the members that people vote on, which are all but a meeting's roster. */
+export function votesIn(group: ElectionGroup): readonly GroupMember[] {
+  return group.kind === 'meeting' ? contestsIn(group).flat() : group.members
+}
+
 function firstRecord({ corrected, read }: Holders): ElectionRecord {
   return (corrected[0] ?? read).record
 }
@@ -210,11 +223,10 @@ async function readSeries(
   if (series === undefined) return undefined
 
   const numbers = [...memberUuids(id, series).keys()]
-  const members = first === undefined ? [] : [first]
-  for (let from = 1; from < numbers.length; from += MEMBERS_AT_ONCE) {
-    const next = numbers.slice(from, from + MEMBERS_AT_ONCE)
+  const members = compact([first])
+  for (const next of batchesOf(numbers.slice(1), MEMBERS_AT_ONCE)) {
     const found = await Promise.all(next.map((number) => readSeriesMember(source, id, number)))
-    members.push(...found.filter((member) => member !== undefined))
+    members.push(...compact(found))
     if (series.kind === 'meeting' && found.includes(undefined)) break
   }
 
@@ -278,10 +290,8 @@ async function readAllElectorates(
 ): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
   while (reads.length < length) {
-    const batch = Array.from({ length: Math.min(ELECTORATES_AT_ONCE, length - reads.length) }, (_, i) =>
-      source.election(electorateUuid(id, reads.length + i)),
-    )
-    reads.push(...(await Promise.all(batch)))
+    const numbers = countFrom(reads.length, Math.min(ELECTORATES_AT_ONCE, length - reads.length))
+    reads.push(...(await Promise.all(numbers.map((number) => source.election(electorateUuid(id, number))))))
   }
   return reads
 }
@@ -314,7 +324,7 @@ async function readElectorates(source: GroupSource, id: string): Promise<readonl
       reads.map(({ record }) => record),
     )
   while (reads.length < MAX_ELECTORATES && !isComplete()) {
-    const numbers = Array.from({ length: ELECTORATES_AT_ONCE }, (_, i) => reads.length + i)
+    const numbers = countFrom(reads.length, ELECTORATES_AT_ONCE)
     const batch = numbers.map((number) => source.election(electorateUuid(id, number)))
     // An error matters only if it comes before the end of the poll.
     await Promise.allSettled(batch)

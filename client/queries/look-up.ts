@@ -7,6 +7,7 @@
  * peer cannot keep a voter out with an old block. If it hides a recent change, the network refuses the ballot
  * with a proof.
  */
+
 import { type CodedError, LruMap, memoize, ok, type Result, toHex } from '../../core/base/index.ts'
 import {
   closingOf,
@@ -26,6 +27,7 @@ import {
   READ_PEERS,
   RESPONSE_BYTES_MAX,
 } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
 import type { ChangeHint } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead } from '../types.ts'
@@ -153,7 +155,7 @@ function hasUsedOnlyBallot({ record }: ElectionWithCeremony, { value }: ProvedBa
 
 /** Returns the first of the responses with the highest head. */
 function newest(responses: readonly Shown[], headOf: (response: Shown) => SignedHead): Shown {
-  return [...responses].sort((a, b) => headOf(b).header.height - headOf(a).header.height)[0]!
+  return sortBy(responses, (response) => -headOf(response).header.height)[0]!
 }
 
 function buildVoterQuery(
@@ -187,7 +189,7 @@ function buildVoterQuery(
       ])
       if (!voter.ok) return voter
       if (!election.ok) return election
-      const [head] = [voter.value.head, election.value.head].sort((a, b) => a.header.height - b.header.height)
+      const [head] = sortBy([voter.value.head, election.value.head], ({ header }) => header.height)
       return ok({ voter: voter.value, election: election.value, head: head!, value: undefined })
     },
   }

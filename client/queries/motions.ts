@@ -16,6 +16,7 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
+import { sortBy } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { followCopies } from './group.ts'
 import { isUnsettled } from './status.ts'
@@ -70,7 +71,10 @@ export async function followMeeting(
   }
 
   // The motion with the oldest read comes first, so that each gets its turn. One request often declares all.
-  const unsettled = motions.filter(({ record }) => isUnsettled(record)).sort((a, b) => a.height - b.height)
+  const unsettled = sortBy(
+    motions.filter(({ record }) => isUnsettled(record)),
+    ({ height }) => height,
+  )
   const unchanged = new Set<ElectionStatus>()
   for (const { number, record } of unsettled) {
     const status = statusOf(record)
@@ -84,29 +88,26 @@ export async function followMeeting(
   return { id, roster, uuids, motions }
 }
 
+const STAGES: Readonly<Record<ElectionStatus, MotionStage>> = {
+  draft: 'keying',
+  frozen: 'ready',
+  open: 'open',
+  'on-hold': 'counting',
+  closed: 'counting',
+  sorting: 'counting',
+  decrypting: 'counting',
+  tallied: 'decided',
+  declared: 'decided',
+  abandoned: 'lapsed',
+  failed: 'lapsed',
+  cancelled: 'cancelled',
+}
+
 function stageOf({ record, time }: CertifiedElection): MotionStage {
-  switch (statusOf(record)) {
-    case 'draft':
-      return record.roll === undefined ? 'unsigned' : 'keying'
-    case 'frozen':
-      return 'ready'
-    case 'open':
-      // A signed closing takes effect after a short notice.
-      return time + CLOSING_NOTICE_MS < closingOf(record) ? 'open' : 'counting'
-    case 'on-hold':
-    case 'closed':
-    case 'sorting':
-    case 'decrypting':
-      return 'counting'
-    case 'tallied':
-    case 'declared':
-      return 'decided'
-    case 'abandoned':
-    case 'failed':
-      return 'lapsed'
-    case 'cancelled':
-      return 'cancelled'
-  }
+  const stage = STAGES[statusOf(record)]
+  if (stage === 'keying' && record.roll === undefined) return 'unsigned'
+  // A signed closing takes effect after a short notice.
+  return stage === 'open' && time + CLOSING_NOTICE_MS >= closingOf(record) ? 'counting' : stage
 }
 
 /** Whether the motion is still to be opened or closed. */

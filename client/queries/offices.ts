@@ -3,9 +3,11 @@
  * names only the first holders, so this module also reads the validators' later decisions, and the motions
  * that still wait for approvals.
  */
-import { equalBytes } from '../../core/base/index.ts'
+
+import { type CodedError, equalBytes, type Result } from '../../core/base/index.ts'
 import {
   amendedAt,
+  type BlockHeader,
   decodeGovernanceProof,
   decodeValidatorsProof,
   type Genesis,
@@ -15,28 +17,34 @@ import {
   verifyGovernance,
   verifyValidators,
 } from '../../core/ledger/index.ts'
+import type { ReadAt } from '../api.ts'
 import { findLonePeriod } from '../custody/lone-validator.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
 import { readOldBlocks } from './blocks.ts'
-import { type ChainReader, queryProved } from './certified-reads.ts'
+import { type ChainReader, type ProofCheck, queryProved } from './certified-reads.ts'
 
 /**
  * Reads the validators of the next block. Also reads which validators have been convicted of signing
  * conflicting messages.
  */
 export async function readValidators(reader: ChainReader): Promise<CertifiedValidators> {
-  const { head, value } = await queryProved(reader, 'validators', new Uint8Array(0), {
-    decode: decodeValidatorsProof,
-    verify: ({ header }, proof) => verifyValidators(header, proof),
-  })
-  return { ...value, height: head.header.height, time: head.header.time }
+  return readOffices(reader, 'validators', decodeValidatorsProof, verifyValidators)
 }
 
 /** Reads the validators' decisions, and the motions that wait for approvals. */
 export async function readGovernance(reader: ChainReader): Promise<CertifiedGovernance> {
-  const { head, value } = await queryProved(reader, 'governance', new Uint8Array(0), {
-    decode: decodeGovernanceProof,
-    verify: ({ header }, proof) => verifyGovernance(header, proof),
+  return readOffices(reader, 'governance', decodeGovernanceProof, verifyGovernance)
+}
+
+async function readOffices<P, T>(
+  reader: ChainReader,
+  protocol: 'validators' | 'governance',
+  decode: ProofCheck<P, T>['decode'],
+  verify: (header: BlockHeader, proof: P) => Result<T, CodedError>,
+): Promise<T & ReadAt> {
+  const { head, value } = await queryProved(reader, protocol, new Uint8Array(0), {
+    decode,
+    verify: ({ header }, proof) => verify(header, proof),
   })
   return { ...value, height: head.header.height, time: head.header.time }
 }

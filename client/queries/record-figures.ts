@@ -47,30 +47,27 @@ import { readDescription } from './translations.ts'
 /** Returns the figures that the validators certified. */
 export function recordFigures(record: RecordWithRevoked): ElectionFigures {
   const { draft, ballots, voted, votedWeight } = record
-  const roll = eligibleOf(record)
   const withdrawn = [...withdrawalsOf(record)].sort(byPlaceOnBallot)
   const { uuid, name, description, questions } = draft
-  const known = { ...splitVotes(questions, resultOf(record)), ...(roll && { roll }) }
-  const paper = paperFigures(record)
-  const isPart = isElectorate(record)
-  const organiser = companionOf(record).appearance?.organiser
+  const companion = companionOf(record)
 
-  return {
+  return present({
     uuid,
     name,
     description: readDescription(description).text,
-    ...(organiser && { organiser }),
+    organiser: companion.appearance?.organiser,
     questions,
-    ...known,
+    ...splitVotes(questions, resultOf(record)),
+    roll: eligibleOf(record),
     ballots,
     voted,
     votedWeight,
-    ...(paper && { paper }),
+    paper: paperFigures(record),
     ...(withdrawn.length > 0 && { withdrawn }),
-    ...statedRules(draft, record.companion === undefined ? undefined : companionOf(record), isPart),
+    ...statedRules(draft, record.companion === undefined ? undefined : companion, isElectorate(record)),
     ...declaredFigures(record),
     ...uncertainFigures(record),
-  }
+  })
 }
 
 /** Returns the figures that a turnout needs. The record may lack the votes of a large count. */
@@ -194,15 +191,11 @@ export function addFigures(electorates: readonly ElectionFigures[]): ElectionFig
   const uncertainParts = summed.filter(({ uncertain }) => uncertain !== undefined)
   const finality = pollFinality(summed)
   const gap = summed.length < counted.length ? 'electorates' : pollGap(electorates)
-  const add = (pick: (figures: ElectionFigures) => number): number =>
-    sumOf(summed, (figures) => pick(figures))
-  const weigh = (pick: (figures: ElectionFigures) => bigint): bigint =>
-    sumBigInts(summed, (figures) => pick(figures))
 
-  return {
+  return present({
     ...shared,
-    ...(gap && { gap }),
-    ...(finality && { finality }),
+    gap,
+    finality,
     ...(uncertainParts.length > 0 && { uncertainParts }),
     ...(isReconciled && areAlike(summed, (figures) => figures.isReconciled) && { isReconciled }),
     ...(lots && areAlike(summed, (figures) => figures.lots) && { lots }),
@@ -210,19 +203,17 @@ export function addFigures(electorates: readonly ElectionFigures[]): ElectionFig
     result: others.reduce((sum, figures) => addCounts(sum, figures.result ?? []), first.result ?? []),
     // Pool the rankings and grades. Most counting methods need all ballots together, because partial results
     // cannot be added up.
-    ...(first.numbers && {
-      numbers: first.numbers.map((_, question) => summed.flatMap(({ numbers }) => numbers?.[question] ?? [])),
-    }),
+    numbers: first.numbers?.map((_, question) => summed.flatMap(({ numbers }) => numbers?.[question] ?? [])),
     roll: {
-      voters: add(({ roll }) => roll?.voters ?? 0),
-      totalWeight: weigh(({ roll }) => roll?.totalWeight ?? 0n),
+      voters: sumOf(summed, ({ roll }) => roll?.voters ?? 0),
+      totalWeight: sumBigInts(summed, ({ roll }) => roll?.totalWeight ?? 0n),
       isWeighted: summed.some(({ roll }) => roll?.isWeighted === true),
     },
-    ballots: add(({ ballots }) => ballots),
-    voted: add(({ voted }) => voted),
-    votedWeight: weigh(({ votedWeight }) => votedWeight ?? 0n),
+    ballots: sumOf(summed, ({ ballots }) => ballots),
+    voted: sumOf(summed, ({ voted }) => voted),
+    votedWeight: sumBigInts(summed, ({ votedWeight }) => votedWeight ?? 0n),
     ...(summed.some(({ paper }) => paper !== undefined) && { paper: addPaper(summed) }),
-  }
+  })
 }
 
 function areAlike(
@@ -272,8 +263,8 @@ export function publishedPollFigures(poll: GroupResult): ElectionFigures | undef
  * paper ballots than struck-off voters.
  */
 function addPaper(electorates: readonly ElectionFigures[]): PaperFigures {
-  const papers = electorates.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
-  const totals = papers.flatMap((paper) => (paper.totals === undefined ? [] : [paper.totals]))
+  const papers = electorates.flatMap(({ paper }) => paper ?? [])
+  const totals = papers.flatMap((paper) => paper.totals ?? [])
   const [first] = totals
   const offRoll = sumOf(papers, (paper) => paper.offRoll ?? 0)
   const isUnfinished = electorates.some(lacksPaperTotals)

@@ -1,4 +1,5 @@
 /** Recomputes the results of an election group on this device, and adds up those of a poll. */
+
 import { present, sumOf } from '../../core/base/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
@@ -13,6 +14,7 @@ import {
   type PaperTotals,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
+import { compact } from '../lists.ts'
 import type { gapInSum } from '../result/figures.ts'
 import type { ChainReader } from './certified-reads.ts'
 import {
@@ -129,7 +131,7 @@ export function sumGroup(group: ElectionGroup): GroupResult {
 
   const differences = pollDifferences(group)
   if (differences.otherQuestions !== undefined) return { ...counted, ...differences, isComplete: false }
-  const sum = totalCounts(members.flatMap(({ result }) => (result === undefined ? [] : [result])))
+  const sum = totalCounts(compact(members.map(({ result }) => result)))
   const papers = members.flatMap(({ paper }) => paper ?? [])
   const counts = totalCounts(papers.map((paper) => paper.counts))
   const ballots = sumOf(papers, (paper) => paper.ballots)

@@ -16,7 +16,7 @@
  *   another program made it on only some open papers.
  * - The revocation of another voter's code with the same weight can pass for a repetition.
  */
-import { LruMap, memoize } from '../../core/base/index.ts'
+import { addTo, LruMap, memoize } from '../../core/base/index.ts'
 import {
   closingOf,
   companionOf,
@@ -140,9 +140,8 @@ function listRevocations(record: ElectionRecord): readonly Revocation[] {
     .map((made) => {
       const { change, expiresAt, reason } = made.request
       const request = [made.time, change.kind, expiresAt, reason].join()
-      const count = (counts.get(request) ?? 0) + 1
-      counts.set(request, count)
-      return { ...made, record, mark: `${count},${request}` }
+      addTo(counts, request)
+      return { ...made, record, mark: `${counts.get(request)},${request}` }
     })
 }
 

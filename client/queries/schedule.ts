@@ -7,6 +7,7 @@
  * - Afterwards a wave asks one peer, in turn. The pause grows while peers are busy.
  * - In the last minute, and after a refusal, each wave asks all peers. If the voter leaves, one wave does.
  */
+
 import { MAX_CAST_WAIT_MS } from '../../network/index.ts'
 import {
   FIRST_ROUND_PAUSES_MS,
@@ -15,6 +16,7 @@ import {
   SHORT_CAST_WAIT_MS,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
+import { countFrom, distinct } from '../lists.ts'
 import { backOffMs, jittered } from './back-off.ts'
 
 /** An attempt to begin. `peer` is an index into the client's peers, and `waitMs` goes into the request. */
@@ -81,7 +83,7 @@ export class CastSchedule {
     // A held response hides that its peer has the ballot. The voter wants to know that soon, and a refusal is
     // only believed if no peer has the ballot.
     const isShort = (): boolean => this.#attempts.size === 0 || (this.#isRefused && !this.#isTaken)
-    return [...new Set([...chosen, ...renewed])].map((peer) => {
+    return distinct([...chosen, ...renewed]).map((peer) => {
       const waitMs = isShort() ? SHORT_CAST_WAIT_MS : MAX_CAST_WAIT_MS
       this.#attempts.delete(peer)
       this.#attempts.set(peer, { at: now, waitMs })
@@ -140,7 +142,7 @@ export class CastSchedule {
 
   /** Returns the peers that can be asked: new ones first, then those that were asked longest ago. */
   #free(now: number): readonly number[] {
-    const fresh = Array.from({ length: this.#peers }, (_, peer) => peer).slice(this.#attempts.size)
+    const fresh = countFrom(0, this.#peers).slice(this.#attempts.size)
     const again = [...this.#attempts].filter(([, { at, waitMs, end }]) =>
       end === undefined ? now >= at + waitMs + GRACE_MS : end !== 'useless',
     )

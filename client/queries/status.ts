@@ -58,7 +58,7 @@ export async function whyInvalidOf(
 }
 
 /** Returns an election's status at the block of a proof, if the proof or `known` shows it. Reads nothing. */
-export function electionStatusAt(
+function electionStatusAt(
   proved: Pick<VoterStatus, 'election' | 'phase' | 'height' | 'time'>,
   known?: CertifiedElection,
 ): { readonly status?: ElectionStatus } {

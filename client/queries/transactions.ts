@@ -1,15 +1,9 @@
 /** Reads transactions by their ids. */
 import { equalBytes, ok, refuse } from '../../core/base/index.ts'
-import {
-  decodeTransaction,
-  MAX_TRANSACTION_BYTES,
-  type Transaction,
-  transactionId,
-} from '../../core/ledger/index.ts'
-import { encodeIds } from '../../network/index.ts'
+import { decodeTransaction, type Transaction, transactionId } from '../../core/ledger/index.ts'
 import { READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { type ChainReader, credibleResponses } from './certified-reads.ts'
+import { type ChainReader, credibleResponses, transactionRequest } from './certified-reads.ts'
 
 /**
  * Reads a finalised or pending transaction, and verifies its bytes against the id. Undefined if none of the
@@ -17,11 +11,8 @@ import { type ChainReader, credibleResponses } from './certified-reads.ts'
  */
 export async function readTransaction(reader: ChainReader, id: Uint8Array): Promise<Transaction | undefined> {
   const query: PeerQuery<Transaction | undefined> = {
-    protocol: 'transactions',
-    request: encodeIds([id]),
-    chunksMax: 1,
-    bytesMax: MAX_TRANSACTION_BYTES,
-    settles: (found) => found.some((transaction) => transaction !== undefined),
+    ...transactionRequest(id),
+    settles: (found) => found.some(Boolean),
     check: ([chunk]) => {
       const transaction = chunk === undefined ? ok(undefined) : decodeTransaction(chunk)
       if (!transaction.ok || transaction.value === undefined) return transaction
@@ -30,6 +21,5 @@ export async function readTransaction(reader: ChainReader, id: Uint8Array): Prom
         : refuse('bad-proof', 'answers with another transaction than the one asked for')
     },
   }
-  const found = credibleResponses(reader, await reader.peers.query(query, READ_PEERS))
-  return found.find((transaction) => transaction !== undefined)
+  return credibleResponses(reader, await reader.peers.query(query, READ_PEERS)).find(Boolean)
 }

@@ -4,7 +4,7 @@
  * `translations/HASH.json`. A line at the end of the election's certified description contains the file's
  * hash, so the pages can refuse any other file.
  */
-import { fromJson, sha256Hex, utf8 } from '../../core/base/index.ts'
+import { fromJson, isObject, sha256Hex, utf8 } from '../../core/base/index.ts'
 import { splitDescription, type Translations } from '../../core/election/rules/index.ts'
 
 export type { Translations }
@@ -54,12 +54,7 @@ export function readTranslations(file: Uint8Array, name: string): Translations |
 }
 
 function isTranslations(value: unknown): value is Translations {
-  const isObject = (part: unknown): part is object =>
-    typeof part === 'object' && part !== null && !Array.isArray(part)
-  return (
-    isObject(value) &&
-    Object.values(value).every(
-      (texts) => isObject(texts) && Object.values(texts).every((text) => typeof text === 'string'),
-    )
-  )
+  const isTableOf = (table: unknown, isEntry: (entry: unknown) => boolean): boolean =>
+    isObject(table) && !Array.isArray(table) && Object.values(table).every(isEntry)
+  return isTableOf(value, (texts) => isTableOf(texts, (text) => typeof text === 'string'))
 }

@@ -1,9 +1,10 @@
 /** Fetches the votes of a large count. A page that reads other results does not load the codec of transactions. */
+
 import { equalBytes, LruMap, memoize, ok, refuse, toHex } from '../../core/base/index.ts'
-import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
-import { encodeIds } from '../../network/index.ts'
+import { decodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import { CACHED_VOTES_PIECES_MAX } from '../limits.ts'
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
+import { transactionRequest } from './certified-reads.ts'
 
 /** Caches the pieces of votes by their ids, because screens read a result repeatedly. */
 const piecesOf = memoize((_: PeerSet) => new LruMap<Uint8Array>(CACHED_VOTES_PIECES_MAX))
@@ -26,10 +27,7 @@ export async function fetchPieces(
 
 function pieceQuery(id: Uint8Array): PeerQuery<Uint8Array> {
   return {
-    protocol: 'transactions',
-    request: encodeIds([id]),
-    chunksMax: 1,
-    bytesMax: MAX_TRANSACTION_BYTES,
+    ...transactionRequest(id),
     check: ([chunk]) => {
       if (chunk === undefined) throw new Error("does not have the election's votes")
       const sent = decodeTransaction(chunk)

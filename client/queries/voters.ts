@@ -2,17 +2,14 @@
 import { ok } from '../../core/base/index.ts'
 import { decodeVotersProof, type VotersProof, verifyVoters } from '../../core/ledger/index.ts'
 import { encodeVotersRequest } from '../../network/index.ts'
-import { RESPONSE_BYTES_MAX } from '../limits.ts'
-import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedVoter } from '../types.ts'
 import { certifiedVoterIn } from './ballots.ts'
 import {
   type ChainReader,
-  checkProof,
   type ProofCheck,
   type ProvedBallot,
   type ProvedValue,
-  queryNewest,
+  queryProved,
   requireUuid,
   retryWhileLoading,
 } from './certified-reads.ts'
@@ -35,14 +32,7 @@ export async function readVoters(
     },
   }
 
-  const query: PeerQuery<ProvedVoters> = {
-    protocol: 'voters',
-    request: encodeVotersRequest({ uuid, credentials }),
-    chunksMax: 1,
-    bytesMax: RESPONSE_BYTES_MAX,
-    check: ([chunk], peer) => checkProof(reader, chunk, peer, check),
-  }
-
-  const { value } = await retryWhileLoading(reader, () => queryNewest(reader, query))
+  const request = encodeVotersRequest({ uuid, credentials })
+  const { value } = await retryWhileLoading(reader, () => queryProved(reader, 'voters', request, check))
   return value.map((proved) => certifiedVoterIn(uuid, proved))
 }

@@ -32,8 +32,9 @@ export async function waitFor(
         if (!(error instanceof PsephosError) || error.code === 'fork') throw error
         return error
       })
-      let last = read instanceof PsephosError ? read.message : ''
-      if (!(read instanceof PsephosError)) {
+      let last: string
+      if (read instanceof PsephosError) last = read.message
+      else {
         const { reason = 'no reason is given' } = read.record
         if (condition(read.record, read.ceremony)) return read
         const end = statusOf(read.record) === 'failed' ? 'has failed' : 'was abandoned'

@@ -62,8 +62,7 @@ export function toAct(
     case 'rollChunk': {
       const { registrar, rollHash, index, count, entries } = transaction
       const { hasSpares } = authors
-      const part = { hash: toHex(rollHash), index, voters: entries.length }
-      const roll = hasSpares ? { ...part, hasSpares: true as const } : part
+      const roll = { hash: toHex(rollHash), index, voters: entries.length, ...(hasSpares && { hasSpares }) }
       const values = { entries: entriesPhrase(entries.length, hasSpares) }
       const wording =
         count === 1
@@ -91,8 +90,7 @@ export function toAct(
     }
     case 'ticketShuffle': {
       const { trustee, batch, tickets } = transaction
-      const wording = phrase('ticketShuffle', { batch })
-      return act('trustee', trustee, wording, {
+      return act('trustee', trustee, phrase('ticketShuffle', { batch }), {
         batch,
         ...(tickets.length > 0 && { tickets: tickets.length }),
       })
@@ -128,11 +126,8 @@ export function toAct(
       const accused = allTrustees(authors.draft)[transaction.dealer]?.name ?? ''
       return step(phrase('ceremonyComplaint', { dealer: accused }))
     }
-    case 'evidence': {
-      const { height: contradicted } = transaction.slot
-      const wording = phrase('evidence', { height: contradicted })
-      return act('validator', transaction.validator, wording)
-    }
+    case 'evidence':
+      return act('validator', transaction.validator, phrase('evidence', { height: transaction.slot.height }))
     default:
       return unreachable(transaction)
   }

@@ -1,5 +1,5 @@
 /** Says what a count of rankings or grades must know about an election, but cannot find in its archive. */
-import { utf8 } from '../../core/base/index.ts'
+import { present, utf8 } from '../../core/base/index.ts'
 import { exchangeIn, isNumbers } from '../../core/election/internal.ts'
 import { type ElectionRecord, isCancelledAfterCount } from '../../core/ledger/index.ts'
 import { turnoutFigures } from '../queries/record-figures.ts'
@@ -17,12 +17,12 @@ export interface ArchiveStatus {
 export function archiveStatusOf(record: ElectionRecord): ArchiveStatus {
   const { paper } = turnoutFigures(record)
   const electorates = record.ending?.electorates
-  return {
+  return present({
     uuid: record.draft.uuid,
     isVoided: isCancelledAfterCount(record),
     hasPaper: (paper?.totals?.ballots ?? paper?.struck ?? 0) > 0,
-    ...(electorates !== undefined && { electorates }),
-  }
+    electorates,
+  })
 }
 
 /** Returns the content of `NAME.status`; undefined if a count of the archive does not need it. */

@@ -2,6 +2,7 @@
  * Finds the trustees that an election waits for after it has closed, including trustees that must decrypt the
  * tickets of voters who voted on paper.
  */
+
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -10,6 +11,7 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
+import { sortNumbers } from '../lists.ts'
 import { type ChainReader, electionWithoutVotes, withVotes } from '../queries/certified-reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
@@ -20,9 +22,14 @@ import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '
 export function awaitedExchanges(
   record: ElectionRecord,
 ): readonly { readonly number: number; readonly uuid: string }[] {
-  const { draft, tickets } = record
-  const open = statusOf(record) === 'sorting' ? (tickets?.open ?? []) : []
-  return open.map(({ exchange }) => ({ number: exchange, uuid: exchangeUuid(draft.uuid, exchange) }))
+  return awaitedBatches(record).map(({ exchange }) => ({
+    number: exchange,
+    uuid: exchangeUuid(record.draft.uuid, exchange),
+  }))
+}
+
+function awaitedBatches(record: ElectionRecord): NonNullable<ElectionRecord['tickets']>['open'] {
+  return statusOf(record) === 'sorting' ? (record.tickets?.open ?? []) : []
 }
 
 /**
@@ -62,9 +69,8 @@ export interface TicketStep extends MissingDecryptions {
  * trustees are needed, not which ones.
  */
 export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremony): readonly TicketStep[] {
-  const { draft, tickets } = record
-  const open = statusOf(record) === 'sorting' ? (tickets?.open ?? []) : []
-  return open.map((batch) => {
+  const { draft } = record
+  return awaitedBatches(record).map((batch) => {
     const known = exchanges?.find(({ number }) => number === batch.exchange)?.ceremony
     const missing = (contributions: readonly { readonly owner: number }[]): MissingDecryptions => {
       if (known !== undefined) return missingDecryptions({ draft, decryptions: contributions }, known)
@@ -91,11 +97,10 @@ export function ticketSteps({ record, ceremony, exchanges }: ElectionWithCeremon
  */
 export function missingForTickets(election: ElectionWithCeremony): MissingDecryptions {
   const steps = ticketSteps(election)
-  const distinct = (places: readonly number[]): readonly number[] =>
-    [...new Set(places)].sort((a, b) => a - b)
+
   return {
-    mandatory: distinct(steps.flatMap(({ mandatory }) => mandatory)),
-    members: distinct(steps.flatMap(({ members }) => members)),
+    mandatory: sortNumbers(new Set(steps.flatMap(({ mandatory }) => mandatory))),
+    members: sortNumbers(new Set(steps.flatMap(({ members }) => members))),
     needed: Math.max(0, ...steps.map(({ needed }) => needed)),
   }
 }

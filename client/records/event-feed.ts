@@ -8,7 +8,8 @@
  *   last part of a decryption before protocol version 4. The feed takes the later one of two peers. If all that
  *   answer name an earlier piece, a listener that resumes between the two pieces misses `counted`.
  */
-import { type CodedError, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+
+import { batchesOf, ok, refuse, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import {
   type BlockHeader,
@@ -28,20 +29,16 @@ import {
   statusOf,
   verifyRecordRange,
 } from '../../core/ledger/index.ts'
-import {
-  decodeCertifiedResponse,
-  encodeRecordsRequest,
-  encodeUuid,
-  type PeerName,
-} from '../../network/index.ts'
+import { decodeCertifiedResponse, encodeRecordsRequest, encodeUuid } from '../../network/index.ts'
 import type { NetworkEvent } from '../api.ts'
 import { COUNT_ENDS_AT_ONCE, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
+import { compact } from '../lists.ts'
 import {
   type ChainReader,
   credibleResponses,
   oneChunk,
   provedQuery,
-  queryCertified,
+  queryNewest,
 } from '../queries/certified-reads.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import {
@@ -170,10 +167,10 @@ export class EventFeed {
     const { draft, ending, safeguards, administrator } = record
     const { corrects } = companionOf(record)
     // A copy's uuid is free, so only its original says to which poll it belongs.
-    const poll = corrects === undefined ? [pollIdIn(draft.uuid) ?? []].flat() : []
+    const poll = corrects === undefined ? compact([pollIdIn(draft.uuid)]) : []
     const isElectorate = ending === undefined || ending.electorates !== undefined
     const inherited = this.#ids.get(corrects ?? '') ?? []
-    const ids = [draft.uuid, seriesIdIn(draft.uuid) ?? [], isElectorate ? poll : [], inherited].flat()
+    const ids = compact([draft.uuid, seriesIdIn(draft.uuid), isElectorate && poll[0], ...inherited])
     this.#ids.set(draft.uuid, ids)
     if (corrects && safeguards && !this.#copiedAt.has(corrects))
       this.#copiedAt.set(corrects, safeguards.draftedAt)
@@ -228,10 +225,7 @@ export class EventFeed {
           : verifyRecordRange(header.stateRoot, from, this.#known, proof),
     })
     // Two peers say how new the chain is, and one suffices for the further ranges.
-    const found = await queryCertified(reader, query, from === 0 ? READ_PEERS : 1)
-    const { head, value } = credibleResponses(reader, found).reduce((a, b) =>
-      b.head.header.height > a.head.header.height ? b : a,
-    )
+    const { head, value } = await queryNewest(reader, query, from === 0 ? READ_PEERS : 1)
 
     this.#highest = head.header.height
     for (const [index, known] of value.changed) {
@@ -247,9 +241,9 @@ export class EventFeed {
       const latest = record.ending?.declaration?.time ?? record.course?.cancelledAt ?? since
       return countEnd === undefined && hasEndedByCountWork(record) && latest >= since
     })
-    for (let i = 0; i < undated.length; i += COUNT_ENDS_AT_ONCE)
+    for (const batch of batchesOf(undated, COUNT_ENDS_AT_ONCE))
       await Promise.all(
-        undated.slice(i, i + COUNT_ENDS_AT_ONCE).map(async (followed) => {
+        batch.map(async (followed) => {
           followed.countEnd = await fetchCountEnd(this.#reader, followed)
         }),
       )
@@ -283,10 +277,7 @@ export function createEventFeed(reader: ChainReader): EventFeed {
 /** Returns the time of the block with the last transaction of a count. */
 async function fetchCountEnd(reader: ChainReader, { record, liveAt }: Followed): Promise<number> {
   const { draft, mixing } = record
-  const check = async (
-    chunk: Uint8Array | undefined,
-    peer: PeerName,
-  ): Promise<Result<number, CodedError>> => {
+  const check: PeerQuery<number>['check'] = async ([chunk], peer) => {
     const response = oneChunk(chunk, decodeCertifiedResponse)
     if (!response.ok) return response
     const proof = decodeTransactionProof(response.value.proof)
@@ -312,7 +303,7 @@ async function fetchCountEnd(reader: ChainReader, { record, liveAt }: Followed):
     bytesMax: RESPONSE_BYTES_MAX,
     settles: (times) => times.length >= peers,
     signal: reader.signal,
-    check: ([chunk], peer) => check(chunk, peer),
+    check,
   }
   return Math.max(...credibleResponses(reader, await reader.peers.query(query, peers)))
 }

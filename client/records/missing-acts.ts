@@ -9,6 +9,7 @@
  * - signatures under a poll's request by registrars who have a seat only in other electorates
  * - key shares from a ceremony attempt that was ended by a complaint
  */
+
 import { assert, sumOf, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
@@ -23,6 +24,7 @@ import {
   placeOfOwner,
   registrarsOf,
 } from '../../core/ledger/index.ts'
+import { compact, countFrom } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { workParts } from './mixing.ts'
 import { agreementsIn, seatOfAuthor } from './registrars.ts'
@@ -213,20 +215,18 @@ function findMissingRequests(record: ElectionRecord, acts: readonly RecordedAct[
 function findMissingBatches({ tickets }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   if (tickets === undefined) return []
   const isOpen = new Set(tickets.open.map(({ number }) => number))
-  const done = Array.from({ length: tickets.batches }, (_, i) => i + 1).filter(
-    (number) => !isOpen.has(number),
-  )
+  const batches = countFrom(1, tickets.batches)
 
   const decrypted = new Set(acts.flatMap(({ kind, batch }) => (kind === 'ticketDecryption' ? [batch] : [])))
-  const shown = acts.reduce((sum, { batch, tickets: count = 0 }) => {
-    return batch === undefined || isOpen.has(batch) ? sum : sum + count
-  }, 0)
-  return [
-    ...done
-      .filter((number) => !decrypted.has(number))
+  const shown = sumOf(acts, ({ batch, tickets: count = 0 }) =>
+    batch === undefined || isOpen.has(batch) ? 0 : count,
+  )
+  return compact([
+    ...batches
+      .filter((number) => !isOpen.has(number) && !decrypted.has(number))
       .map((number) => `the decryptions of batch ${number} of tickets`),
-    ...(shown === tickets.opened ? [] : [`the shuffles of ${countNoun(tickets.opened - shown, 'ticket')}`]),
-  ]
+    shown !== tickets.opened && `the shuffles of ${countNoun(tickets.opened - shown, 'ticket')}`,
+  ])
 }
 
 /**

@@ -42,7 +42,7 @@ function partCount({ draft: { questions }, voted, review }: ElectionRecord, what
   if (review !== undefined) return 1
 
   const rows = questions.filter(isNumbers).length
-  const sums = sumOf(questions, (question) => choiceCount(question))
+  const sums = sumOf(questions, choiceCount)
   const bytes = what === 'shuffle' ? shuffleBytes(rows, voted) : decryptionBytes(sums + rows * voted)
   return Math.max(1, Math.ceil(bytes / MAX_MIXING_PART_BYTES))
 }

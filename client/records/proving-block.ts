@@ -15,9 +15,9 @@ export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): Provi
   const { height, time, validatorsRoot: root } = head.header
   const { validators } = genesis.at(height)
   const areThose = equalBytes(root, validatorsRoot(validators.map(({ publicKey }) => publicKey)))
-  const signers = head.certificate.signatures.map(({ validator }) => {
-    return (areThose && validators[validator]?.name) || `validator ${validator + 1}`
-  })
+  const signers = head.certificate.signatures.map(
+    ({ validator }) => (areThose && validators[validator]?.name) || `validator ${validator + 1}`,
+  )
   return { height, time, blockId: head.id, signers, head: encodeSignedHead(head) }
 }
 

@@ -5,7 +5,7 @@
  * (`missing-acts.ts`).
  */
 
-import { appendTo, equalBytes, refuse, toHex } from '../../core/base/index.ts'
+import { appendTo, equalBytes, getOrInsert, present, refuse, toHex } from '../../core/base/index.ts'
 import {
   type Conviction,
   decodeTransaction,
@@ -27,6 +27,7 @@ import {
 import { isMeetingRoll } from '../changes/index.ts'
 import { errorOf } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
+import { sortBy, sortNumbers } from '../lists.ts'
 import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
 import { type ChainReader, oneChunk, readElection } from '../queries/certified-reads.ts'
 import { readGenesis, readValidators } from '../queries/offices.ts'
@@ -114,12 +115,13 @@ function createCollection(authors: ActAuthors, convictions: readonly Conviction[
   // Keep only one copy of each credential string, to save memory. A registrar can repeat almost all voters in
   // each of its lists of struck-off voters.
   const credentials = new Map<string, string>()
-  const intern = (hex: string): string => credentials.get(hex) ?? credentials.set(hex, hex).get(hex)!
-  const compact = (act: RecordedAct): RecordedAct => ({
-    ...act,
-    ...(act.struck && { struck: act.struck.map(intern) }),
-    ...(act.retracted && { retracted: act.retracted.map(intern) }),
-  })
+  const intern = (hex: string): string => getOrInsert(credentials, hex, () => hex)
+  const compact = (act: RecordedAct): RecordedAct =>
+    present({
+      ...act,
+      struck: act.struck?.map(intern),
+      retracted: act.retracted?.map(intern),
+    })
 
   const taken = new Map<number, readonly RecordedAct[]>()
   /** The blocks that contain acts, by height. */
@@ -129,7 +131,7 @@ function createCollection(authors: ActAuthors, convictions: readonly Conviction[
     /** Whether the block at this height is already in the collection. */
     has: (height: number): boolean => taken.has(height),
     /** Returns all acts collected so far, in the order of the chain. */
-    acts: (): readonly RecordedAct[] => [...taken].sort(([a], [b]) => a - b).flatMap(([, acts]) => acts),
+    acts: (): readonly RecordedAct[] => sortBy(taken, ([height]) => height).flatMap(([, acts]) => acts),
     /**
      * Adds a block, and returns whether it contains an act of the election. Set `isMeanwhile` if the block is
      * known to date from the time of the election. Otherwise a block whose only acts are evidence against
@@ -172,7 +174,7 @@ async function collectBlocks(
     const { named, upTo } = await readHeights(reader, { uuid, from }, peers)
     const isWanted = (height: number): boolean =>
       height <= last && !collection.has(height) && !named.get(height)!.every((peer) => liars.has(peer))
-    let heights = [...named.keys()].filter(isWanted).sort((a, b) => a - b)
+    let heights = sortNumbers([...named.keys()].filter(isWanted))
 
     while (heights.length > 0) {
       for await (const block of readOldBlocks(reader, firstRun(heights))) {
@@ -247,7 +249,7 @@ async function completeRecords(
   collection: Collection,
   convictions: readonly Conviction[],
 ): Promise<ElectionRecords> {
-  const heights = [...collection.blocks.keys()].sort((a, b) => a - b)
+  const heights = sortNumbers(collection.blocks.keys())
   const first = heights[0] ?? Number.POSITIVE_INFINITY
   const isOver = hasEnded(read.record)
   const last = isOver ? (heights.at(-1) ?? 0) : read.height
@@ -268,7 +270,7 @@ async function completeRecords(
     read,
     genesis,
     acts: buildTimeline(read, collection.acts(), turns),
-    blocks: [...blocks.values()].sort((a, b) => a.height - b.height),
+    blocks: sortBy(blocks.values(), ({ height }) => height),
     days: turns.opening === undefined ? [] : await readDays(reader, { read, genesis }, turns.opening),
   }
 }

@@ -3,7 +3,7 @@
  * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them
  * apart.
  */
-import { appendTo, fromHex, present, toHex } from '../../core/base/index.ts'
+import { appendTo, fromHex, isSameValue, present, toHex } from '../../core/base/index.ts'
 import {
   agreedTotals,
   currentOrFormerRegistrarSeatOf,
@@ -115,8 +115,7 @@ export function agreementsIn(
   const requests = new Map<string, number[]>()
   for (const [index, { request, by }] of acts.entries()) {
     if (request === undefined || by === undefined) continue
-    const key = JSON.stringify(request)
-    appendTo(requests, key, index)
+    appendTo(requests, JSON.stringify(request), index)
   }
 
   const byKind = (kind: string): readonly (readonly number[])[] =>
@@ -135,10 +134,6 @@ export function agreementsIn(
     const timely = signed.findLast((places) => acts[places.at(-1)!]!.signedAt === time)
     return { ...stated, places: timely ?? signed.at(-1) ?? alike.at(-1) ?? [] }
   })
-}
-
-function isSameValue(a: unknown, b: unknown): boolean {
-  return typeof a === 'object' ? JSON.stringify(a) === JSON.stringify(b) : a === b
 }
 
 function listStatedActs(record: ElectionRecord): readonly Omit<RegistrarAgreement, 'places'>[] {

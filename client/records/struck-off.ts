@@ -3,7 +3,7 @@
  * the certified record says how many voters are struck off.
  */
 
-import { errorOf } from '../error.ts'
+import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { readActs } from './read.ts'
 import { namedByEnough } from './strikes.ts'
@@ -32,10 +32,9 @@ export async function readStruckOff(reader: ChainReader, uuid: string): Promise<
   }
 
   if (struckOff.size === certified?.struck) return struckOff
-  throw errorOf({
-    code: 'untrusted-answer',
-    detail:
-      `the peers show ${struckOff.size} voters who are struck off, but the certified record counts ` +
-      `${certified?.struck}; name other peers`,
-  })
+  throw new PsephosError(
+    'untrusted-answer',
+    `the peers show ${struckOff.size} voters who are struck off, but the certified record counts ` +
+      `${certified?.struck};name other peers`,
+  )
 }

@@ -7,7 +7,6 @@
  */
 
 import { assert, equalBytes, toHex } from '../../core/base/index.ts'
-import { exchangeIn } from '../../core/election/internal.ts'
 import {
   allTrustees,
   buildFaultCause,
@@ -27,6 +26,8 @@ import {
 } from '../../core/ledger/index.ts'
 import { storedCause } from '../causes/index.ts'
 import { isMeetingRoll, meaningOf } from '../changes/index.ts'
+import { isExchangeRecord } from '../changes/status.ts'
+import { itemsAt, sortBy } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing-acts.ts'
@@ -101,7 +102,7 @@ export function buildTimeline(
   )
   const returnKey = acts.findIndex(({ kind }) => kind === 'returnKey')
   const whenReady = Math.max(lastPart, lastSignature, returnKey)
-  const isExchange = exchangeIn(record.draft.questions) !== undefined
+  const isExchange = isExchangeRecord(record)
   const opened = phrase(isExchange ? 'exchangeOpened' : 'opened')
 
   placed.push(...ceremony.faults.map((fault) => placeLeftOut(read, acts, fault)))
@@ -126,8 +127,7 @@ export function buildTimeline(
     const fault = endOf(ceremony)
     if (board !== undefined && lastDecryption < 0) {
       // The validators found no tally, and no act shows when.
-      const { act, order } = placeBefore(acts, turns.closing, 'abandoned', wording)
-      placed.push({ act: { ...act, bound: 'earliest' }, order })
+      placed.push(asEarliest(placeBefore(acts, turns.closing, 'abandoned', wording)))
     } else if (board !== undefined) add('abandoned', wording, lastDecryption)
     else if (!wasGivenUp(read)) addAt('abandoned', wording, turns.opening ?? turns.closing)
     else if (fault === undefined) add('abandoned', wording, whenReady)
@@ -138,7 +138,7 @@ export function buildTimeline(
   }
   if (statusOf(record) === 'failed') placed.push(placeFailure(record, acts, turns))
 
-  const story = placed.sort((a, b) => a.order - b.order).map(({ act }) => act)
+  const story = sortBy(placed, ({ order }) => order).map(({ act }) => act)
   return isChangeable(record) ? story.map(asChangeable) : story
 }
 
@@ -205,8 +205,7 @@ function listUndecryptedEvents(
   const atCount = placeBefore(acts, count, 'sealed', wording)
   const opened = acts.findLastIndex(({ kind }) => kind === 'ticketDecryption')
   if (opened < atCount.order) return [atCount]
-  const { act, order } = placeAfter(acts, opened, 'sealed', wording)
-  return [{ act: { ...act, bound: 'earliest' }, order }]
+  return [asEarliest(placeAfter(acts, opened, 'sealed', wording))]
 }
 
 /** Returns the event that ends a failed count. Some causes leave no trace of their block. */
@@ -226,8 +225,7 @@ function placeFailure(
   const last = acts.findLastIndex(({ kind }) => !['request', 'retraction', 'evidence'].includes(kind))
   const afterAct = placeAfter(acts, last, 'failed', wording)
   const atTurn = placeBefore(acts, turns.count ?? turns.closing, 'failed', wording)
-  const { act, order } = afterAct.order > atTurn.order ? afterAct : atTurn
-  return { act: { ...act, bound: 'earliest' }, order }
+  return asEarliest(afterAct.order > atTurn.order ? afterAct : atTurn)
 }
 
 /** Returns an event for each act that had enough signatures, after the last of them. */
@@ -237,7 +235,7 @@ function listAgreedEvents(record: ElectionRecord, acts: readonly RecordedAct[]):
     const last = places.at(-1)
     if (last === undefined) return []
 
-    const signatures = places.map((index) => acts[index]!).filter(({ kind }) => kind !== 'retraction')
+    const signatures = itemsAt(acts, places).filter(({ kind }) => kind !== 'retraction')
     // The last signature of a seat is the one that counts. An earlier one is that of a predecessor.
     const bySeat = new Map(signatures.map((act) => [seatOfAuthor(record, act), act.by!.name]))
     const names = [...bySeat].flatMap(([seat, name]) => (signers.includes(seat) ? [name] : []))
@@ -307,10 +305,8 @@ function placeLeftOut(
   const last = acts.findLastIndex((act) => act.kind === 'draft' || (act.attempt ?? attempt + 1) <= attempt)
   const next = acts.findIndex((act) => act.attempt === attempt + 1)
   if (accuserOf(fault) !== undefined) return placeAfter(acts, last, 'leftOut', wording)
-  const { act, order } = placeAfter(acts, next < 0 ? last : next, 'leftOut', wording)
-  return next < 0
-    ? { act: { ...act, bound: 'earliest' }, order }
-    : { act: { ...act, bound: 'latest' }, order: next - 0.5 }
+  if (next < 0) return asEarliest(placeAfter(acts, last, 'leftOut', wording))
+  return { act: { ...placeAfter(acts, next, 'leftOut', wording).act, bound: 'latest' }, order: next - 0.5 }
 }
 
 /**
@@ -334,11 +330,9 @@ function placePassedOver(
     const earlier = fault.kind === 'false-shuffle' ? whileShuffling : acts
     const cause = earlier.findLastIndex(({ kind, by }) => kind === 'mixingPart' && by?.publicKey === author)
     if (fault.kind !== 'silent' && cause >= 0) return placeAfter(acts, cause, 'passedOver', wording)
-    const next = acts.findIndex((act) => act.height >= closing)
-    return {
-      act: { kind: 'passedOver', ...withPhraseText(wording), height: closing, bound: 'earliest' },
-      order: next < 0 ? acts.length + 0.1 : next - 0.4,
-    }
+    // It follows the events that begin the count.
+    const { act, order } = placeBefore(acts, closing, 'passedOver', wording)
+    return asEarliest({ act, order: order + 0.1 })
   })
 }
 
@@ -360,6 +354,11 @@ function wasGivenUp({ record, ceremony }: CertifiedElection): boolean {
  */
 function endOf({ attempt, faults }: CertifiedElection['ceremony']): CeremonyFault | undefined {
   return faults.find((fault) => fault.attempt === attempt)
+}
+
+/** Marks an event that may have happened after its block. */
+function asEarliest({ act, order }: OrderedAct): OrderedAct {
+  return { act: { ...act, bound: 'earliest' }, order }
 }
 
 /** Returns an event that is sorted directly after the act that caused it, in the same block. */

@@ -4,7 +4,7 @@
  * this module. The rules themselves are in the ledger.
  */
 
-import { isoTime, listText, shell, toHex } from '../../core/base/index.ts'
+import { isoTime, listText, present, shell, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   awaitedPlaces,
@@ -28,6 +28,7 @@ import {
 import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
+import { compact } from '../lists.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
 import { leastToDecrypt, mayHoldForWeights, revealsVotes } from './secrecy.ts'
@@ -68,20 +69,19 @@ export function trusteeViews(election: ElectionWithCeremony): readonly TrusteeVi
   const { record, ceremony } = election
   const { draft } = record
   const awaited = new Set(awaitedNow(election))
-  const decrypted = new Set(record.decryptions.map(({ owner }) => owner))
-  const shuffles = record.mixing && new Set(record.mixing.shuffles.map(({ owner }) => owner))
 
   return allTrustees(draft).map(({ name, publicKey }, place) => {
     const owner = ownerOf(draft, ceremony, place)
-    return {
+
+    return present({
       name,
       publicKey: toHex(publicKey),
       role: roleOf(election, place),
-      ...(owner === undefined ? {} : { owner }),
+      owner,
       awaited: awaited.has(place),
-      hasDecrypted: owner !== undefined && decrypted.has(owner),
-      ...(shuffles && { hasShuffled: owner !== undefined && shuffles.has(owner) }),
-    }
+      hasDecrypted: hasOwner(record.decryptions, owner),
+      hasShuffled: record.mixing && hasOwner(record.mixing.shuffles, owner),
+    })
   })
 }
 
@@ -152,14 +152,13 @@ export function trusteeParts(election: ElectionWithCeremony, place: number): rea
 
   if (isDecryptingOrTallied(record)) {
     const owner = ownerOf(record.draft, ceremony, place)
-    const isIn = (works: readonly { readonly owner: number }[] = []): boolean =>
-      works.some((work) => work.owner === owner)
     const next = record.mixing?.turn ? 'shuffle' : 'decryption'
-    const parts: PartKey[] = []
-    if (isIn(record.mixing?.shuffles)) parts.push('shuffled')
-    if (isIn(record.decryptions)) parts.push('decrypted')
-    if (isAwaited) parts.push(next)
-    if (isIn(record.review?.waiting)) parts.push(`${next}InReview`)
+    const parts = compact<PartKey>([
+      hasOwner(record.mixing?.shuffles, owner) && 'shuffled',
+      hasOwner(record.decryptions, owner) && 'decrypted',
+      isAwaited && next,
+      hasOwner(record.review?.waiting, owner) && `${next}InReview`,
+    ])
     for (const fault of record.mixing?.faults ?? [])
       if (fault.owner === owner) parts.push(MIXING_FAULTS[fault.kind])
     return parts.length > 0 ? parts : [record.mixing?.turn ? 'later' : 'notNeeded']
@@ -225,14 +224,11 @@ export function ceremonyText(election: ElectionWithCeremony): string {
   const awaited = awaitedPlaces(ceremony)
   const others = awaited.filter((place) => place >= ceremony.mandatory.length)
   const mandatory = awaited.filter((place) => place < ceremony.mandatory.length)
-  const awaitedTexts: string[] = []
-  if (others.length > 0) awaitedTexts.push(`${namesText(election, others)} until ${isoTime(deadline)}`)
-  if (mandatory.length > 0) {
-    const opening = isoTime(record.draft.opensAt)
-    awaitedTexts.push(
-      `${namesText(election, mandatory)} (mandatory) until the opening at ${opening} at the latest`,
-    )
-  }
+  const awaitedTexts = compact([
+    others.length > 0 && `${namesText(election, others)} until ${isoTime(deadline)}`,
+    mandatory.length > 0 &&
+      `${namesText(election, mandatory)} (mandatory) until the opening at ${isoTime(record.draft.opensAt)} at the latest`,
+  ])
 
   return `${which} is at ${stepText(ceremony)}, waits for ${awaitedTexts.join(', and for ')}`
 }
@@ -256,10 +252,12 @@ function ticketStepText(
   election: ElectionWithCeremony,
   { step, mandatory, members, needed }: TicketStep,
 ): string {
-  const next: string[] = []
-  if (mandatory.length > 0) next.push(`${namesText(election, mandatory)} (mandatory)`)
-  if (members.length > 0) next.push(`${needed} of: ${namesText(election, members)}`)
-  else if (needed > 0) next.push(`${needed} of the trustees that are not mandatory`)
+  const next = compact([
+    mandatory.length > 0 && `${namesText(election, mandatory)} (mandatory)`,
+    members.length > 0
+      ? `${needed} of: ${namesText(election, members)}`
+      : needed > 0 && `${needed} of the trustees that are not mandatory`,
+  ])
   return `to ${step} a batch, it needs ${next.join(', and ')}`
 }
 
@@ -298,6 +296,13 @@ function namesText({ record }: ElectionWithCeremony, places: readonly number[]):
   const names = places.map((place) => nameAt(record.draft, place))
   const rest = names.length - MAX_NAMED_TRUSTEES
   return `${names.slice(0, MAX_NAMED_TRUSTEES).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`
+}
+
+function hasOwner(
+  works: readonly { readonly owner: number }[] | undefined,
+  owner: number | undefined,
+): boolean {
+  return works?.some((work) => work.owner === owner) === true
 }
 
 function roleOf({ record, ceremony }: ElectionWithCeremony, place: number): TrusteeRole {

@@ -1,4 +1,5 @@
 /** Collects the figures that registrars compare with their own lists before they release a count. */
+import { present } from '../../core/base/index.ts'
 import {
   agreedTotals,
   awaitsCount,
@@ -53,30 +54,28 @@ export interface ReconciliationFigures {
 export function reconciliationOf(record: ElectionRecord): ReconciliationFigures {
   const { ending, tickets } = record
   const { awaits, release, unfinishedStrikes: cutOffStrikes = 0 } = ending ?? {}
-  const { leastBallots } = provisionsOf(record)
-  const roll = eligibleOf(record)
-  const totals = agreedTotals(record)
+
   const waitingTickets = tickets?.waiting ?? 0
-  const deadline = latestCountStartOf(record)
+
   const staysUndecrypted =
     awaitsCount(record) && findBallotShortage(record) !== undefined && canKeepTooFewBallotsSealed(record)
 
-  return {
-    ...(roll && { eligible: roll.voters }),
+  return present({
+    eligible: eligibleOf(record)?.voters,
     cast: record.ballots,
     counting: record.voted,
-    ...(leastBallots !== undefined && { leastBallots }),
-    ...(record.reconciliation?.sealed && { sealed: record.reconciliation.sealed.ballots }),
+    leastBallots: provisionsOf(record).leastBallots,
+    sealed: record.reconciliation?.sealed?.ballots,
     ...(staysUndecrypted && { toBeSealed: record.voted }),
     struckOff: votersOnPaper(record) + waitingTickets,
     waitingTickets,
     halfSigned: undecidedStrikes(record),
     cutOffStrikes,
-    ...(totals && { paperBallots: totals.ballots }),
+    paperBallots: agreedTotals(record)?.ballots,
     lacksPaperTotals: lacksRequiredPaperTotals(record),
-    ...(awaits && { awaits }),
-    ...(deadline !== undefined && { deadline }),
+    awaits,
+    deadline: latestCountStartOf(record),
     isReleased: release !== undefined,
-    ...(release && { releasedAt: release.time }),
-  }
+    releasedAt: release?.time,
+  })
 }

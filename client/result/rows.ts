@@ -5,6 +5,7 @@
 
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion } from '../../core/election/internal.ts'
+import { sortBy } from '../lists.ts'
 
 /** A number of votes, ballots or voters, split into electronic and paper. */
 export interface VoteAmounts {
@@ -44,7 +45,7 @@ export function voteRows(
     ...amountsOf(electronic[choice] ?? 0n, paper && (paper[choice] ?? 0n)),
     choice,
   }))
-  return [...rows.filter(({ kind }) => kind !== 'blank'), ...rows.filter(({ kind }) => kind === 'blank')]
+  return sortBy(rows, ({ kind }) => Number(kind === 'blank'))
 }
 
 /** Returns a question's row labels in the order in which the tally stores the votes. */
@@ -65,7 +66,7 @@ function labelsOf(question: Question | ListsQuestion): readonly RowLabel[] {
 
 /** Sorts rows into the tally's order, in which the blank vote comes first. Files and forms use this order. */
 export function inChoiceOrder(rows: readonly ResultRow[]): readonly ResultRow[] {
-  return [...rows].sort((a, b) => a.choice - b.choice)
+  return sortBy(rows, ({ choice }) => choice)
 }
 
 /** Returns the name of a row. `blank` is the word for a blank vote. */

@@ -57,6 +57,7 @@ export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P
   let isSettled = false
   let isOver = false
 
+  const awaitNews = (): Promise<void> => new Promise((resolve) => (wake = resolve))
   const restartTimer = (request: RunningRequest<P>): void => {
     if (isOver) return
     request.timer?.cancel()
@@ -107,10 +108,10 @@ export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P
     const min = lateCount > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
     const next = awaitedCount < Math.max(rules.missing(), min) ? waiting.shift() : undefined
     if (next !== undefined) start(next)
-    else if (awaitedCount > 0) await new Promise<void>((resolve) => (wake = resolve))
+    else if (awaitedCount > 0) await awaitNews()
     else if (!(await rules.learn())) {
       if (rules.missing() <= 0 || ![...running].some(({ peer }) => rules.isAwaited(peer))) break
-      await new Promise<void>((resolve) => (wake = resolve))
+      await awaitNews()
     }
   }
 

@@ -6,7 +6,8 @@
  * does not answer goes to the back of the queue for the next query. If the peer also kept the client
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
-import { appendTo, type CodedError, type Result, reasonOf } from '../../core/base/index.ts'
+
+import { type CodedError, groupBy, type Result, reasonOf } from '../../core/base/index.ts'
 import {
   type DeadlineTimer,
   isConnectionLost,
@@ -18,12 +19,14 @@ import {
 } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
+import { distinct, sortBy } from '../lists.ts'
 import { sendHedged } from './hedged-request.ts'
 import {
   type BufferedQuery,
   combineSignals,
   fetchResponseChunks,
   fetchResponseIntoReader,
+  monotonicNow,
   type PeerQuery,
   type StreamingQuery,
   TOO_SLOW,
@@ -150,7 +153,7 @@ export function createPeerSet(
   addresses: readonly string[],
   transport: Transport,
   warn: ((warning: string) => void) | undefined,
-  { rotates = false, more, now = () => performance.now(), setTimer = setSystemTimer }: PeerSetOptions = {},
+  { rotates = false, more, now = monotonicNow, setTimer = setSystemTimer }: PeerSetOptions = {},
 ): PeerSet {
   const list = createPeerList(addresses, rotates, more, now)
   const penalties = createPenalties(warn, now)
@@ -199,7 +202,9 @@ function createPeerList(
   more: PeerSetOptions['more'],
   now: () => number,
 ) {
-  let entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
+  let entries: KnownPeer[] = distinct(addresses)
+    .slice(0, ADDRESSES_MAX)
+    .map((address) => ({ address }))
   let turn = 0
   let hasLearned = false
   let isLearning = false
@@ -217,7 +222,7 @@ function createPeerList(
     const order = [...entries.slice(first), ...entries.slice(0, first)]
     const lateness = (entry: KnownPeer): number =>
       (entry.isSilent ? 1 : 0) + (askedLast.has(entry.name ?? '') ? 2 : 0) + (wasLate(entry, now) ? 4 : 0)
-    return order.sort((a, b) => lateness(a) - lateness(b))
+    return sortBy(order, lateness)
   }
 
   /**
@@ -401,7 +406,7 @@ async function queryPeers<T>(
   const asked = new Set(query.except)
   const sender = 'read' in query ? undefined : query.received?.peer
   const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
-  const waiting = list.order(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
+  const waiting = sortBy(list.order(query.askedLast), (entry) => -isSender(entry))
   const { settles = (values) => values.length > 0 } = query
 
   const found = (): PeerResponses<T> => groupOutcomes([...outcomes.values()], bans, doubted)
@@ -514,10 +519,8 @@ export function createNoResponseError({ lies, silent, unknownVersion }: PeerResp
  * of addresses.
  */
 export function formatPeerFailures(faults: readonly PeerFailure[]): string {
-  const peers = new Map<string, string[]>()
-  for (const { peer, detail } of faults) {
-    const name = peer.replace(/(?<=.)\/p2p\/\w+$/, '')
-    appendTo(peers, detail, name)
-  }
-  return [...peers].map(([detail, names]) => `${names.join(', ')}: ${detail}`).join('; ')
+  const nameOf = ({ peer }: PeerFailure): string => peer.replace(/(?<=.)\/p2p\/\w+$/, '')
+  return [...groupBy(faults, ({ detail }) => detail)]
+    .map(([detail, alike]) => `${alike.map(nameOf).join(', ')}: ${detail}`)
+    .join('; ')
 }

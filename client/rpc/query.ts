@@ -97,7 +97,7 @@ export async function fetchResponseChunks(
   transport: Pick<Transport, 'request'>,
   peer: PeerName,
   { protocol, request, chunksMax, bytesMax, signal, timeoutMs }: BufferedQuery,
-  now: () => number = () => performance.now(),
+  now: () => number = monotonicNow,
 ): Promise<readonly Uint8Array[]> {
   const chunks: Uint8Array[] = []
   const since = now()
@@ -120,6 +120,9 @@ export async function fetchResponseChunks(
 
   return chunks
 }
+
+/** The default monotonic clock, in milliseconds. */
+export const monotonicNow = (): number => performance.now()
 
 export const TOO_SLOW = 'answers too slowly'
 

@@ -1,5 +1,7 @@
 /** Lists the validators' addresses, which a client connects to if its user specifies no peers. */
+
 import type { GenesisValidator } from '../../core/ledger/index.ts'
+import { distinct } from '../lists.ts'
 import type { TrustRoot } from '../types.ts'
 import { parsePageAddress } from './page-address.ts'
 
@@ -52,7 +54,7 @@ export function multiaddrToPageUrl(address: string): string | undefined {
 export function listValidatorPageUrls(
   validators: readonly Pick<GenesisValidator, 'addresses'>[],
 ): readonly string[] {
-  return [
-    ...new Set(validators.flatMap(({ addresses }) => addresses.map(multiaddrToPageUrl).find(Boolean) ?? [])),
-  ]
+  return distinct(
+    validators.flatMap(({ addresses }) => addresses.map(multiaddrToPageUrl).find(Boolean) ?? []),
+  )
 }

@@ -1,4 +1,5 @@
 /** Writes an election's rules as sentences. */
+
 import {
   abstentionsOf,
   BASE_PARTS,
@@ -15,6 +16,7 @@ import {
   type StatedBase,
 } from '../../core/election/rules/index.ts'
 import { votesText } from '../format/index.ts'
+import { compact, itemsAt } from '../lists.ts'
 import { amountText } from './money.ts'
 import { type RuleLocale, type RuleTexts, weightText } from './texts.ts'
 
@@ -38,7 +40,6 @@ export function ruleLines(
   if (rule === undefined) return []
 
   const { rules: t } = locale
-  const names = answerNames(question).map(locale.name)
   const portion = (majority: Majority): string => majorityText(majority, rule.kind, locale)
 
   switch (rule.kind) {
@@ -50,25 +51,21 @@ export function ruleLines(
         ...meaningLines(question, rule, locale),
       ]
     case 'seats':
-      return [
+      return compact([
         t.seats({ count: rule.seats }),
         t.mostVotes,
-        ...(rule.majority === undefined ? [] : [t.winnerNeeds({ portion: portion(rule.majority) })]),
-        ...meaningLines(question, rule, locale),
-        tieLine(rule, names, locale),
-      ]
+        rule.majority !== undefined && t.winnerNeeds({ portion: portion(rule.majority) }),
+        ...contestLines(question, rule, locale),
+      ])
     case 'lists':
       return listLines(question, rule, locale)
     case 'budget':
-      return [
+      return compact([
         t.budget({ amount: amountText(rule.amount, rule, locale) }),
         t.tooCostly[rule.tooCostly],
-        ...(rule.minimumVotes === undefined
-          ? []
-          : [t.minimumVotes({ votes: weightText(rule.minimumVotes, locale) })]),
-        ...meaningLines(question, rule, locale),
-        tieLine(rule, names, locale),
-      ]
+        rule.minimumVotes !== undefined && t.minimumVotes({ votes: weightText(rule.minimumVotes, locale) }),
+        ...contestLines(question, rule, locale),
+      ])
     case 'ranked':
       return [t.mistakes[rule.mistakes]]
   }
@@ -83,7 +80,7 @@ export function meaningLines(
   { rules: t, name, format }: RuleLocale,
 ): readonly string[] {
   if (rule !== undefined && 'cannotWin' in rule) {
-    const names = rule.cannotWin.map((answer) => name(answerNames(question)[answer]!))
+    const names = itemsAt(answerNames(question), rule.cannotWin).map(name)
     return [t.cannotWin({ names: format.all(names) })]
   }
 
@@ -108,12 +105,10 @@ export function impliedLines(
       (part) => !plus.includes(part) && (part !== 'abstentions' || abstentions.length > 0),
     )
     const of = t.of[namedBase(base, rule.kind).name]
-    return [
-      ...(parts.length > 0 ? [t.leftOut({ of, parts: partsText(parts, locale) })] : []),
-      ...(counts !== 'eligible' && (question.max ?? 1) > 1
-        ? [counts === 'ballots' ? t.ballotOnce : t.eachVote]
-        : []),
-    ]
+    return compact([
+      parts.length > 0 && t.leftOut({ of, parts: partsText(parts, locale) }),
+      counts !== 'eligible' && (question.max ?? 1) > 1 && (counts === 'ballots' ? t.ballotOnce : t.eachVote),
+    ])
   })
 
   if (!('seats' in rule) && rule.kind !== 'budget') return lines
@@ -131,20 +126,23 @@ function listLines(question: QuestionAnswers, rule: ListsRule, locale: RuleLocal
     ...majoritiesOf(rule).map((majority) =>
       t.listNeeds({ portion: majorityText(majority, rule.kind, locale) }),
     ),
-    ...meaningLines(question, rule, locale),
-    tieLine(rule, answerNames(question).map(locale.name), locale),
+    ...contestLines(question, rule, locale),
     ...(hasCandidates ? [t.candidates[candidates], t.unfilled[unfilled]] : []),
   ]
 }
 
-function tieLine(
-  { tieOrder, cannotWin = [] }: ContestRule,
-  names: readonly string[],
-  { rules: t, format }: RuleLocale,
-): string {
-  if (tieOrder === undefined) return t.tiesOpen
-  const order = tieOrder.filter((answer) => !cannotWin.includes(answer))
-  return t.tieOrder({ order: format.all(order.map((answer) => names[answer]!)) })
+/** Says which answers cannot win, and what decides a tie. */
+function contestLines(
+  question: QuestionAnswers,
+  rule: ContestRule & QuestionRule,
+  locale: RuleLocale,
+): string[] {
+  const { rules: t, format, name } = locale
+  const order = rule.tieOrder?.filter((answer) => !rule.cannotWin?.includes(answer))
+  const ties = order
+    ? t.tieOrder({ order: format.all(itemsAt(answerNames(question), order).map(name)) })
+    : t.tiesOpen
+  return [...meaningLines(question, rule, locale), ties]
 }
 
 /** A count for which each language takes its plural of decimal numbers. */

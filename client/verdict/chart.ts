@@ -5,6 +5,7 @@ import { decimalText, type Fraction, remainingAnswers } from '../../core/electio
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
 import { votesText } from '../counting/parts.ts'
+import { compact } from '../lists.ts'
 import { localeForRules, weightText } from '../rules/index.ts'
 import { answerRows } from './rows.ts'
 import { countLocaleOf, type VerdictLocale } from './texts.ts'
@@ -91,30 +92,29 @@ function shortenVotesChart(
 ): VerdictChart {
   const { verdict: t } = locale
   const { question, invalid } = decided
-  const amount = (name: string, votes: bigint): readonly string[] =>
-    votes > 0n
-      ? [texts.amount({ name, votes: weightText(votes, localeForRules(decision.rules, locale)) })]
-      : []
+  const inUnit = localeForRules(decision.rules, locale)
+  const amount = (name: string, votes: bigint) =>
+    votes > 0n && texts.amount({ name, votes: weightText(votes, inUnit) })
 
   // The bars are sorted by their votes. Blank and invalid votes follow if they have a share.
   const votes = answerRows(decided)
     .map(({ sum }) => sum)
     .sort(compareVotes)
   const shown = countShown(chart.bars.slice(0, votes.length), maxBars)
-  const hidden = weightText(sumBigInts(votes.slice(shown)), localeForRules(decision.rules, locale))
+  const hidden = weightText(sumBigInts(votes.slice(shown)), inUnit)
   const lacksBar = (kind: VotesRow['kind']): boolean =>
     rows.find((row) => row.kind === kind)?.bar === undefined
   const blank = decided.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n
   const { min, max } = 'type' in question ? { min: 1, max: 1 } : question
   // Without a minimum, a ballot can choose nothing and yet not be blank.
   const empty = min > 0 ? 0n : (decision.base?.votes ?? 0n) - sumBigInts([...votes, blank, invalid])
-  const captions = [
+  const captions = compact([
     ...chart.captions,
-    ...(shown < votes.length ? [texts.others({ count: votes.length - shown, votes: hidden })] : []),
-    ...(lacksBar('blank') ? amount(t.blank, blank) : []),
-    ...(lacksBar('invalid') ? amount(t.invalid, invalid) : []),
-    ...(max > 1 ? [texts.choices({ max })] : amount(texts.noChoice, empty)),
-  ]
+    shown < votes.length && texts.others({ count: votes.length - shown, votes: hidden }),
+    lacksBar('blank') && amount(t.blank, blank),
+    lacksBar('invalid') && amount(t.invalid, invalid),
+    max > 1 ? texts.choices({ max }) : amount(texts.noChoice, empty),
+  ])
   return { ...chart, bars: [...chart.bars.slice(0, shown), ...chart.bars.slice(votes.length)], captions }
 }
 
@@ -124,8 +124,8 @@ function shortenCountChart(
   { maxBars, texts }: ChartLimit,
   { verdict: t, counting, format }: VerdictLocale,
 ): VerdictChart {
-  const amount = (name: string, votes: number): readonly string[] =>
-    votes > 0 ? [texts.amount({ name, votes: format.number(votes) })] : []
+  const amount = (name: string, votes: number) =>
+    votes > 0 && texts.amount({ name, votes: format.number(votes) })
   const countBallots = (bars: readonly ChartBar[]): number =>
     Math.round(sumOf(bars, ({ ballots = 0 }) => ballots))
 
@@ -136,15 +136,13 @@ function shortenCountChart(
     ? texts.others({ count: hidden.length, votes: format.number(countBallots(hidden)) })
     : texts.more({ count: hidden.length })
   const rest = outcome.kind === 'rounds' ? counting.exhausted : texts.noPreference
-  const captions = [
+  const captions = compact([
     ...chart.captions,
-    ...(hidden.length > 0 ? [others] : []),
-    ...(areBallots
-      ? amount(rest, outcome.valid - countBallots(chart.bars))
-      : amount(texts.valid, outcome.valid)),
-    ...amount(t.blank, outcome.blank),
-    ...amount(t.invalid, outcome.invalid.length),
-  ]
+    hidden.length > 0 && others,
+    areBallots ? amount(rest, outcome.valid - countBallots(chart.bars)) : amount(texts.valid, outcome.valid),
+    amount(t.blank, outcome.blank),
+    amount(t.invalid, outcome.invalid.length),
+  ])
   return { ...chart, bars: chart.bars.slice(0, shown), captions }
 }
 

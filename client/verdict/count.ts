@@ -1,4 +1,5 @@
 /** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
+
 import { memoize } from '../../core/base/index.ts'
 import {
   type BrokenTie,
@@ -8,6 +9,7 @@ import {
 } from '../../core/election/counting/index.ts'
 import { statedMethod } from '../../core/election/internal.ts'
 import { type CountedNumbers, countNumbers, isByLot } from '../counting/count-numbers.ts'
+import { countFrom, distinct } from '../lists.ts'
 import { withdrawnAnswers } from './rows.ts'
 import type { CountVerdict, DecidedNumbers } from './types.ts'
 
@@ -34,7 +36,7 @@ export function countVerdict(
 ): CountVerdict {
   const counted = statedMethod(ruled.question)?.hasLot ? countWithLot(ruled, first, lot) : first
   // Paper ballots that registrars stated as invalid have no content. They are numbered after all others.
-  const onPaper = Array.from({ length: Number(invalid) }, (_, i) => ruled.ballots.length + i)
+  const onPaper = countFrom(ruled.ballots.length, Number(invalid))
   const outcome = { ...counted.outcome, invalid: [...counted.outcome.invalid, ...onPaper] }
   const status = counted.openTie ? 'tied' : outcome.winners.length === 0 ? 'nobody' : 'elected'
   return { kind: 'count', status, counted: { ...counted, outcome } }
@@ -46,7 +48,7 @@ function countWithLot(ruled: RuledNumbers, first: CountedNumbers, drawn: readonl
 
   const lot = drawn.filter((answer) => tie.answers.includes(answer))
   if (lot.length < tie.answers.length) return cutAtTie(first, tie)
-  return { ...countByRule(ruled, [...new Set([...lot, ...first.answers.keys()])])!, lot }
+  return { ...countByRule(ruled, distinct([...lot, ...first.answers.keys()]))!, lot }
 }
 
 /** Returns the ties of a count that a result speaks of: all that may have changed who wins. */

@@ -3,6 +3,7 @@
  * verdict is missing, or uncertain (uncertain.ts).
  */
 
+import { present } from '../../core/base/index.ts'
 import { testMargin } from '../../core/election/counting/index.ts'
 import {
   abstentionsOf,
@@ -20,7 +21,6 @@ import {
   groupByVotes,
   hurdlesOf,
   type MajorityHurdle,
-  neededFor,
   type SummedVotes,
   sizeOf,
   verdictStands,
@@ -41,7 +41,7 @@ import {
 } from '../result/index.ts'
 import { dependsOnEligible, namedBase } from '../rules/index.ts'
 import { countByRule, countVerdict } from './count.ts'
-import { countEligible } from './eligible.ts'
+import { countEligible, countNeeded } from './eligible.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type {
   DecidedElection,
@@ -104,20 +104,20 @@ export function decide(figures: ElectionFigures): DecidedElection {
     }
   })
 
-  return {
+  return present({
     ...result,
     questions,
-    ...(rules && { rules }),
-    ...(result.isTallied && gap === undefined && (!isQuorumUncertain || isAccepted) && quorum && { quorum }),
-    ...(bounds && { uncertain: bounds.uncertainty }),
-    ...(figures.finality && { finality: figures.finality }),
+    rules,
+    quorum: result.isTallied && gap === undefined && (!isQuorumUncertain || isAccepted) ? quorum : undefined,
+    uncertain: bounds?.uncertainty,
+    finality: figures.finality,
     mayLackPaper: figures.mayLackPaper === true,
     isPaperUnfinished: paper?.isUnfinished === true,
     isPaperRestated: paper?.isRestated === true,
     undecidedStrikes: paper?.undecided ?? 0,
     offRoll: offRollOf(figures, result.turnout),
     isWeightUnderstated: gap === undefined && (isWeightUnderstated(figures) || hasUncountedVoters(figures)),
-  }
+  })
 }
 
 function isWeightUnderstated({ roll, rules, mayHaveSpares }: ElectionFigures): boolean {
@@ -138,14 +138,15 @@ function hasUncountedVoters({ roll, rules, paper }: ElectionFigures): boolean {
 
 /** Counts sealed ballots, too, because only their content is unknown. */
 function quorumFigures(
-  { counts, needs }: TurnoutQuorum,
+  quorum: TurnoutQuorum,
   figures: ElectionFigures,
   { turnout, base }: ResultModel,
   bounds: UncertaintyBounds | undefined,
 ): QuorumFigures {
+  const { counts } = quorum
   return {
     counts,
-    needed: typeof needs === 'number' ? BigInt(needs) : neededFor(needs, countEligible(figures, counts)),
+    needed: countNeeded(quorum, figures),
     reached: counts === 'people' ? turnout.voters.sum : (base?.votes ?? 0n) + (bounds?.sealedWeight ?? 0n),
   }
 }

@@ -34,7 +34,7 @@ export function measureQuorum(electorates: readonly ElectionFigures[]): QuorumPr
   const rules = electorates[0]?.rules
   if (rules?.quorum === undefined || electorates.some(({ roll }) => roll === undefined)) return undefined
 
-  const { counts, needs } = rules.quorum
+  const { counts } = rules.quorum
   const whole = { voters: 0, totalWeight: 0n, isWeighted: false }
   let [reached, lacksPaper] = [0n, false]
   for (const figures of electorates) {
@@ -47,9 +47,12 @@ export function measureQuorum(electorates: readonly ElectionFigures[]): QuorumPr
     lacksPaper ||= isByWeight && paperWeight === undefined && (voters.paper ?? 0n) > 0n
   }
 
-  const eligible = countEligible({ rules, roll: whole }, counts)
-  const needed = typeof needs === 'number' ? BigInt(needs) : neededFor(needs, eligible)
-  return { counts, needed, reached, lacksPaper }
+  return { counts, needed: countNeeded(rules.quorum, { rules, roll: whole }), reached, lacksPaper }
+}
+
+/** Returns the number or weight of the voters that a quorum needs. */
+export function countNeeded({ counts, needs }: TurnoutQuorum, figures: Electorate): bigint {
+  return typeof needs === 'number' ? BigInt(needs) : neededFor(needs, countEligible(figures, counts))
 }
 
 /** Lists each hurdle that is a share of the eligible voters, before and after these voters leave the roll. */

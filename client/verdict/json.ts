@@ -1,6 +1,6 @@
 /** Turns a decision into data for programs. */
 
-import { isoTime } from '../../core/base/index.ts'
+import { isoTime, present } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { ListsVerdict, MajorityHurdle, SeatsVerdict } from '../../core/election/verdict/index.ts'
 import type {
@@ -13,6 +13,7 @@ import type {
 import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
+import { compact, sortBy } from '../lists.ts'
 import { answerNames, localeForRules, namedBase } from '../rules/index.ts'
 import { countByRule, withoutWinners } from './count.ts'
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
@@ -32,8 +33,8 @@ export function decisionJson(decision: DecidedElection): ElectionDecision {
   const { quorum, turnout, mayLackPaper, finality } = decision
   const locale = localeForRules(decision.rules, ENGLISH_VERDICTS)
 
-  return {
-    questions: decision.questions.map((decided) => {
+  return present({
+    questions: decision.questions.map((decided): QuestionDecision => {
       const { headline, reasons } = explainVerdict(decided, decision, locale)
       return {
         question: decided.question.question,
@@ -50,27 +51,25 @@ export function decisionJson(decision: DecidedElection): ElectionDecision {
         ...verdictFields(decided),
       }
     }),
-    ...(decision.rules?.weightScale !== undefined && { weightScale: decision.rules.weightScale }),
-    ...(quorum && {
-      quorum: {
-        counts: quorum.counts,
-        needed: Number(quorum.needed),
-        reached: Number(quorum.reached),
-        isReached: quorum.reached >= quorum.needed,
-      },
-    }),
-    turnout: {
-      ...(turnout.eligible !== undefined && { eligible: turnout.eligible }),
+    weightScale: decision.rules?.weightScale,
+    quorum: quorum && {
+      counts: quorum.counts,
+      needed: Number(quorum.needed),
+      reached: Number(quorum.reached),
+      isReached: quorum.reached >= quorum.needed,
+    },
+    turnout: present({
+      eligible: turnout.eligible,
       voted: Number(turnout.voters.sum),
       onPaper: Number(turnout.voters.paper ?? 0n),
       offRoll: Number(decision.offRoll),
       sentences: turnoutLines(decision, ENGLISH_VERDICTS),
-    },
+    }),
     mayLackPaper,
-    ...(finality && { finality: finality.status }),
+    finality: finality?.status,
     ...(finality?.status === 'declared' && { declaredAt: isoTime(finality.time), remark: finality.remark }),
-    ...(decision.uncertain && { uncertain: decision.uncertain }),
-  }
+    uncertain: decision.uncertain,
+  })
 }
 
 export interface DecisionField {
@@ -103,7 +102,7 @@ function votesFields(decided: DecidedVotes): Fields {
   })
 
   return {
-    answers: answers.sort((first, second) => second.votes - first.votes),
+    answers: sortBy(answers, ({ votes }) => -votes),
     ...(base && { base: { ...base, votes: Number(base.votes) } }),
     ...('cannotWin' in rule && { cannotWin: nameAnswers(rule.cannotWin, names) }),
     ...(needed.length > 0 && { needed }),
@@ -164,7 +163,7 @@ function seatFields({ question, rule }: DecidedQuestion, verdict: SeatsVerdict |
   const { status, tie, emptySeats } = verdict
   const undecided = status === 'tied' ? tie!.seats : 0
   return {
-    ties: nameTies(tie === undefined ? [] : [tie], answerNames(question)),
+    ties: nameTies(compact([tie]), answerNames(question)),
     ...('seats' in rule && { seats: { all: rule.seats, undecided, empty: emptySeats } }),
   }
 }
@@ -179,7 +178,7 @@ function describeLists({ question }: DecidedQuestion, { lists }: ListsVerdict): 
       seats,
       elected: nameAnswers(elected, candidates),
       substitutes: nameAnswers(substitutes, candidates),
-      ties: nameTies(tie === undefined ? [] : [tie], candidates),
+      ties: nameTies(compact([tie]), candidates),
     }
   })
 }
@@ -189,13 +188,15 @@ function nameAnswers(numbers: readonly number[], names: readonly string[]): read
 }
 
 function nameTies(ties: readonly NumberedTie[], names: readonly string[]): readonly DecidedTie[] {
-  return ties.map(({ answers, seats, about, chosen, isByLot }) => ({
-    answers: nameAnswers(answers, names),
-    ...(seats !== undefined && { seats }),
-    ...(about !== undefined && { about }),
-    ...(chosen && { chosen: nameAnswers(chosen, names) }),
-    ...(isByLot && { isByLot }),
-  }))
+  return ties.map(({ answers, seats, about, chosen, isByLot }) =>
+    present({
+      answers: nameAnswers(answers, names),
+      seats,
+      about,
+      chosen: chosen && nameAnswers(chosen, names),
+      isByLot,
+    }),
+  )
 }
 
 /**

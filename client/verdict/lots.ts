@@ -3,8 +3,10 @@
  *
  * If a lot in a budget leads to a second tie, the question's lot must name the projects of both ties.
  */
+import { present } from '../../core/base/index.ts'
 import type { SeatTie } from '../../core/election/verdict/index.ts'
 import type { Lot } from '../../core/ledger/index.ts'
+import { itemsAt, sortBy } from '../lists.ts'
 import { answerNames } from '../rules/index.ts'
 import type { DecidedElection, QuestionVerdict } from './types.ts'
 
@@ -35,8 +37,8 @@ export function openTies({ questions }: DecidedElection): readonly OpenTie[] {
     const tie = openTieOf(decided.verdict)
     if (tie === undefined) return []
     const { answers, seats } = tie
-    const names = answers.map((answer) => answerNames(decided.question)[answer]!)
-    return [{ question, answers, names, ...(seats !== undefined && { seats }) }]
+    const names = itemsAt(answerNames(decided.question), answers)
+    return [present({ question, answers, names, seats })]
   })
 }
 
@@ -47,5 +49,5 @@ export function openTies({ questions }: DecidedElection): readonly OpenTie[] {
 export function withLot(lots: readonly Lot[], { question, order }: Lot): readonly Lot[] {
   const before = lots.find((lot) => lot.question === question)?.order ?? []
   const joined = { question, order: [...before.filter((answer) => !order.includes(answer)), ...order] }
-  return [...lots.filter((lot) => lot.question !== question), joined].sort((a, b) => a.question - b.question)
+  return sortBy([...lots.filter((lot) => lot.question !== question), joined], ({ question }) => question)
 }

@@ -3,6 +3,7 @@
  * page. It has a row for each ballot paper, or for each question of a counted paper. Turnouts are never added
  * up, because the papers share their voters.
  */
+import { compact, distinct, itemsAt } from '../lists.ts'
 import { answerNames } from '../rules/index.ts'
 import { buildChart, type ChartLimit, type VerdictChart } from './chart.ts'
 import { listDecidingTies } from './count.ts'
@@ -65,11 +66,11 @@ export function overviewRows(
     return [{ ...head, checks, call: { tone: 'open', lines: state ? [state] : [] }, notes }]
 
   const views = resultView(decision, locale).questions
-  const doubts = [
-    ...(decision.lacksPaperTotals ? [locale.verdict.onlyElectronic] : []),
+  const doubts = compact([
+    decision.lacksPaperTotals && locale.verdict.onlyElectronic,
     ...paperWarnings(decision, locale),
-    ...(decision.isWeightUnderstated ? [locale.verdict.weightUnderstated] : []),
-  ]
+    decision.isWeightUnderstated && locale.verdict.weightUnderstated,
+  ])
 
   return decision.questions.map((decided, i) => {
     const view = views[i]!
@@ -81,7 +82,7 @@ export function overviewRows(
       question: isExplained || view.question === name ? undefined : locale.name(view.question),
       call: callOutcome(decided, view, decision, locale),
       chart: buildChart(decided, view, decision, locale, limit),
-      notes: [...new Set(i === views.length - 1 ? [...doubts, ...ownNotes, ...notes] : ownNotes)],
+      notes: distinct(i === views.length - 1 ? [...doubts, ...ownNotes, ...notes] : ownNotes),
     }
   })
 }
@@ -121,7 +122,7 @@ function callOutcome(
   const isProvisional = finality?.status === 'provisional'
   const tone = isProvisional ? 'provisional' : 'final'
   const named = (answers: readonly number[]): readonly string[] => [
-    format.names(answers.map((answer) => name(answerNames(question)[answer]!))),
+    format.names(itemsAt(answerNames(question), answers).map(name)),
   ]
   const winners = winnersOf(verdict)
   const tie = openTieOf(verdict)
@@ -141,18 +142,16 @@ function listNotes(
 ): readonly string[] {
   const { verdict, isUncertain, isInconclusive } = decided
   const breaker = findTieBreaker(decided)
-  return [
+  return compact([
     // The first sentence names the winners. Further ones are about tied or empty seats.
     ...(winnersOf(verdict)?.length ? headline.slice(1) : []),
     ...(verdict.kind === 'count' && verdict.counted.openTie?.isInconclusive ? headline : []),
-    ...('emptySeats' in verdict && verdict.emptySeats > 0
-      ? [t.emptySeats({ count: verdict.emptySeats })]
-      : []),
-    ...(breaker ? [t.overview[breaker]] : []),
-    ...(isUncertain && verdict.kind !== 'withheld'
-      ? [t.uncertain[isInconclusive ? 'acceptedInconclusive' : 'accepted']]
-      : []),
-  ]
+    'emptySeats' in verdict && verdict.emptySeats > 0 && t.emptySeats({ count: verdict.emptySeats }),
+    breaker && t.overview[breaker],
+    isUncertain &&
+      verdict.kind !== 'withheld' &&
+      t.uncertain[isInconclusive ? 'acceptedInconclusive' : 'accepted'],
+  ])
 }
 
 function findTieBreaker(decided: DecidedQuestion): 'byLot' | 'byRule' | undefined {

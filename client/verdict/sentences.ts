@@ -9,6 +9,7 @@ import type {
   SeatsVerdict,
   SeatTie,
 } from '../../core/election/verdict/index.ts'
+import { compact, itemsAt, sortBy } from '../lists.ts'
 import { amountText, answerNames, majorityText, type QuestionAnswers, weightText } from '../rules/index.ts'
 import { candidateNames } from './rows.ts'
 import type { VerdictLocale } from './texts.ts'
@@ -72,7 +73,7 @@ export function decidedTieLines(
 }
 
 function namesAmong(names: readonly string[], { format, name }: VerdictLocale): Names {
-  return (numbers) => format.all(numbers.map((number) => name(names[number]!)))
+  return (numbers) => format.all(itemsAt(names, numbers).map(name))
 }
 
 function motionSentences(
@@ -83,7 +84,7 @@ function motionSentences(
 ): VerdictSentences {
   const { verdict: t } = locale
   const { yes, no, status } = verdict
-  const reasons = [
+  const reasons = compact([
     t.sides({
       yesName: names([rule.yes]),
       yes: weightText(yes, locale),
@@ -91,9 +92,10 @@ function motionSentences(
       no: weightText(no, locale),
     }),
     ...hurdleLines(verdict, locale),
-  ]
-  if (yes === no && yes > 0n)
-    reasons.push(t.equalVotes({ names: names([rule.yes, rule.no]), votes: weightText(yes, locale) }))
+    yes === no &&
+      yes > 0n &&
+      t.equalVotes({ names: names([rule.yes, rule.no]), votes: weightText(yes, locale) }),
+  ])
   return { headline: [t[status]], reasons }
 }
 
@@ -106,14 +108,19 @@ function seatSentences(
 ): VerdictSentences {
   const { verdict: t } = locale
   const { status, tie, emptySeats } = verdict
-  const headline = status === 'nobody' ? [t.nobody] : [...won]
-  const reasons = [...brokenTieLines(tie, names, locale)]
-  if (status === 'tied' && tie !== undefined) {
-    headline.push(t.tied({ names: names(tie.answers), count: tie.seats }))
-    reasons.push(t.tieOpen)
+  const open = status === 'tied' && tie
+  return {
+    headline: compact([
+      ...(status === 'nobody' ? [t.nobody] : won),
+      open && t.tied({ names: names(open.answers), count: open.seats }),
+    ]),
+    reasons: compact([
+      ...brokenTieLines(tie, names, locale),
+      open && t.tieOpen,
+      emptySeats > 0 && t.emptySeats({ count: emptySeats }),
+      ...hurdleLines(verdict, locale),
+    ]),
   }
-  if (emptySeats > 0) reasons.push(t.emptySeats({ count: emptySeats }))
-  return { headline, reasons: [...reasons, ...hurdleLines(verdict, locale)] }
 }
 
 function listSentences(
@@ -123,8 +130,9 @@ function listSentences(
   locale: VerdictLocale,
 ): VerdictSentences {
   const { verdict: t } = locale
-  const winners = [...verdict.lists.entries()].filter(([, { seats }]) => seats > 0)
-  winners.sort(([, a], [, b]) => b.seats - a.seats)
+  const winners = sortBy(verdict.lists.entries(), ([, { seats }]) => -seats).filter(
+    ([, { seats }]) => seats > 0,
+  )
   const won = winners.map(([list, { seats }]) => t.listSeats({ list: names([list]), count: seats }))
   const { headline, reasons } = seatSentences(won, verdict, names, locale)
 
@@ -158,7 +166,7 @@ function hurdleLines(
     t.needed({
       needed: weightText(hurdle.needed, locale),
       portion: majorityText(hurdle, kind, locale),
-      of: [weightText(hurdle.of, locale), ...(hurdle.per > 1 ? [format.number(hurdle.per)] : [])].join(' ÷ '),
+      of: compact([weightText(hurdle.of, locale), hurdle.per > 1 && format.number(hurdle.per)]).join(' ÷ '),
     }),
   )
 }

@@ -1,7 +1,9 @@
 /** Builds the table of a question's votes, with its shares, bars and marks. */
+
 import { abstentionsOf } from '../../core/election/rules/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
+import { compact } from '../lists.ts'
 import {
   amountsOf,
   barPercent,
@@ -17,7 +19,8 @@ import type { VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedVotes } from './types.ts'
 import type { VotesRow, VotesTable } from './view-types.ts'
 
-type Mark = Pick<VotesRow, 'mark' | 'isWinner'>
+/** A row is no winner unless its mark says so. */
+type Mark = Partial<Pick<VotesRow, 'mark' | 'isWinner'>>
 
 /** A row whose numbers are not written yet. */
 interface UnformattedRow extends Omit<VotesRow, 'cells' | 'bar'> {
@@ -32,8 +35,6 @@ interface Column {
   readonly heading: string
   readonly cell: (entry: UnformattedRow) => string
 }
-
-const UNMARKED: Mark = { isWinner: false }
 
 /** Builds the table of one of a decision's questions. */
 export function buildVotesTable(
@@ -50,9 +51,7 @@ export function buildVotesTable(
   const rows = listRows(question, locale).map((entry) => {
     const { votes, isInBase, answer: _, ...row } = entry
     const cells = columns.map(({ cell }) => cell(entry))
-    return isInBase && whole > 0n
-      ? { ...row, cells, bar: measureBar(votes.sum, needed, scale) }
-      : { ...row, cells }
+    return { ...row, cells, ...(isInBase && whole > 0n && { bar: measureBar(votes.sum, needed, scale) }) }
   })
 
   return {
@@ -78,8 +77,7 @@ function measureBar(votes: bigint, needed: readonly bigint[], scale: bigint): nu
 
 function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {
   if ('hurdles' in verdict) return verdict.hurdles.map(({ needed }) => needed)
-  const minimum = rule.kind === 'budget' && verdict.kind === 'budget' ? rule.minimumVotes : undefined
-  return minimum === undefined ? [] : [BigInt(minimum)]
+  return rule.kind === 'budget' && verdict.kind === 'budget' ? compact([rule.minimumVotes]).map(BigInt) : []
 }
 
 function listRows(question: DecidedVotes, locale: VerdictLocale): readonly UnformattedRow[] {
@@ -87,7 +85,7 @@ function listRows(question: DecidedVotes, locale: VerdictLocale): readonly Unfor
   const { rule, shown, rows, invalid } = question
   const abstentions = abstentionsOf(rule, question.question)
   const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): UnformattedRow => {
-    return { kind: row.kind, name: rowName(row, t.blank), ...mark, votes: row, isInBase }
+    return { kind: row.kind, name: rowName(row, t.blank), isWinner: false, ...mark, votes: row, isInBase }
   }
 
   const entries: UnformattedRow[] = []
@@ -102,12 +100,12 @@ function listRows(question: DecidedVotes, locale: VerdictLocale): readonly Unfor
   }
 
   const blank = rows.find(({ kind }) => kind === 'blank')
-  if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, shown.parts.includes('blank')))
+  if (blank !== undefined) entries.push(entryOf(blank, {}, shown.parts.includes('blank')))
   if (invalid > 0n)
     entries.push({
       kind: 'invalid',
       name: t.invalid,
-      ...UNMARKED,
+      isWinner: false,
       votes: amountsOf(0, invalid),
       isInBase: shown.parts.includes('invalid'),
     })
@@ -125,13 +123,10 @@ function answerMark(
   votes: bigint,
   { verdict: { marks } }: VerdictLocale,
 ): Mark {
-  if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn, isWinner: false }
-  if ('cannotWin' in rule && rule.cannotWin.includes(answer))
-    return { mark: marks.cannotWin, isWinner: false }
+  if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn }
+  if ('cannotWin' in rule && rule.cannotWin.includes(answer)) return { mark: marks.cannotWin }
 
-  const others = openTieOf(verdict)?.answers.includes(answer)
-    ? { mark: marks.tied, isWinner: false }
-    : UNMARKED
+  const others = openTieOf(verdict)?.answers.includes(answer) ? { mark: marks.tied } : {}
   switch (verdict.kind) {
     case 'motion':
       return { isWinner: verdict.status === 'carried' && rule.kind === 'motion' && rule.yes === answer }
@@ -141,13 +136,13 @@ function answerMark(
       return { ...others, isWinner: verdict.lists[answer]!.seats > 0 }
     case 'budget': {
       if (verdict.funded.includes(answer)) return { mark: marks.funded, isWinner: true }
-      if (verdict.undecided.includes(answer)) return { mark: marks.undecided, isWinner: false }
+      if (verdict.undecided.includes(answer)) return { mark: marks.undecided }
       const isTooCostly =
         rule.kind === 'budget' && votes >= (rule.minimumVotes ?? 1) && rule.costs[answer]! > verdict.left
       return isTooCostly ? { mark: marks.tooCostly, ...others } : others
     }
     default:
-      return UNMARKED
+      return {}
   }
 }
 
@@ -157,15 +152,12 @@ function candidateMark(
   candidate: number,
   { verdict: { marks }, format }: VerdictLocale,
 ): Mark {
-  if (withdrawnCandidates(withdrawn, list).includes(candidate))
-    return { mark: marks.withdrawn, isWinner: false }
-  if (verdict.kind !== 'lists') return UNMARKED
+  if (withdrawnCandidates(withdrawn, list).includes(candidate)) return { mark: marks.withdrawn }
+  if (verdict.kind !== 'lists') return {}
   const { elected, substitutes } = verdict.lists[list]!
   if (elected.includes(candidate)) return { mark: marks.elected, isWinner: true }
   const index = substitutes.indexOf(candidate)
-  return index < 0
-    ? UNMARKED
-    : { mark: marks.substitute({ number: format.number(index + 1) }), isWinner: false }
+  return index < 0 ? {} : { mark: marks.substitute({ number: format.number(index + 1) }) }
 }
 
 function listColumns(

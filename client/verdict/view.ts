@@ -9,6 +9,7 @@ import {
 } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
+import { compact, sortBy } from '../lists.ts'
 import { answerNames, localeForRules, quorumLines, ruleLines } from '../rules/index.ts'
 import { listDecidingTies } from './count.ts'
 import { withdrawnNames } from './rows.ts'
@@ -71,19 +72,19 @@ export function explainVerdict(
       : numbersContent(decided, decision, locale)
 
   const { kind } = decided.verdict
-  const reasons = [
+  const withdrawn = withdrawnNames(decided.question, decided.withdrawn).map(locale.name)
+  const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
+  const reasons = compact([
+    isConditional && locale.counting.paperUnknown,
+    withdrawn.length > 0 && locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }),
     ...content.reasons,
     ...(content.headline.length > 0 ? paperWarnings(decision, locale) : []),
-  ]
-  reasons.push(...certaintyLines(decided, decision, locale))
-  const withdrawn = withdrawnNames(decided.question, decided.withdrawn).map(locale.name)
-  if (withdrawn.length > 0) reasons.unshift(locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }))
-  if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, locale))
-  if (decision.isWeightUnderstated && kind !== 'none') reasons.push(locale.verdict.weightUnderstated)
+    ...certaintyLines(decided, decision, locale),
+    ...(kind === 'no-quorum' ? quorumFigureLines(decision, locale) : []),
+    decision.isWeightUnderstated && kind !== 'none' && locale.verdict.weightUnderstated,
+  ])
 
   const headline = withheldLines(decided, decision, locale) ?? content.headline
-  const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
-  if (isConditional) reasons.unshift(locale.counting.paperUnknown)
   return { ...content, headline: isConditional ? byElectronic(headline, locale) : headline, reasons }
 }
 
@@ -150,7 +151,7 @@ function seatGroups(
         )
 
   const groups: readonly SeatGroup[] = [
-    ...winners.sort((a, b) => b.seats - a.seats),
+    ...sortBy(winners, ({ seats }) => -seats),
     { kind: 'undecided', name: t.marks.undecided, seats: verdict.status === 'tied' ? verdict.tie!.seats : 0 },
     { kind: 'empty', name: t.marks.empty, seats: verdict.emptySeats },
   ]
@@ -179,20 +180,19 @@ export function turnoutLines(decision: DecidedElection, locale: VerdictLocale): 
   if (eligible === undefined) return []
 
   const { share, offRoll } = turnoutShare(decision, format)
-  const lines = [
+  const paper = (voters.paper ?? 0n) - offRoll
+  const lines = compact([
     t.turnout({
       voted: format.number(voters.sum - offRoll),
       eligible: format.number(eligible),
       isStated: eligible !== roll,
       share,
     }),
-  ]
-
-  const paper = (voters.paper ?? 0n) - offRoll
-  if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
-  if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))
-  lines.push(...paperWarnings(decision, locale))
-  lines.push(...quorum)
+    paper > 0n && t.ofWhomOnPaper({ voters: format.number(paper) }),
+    offRoll > 0n && t.offRoll({ voters: format.number(offRoll) }),
+    ...paperWarnings(decision, locale),
+    ...quorum,
+  ])
   return decision.mayLackPaper ? byElectronic(lines, locale) : lines
 }
 
@@ -243,8 +243,10 @@ export function paperWarnings(decision: DecidedElection, locale: VerdictLocale):
   const { verdict: t, format } = locale
   const ballots = turnout.ballots.paper
   const voters = turnout.struck
-  const others = isPaperRestated ? [t.paperRestated] : []
-  if (undecidedStrikes > 0) others.push(t.undecidedStrikes({ voters: format.number(undecidedStrikes) }))
+  const others = compact([
+    isPaperRestated && t.paperRestated,
+    undecidedStrikes > 0 && t.undecidedStrikes({ voters: format.number(undecidedStrikes) }),
+  ])
   if (decision.uncertain !== undefined) return [...others, ...uncertainLines(decision, locale)]
   if (ballots === undefined || ballots === voters || isPaperUnfinished) return others
   return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) }), ...others]

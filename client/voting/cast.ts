@@ -12,7 +12,7 @@
  * election's status or the voter's credential only if certified state proves it. It believes any other reason
  * if most peers give that reason, no peer is busy, and no peer has accepted the ballot.
  */
-import { reasonOf } from '../../core/base/index.ts'
+import { hasErrorCode, reasonOf } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
@@ -105,7 +105,7 @@ async function whilePending(
 ): Promise<CastBallot> {
   const remove = (): Promise<unknown> => keeping((kept) => kept.remove(ballot))
   const cast = await delivery.catch(async (error: unknown) => {
-    if (error instanceof PsephosError && error.code === 'other-ballot') await remove()
+    if (hasErrorCode(error, 'other-ballot')) await remove()
     throw error
   })
   await remove()

@@ -12,6 +12,7 @@
  * These fields hold only data that the verifier checks. The builder leaves out signatures beyond a quorum and
  * any extra data from a peer, and the verifier refuses a file that contains either.
  */
+
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, hashShape, type Shape } from '../../core/election/index.ts'
 import {
@@ -31,6 +32,7 @@ import {
   MAX_VALIDATOR_KEYS,
   type SentLightBlock,
 } from '../../network/index.ts'
+import { refusePart } from '../error.ts'
 import { encodeTrimmedHead, type HeaderProof, verifySequential } from '../light/verify-sequential.ts'
 import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
@@ -101,7 +103,7 @@ export function verifyPartHead<Malformed extends string>(
   const blocks: SentLightBlock[] = []
   for (const bytes of path) {
     const block = decodeLightBlock(bytes)
-    if (!block.ok) return refuse(malformed, `path: ${block.error.detail}`)
+    if (!block.ok) return refusePart(malformed, 'path', block)
     blocks.push(block.value)
   }
 
@@ -126,7 +128,7 @@ export function verifyCertifiedPart<Malformed extends string>(
   CertifiedPartRejection<Malformed>
 > {
   const proof = decodeBallotProof(part.proof)
-  if (!proof.ok) return refuse(malformed, `proof: ${proof.error.detail}`)
+  if (!proof.ok) return refusePart(malformed, 'proof', proof)
   const { absence, notOnBoard, notOnRoll } = proof.value
   if (absence !== undefined || notOnBoard !== undefined || notOnRoll !== undefined)
     return refuse(malformed, 'proof: it has more than is needed')

@@ -19,6 +19,7 @@
  *   node can spoil a voter's challenge.
  * - The random numbers that encrypted a ballot prove its vote to a coercer.
  */
+
 import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../core/base/index.ts'
 import {
   type AnyElection,
@@ -39,6 +40,7 @@ import {
   unsignedAnyBallotJson,
   verifyOpening,
 } from '../../core/election/index.ts'
+import { refusePart } from '../error.ts'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
 import { toApiQuestion } from '../queries/api-question.ts'
 import { chosenIn } from '../queries/chosen-answers.ts'
@@ -137,12 +139,12 @@ export function verifyChallenge(
   // is, and `decodeJson` refuses it.
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
   const file = decodeJson(CHALLENGE, text, CHALLENGE_CHARACTERS_MAX)
-  if (!file.ok) return refuse('challenge-malformed', `this is not a complete challenge: ${file.error.detail}`)
+  if (!file.ok) return refusePart('challenge-malformed', 'this is not a complete challenge', file)
 
   const election = parseAnyElection(file.value.election)
-  if (!election.ok) return refuse('challenge-malformed', `election: ${election.error.detail}`)
+  if (!election.ok) return refusePart('challenge-malformed', 'election', election)
   const ballot = parseUnsignedAnyBallot(file.value.ballot)
-  if (!ballot.ok) return refuse('challenge-malformed', `ballot: ${ballot.error.detail}`)
+  if (!ballot.ok) return refusePart('challenge-malformed', 'ballot', ballot)
   return verifyFile(file.value, election.value, ballot.value, checks)
 }
 

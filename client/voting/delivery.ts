@@ -3,7 +3,8 @@
  * request, whose response has the proof once the ballot is final. The first proof ends all other attempts.
  * `cast.ts` says which refusals the client believes.
  */
-import { type CodedError, getOrInsert, ok, type Result } from '../../core/base/index.ts'
+
+import { getOrInsert, ok } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
 import {
@@ -25,6 +26,7 @@ import {
   RESPONSE_BYTES_MAX,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
+import { distinct } from '../lists.ts'
 import {
   ballotCheck,
   type ChainReader,
@@ -135,7 +137,7 @@ class Delivery {
   /** Ends each running attempt. A shared signal would have so many listeners that Node.js warns of a leak. */
   readonly #running = new Set<AbortController>()
   #isOver = false
-  readonly #addresses: string[]
+  #addresses: readonly string[]
   /** The peers that were asked, by address. Liars and second addresses of a peer move to `#useless`. */
   readonly #asked = new Map<string, Asked>()
   readonly #useless = new Set<string>()
@@ -168,7 +170,7 @@ class Delivery {
     }
     this.#from = reader.now()
     reader.light.preferPeerWithHighestHead()
-    this.#addresses = [...reader.peers.addresses()]
+    this.#addresses = reader.peers.addresses()
   }
 
   async run(): Promise<CastBallot> {
@@ -307,23 +309,18 @@ class Delivery {
     onOutcome: (peer: PeerName, outcome: SubmitOutcome) => void,
   ): PeerQuery<ProvedBallot | undefined> {
     const reader = this.#reader
-    const limits = { bytesMax: RESPONSE_BYTES_MAX, signal }
-    const check = { ...ballotCheck(this.#about), matters: (proof: ProvedBallot['proof']) => !!proof.onBoard }
-    const hear = (chunk: Uint8Array | undefined, peer: PeerName): Result<SubmitOutcome, CodedError> => {
-      const outcomes = outcomesIn(chunk, 1)
-      if (!outcomes.ok) return outcomes
-      onOutcome(peer, outcomes.value[0]!)
-      return ok(outcomes.value[0]!)
-    }
 
+    const check = { ...ballotCheck(this.#about), matters: (proof: ProvedBallot['proof']) => !!proof.onBoard }
     return {
-      ...limits,
       protocol: 'cast',
       request: encodeCastRequest({ ...this.#offered, ...this.#about, waitMs }),
       chunksMax: 2,
+      bytesMax: RESPONSE_BYTES_MAX,
+      signal,
       check: ([first, proof], peer) => {
-        const outcome = hear(first, peer)
-        if (!outcome.ok) return outcome
+        const outcomes = outcomesIn(first, 1)
+        if (!outcomes.ok) return outcomes
+        onOutcome(peer, outcomes.value[0]!)
         return proof === undefined ? ok(undefined) : checkProof(reader, proof, peer, check)
       },
     }
@@ -362,8 +359,7 @@ class Delivery {
   async #findPeers(): Promise<void> {
     this.#search = 'running'
     if (this.#addresses.length < SUBMIT_PEERS_MAX) await this.#reader.peers.learn()
-    const known = new Set(this.#addresses)
-    this.#addresses.push(...this.#reader.peers.addresses().filter((address) => !known.has(address)))
+    this.#addresses = distinct([...this.#addresses, ...this.#reader.peers.addresses()])
     this.#search = 'done'
   }
 

@@ -1,16 +1,3 @@
-/**
- * Encrypts a voter's answers. If the election has no questions with lists, rankings or grades, the ballot
- * gets an accelerator: extra data that lets nodes verify it faster.
- *
- * A ballot's length does not reveal the answers. Curve points have a fixed length, and scalars, which are
- * written in decimal, vary in length only at random.
- *
- * One timing leak remains. A ranking or a set of grades is encoded as a curve point, and the time to find
- * that point depends on the answers (`core/election/numbers/points.ts`). The time varies by microseconds with
- * the WebAssembly kernel, and by milliseconds in a page that could not load the kernel. If the voter casts
- * the ballot straight after encrypting it, an eavesdropper who sees when it is sent could measure that time.
- */
-import type { CodedError, Result } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import {
   type AnyElection,
@@ -20,7 +7,7 @@ import {
   type UnsignedAnyBallot,
 } from '../../core/election/index.ts'
 import { encryptAnyBallot, signAnyBallot } from '../../core/election/internal.ts'
-import { PsephosError } from '../error.ts'
+import { orThrow, PsephosError } from '../error.ts'
 import { uncountableIn } from '../queries/counting-method.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
@@ -43,17 +30,12 @@ export function encryptAnswers(
   random: Random,
 ): EncryptedVote {
   if (isHomomorphic(election)) {
-    const encrypted = requireAllowed(encryptBallot(election, credential, answers, random))
+    const encrypted = orThrow(encryptBallot(election, credential, answers, random))
     return { unsigned: encrypted.unsigned, sign: (secret, chance) => signBallot(encrypted, secret, chance) }
   }
 
-  const unsigned = requireAllowed(encryptAnyBallot(election, credential, answers, random))
+  const unsigned = orThrow(encryptAnyBallot(election, credential, answers, random))
   const uncountable = uncountableIn(election, answers)
   if (uncountable !== undefined) throw new PsephosError('answers-invalid', uncountable)
   return { unsigned, sign: (secret, chance) => ({ ballot: signAnyBallot(unsigned, secret, chance) }) }
-}
-
-function requireAllowed<T>(encrypted: Result<T, CodedError<'answers-invalid'>>): T {
-  if (encrypted.ok) return encrypted.value
-  throw new PsephosError('answers-invalid', encrypted.error.detail)
 }

@@ -7,6 +7,7 @@
  * summary, which is the same for all voters and which web servers cache. It then reads a motion only after
  * its summary has changed.
  */
+
 import {
   decodeSummaryProof,
   type ElectionStatus,
@@ -19,14 +20,9 @@ import { encodeUuid, type PeerName, type VoterRequest } from '../../network/inde
 import type { Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import { recordBehind } from '../queries/api-election.ts'
-import {
-  type ChainReader,
-  credibleResponses,
-  type ProvedValue,
-  provedQuery,
-  queryCertified,
-} from '../queries/certified-reads.ts'
+import { type ChainReader, type ProvedValue, provedQuery, queryNewest } from '../queries/certified-reads.ts'
 import { canChange } from '../queries/status.ts'
 import { ElectionWatch } from '../queries/watch.ts'
 import { fetchMeeting, fetchMembers, fetchMotion, motionsAmong } from './papers.ts'
@@ -155,8 +151,9 @@ class Agenda {
     const urgent = listLikelyChanges(members, round)
     for (const number of urgent) await this.#check(number, isSurvey ? READ_PEERS : 1)
 
-    const others = due.filter((number) => !urgent.includes(number))
-    others.sort((a, b) => this.#heights[a]! - this.#heights[b]!)
+    const others = sortBy(due, (number) => this.#heights[number]!).filter(
+      (number) => !urgent.includes(number),
+    )
     for (const isEnded of isSurvey ? [false, true] : []) {
       const number = others.find((candidate) => hasEnded(members[candidate]?.election) === isEnded)
       if (number !== undefined) await this.#check(number, 1)
@@ -228,10 +225,6 @@ function createGlance(reader: ChainReader): Glance {
       verify: ({ header }, proof) => verifySummary(header.stateRoot, uuid, proof),
       matters: () => false,
     })
-    const responses = credibleResponses(
-      reader,
-      await queryCertified(reader, { ...query, askedLast, onAsk }, peers),
-    )
-    return responses.sort((a, b) => b.head.header.height - a.head.header.height)[0]!
+    return queryNewest(reader, { ...query, askedLast, onAsk }, peers)
   }
 }

@@ -11,7 +11,7 @@ import {
   memberUuids,
 } from '../../core/ledger/index.ts'
 import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
-import { PsephosError } from '../error.ts'
+import { PsephosError, unlessUnknown } from '../error.ts'
 import { readVoter } from '../queries/ballots.ts'
 import { type ChainReader, readElection } from '../queries/certified-reads.ts'
 import { lookUpPaper } from '../queries/look-up.ts'
@@ -58,7 +58,7 @@ async function findPaper(
   uuid: string,
   code: string,
 ): Promise<OwnPaper | 'unready' | 'other'> {
-  const entry = await readVoter(reader, uuid, credentialOf(uuid, code).credential).catch(unlessMissing)
+  const entry = await unlessUnknown(readVoter(reader, uuid, credentialOf(uuid, code).credential))
   if (entry === undefined) return 'unready'
   // Most papers are those of other wards. Do not load them.
   if (!entry.isOnRoll && !isDraft(entry) && !hasEndedWithoutResult(entry)) return 'other'
@@ -93,7 +93,7 @@ export async function fetchMotion(
   code: string,
   news: ChangeHint = {},
 ): Promise<OwnPaper | undefined> {
-  const member = await fetchPaper(reader, uuid, code, news).catch(unlessMissing)
+  const member = await unlessUnknown(fetchPaper(reader, uuid, code, news))
   const successor = member?.election.successor
   return successor === undefined
     ? member
@@ -118,9 +118,4 @@ export async function fetchMeeting(
 /** Leaves out the roster, and motions whose wording the registrars have not accepted by signing the roll. */
 export function motionsAmong(members: readonly OwnPaper[]): readonly OwnPaper[] {
   return members.slice(1).filter(({ election }) => election.voters > 0)
-}
-
-/** Returns undefined for the error that an election does not exist, and throws any other. */
-export function unlessMissing(error: unknown): undefined {
-  if (!(error instanceof PsephosError) || error.code !== 'unknown-election') throw error
 }

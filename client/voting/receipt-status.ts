@@ -1,6 +1,7 @@
 /** Asks the network whether the ballot of a receipt still counts. */
+import { hasErrorCode } from '../../core/base/index.ts'
 import type { Standing } from '../api.ts'
-import { orThrow, PsephosError } from '../error.ts'
+import { orThrow } from '../error.ts'
 import { ballotIdOf, readBallotStatus } from '../queries/ballots.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -28,8 +29,7 @@ export async function readReceiptStatus(
     return await read(height)
   } catch (error) {
     // Former validators can forge a receipt of a height that no peer will reach for years.
-    const isBehind = error instanceof PsephosError && error.code === 'untrusted-answer'
-    if (isBehind && isOfFormerValidators(json, reader)) return read(0)
+    if (hasErrorCode(error, 'untrusted-answer') && isOfFormerValidators(json, reader)) return read(0)
     throw error
   }
 }

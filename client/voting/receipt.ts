@@ -11,6 +11,7 @@
  * The verifier checks every byte of a receipt. A receipt itself contains no whitespace, so the verifier
  * ignores any spaces and line breaks that copying has added.
  */
+
 import { equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   base64HashShape,
@@ -22,6 +23,7 @@ import {
   tracker,
 } from '../../core/election/index.ts'
 import { hasEndedWithoutResult, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
+import { refusePart } from '../error.ts'
 import { checkpointHeadOrGenesis } from '../light/checkpoint.ts'
 import type { HeaderProof } from '../light/verify-sequential.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
@@ -83,7 +85,7 @@ export function verifyReceipt(
   // Skip removing whitespace from an overlong text; `decodeJson` refuses it.
   const text = json.length > RECEIPT_CHARACTERS_MAX + 1 ? json : withoutBlanks(json)
   const file = decodeJson(receiptShape(trust), text, RECEIPT_CHARACTERS_MAX)
-  if (!file.ok) return refuse('receipt-malformed', `this is not a complete receipt: ${file.error.detail}`)
+  if (!file.ok) return refusePart('receipt-malformed', 'this is not a complete receipt', file)
 
   const { network, election: uuid, tracker: ballotId, credential } = file.value
   if (!equalBytes(network, trust.networkId))

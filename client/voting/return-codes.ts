@@ -15,6 +15,7 @@
  * - Until the codes arrive, the device keeps a proof of the vote, possibly on disk. The codes on the screen
  *   reveal how many answers were chosen, and a person who also sees the letter learns the vote.
  */
+
 import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { isHomomorphic } from '../../core/election/index.ts'
 import {
@@ -34,6 +35,7 @@ import {
   MEMBERS_TIMEOUT_MS,
   POLL_INTERVAL_MAX_MS,
 } from '../limits.ts'
+import { sortNumbers } from '../lists.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { formatPeerFailures, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -97,7 +99,7 @@ export async function fetchReturnMembers(
     wanted: key.shares.length,
     timeoutMs,
   })
-  const answering = answers.map(({ index }) => index).sort((a, b) => a - b)
+  const answering = sortNumbers(answers.map(({ index }) => index))
   return { threshold: key.coefficients.length, members: key.shares.length, answering }
 }
 

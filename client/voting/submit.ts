@@ -10,6 +10,7 @@
  * - It can drop a ballot that reached no other node before the page or the election closed.
  * - It sees a voter's address and downloads, and can link that voter's ballot papers.
  */
+
 import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
 import {
@@ -20,6 +21,7 @@ import {
 } from '../../network/index.ts'
 import { errorOf } from '../error.ts'
 import { RESPONSE_BYTES_MAX, SUBMIT_BATCH_BYTES_MAX, SUBMIT_BATCH_MAX, SUBMIT_PEERS_MAX } from '../limits.ts'
+import { sortBy } from '../lists.ts'
 import { type ChainReader, oneChunk } from '../queries/certified-reads.ts'
 import { createNoResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { SubmitResponse } from '../types.ts'
@@ -67,7 +69,7 @@ export async function submit(
     position += batch.length
   }
 
-  return [...byPeer].map(([peer, outcomes]) => (silent > 0 ? { peer, outcomes, silent } : { peer, outcomes }))
+  return [...byPeer].map(([peer, outcomes]) => ({ peer, outcomes, ...(silent > 0 && { silent }) }))
 }
 
 /** Decodes a peer's response about `count` transactions. */
@@ -110,7 +112,7 @@ export function summariseSubmission(submissions: readonly SubmitResponse[], posi
   const reasons = refusals.filter(({ code }) => code !== 'busy')
   const support = (refusal: PeerRejection | undefined): number =>
     reasons.filter(({ code }) => code === refusal?.code).length
-  const [reason] = reasons.sort((a, b) => support(b) - support(a))
+  const [reason] = sortBy(reasons, (refusal) => -support(refusal))
 
   return {
     takenBy: responses.filter(isTaken).map(({ peer }) => peer),

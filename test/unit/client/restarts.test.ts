@@ -1,7 +1,13 @@
 /** A voter whose only node is away. */
 import { strict as assert } from 'node:assert'
 import { createReader } from '../../../client/connection/connect.ts'
+import { unlessUnknown } from '../../../client/error.ts'
 import { READ_AWAY_MS } from '../../../client/limits.ts'
+import {
+  type ChainReader,
+  electionWithoutVotes,
+  retryWhileAway,
+} from '../../../client/queries/certified-reads.ts'
 import { lookUpElection } from '../../../client/queries/look-up-election.ts'
 import { createHttpTransport, type Fetch } from '../../../network/index.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
@@ -15,7 +21,12 @@ const OUTAGES: Readonly<Record<string, Fetch>> = {
 }
 
 /** Reads an election during an outage of `awayMs`. Returns the outcome, and how long the client has waited. */
-async function readDuring(outage: Fetch, awayMs: number, hasAnswered: boolean): Promise<[string, number]> {
+async function readDuring(
+  outage: Fetch,
+  awayMs: number,
+  hasAnswered: boolean,
+  read: (reader: ChainReader, uuid: string) => Promise<unknown> = lookUpElection,
+): Promise<[string, number]> {
   const chain = aChain()
   const uuid = anOpenElection(chain)
   const node = await aWebPeer(chain.networkId, () => viewOf(chain))
@@ -37,7 +48,7 @@ async function readDuring(outage: Fetch, awayMs: number, hasAnswered: boolean): 
   try {
     if (hasAnswered) await lookUpElection(reader, uuid)
     backAt = awayMs
-    const outcome = await lookUpElection(reader, uuid).then(
+    const outcome = await read(reader, uuid).then(
       () => 'read',
       ({ code }) => code,
     )
@@ -55,6 +66,12 @@ describe('a read from a node that is away', () => {
       assert.deepEqual(await readDuring(outage, Infinity, true), ['no-peer', READ_AWAY_MS])
     })
   }
+
+  it('also waits if the election may be missing, as a member of a poll or series may', async () => {
+    const read = (reader: ChainReader, uuid: string) =>
+      retryWhileAway(reader, () => unlessUnknown(electionWithoutVotes(reader, uuid)))
+    assert.equal((await readDuring(OUTAGES['status 502']!, 5000, true, read))[0], 'read')
+  })
 
   it('fails at once if the address has never answered, unless its gateway reports a node that is down', async () => {
     const waited = []

@@ -19,7 +19,11 @@ export interface Graphs {
 export function createGraphs(): Graphs {
   const heading = element('h2')
   const figures = GRAPHS.map(createFigure)
-  const grid = element('div', { class: 'graphs' }, ...figures.map(({ figure }) => figure))
+  const grid = element(
+    'div',
+    { class: 'graphs' },
+    figures.map(({ figure }) => figure),
+  )
   const section = element('section', { hidden: true }, heading, grid)
 
   const draw: Graphs['draw'] = (snapshot, isCurrent) => {

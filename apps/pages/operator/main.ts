@@ -2,7 +2,7 @@
  * The operator's dashboard. It asks its node for `/status` and `/history` again and again, and changes nothing.
  * Without a recent answer it shows no status, and presents the graphs as the past.
  */
-import { element, inOrder } from '../parts/element.ts'
+import { element, inOrder, paragraph } from '../parts/element.ts'
 import { createGraphs } from './graphs.ts'
 import { fetchSnapshot, type NodeSnapshot } from './snapshot.ts'
 import { drawFacts, drawMembers, drawTasks } from './status.ts'
@@ -13,7 +13,7 @@ const POLL_MS = 2000
 /** How long an answer counts as current. Browsers delay the timers of a hidden page, and laptops sleep. */
 const CURRENT_MS = 3 * POLL_MS
 
-const subject = element('p', {}, 'psephos')
+const subject = paragraph('psephos')
 const summary = element('div')
 const members = element('div')
 const graphs = createGraphs()

@@ -1,6 +1,21 @@
 /** Draws a node's status: its main figures, the operator's tasks, the validators and the other peers. */
+
 import { durationText } from '../../../core/base/index.ts'
-import { type ElementChild, element, inOrder, userText } from '../parts/element.ts'
+import {
+  definition,
+  div,
+  type ElementChild,
+  element,
+  h2,
+  inOrder,
+  li,
+  mistakeLine,
+  quietLine,
+  quietSpan,
+  span,
+  userText,
+} from '../parts/element.ts'
+import { table } from '../parts/table.ts'
 import { countText } from './series.ts'
 import type { NodeStatus } from './snapshot.ts'
 import { drawSign } from './verdict.ts'
@@ -30,14 +45,9 @@ export function drawFacts(status: NodeStatus): HTMLElement {
     ],
   ]
 
-  const drawFact = ([name, value, note]: readonly string[]): HTMLElement =>
-    element(
-      'div',
-      {},
-      element('dt', {}, name),
-      element('dd', {}, element('b', {}, value), ' ', element('span', { class: 'quiet' }, note)),
-    )
-  return element('dl', { class: 'figures' }, ...facts.map(drawFact))
+  const drawFact = ([name, value, note]: string[]): HTMLElement =>
+    definition(name, element('b', {}, value), ' ', quietSpan(note))
+  return element('dl', { class: 'figures' }, facts.map(drawFact))
 }
 
 /** Draws the tasks with their commands, the urgent ones first. */
@@ -45,9 +55,9 @@ export function drawTasks({ tasks }: NodeStatus): readonly HTMLElement[] {
   return (['now', 'soon'] as const).flatMap((urgency) => {
     const items = tasks
       .filter((task) => task.urgency === urgency)
-      .map(({ text, command }) => element('li', {}, inOrder(text), element('code', {}, command)))
+      .map(({ text, command }) => li(inOrder(text), element('code', {}, command)))
     if (items.length === 0) return []
-    return [element('h2', {}, `To do ${urgency}`), element('ul', { class: 'rows tasks' }, ...items)]
+    return [h2(`To do ${urgency}`), element('ul', { class: 'rows tasks' }, items)]
   })
 }
 
@@ -79,15 +89,12 @@ function drawValidatorCells(
   const heard = agoMs === undefined ? 'never' : `${durationText(agoMs)} ago`
   const block = isSelf ? height : standsAt
 
-  const details = element(
-    'span',
-    {},
+  const details = span(
     element('span', { class: 'state' }, drawSign(SIGNS[state]), state.replace('-', ' ')),
-    ...(validator.dialFailures ?? []).map(({ address, reason }) =>
-      element('p', { class: 'quiet' }, element('span', { class: 'exact' }, address), element('br'), reason),
+    (validator.dialFailures ?? []).map(({ address, reason }) =>
+      quietLine(element('span', { class: 'exact' }, address), element('br'), reason),
     ),
-    contradiction &&
-      element('p', { class: 'mistake' }, `contradicted itself at block ${contradiction.height}`),
+    contradiction && mistakeLine(`contradicted itself at block ${contradiction.height}`),
   )
 
   return [
@@ -104,19 +111,10 @@ function drawTable(
   headings: readonly string[],
   rows: readonly (readonly ElementChild[])[],
 ): HTMLElement {
-  const drawRow = ([name, ...cells]: readonly ElementChild[]): HTMLElement =>
-    element(
-      'tr',
-      {},
-      element('th', { scope: 'row' }, name),
-      ...cells.map((cell) => element('td', {}, cell || '–')),
-    )
-  const head = element('tr', {}, ...headings.map((heading) => element('th', { scope: 'col' }, heading)))
-  const table = element(
-    'table',
-    { 'aria-label': title },
-    element('thead', {}, head),
-    element('tbody', {}, ...rows.map(drawRow)),
+  const drawn = table(
+    headings,
+    rows.map((cells) => cells.map((cell) => cell || '–')),
   )
-  return element('div', {}, element('h2', {}, title), table)
+  drawn.setAttribute('aria-label', title)
+  return div(h2(title), drawn)
 }

@@ -1,5 +1,5 @@
 /** Says first whether the node works. These are the node's own words, which `psephos status` shows too. */
-import { element, inOrder } from '../parts/element.ts'
+import { element, h1, inOrder, paragraph } from '../parts/element.ts'
 import { type NodeStatus, RefusalError } from './snapshot.ts'
 
 export interface Verdict {
@@ -34,8 +34,8 @@ export function drawVerdict({ state, title, reasons }: Verdict): HTMLElement {
   return element(
     'div',
     { class: `panel verdict ${state}` },
-    element('h1', {}, drawSign(state), title),
-    ...reasons.map((reason) => element('p', {}, inOrder(reason))),
+    h1(drawSign(state), title),
+    reasons.map((reason) => paragraph(inOrder(reason))),
   )
 }
 

@@ -3,8 +3,11 @@
 import type { Translations } from '../../../client/index.ts'
 import { translationOf } from './original.ts'
 
-/** The content of an element. `undefined` and `false` are skipped, so a child can be conditional. */
-export type ElementChild = Node | string | undefined | false
+/**
+ * The content of an element. `undefined` and `false` are skipped, so a child can be conditional. A list stands
+ * for its items.
+ */
+export type ElementChild = Node | string | undefined | false | readonly ElementChild[]
 
 type Listeners = {
   readonly [K in keyof HTMLElementEventMap as `on${K}`]?: (event: HTMLElementEventMap[K]) => void
@@ -33,10 +36,68 @@ export function element<K extends keyof HTMLElementTagNameMap>(
   return created
 }
 
-/** Returns the children without `undefined` and `false`. */
-export function present(children: readonly ElementChild[]): readonly (Node | string)[] {
-  return children.filter((child) => child !== undefined && child !== false)
+/** Returns the children as one list, without `undefined` and `false`. */
+export function present(children: readonly ElementChild[]): (Node | string)[] {
+  const flat = (children as readonly unknown[]).flat(Infinity)
+  return flat.filter((child) => child !== undefined && child !== false) as (Node | string)[]
 }
+
+/** Returns a function that creates elements with this tag and these attributes. */
+function preset(tag: keyof HTMLElementTagNameMap, attributes?: ElementAttributes) {
+  return (...children: ElementChild[]): HTMLElement => element(tag, attributes, children)
+}
+
+export const div = preset('div')
+export const span = preset('span')
+export const h1 = preset('h1')
+export const h2 = preset('h2')
+export const h3 = preset('h3')
+export const legend = preset('legend')
+export const ul = preset('ul')
+export const li = preset('li')
+export const bold = preset('strong')
+export const paragraph = preset('p')
+export const lead = preset('p', { class: 'lead' })
+export const panel = preset('p', { class: 'panel' })
+export const quietSpan = preset('span', { class: 'quiet' })
+export const quietLine = preset('p', { class: 'quiet' })
+export const actionsLine = preset('p', { class: 'actions' })
+export const mistakeLine = preset('p', { class: 'mistake' })
+export const waitingLine = preset('p', { class: 'waiting' })
+export const waitingLead = preset('p', { class: 'waiting lead' })
+/** Creates a paragraph for a code or an address, which people copy character by character. */
+export const exactLine = preset('p', { class: 'exact', dir: 'ltr', translate: 'no' })
+
+/** Creates a paragraph for each line. */
+export function paragraphs(lines: readonly string[]): HTMLElement[] {
+  return lines.map((line) => paragraph(line))
+}
+
+export function link(href: string, text: ElementChild): HTMLElement {
+  return element('a', { href }, text)
+}
+
+/** Creates the label above the field with this id. */
+export function fieldLabel(id: string, text: string): HTMLElement {
+  return element('label', { for: id, class: 'field' }, text)
+}
+
+/** Creates an entry of a `dl`. */
+export function definition(name: ElementChild, ...value: ElementChild[]): HTMLElement {
+  return div(element('dt', {}, name), element('dd', {}, value))
+}
+
+/** Creates a section that is folded at first. */
+export function disclosure(summary: string, content: ElementChild): HTMLElement {
+  return element('details', {}, element('summary', {}, summary), content)
+}
+
+/** The attributes of a button that looks like a link, and of one beside the main button. */
+export const PLAIN = { class: 'plain' } as const
+export const SECONDARY = { class: 'secondary' } as const
+
+/** The attributes of a text that keeps its own direction, and that the browser must not translate. */
+export const AS_WRITTEN = { dir: 'auto', translate: 'no' } as const
 
 interface UserTextOptions {
   /** Makes the content of the original and of its translation. */
@@ -55,7 +116,7 @@ export function userText(
   text: string,
   { draw = (plain) => [plain], tag = 'span', translations }: UserTextOptions = {},
 ): HTMLElement {
-  const original = element(tag, { dir: 'auto', translate: 'no' }, ...draw(inOrder(text)))
+  const original = element(tag, { dir: 'auto', translate: 'no' }, draw(inOrder(text)))
   const translation = translationOf(text, translations)
   if (translation === undefined) return original
 
@@ -63,7 +124,7 @@ export function userText(
   const translated = element(
     tag,
     { dir: 'auto', lang: translation.language },
-    ...draw(inOrder(translation.text)),
+    draw(inOrder(translation.text)),
   )
   return element(tag, { class: 'translated' }, translated, ' ', original)
 }
@@ -87,8 +148,7 @@ export function button(
   act: () => unknown,
   attributes: ElementAttributes = {},
 ): HTMLButtonElement {
-  const once = oneAtATime(act)
-  return element('button', { type: 'button', onclick: once, ...attributes }, text)
+  return element('button', { type: 'button', onclick: oneAtATime(act), ...attributes }, text)
 }
 
 /** Creates a form that calls `act` when the user presses its submit button or the Enter key. */
@@ -98,7 +158,7 @@ export function form(act: () => unknown, ...children: readonly ElementChild[]): 
     event.preventDefault()
     once()
   }
-  return element('form', { novalidate: true, onsubmit }, ...children)
+  return element('form', { novalidate: true, onsubmit }, children)
 }
 
 function oneAtATime(act: () => unknown): () => void {

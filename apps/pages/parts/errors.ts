@@ -5,8 +5,10 @@
 
 import { joinSentences } from '../../../client/format/index.ts'
 import type { PsephosErrorCode } from '../../../client/pages.ts'
+import { reasonOf } from '../../../core/base/index.ts'
 import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
-import { element } from './element.ts'
+import { disclosure, element, li, ul } from './element.ts'
+import { commonTexts } from './translation.ts'
 
 /** An error that the page itself throws. The error code selects the text that the voter sees. */
 export class PageError extends Error {
@@ -19,8 +21,12 @@ export class PageError extends Error {
   }
 }
 
-/**
- * Returns the code of an error that `psephos/client` or the page threw. Returns undefined for any other
+/** Returns the error for a part of the page that has failed to load. */
+export function missingPartError(cause: unknown): PageError {
+  return new PageError('no-peer', 'a part of the page did not arrive', cause)
+}
+
+/** Returns the code of an error that `psephos/client` or the page threw. Returns undefined for any other
  * error.
  */
 export function codeOf(error: unknown): PsephosErrorCode | undefined {
@@ -45,7 +51,7 @@ export function isOutage(error: unknown): boolean {
 }
 
 /** Returns the text for an error: what happened, then what to do. */
-export function errorText(error: unknown, texts: CommonTexts): string {
+export function errorText(error: unknown, texts: CommonTexts = commonTexts()): string {
   const code = codeOf(error)
   if (findBrowserLack(error) !== undefined) return joinSentences([texts.browserLacks, texts.browserNeeded])
 
@@ -60,18 +66,14 @@ export function errorText(error: unknown, texts: CommonTexts): string {
  * Returns a collapsed section with the error's original English message, which has details such as server
  * addresses and numbers.
  */
-export function errorDetails(error: unknown, texts: CommonTexts): HTMLElement {
-  const message = findBrowserLack(error) ?? (error instanceof Error ? error.message : String(error))
-  return element(
-    'details',
-    {},
-    element('summary', {}, texts.details),
-    element(
-      'p',
-      { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' },
-      `${codeOf(error) ?? 'page'}: ${message}`,
-    ),
-  )
+export function errorDetails(error: unknown): HTMLElement {
+  const message = findBrowserLack(error) ?? reasonOf(error)
+  return disclosure(commonTexts().details, englishLine(`${codeOf(error) ?? 'page'}: ${message}`))
+}
+
+/** Shows a message that is always in English. */
+export function englishLine(text: string): HTMLElement {
+  return element('p', { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' }, text)
 }
 
 /** An error message in a form, and the id of the field that the user must correct. */
@@ -95,6 +97,6 @@ export function errorSummary(heading: string, { text, field }: FieldError): HTML
     'section',
     { id: ERROR_SUMMARY_ID, class: 'mistakes', 'aria-labelledby': 'mistakes-heading' },
     element('h2', { id: 'mistakes-heading' }, heading),
-    element('ul', {}, element('li', {}, element('a', { href: `#${field}`, onclick }, text))),
+    ul(li(element('a', { href: `#${field}`, onclick }, text))),
   )
 }

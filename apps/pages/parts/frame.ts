@@ -7,7 +7,17 @@
 import type { Election } from '../../../client/pages.ts'
 import type { SiteSettings } from '../../../client/site.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
-import { type ElementChild, element, present, userText } from './element.ts'
+import {
+  AS_WRITTEN,
+  type ElementChild,
+  element,
+  h1,
+  panel,
+  paragraph,
+  present,
+  span,
+  userText,
+} from './element.ts'
 import { arrangeNotices } from './notices.ts'
 import { commonTexts } from './translation.ts'
 
@@ -85,7 +95,7 @@ export function createFrame(
 
   const drawWarning = (): void => {
     footer.querySelector('.panel')?.remove()
-    if (warning !== undefined) footer.prepend(element('p', { class: 'panel' }, warning()))
+    if (warning !== undefined) footer.prepend(panel(warning()))
   }
 
   const drawFrame = (): void => {
@@ -95,21 +105,17 @@ export function createFrame(
     document.documentElement.lang = tag
     document.documentElement.dir = LANGUAGES[tag].direction
 
-    const texts = commonTexts(tag)
+    const texts = commonTexts()
     practice.textContent = texts.practice
     header.replaceChildren(
       ...present([
         letterhead?.logo,
-        element(
-          'p',
-          { dir: 'auto', translate: 'no' },
-          letterhead ? userText(letterhead.name) : site.office?.name,
-        ),
+        element('p', AS_WRITTEN, letterhead ? userText(letterhead.name) : site.office?.name),
         Object.keys(LANGUAGES).length > 1 &&
           drawLanguageList(texts.language, tag, (event) => void choose(event)),
       ]),
     )
-    footer.replaceChildren(...present([drawHelp(site.office, election, tag)]))
+    footer.replaceChildren(...present([drawHelp(site.office, election)]))
     drawWarning()
   }
 
@@ -118,9 +124,8 @@ export function createFrame(
     drawFrame()
     document.title = screen.title
     main.replaceChildren(...present(screen.body))
-    if (main.querySelector('h1') === null) main.prepend(element('h1', {}, screen.title))
-    main.prepend(...present(screen.above ?? []))
-    if (isPractice) main.prepend(practice)
+    if (main.querySelector('h1') === null) main.prepend(h1(screen.title))
+    main.prepend(...present([isPractice && practice, screen.above]))
     arrangeNotices()
     return screen
   }
@@ -176,29 +181,20 @@ function drawLanguageList(label: string, chosen: Language, onchange: (event: Eve
   const options = Object.entries(LANGUAGES).map(([tag, { name }]) =>
     element('option', { value: tag, lang: tag, selected: tag === chosen }, name),
   )
-  return element(
-    'label',
-    {},
-    element('span', {}, label),
-    element('select', { id: 'language', onchange }, ...options),
-  )
+  return element('label', {}, span(label), element('select', { id: 'language', onchange }, options))
 }
 
 /** Says whom to call. Check numbers guard against a cheating page, so they need the number in the letter. */
-function drawHelp(
-  office: SiteSettings['office'],
-  election: Election | undefined,
-  language: Language,
-): ElementChild {
-  const texts = commonTexts(language)
+function drawHelp(office: SiteSettings['office'], election: Election | undefined): ElementChild {
+  const texts = commonTexts()
   const telephone = election?.telephone ?? office?.telephone
-  const link = (href: string, text: string): HTMLElement =>
-    element('p', {}, element('a', { href, dir: 'ltr' }, text))
+  const drawContact = (href: string, text: string): HTMLElement =>
+    paragraph(element('a', { href, dir: 'ltr' }, text))
 
   const hasNumbers = election?.provisions?.returnCodes
   const call = hasNumbers
-    ? element('p', {}, texts.useLetter)
-    : telephone && link(`tel:${telephone.replace(/[^+\d]/g, '')}`, telephone)
+    ? paragraph(texts.useLetter)
+    : telephone && drawContact(`tel:${telephone.replace(/[^+\d]/g, '')}`, telephone)
   if (!call && !office) return undefined
 
   return element(
@@ -206,7 +202,7 @@ function drawHelp(
     { 'aria-labelledby': 'help' },
     element('h2', { id: 'help' }, texts.help),
     call,
-    office && element('p', { dir: 'auto', translate: 'no' }, office.name),
-    !hasNumbers && office?.email && link(`mailto:${office.email}`, office.email),
+    office && element('p', AS_WRITTEN, office.name),
+    !hasNumbers && office?.email && drawContact(`mailto:${office.email}`, office.email),
   )
 }

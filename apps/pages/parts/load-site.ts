@@ -4,7 +4,7 @@
 import type { OpenOptions } from '../../../client/pages.ts'
 import { CHECKPOINT_FILE, OWN_HOST, parseSite, SITE_FILE, type SiteSettings } from '../../../client/site.ts'
 import { element } from './element.ts'
-import { PageError } from './errors.ts'
+import { missingPartError, PageError } from './errors.ts'
 
 /**
  * The name of the client's store for trusted block headers and unfinished ballots. All pages of one origin
@@ -44,8 +44,6 @@ export async function loadClientOptions({
   hasCheckpoint,
   genesis: text,
 }: SiteSettings): Promise<OpenOptions & { readonly genesis: Uint8Array }> {
-  const fetchBytes = async (name: string): Promise<Uint8Array> =>
-    new Uint8Array(await (await fetchFile(name)).arrayBuffer())
   const [genesis, checkpoint] = await Promise.all([
     text === undefined ? fetchBytes('genesis.json') : new TextEncoder().encode(text),
     hasCheckpoint && fetchBytes(CHECKPOINT_FILE),
@@ -78,9 +76,14 @@ export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
     return loading.catch((cause: unknown) => {
       if (isMissing) location.reload()
       isMissing = true
-      throw new PageError('no-peer', 'a part of the page did not arrive', cause)
+      throw missingPartError(cause)
     })
   }
+}
+
+/** Fetches the content of one of the site's files. */
+export async function fetchBytes(name: string): Promise<Uint8Array> {
+  return new Uint8Array(await (await fetchFile(name)).arrayBuffer())
 }
 
 /**

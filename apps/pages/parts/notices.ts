@@ -6,7 +6,7 @@ type Rank = PageNotice<unknown>['rank']
 
 /** Draws a notice. A screen with `background` needs the folded section `#security`. */
 export function notice(rank: Rank, ...content: readonly ElementChild[]): HTMLElement {
-  return element('div', { class: rank !== 'background' && 'panel', 'data-rank': rank }, ...content)
+  return element('div', { class: rank !== 'background' && 'panel', 'data-rank': rank }, content)
 }
 
 /** Leaves the most urgent notice in place, moves the others below the main button, and folds background. */

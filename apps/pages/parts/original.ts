@@ -12,6 +12,11 @@ export function setLanguage(next: string): void {
   language = next
 }
 
+/** Returns the current language of the page. It is empty until one is set. */
+export function pageLanguage(): string {
+  return language
+}
+
 /** Sets the certified translations of the current election. */
 export function setTranslations(translations: Translations): void {
   known = translations

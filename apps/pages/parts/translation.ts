@@ -10,7 +10,7 @@ import {
   loadTexts as loadCommonTexts,
 } from '../../locales/compiled/pages.ts'
 import { bestLanguage, type Language } from '../../locales/index.ts'
-import { setLanguage } from './original.ts'
+import { pageLanguage, setLanguage } from './original.ts'
 
 /** Loads the texts of one part of the page in one language. */
 type Load<T> = (language: Language) => Promise<T>
@@ -49,9 +49,9 @@ function createTable<T>(english: T, load: Load<T>): Table<T> {
 /** The texts that all pages share. */
 const common = createTable(ENGLISH, loadCommonTexts)
 
-/** Returns the texts that all pages share. They are in English until `language` has been loaded. */
-export function commonTexts(language: Language): CommonTexts {
-  return common.in(language)
+/** Returns the texts that all pages share, in the page's language. */
+export function commonTexts(): CommonTexts {
+  return common.in(pageLanguage() as Language)
 }
 
 /**

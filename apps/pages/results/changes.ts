@@ -9,7 +9,7 @@ import {
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { companionOf, type ElectionRecord, membershipOf } from '../../../core/ledger/index.ts'
-import { type ElementChild, element } from '../parts/element.ts'
+import { type ElementChild, element, li, paragraph, quietSpan } from '../parts/element.ts'
 import { bullets, linkTo, type ObserverLocale, section } from './parts.ts'
 
 /** Links to an election's series, its original and its copy, and from an exchange to its election. */
@@ -22,10 +22,10 @@ export function drawOrigin(
   const successor = record.course?.successor
   const exchange = exchangeIn(record.draft.questions)
   return [
-    member && element('p', {}, linkTo(member.id, originLines(record, plans)[0])),
-    corrects && element('p', {}, linkTo(`${corrects}/details`, texts.corrected)),
-    successor && element('p', {}, linkTo(successor, texts.toCopy)),
-    exchange && element('p', {}, linkTo(exchange.election, texts.toElection)),
+    member && paragraph(linkTo(member.id, originLines(record, plans)[0])),
+    corrects && paragraph(linkTo(`${corrects}/details`, texts.corrected)),
+    successor && paragraph(linkTo(successor, texts.toCopy)),
+    exchange && paragraph(linkTo(exchange.election, texts.toElection)),
   ]
 }
 
@@ -42,14 +42,14 @@ export function drawChanges(
   const history = agreedActs(record, genesis, plans).map(({ text, signers }) => {
     const names = signers.map(plans.name)
     const signed = texts.signedBy({ names: format.all(names) })
-    return element('li', {}, text, names.length > 0 && element('span', { class: 'quiet' }, signed))
+    return li(text, names.length > 0 && quietSpan(signed))
   })
 
   return [
     section(headings.provisions, bullets(provisionLines(record, plans))),
     section(
       agreedHeading(record, history.length, plans),
-      history.length > 0 && element('ol', { class: 'rows' }, ...history),
+      history.length > 0 && element('ol', { class: 'rows' }, history),
     ),
     section(headings.outages, bullets(outageLines(record, plans))),
   ]

@@ -1,4 +1,6 @@
 /** Draws the folded details of an election: its questions, dates, changes, trustees and registrars. */
+
+import { isExchangeRecord } from '../../../client/changes/index.ts'
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
 import {
   type CertifiedElection,
@@ -11,8 +13,6 @@ import {
 import { costText } from '../../../client/rules/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
-import type { QuestionRule } from '../../../core/election/rules/index.ts'
 import {
   allTrustees,
   closingOf,
@@ -24,9 +24,22 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { rangeValues } from '../../locales/index.ts'
-import { type ElementChild, element, userText } from '../parts/element.ts'
+import {
+  bold,
+  definition,
+  div,
+  type ElementChild,
+  element,
+  h3,
+  li,
+  paragraph,
+  paragraphs,
+  ul,
+  userText,
+} from '../parts/element.ts'
+import { table } from '../parts/table.ts'
 import { drawChanges } from './changes.ts'
-import { type ObserverLocale, section, table } from './parts.ts'
+import { type ObserverLocale, section } from './parts.ts'
 import { drawLater } from './verdict/lazy-drawer.ts'
 
 /** Draws the dates, changes and safeguards of an election. */
@@ -38,30 +51,29 @@ export function drawHistory(
   const { texts } = locale
   return [
     drawDates(locale, read.record),
-    ...drawChanges(locale, read.record, genesis),
-    section(texts.key, ...drawKeyHolders(locale, read, genesis)),
-    section(texts.committee, ...drawRegistrars(locale, read, genesis)),
+    drawChanges(locale, read.record, genesis),
+    section(texts.key, drawKeyHolders(locale, read, genesis)),
+    section(texts.committee, drawRegistrars(locale, read, genesis)),
   ]
 }
 
 /** Shows the times that apply after all changes. None apply to a cancelled election. */
 function drawDates({ texts, format }: ObserverLocale, record: ElectionRecord): ElementChild {
-  const { draft, course } = record
+  const { course } = record
   if (statusOf(record) === 'cancelled') return undefined
 
   const from = format.timeWithZone(openingOf(record))
   const to = format.timeWithZone(closingOf(record))
-  if (exchangeIn(draft.questions) !== undefined)
-    return section(texts.dates, drawTimes([[texts.exchange, `${from} – ${to}`]]))
-  const end = [texts.ends, to] as const
-  return section(texts.dates, drawTimes(course?.awaitsOpening ? [end] : [[texts.begins, from], end]))
+  if (isExchangeRecord(record))
+    return section(texts.dates, drawTimes(definition(texts.exchange, `${from} – ${to}`)))
+  return section(
+    texts.dates,
+    drawTimes(!course?.awaitsOpening && definition(texts.begins, from), definition(texts.ends, to)),
+  )
 }
 
-function drawTimes(rows: readonly (readonly [name: string, time: string])[]): HTMLElement {
-  const items = rows.map(([name, time]) =>
-    element('div', {}, element('dt', {}, name), element('dd', {}, time)),
-  )
-  return element('dl', { class: 'facts' }, ...items)
+function drawTimes(...rows: ElementChild[]): HTMLElement {
+  return element('dl', { class: 'facts' }, rows)
 }
 
 /** Lists the questions with their rules and answers. Used for an election that has no result. */
@@ -73,33 +85,22 @@ export function drawQuestions(
   const drawChoiceRule = (question: AnyQuestion): ElementChild => {
     if (isNumbers(question) || isLists(question)) return undefined
     const { min, max, blank } = question
-    return element('p', {}, texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
+    return paragraph(texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
   }
 
   return questions.flatMap((question, i) => [
-    element('h3', {}, userText(question.question)),
+    h3(userText(question.question)),
     drawChoiceRule(question),
     (isNumbers(question) || rules !== undefined) &&
       drawLater(locale, (drawer) => drawer.rule(question, rules, i)),
-    element(
-      'ul',
-      {},
-      ...question.answers
-        .flat()
-        .map((answer, answerIndex) => drawAnswer(locale, answer, answerIndex, rules?.questions[i])),
+    ul(
+      question.answers.flat().map((answer, index) => {
+        // A project of a budget has a cost.
+        const cost = costText(index, rules?.questions[i], locale)
+        return li(userText(answer), cost && ` (${cost})`)
+      }),
     ),
   ])
-}
-
-/** Draws an answer, with its cost if it is a project of a budget. */
-function drawAnswer(
-  { format }: ObserverLocale,
-  answer: string,
-  answerIndex: number,
-  rule: QuestionRule | undefined,
-): ElementChild {
-  const cost = costText(answerIndex, rule, { format })
-  return element('li', {}, userText(answer), cost && ` (${cost})`)
 }
 
 function drawKeyHolders(
@@ -114,20 +115,17 @@ function drawKeyHolders(
   const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }
 
   const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, index) => {
-    const states = [
-      ...(hasShuffled ? [texts.hasShuffled] : []),
-      ...(hasDecrypted ? [texts.hasDecrypted] : isCounting && awaited ? [texts.isAwaited] : []),
-    ]
-    const done = states.map((state) => element('div', {}, element('strong', {}, state)))
-    return [names[index], element('div', {}, parts[role], ...done)]
+    const progress = hasDecrypted ? texts.hasDecrypted : isCounting && awaited && texts.isAwaited
+    const done = [hasShuffled && texts.hasShuffled, progress].map((state) => state && div(bold(state)))
+    return [names[index], div(parts[role], done)]
   })
 
   const { facts } = custodyLines(holders, custody)
-  const isVote = exchangeIn(draft.questions) === undefined
+  const isVote = !isExchangeRecord(read.record)
   const shown = facts.filter((line) => isVote || line !== custody.texts.revealed)
   return [
-    isVote && element('p', {}, draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
-    ...shown.map((line) => element('p', {}, line)),
+    isVote && paragraph(draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
+    paragraphs(shown),
     table([texts.trustee, texts.part], rows),
   ]
 }
@@ -140,7 +138,7 @@ function drawRegistrars(
   const { draft, roll, rolls } = record
   const signers = roll?.signers ?? rolls.flatMap((candidate) => candidate.signers)
   const holders = registrarsOf(record)
-  const names = registrarNames(holders, genesis)
+
   // A registrar who has signed the roll keeps its row after it has got a successor.
   const former = signers.filter((signer) => registrarSeatOf(record, signer) < 0)
 
@@ -154,15 +152,11 @@ function drawRegistrars(
 
   const rule = texts.committeeRule({
     needed: format.number(draft.registrarThreshold),
-    all: format.number(names.length),
-    isAll: draft.registrarThreshold === names.length,
+    all: format.number(holders.length),
+    isAll: draft.registrarThreshold === holders.length,
   })
   return [
-    element('p', {}, names.length === 1 ? texts.oneRegistrar : rule),
+    paragraph(holders.length === 1 ? texts.oneRegistrar : rule),
     table([texts.registrar, texts.signature], rows),
   ]
-}
-
-export function registrarNames(keys: readonly Uint8Array[], genesis: CertifiedGenesis): readonly string[] {
-  return keys.map((key) => genesis.nameOf('registrar', key) ?? '')
 }

@@ -3,9 +3,20 @@
  * the state, the date that matters, the main figure and one next step. Rules and proofs are folded.
  */
 import { hasTurnout } from '../../../client/changes/index.ts'
-import { type CertifiedGenesis, currentRecords, type GroupResult } from '../../../client/index.ts'
+import { type CertifiedGenesis, currentRecords, type GroupResult, votesIn } from '../../../client/index.ts'
 import { isRoster, statusOf } from '../../../core/ledger/index.ts'
-import { type ElementChild, element, userText } from '../parts/element.ts'
+import {
+  actionsLine,
+  div,
+  type ElementChild,
+  element,
+  h1,
+  h3,
+  li,
+  paragraphs,
+  ul,
+  userText,
+} from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { prose } from '../parts/prose.ts'
@@ -16,7 +27,6 @@ import {
   drawCertificate,
   drawMembers,
   drawName,
-  drawParagraphs,
   drawProgress,
   drawStanding,
   explainPollSum,
@@ -24,7 +34,7 @@ import {
   listPapers,
 } from './overview.ts'
 import { fold, linkTo, type ObserverLocale, section, votingAddress, ways } from './parts.ts'
-import { listAwaitedSteps, listDangers, listNotes, votesIn } from './standing.ts'
+import { listAwaitedSteps, listDangers, listNotes } from './standing.ts'
 import { drawTranslations } from './translations.ts'
 import { drawQuorum, drawTurnout } from './turnout.ts'
 import { drawLater } from './verdict/lazy-drawer.ts'
@@ -44,28 +54,28 @@ export function drawGroup(
   if (group.series !== undefined) setTranslations({})
   const view = createView(locale, group)
   const { contests, only, isOpen } = view
-  const overview = [...drawStanding(view), drawMainFigure(view)]
+  const overview = [drawStanding(view), drawMainFigure(view)]
 
   const [description, ...others] = new Set(contests.map(({ figures }) => figures.description))
   const votingId = group.kind === 'poll' ? undefined : (only?.draft.uuid ?? group.id)
   const body = [
-    element('h1', {}, drawName(group)),
-    ...overview,
+    h1(drawName(group)),
+    overview,
     isOpen ? drawButton(votingAddress(votingId), locale.texts.toVoting) : drawRecount(view),
     element(
       'div',
       { class: 'notes' },
-      ...drawParagraphs([
+      paragraphs([
         ...explainPollSum(view),
         ...listNotes(locale, group, (read) => listAwaitedSteps(locale, read, genesis)),
       ]),
-      ...(only ? drawOrigin(locale, only) : []),
+      only && drawOrigin(locale, only),
       !view.isExchange && others.length === 0 && !!description && prose(description),
     ),
     group.kind === 'poll' && section(locale.texts.electoratesHeading, drawMembers(view)),
     drawFiguresFold(view),
     drawHistoryFold(view, genesis),
-    element('div', { class: 'notes' }, ...drawParagraphs(listDangers(locale, group, genesis))),
+    element('div', { class: 'notes' }, paragraphs(listDangers(locale, group, genesis))),
     drawLinks(view),
     drawCertificate(view),
     ways(locale, votingId, isOpen),
@@ -97,9 +107,9 @@ function drawRecount({ locale: { texts }, group }: GroupView): ElementChild {
     return drawButton(`#${first.read.record.draft.uuid}/recount`, texts.recount.here)
 
   const items = counted.map(({ name, read }) =>
-    element('li', {}, linkTo(`${read.record.draft.uuid}/recount`, texts.recount.titleOf({ election: name }))),
+    li(linkTo(`${read.record.draft.uuid}/recount`, texts.recount.titleOf({ election: name }))),
   )
-  const choice = fold(`recount-${group.id}`, texts.recount.here, element('ul', {}, ...items))
+  const choice = fold(`recount-${group.id}`, texts.recount.here, ul(items))
   choice.className = 'next'
   return choice
 }
@@ -120,15 +130,15 @@ function drawFiguresFold(view: GroupView): ElementChild {
         : drawTurnout(locale, figures, result !== undefined || hasTurnout(read.record))
     return section(
       group.series === undefined ? heading : userText(name),
-      ...(result === undefined
+      result === undefined
         ? drawQuestions(locale, figures)
-        : [drawLater(locale, (drawer) => drawer.result(figures))]),
-      turnout.some(Boolean) && element('h3', {}, texts.turnout),
-      ...turnout,
+        : drawLater(locale, (drawer) => drawer.result(figures)),
+      turnout.some(Boolean) && h3(texts.turnout),
+      turnout,
     )
   })
   const summary = isCounted ? texts.folds.figures : texts.folds.rules
-  return fold(`figures-${group.id}`, summary, ...sections, only && drawTranslations(locale, only))
+  return fold(`figures-${group.id}`, summary, sections, only && drawTranslations(locale, only))
 }
 
 /** Folds the dates, changes and safeguards. Those of a larger group are on the pages of its members. */
@@ -136,33 +146,23 @@ function drawHistoryFold({ locale, group, only }: GroupView, genesis: CertifiedG
   const { texts } = locale
   const items = votesIn(group).map(({ name, read: { record }, corrected }) => {
     const original = corrected.at(-1)?.record.draft.uuid
-    const origin = original && element('div', {}, linkTo(`${original}/details`, texts.corrected))
-    return element('li', {}, linkTo(`${record.draft.uuid}/details`, userText(name)), origin)
+    const origin = original && div(linkTo(`${original}/details`, texts.corrected))
+    return li(linkTo(`${record.draft.uuid}/details`, userText(name)), origin)
   })
   const roster = group.kind === 'meeting' ? currentRecords(group)[0] : undefined
   const parts = only
     ? group.members.flatMap(({ read }) => drawHistory(locale, read, genesis))
-    : [
-        element(
-          'ul',
-          {},
-          roster && element('li', {}, linkTo(roster.draft.uuid, texts.series.roster)),
-          ...items,
-        ),
-      ]
-  return fold(`history-${group.id}`, texts.folds.history, ...parts)
+    : ul(roster && li(linkTo(roster.draft.uuid, texts.series.roster)), items)
+  return fold(`history-${group.id}`, texts.folds.history, parts)
 }
 
 function drawLinks({ locale: { texts }, group, only }: GroupView): ElementChild {
-  if (group.kind === 'meeting')
-    return element('p', { class: 'actions' }, linkTo(`${group.id}/hall`, texts.series.hall))
+  if (group.kind === 'meeting') return actionsLine(linkTo(`${group.id}/hall`, texts.series.hall))
   if (only === undefined) return undefined
 
   const { uuid } = only.draft
   const hasBallots = only.board !== undefined && only.result === undefined && statusOf(only) !== 'sorting'
-  return element(
-    'p',
-    { class: 'actions' },
+  return actionsLine(
     hasBallots && linkTo(`${uuid}/recount`, texts.recount.soFar),
     linkTo(`${uuid}/records`, texts.records.see),
   )

@@ -1,6 +1,6 @@
 /** Puts the table of the latest vote above the list of elections, so that its winners need no click. */
 import { closingOf } from '../../../core/ledger/index.ts'
-import { element, userText } from '../parts/element.ts'
+import { element, h2, paragraph, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import type { GroupScreen } from './group.ts'
 import type { ListedVote } from './list.ts'
@@ -26,13 +26,7 @@ export function withLatest(
   const { title, overview } = vote
   if (overview === undefined) return list
 
-  const more = element('p', {}, linkTo(id, texts.folds.figures))
-  const latest = element(
-    'section',
-    { class: 'latest' },
-    element('h2', {}, userText(title)),
-    ...overview,
-    more,
-  )
-  return { ...list, overview, body: [latest, ...list.body] }
+  const more = paragraph(linkTo(id, texts.folds.figures))
+  const latest = element('section', { class: 'latest' }, h2(userText(title)), overview, more)
+  return { ...list, overview, body: [latest, list.body] }
 }

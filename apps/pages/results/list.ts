@@ -6,9 +6,9 @@ import { appendTo } from '../../../core/base/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { closingOf, type ElectionStatus, type ElectionSummary, statusOf } from '../../../core/ledger/index.ts'
-import { element, userText } from '../parts/element.ts'
+import { div, element, fieldLabel, h2, li, paragraph, quietSpan, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
-import type { ObserverLocale } from './parts.ts'
+import { linkTo, type ObserverLocale } from './parts.ts'
 
 /** Minimum number of entries that the list must have before it shows a search field. */
 const SEARCHED_FROM = 12
@@ -71,9 +71,9 @@ export interface ListedVote {
 /** Draws the list of elections. `more` is the address of a longer list, if this one leaves some out. */
 export function drawList(locale: ObserverLocale, listed: Listed, more?: string): PageScreen {
   const { texts } = locale
-  const keepersLink = element('p', {}, element('a', { href: '#keepers' }, texts.keepers))
+  const keepersLink = paragraph(linkTo('keepers', texts.keepers))
   if (listed.elections.length === 0)
-    return { title: texts.elections, body: [element('p', {}, texts.noElection), keepersLink] }
+    return { title: texts.elections, body: [paragraph(texts.noElection), keepersLink] }
 
   const entries = listEntries(listed)
   const headings = { ...texts.groups, ...locale.plans.changes.states }
@@ -81,20 +81,15 @@ export function drawList(locale: ObserverLocale, listed: Listed, more?: string):
     const groupEntries = entries.filter((entry) => entry.group === group)
     if (groupEntries.length === 0) return []
     const items = groupEntries.map((entry) => drawEntry(locale, entry))
-    return element(
-      'section',
-      {},
-      element('h2', {}, headings[group]),
-      element('ul', { class: 'rows' }, ...items),
-    )
+    return element('section', {}, h2(headings[group]), element('ul', { class: 'rows' }, items))
   })
 
-  const recountLink = element('p', {}, element('a', { href: '#recount' }, texts.recount.fileHeading))
-  const earlier = more && element('p', {}, element('a', { id: 'earlier', href: more }, texts.earlier))
+  const recountLink = paragraph(linkTo('recount', texts.recount.fileHeading))
+  const earlier = more && paragraph(element('a', { id: 'earlier', href: more }, texts.earlier))
   const search = entries.length >= SEARCHED_FROM && drawSearch(locale, lists)
   return {
     title: texts.elections,
-    body: [element('p', {}, texts.about), search, ...lists, earlier, recountLink, keepersLink],
+    body: [paragraph(texts.about), search, lists, earlier, recountLink, keepersLink],
   }
 }
 
@@ -197,25 +192,16 @@ function drawEntry(locale: ObserverLocale, entry: ListedVote): HTMLElement {
   const { provisional, declared } = plans.changes.states
   const { ending } = entry.leading
 
-  return element(
-    'li',
-    {},
-    element('a', { href: `#${id}` }, userText(name)),
+  return li(
+    linkTo(id, userText(name)),
     several,
-    papers && element('span', { class: 'quiet' }, papers),
-    time !== undefined && element('span', { class: 'quiet' }, time),
-    entry.group === 'tallied' &&
-      ending &&
-      element('span', { class: 'quiet' }, ending.declaration ? declared : provisional),
+    papers && quietSpan(papers),
+    time !== undefined && quietSpan(time),
+    entry.group === 'tallied' && ending && quietSpan(ending.declaration ? declared : provisional),
     exchanges.length > 0 &&
-      element(
-        'span',
-        { class: 'quiet' },
+      quietSpan(
         `${texts.exchange}: `,
-        ...exchanges.flatMap((uuid, i) => [
-          i > 0 && ', ',
-          element('a', { href: `#${uuid}` }, format.number(i + 1)),
-        ]),
+        exchanges.flatMap((uuid, i) => [i > 0 && ', ', linkTo(uuid, format.number(i + 1))]),
       ),
   )
 }
@@ -243,10 +229,8 @@ function drawSearch({ texts }: ObserverLocale, lists: readonly HTMLElement[]): H
   }
 
   search()
-  return element(
-    'div',
-    {},
-    element('label', { class: 'field', for: 'search' }, texts.search),
+  return div(
+    fieldLabel('search', texts.search),
     element('input', { type: 'search', id: 'search', value: searched, oninput }),
     none,
   )

@@ -1,6 +1,6 @@
 /** Warns observers if one institution alone keeps, or has kept, the record. */
 import { type CertifiedGenesis, type CustodySubject, custodyOf } from '../../../client/index.ts'
-import { element } from '../parts/element.ts'
+import { panel, paragraph } from '../parts/element.ts'
 import type { GroupScreen } from './group.ts'
 import { fold, type ObserverLocale } from './parts.ts'
 
@@ -26,8 +26,6 @@ export function withLoneWarning(
 ): GroupScreen {
   const text = loneWarning(locale, offices, elections)
   if (text === undefined) return screen
-  const warning = screen.overview
-    ? fold('lone', locale.texts.folds.lone, element('p', {}, text))
-    : element('p', { class: 'panel' }, text)
-  return { ...screen, above: [...(screen.above ?? []), warning] }
+  const warning = screen.overview ? fold('lone', locale.texts.folds.lone, paragraph(text)) : panel(text)
+  return { ...screen, above: [screen.above, warning] }
 }

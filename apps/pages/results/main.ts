@@ -12,23 +12,20 @@
 
 import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
-import { createFormat } from '../../../client/format/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { TEXTS as ACTS, loadTexts as loadActTexts } from '../../locales/compiled/acts.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauseTexts } from '../../locales/compiled/causes.ts'
 import { loadTexts as loadChangeTexts } from '../../locales/compiled/changes.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/results.ts'
-import { localeOf } from '../../locales/index.ts'
-import { custodyLocale } from '../parts/custody-locale.ts'
-import { button, element, inOrder } from '../parts/element.ts'
-import { errorDetails, errorText, PageError } from '../parts/errors.ts'
+import { actionsLine, button, paragraph, waitingLine } from '../parts/element.ts'
+import { errorDetails, errorText, missingPartError } from '../parts/errors.ts'
 import { createFrame, type PageScreen } from '../parts/frame.ts'
 import { connectEarly, loadSite } from '../parts/load-site.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { READ_ANYWAY_MS, REFRESH_MS } from './limits.ts'
 import type { ObserverNetwork } from './network.ts'
-import type { ObserverLocale } from './parts.ts'
+import { createObserverLocale, linkTo, type ObserverLocale } from './parts.ts'
 
 const [site, translation] = await Promise.all([
   loadSite().catch(() => undefined),
@@ -41,26 +38,20 @@ const [custodyTexts, changeTexts, actTexts, causeTexts] = await Promise.all([
   translation.add(ACTS, loadActTexts),
   translation.add(CAUSES, loadCauseTexts),
 ])
-const words = (): ObserverLocale => {
-  const language = translation.language()
-  const format = createFormat(localeOf(language))
-  const custody = custodyLocale(language, custodyTexts())
-
-  const plans = {
+const words = (): ObserverLocale =>
+  createObserverLocale(translation.language(), {
+    results: translation.texts(),
+    custody: custodyTexts(),
     changes: changeTexts(),
     acts: actTexts(),
     causes: causeTexts(),
-    format,
-    name: (name: string) => custody.name(inOrder(name)),
-  }
-  return { language, texts: translation.texts(), format, custody, plans }
-}
+  })
 const frame = createFrame(site ?? {}, translation.language, translation.choose)
 
 /** Awaits the import of a part of the page, and turns a failure into a `PageError`. */
 async function loadPart<T>(loading: Promise<T>): Promise<T> {
   return loading.catch((cause: unknown) => {
-    throw new PageError('no-peer', 'a part of the page did not arrive', cause)
+    throw missingPartError(cause)
   })
 }
 
@@ -91,6 +82,7 @@ let visit = 0
 /** Shows the screen for the current URL, and keeps it up to date until the visitor leaves. */
 async function show(): Promise<void> {
   const ownVisit = ++visit
+  const isShown = (): boolean => ownVisit === visit
   leave()
   leave = () => {}
   const [id = '', place] = location.hash
@@ -101,7 +93,7 @@ async function show(): Promise<void> {
   frame.setLetterhead(undefined)
   frame.show(() => ({
     title: words().texts.elections,
-    body: [element('p', { class: 'waiting' }, words().texts.asking)],
+    body: [waitingLine(words().texts.asking)],
   }))
 
   try {
@@ -113,14 +105,14 @@ async function show(): Promise<void> {
         frame,
         network: opened,
         place,
-        isShown: () => ownVisit === visit,
+        isShown,
       })
     }
 
-    if (place === 'recount') return await showRecount(ownVisit, id)
+    if (place === 'recount') return await showRecount(isShown, id)
     if (place === 'hall') {
       const { showHall } = await loadPart(import('./hall/page.ts'))
-      return await showHall({ words, frame, network: await network(), id, isShown: () => ownVisit === visit })
+      return await showHall({ words, frame, network: await network(), id, isShown })
     }
 
     const { observe, observeRecords, fetchShownId } = await loadPart(import('./observing.ts'))
@@ -128,65 +120,54 @@ async function show(): Promise<void> {
     const read = async (): ReturnType<typeof observe> =>
       (place === 'records' ? observeRecords : observe)(await network(), shownId, words, place)
     let observed = await read()
-    await setOrganiser(ownVisit, observed.record)
+    await setOrganiser(isShown, observed.record)
     const { watch: startWatch } = await network()
-    if (ownVisit !== visit) return
+    if (!isShown()) return
 
     frame.show(() => observed.draw())
     const watch = startWatch(observed.live?.height ?? 0)
     leave = watch.release
     while (observed.live !== undefined) {
       const { subjects, height } = observed.live
-      const isDue = (): boolean => ownVisit !== visit || watch.changedAt() > height
+      const isDue = (): boolean => !isShown() || watch.changedAt() > height
       await watch.next({ subjects, pauseMs: REFRESH_MS, maxMs: READ_ANYWAY_MS, isDue })
-      if (ownVisit !== visit) return
+      if (!isShown()) return
       const next = await read().catch(watch.release)
-      if (ownVisit !== visit) return
+      if (!isShown()) return
       if (next === undefined) continue
       observed = next
       frame.redraw()
     }
     watch.release()
   } catch (error) {
-    if (ownVisit === visit) frame.show(() => drawProblem(error))
+    if (isShown()) frame.show(() => drawProblem(error))
   }
 }
 
-async function showRecount(ownVisit: number, id: string): Promise<void> {
+async function showRecount(isShown: () => boolean, id: string): Promise<void> {
   const { openRecount } = await loadPart(import('./recount/page.ts'))
-  const record = id === '' ? undefined : await fetchRecord(id)
-  await setOrganiser(ownVisit, record)
-  if (ownVisit === visit) leave = openRecount({ words, frame, network, problem: drawProblem, record })
+  const record = id === '' ? undefined : (await (await network()).client.election(id)).record
+  await setOrganiser(isShown, record)
+  if (isShown()) leave = openRecount({ words, frame, network, problem: drawProblem, record })
 }
 
 /** Heads the page with an election's organiser, unless the visitor has left. */
-async function setOrganiser(ownVisit: number, record: ElectionRecord | undefined): Promise<void> {
+async function setOrganiser(isShown: () => boolean, record: ElectionRecord | undefined): Promise<void> {
   if (record === undefined) return
   const [{ createElectionLetterhead }, { client }] = await Promise.all([
     loadPart(import('./observing.ts')),
     network(),
   ])
-  if (ownVisit === visit) frame.setLetterhead(createElectionLetterhead(client, record))
-}
-
-async function fetchRecord(id: string): Promise<ElectionRecord> {
-  const { client } = await network()
-  return (await client.election(id)).record
+  if (isShown()) frame.setLetterhead(createElectionLetterhead(client, record))
 }
 
 function drawProblem(error: unknown): PageScreen {
-  const common = commonTexts(translation.language())
   return {
     title: words().texts.elections,
     body: [
-      element('p', {}, errorText(error, common)),
-      element(
-        'p',
-        { class: 'actions' },
-        button(common.tryAgain, show),
-        element('a', { href: '#' }, words().texts.toAll),
-      ),
-      errorDetails(error, common),
+      paragraph(errorText(error)),
+      actionsLine(button(commonTexts().tryAgain, show), linkTo('', words().texts.toAll)),
+      errorDetails(error),
     ],
   }
 }

@@ -1,5 +1,5 @@
 /** Draws the top of a group's page, which `<psephos-result>` also shows on other sites. */
-import { hasTurnout, stateText } from '../../../client/changes/index.ts'
+import { hasTurnout, isExchangeRecord, stateText } from '../../../client/changes/index.ts'
 import {
   currentRecords,
   type ElectionFigures,
@@ -8,8 +8,9 @@ import {
   gapOf,
   pollFigures,
   recordFigures,
+  type Translations,
+  votesIn,
 } from '../../../client/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -17,10 +18,10 @@ import {
   statusOf,
   takesBallots,
 } from '../../../core/ledger/index.ts'
-import { type ElementChild, element, userText } from '../parts/element.ts'
+import { type ElementChild, element, li, paragraphs, quietSpan, userText } from '../parts/element.ts'
 import { blockLink } from './keepers/link.ts'
 import { linkTo, type ObserverLocale } from './parts.ts'
-import { describeDates, describeShortages, listStates, votesIn } from './standing.ts'
+import { describeDates, describeShortages, listStates } from './standing.ts'
 import { drawTurnoutBar } from './turnout.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
 
@@ -55,7 +56,7 @@ export function createView(locale: ObserverLocale, group: GroupResult): GroupVie
   })
 
   const only = group.kind === 'election' ? currentRecords(group)[0] : undefined
-  const isExchange = only !== undefined && exchangeIn(only.draft.questions) !== undefined
+  const isExchange = only !== undefined && isExchangeRecord(only)
   return {
     locale,
     group,
@@ -68,19 +69,15 @@ export function createView(locale: ObserverLocale, group: GroupResult): GroupVie
   }
 }
 
-export function drawParagraphs(lines: readonly string[]): readonly HTMLElement[] {
-  return lines.map((line) => element('p', {}, line))
-}
-
 /** Draws the state, the date that matters, and any shortage of ballots. */
 export function drawStanding({ locale, group, states, isOpen }: GroupView): readonly ElementChild[] {
   const shortages = describeShortages(locale, group)
   return [
     element('p', { class: 'strap' }, states.join(' · ')),
-    ...describeDates(locale, group).map((line) => element('p', { class: 'when' }, line)),
+    describeDates(locale, group).map((line) => element('p', { class: 'when' }, line)),
     // Every vote begins with too few ballots, so they are a warning only after the closing.
     shortages.length > 0 &&
-      element('div', { class: isOpen ? 'shortage' : 'panel shortage' }, ...drawParagraphs(shortages)),
+      element('div', { class: isOpen ? 'shortage' : 'panel shortage' }, paragraphs(shortages)),
   ]
 }
 
@@ -89,7 +86,7 @@ export function drawProgress(view: GroupView): ElementChild {
   const { locale, group, contests } = view
   if (group.series !== undefined) return contests.length > 0 && drawMembers(view)
   const bar = drawTurnoutBar(locale, currentRecords(group))
-  return bar.length > 0 && element('p', { class: 'turnout' }, ...bar)
+  return bar.length > 0 && element('p', { class: 'turnout' }, bar)
 }
 
 /** Returns the rows of the table of results. A ballot paper that is not published has a row, too. */
@@ -109,30 +106,29 @@ export function listPapers({
     href: `#${read.record.draft.uuid}/details`,
     state: stateText(read.record, plans),
     figures: hasTurnout(read.record) ? figures : undefined,
-    // Registrars approve the translations with the roll.
-    translations: (read.record.roll && companionOf(read.record).translations) ?? {},
+    translations: approvedTranslations(read.record),
   }))
   return [...papers, ...group.missing.map((name) => ({ name, state: texts.series.missing }))]
 }
 
+/** Returns an election's translations once the registrars have approved them by signing the roll. */
+export function approvedTranslations(record: ElectionRecord): Translations {
+  return (record.roll && companionOf(record).translations) ?? {}
+}
+
 /** Lists the members with their turnouts. A member has a state only if the group's does not say it. */
 export function drawMembers({ locale, group, states }: GroupView): HTMLElement {
-  const note = (text: string): HTMLElement => element('span', { class: 'quiet' }, text)
   const items = votesIn(group).map(({ name, read: { record } }) => {
     const state = stateText(record, locale.plans)
-    const translations = (record.roll && companionOf(record).translations) ?? {}
-    return element(
-      'li',
-      {},
+    const translations = approvedTranslations(record)
+    return li(
       linkTo(`${record.draft.uuid}/details`, userText(name, { translations })),
-      states.join() !== state && note(state),
-      ...drawTurnoutBar(locale, [record]),
+      states.join() !== state && quietSpan(state),
+      drawTurnoutBar(locale, [record]),
     )
   })
-  const missing = group.missing.map((name) =>
-    element('li', {}, userText(name), note(locale.texts.series.missing)),
-  )
-  return element('ul', { class: 'turnouts' }, ...items, ...missing)
+  const missing = group.missing.map((name) => li(userText(name), quietSpan(locale.texts.series.missing)))
+  return element('ul', { class: 'turnouts' }, items, missing)
 }
 
 /** Says why the electorates of a poll have no sum, or why their sum may mislead. */

@@ -1,9 +1,11 @@
 import type { CustodyLocale } from '../../../client/custody/index.ts'
-import type { LocaleFormat } from '../../../client/format/index.ts'
+import { createFormat, type LocaleFormat } from '../../../client/format/index.ts'
 import type { ActLocale } from '../../../client/index.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
-import type { Language } from '../../locales/index.ts'
-import { type ElementChild, element } from '../parts/element.ts'
+import { type Language, localeOf } from '../../locales/index.ts'
+import { custodyLocale } from '../parts/custody-locale.ts'
+import { type ElementChild, element, h2, inOrder, li, link, present, ul } from '../parts/element.ts'
+import { tableBody } from '../parts/table.ts'
 
 /** The texts and formats of one language. */
 export interface ObserverLocale {
@@ -16,20 +18,33 @@ export interface ObserverLocale {
   readonly plans: ActLocale
 }
 
+/** The texts of one language, by part. */
+export interface ObserverTexts extends Pick<ActLocale, 'acts' | 'causes' | 'changes'> {
+  readonly results: Texts
+  readonly custody: CustodyLocale['texts']
+}
+
+/** Joins the texts of a language with its formats. */
+export function createObserverLocale(language: Language, all: ObserverTexts): ObserverLocale {
+  const format = createFormat(localeOf(language))
+  const custody = custodyLocale(language, all.custody)
+  const plans = { ...all, format, name: (name: string) => custody.name(inOrder(name)) }
+  return { language, texts: all.results, format, custody, plans }
+}
+
 /** Draws a link to another screen. `place` is the part of its URL after `#`. */
 export function linkTo(place: string, text: ElementChild): HTMLElement {
-  return element('a', { href: `#${place}` }, text)
+  return link(`#${place}`, text)
 }
 
 /** Draws a list. Returns undefined if there are no lines. */
 export function bullets(lines: readonly string[]): HTMLElement | undefined {
-  return lines.length === 0 ? undefined : element('ul', {}, ...lines.map((line) => element('li', {}, line)))
+  return lines.length === 0 ? undefined : ul(lines.map((line) => li(line)))
 }
 
 /** Draws a section with a heading. Returns undefined if there is no content. */
 export function section(heading: ElementChild, ...content: readonly ElementChild[]): HTMLElement | undefined {
-  const present = content.filter((child) => child !== undefined && child !== false)
-  return present.length === 0 ? undefined : element('section', {}, element('h2', {}, heading), ...present)
+  return present(content).length === 0 ? undefined : element('section', {}, h2(heading), content)
 }
 
 /** The ids of the folds that the visitor has opened, so that they stay open when the page refreshes. */
@@ -42,7 +57,7 @@ export function fold(id: string, summary: ElementChild, ...content: readonly Ele
     else unfolded.delete(id)
   }
   const attributes = { class: 'fold', open: unfolded.has(id), ontoggle }
-  return element('details', attributes, element('summary', { id: `fold-${id}` }, summary), ...content)
+  return element('details', attributes, element('summary', { id: `fold-${id}` }, summary), content)
 }
 
 /** Draws a table of names and values. Rows without a value are left out. */
@@ -50,32 +65,7 @@ export function pairs(
   rows: readonly (readonly [name: string, value: ElementChild])[],
 ): HTMLElement | undefined {
   const known = rows.filter(([, value]) => value !== undefined && value !== false)
-  if (known.length === 0) return undefined
-  const cells = known.map(([name, value]) =>
-    element('tr', {}, element('th', { scope: 'row' }, name), element('td', {}, value)),
-  )
-  return element('table', { class: 'pairs' }, element('tbody', {}, ...cells))
-}
-
-/** Draws a table with a heading for each column. The first cell of each row is that row's heading. */
-export function table(heads: readonly string[], rows: readonly (readonly ElementChild[])[]): HTMLElement {
-  return element(
-    'table',
-    {},
-    element('thead', {}, element('tr', {}, ...heads.map((head) => element('th', { scope: 'col' }, head)))),
-    element(
-      'tbody',
-      {},
-      ...rows.map(([first, ...others]) =>
-        element(
-          'tr',
-          {},
-          element('th', { scope: 'row' }, first),
-          ...others.map((cell) => element('td', {}, cell)),
-        ),
-      ),
-    ),
-  )
+  return known.length === 0 ? undefined : element('table', { class: 'pairs' }, tableBody(known))
 }
 
 /**
@@ -83,12 +73,11 @@ export function table(heads: readonly string[], rows: readonly (readonly Element
  * election's start screen.
  */
 export function votingAddress(election?: string): string {
-  return election === undefined ? `./${location.search}` : `./${location.search}#${election}`
+  return `./${location.search}${election === undefined ? '' : `#${election}`}`
 }
 
 /** Draws the links at the end of each screen. `election` is the id of the election that the screen shows. */
 export function ways({ texts }: ObserverLocale, election?: string, hasVotingButton = false): HTMLElement {
-  const link = (href: string, text: string): HTMLElement => element('a', { href }, text)
   return element(
     'nav',
     { class: 'actions', 'aria-label': texts.ways },

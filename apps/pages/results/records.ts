@@ -11,10 +11,11 @@ import {
   type ElectionRecords,
   type RecordedAct,
 } from '../../../client/index.ts'
-import { element, userText } from '../parts/element.ts'
+import { disclosure, element, li, panel, paragraph, quietSpan, span, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
+import { table } from '../parts/table.ts'
 import { blockLink } from './keepers/link.ts'
-import { type ObserverLocale, section, table, ways } from './parts.ts'
+import { linkTo, type ObserverLocale, section, ways } from './parts.ts'
 
 /** Draws the history of an election. */
 export function drawRecords(
@@ -32,17 +33,11 @@ export function drawRecords(
     const time = describeTime(locale, act, format.timeWithZone(times.get(act.height) ?? 0))
     const isNew = time !== lastTime
     lastTime = time
-    return element('li', {}, isNew && element('span', { class: 'quiet' }, time), drawAct(locale, act))
+    return li(isNew && quietSpan(time), drawAct(locale, act))
   })
 
   const proofs = blocks.map(({ height, blockId, signers }) => [
-    element(
-      'span',
-      {},
-      blockLink(height, format.number(height)),
-      ' ',
-      element('code', {}, blockId.slice(0, 16)),
-    ),
+    span(blockLink(height, format.number(height)), ' ', element('code', {}, blockId.slice(0, 16))),
     userText(format.all(signers)),
   ])
 
@@ -54,32 +49,25 @@ export function drawRecords(
   return {
     title: records.titleOf({ election: name }),
     body: [
-      element('p', {}, records.story),
+      paragraph(records.story),
       outside.length > 0 &&
-        element(
-          'p',
-          { class: 'panel' },
+        panel(
           locale.custody.texts.someOutside,
           ' ',
           format.all(outside.map((holder) => holderText(holder, locale.custody))),
         ),
-      element('ol', { class: 'rows' }, ...items),
+      element('ol', { class: 'rows' }, items),
       days.length > 0 &&
         section(
           records.days,
-          element('p', {}, records.daysStory),
+          paragraph(records.daysStory),
           table(
             [records.day, records.ballots],
             days.map(({ from, to, ballots }) => [format.days(from, to), format.number(ballots)]),
           ),
         ),
-      element(
-        'details',
-        {},
-        element('summary', {}, records.proofs),
-        table([records.block, records.signers], proofs),
-      ),
-      element('p', {}, element('a', { href: `#${uuid}` }, texts.recount.back)),
+      disclosure(records.proofs, table([records.block, records.signers], proofs)),
+      paragraph(linkTo(uuid, texts.recount.back)),
       ways(locale, uuid),
     ],
   }
@@ -94,7 +82,7 @@ function describeTime({ texts: { records } }: ObserverLocale, { bound }: Recorde
 function drawAct({ texts, plans }: ObserverLocale, act: RecordedAct): HTMLElement {
   const text = texts.records.sentence({ act: actSentence(act, plans) })
   const { by } = act
-  if (by === undefined) return element('span', {}, text)
+  if (by === undefined) return span(text)
   const office = ` (${texts.records.offices[by.office]}) `
-  return element('span', {}, element('b', {}, userText(by.name)), office, text)
+  return span(element('b', {}, userText(by.name)), office, text)
 }

@@ -2,6 +2,7 @@
 import { storedCause, storedCauseText } from '../../../client/causes/index.ts'
 import {
   courseLines,
+  isExchangeRecord,
   shortageText,
   stateText,
   waitLines,
@@ -12,7 +13,6 @@ import { joinSentences } from '../../../client/format/index.ts'
 import {
   type CertifiedElection,
   type CertifiedGenesis,
-  contestsIn,
   currentRecords,
   custodyOf,
   type ElectionGroup,
@@ -23,9 +23,9 @@ import {
   recordFigures,
   shortageOf,
   ticketSteps,
+  votesIn,
 } from '../../../client/index.ts'
 import { appendTo } from '../../../core/base/index.ts'
-import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   allTrustees,
   awaitedPlaces,
@@ -47,13 +47,7 @@ import {
   statusOf,
   takesBallots,
 } from '../../../core/ledger/index.ts'
-import { registrarNames } from './details.ts'
 import type { ObserverLocale } from './parts.ts'
-
-/** Returns the members that people vote on. A roster is shown only on its own page. */
-export function votesIn(group: ElectionGroup): readonly GroupMember[] {
-  return group.kind === 'meeting' ? contestsIn(group).flat() : group.members
-}
 
 /** Returns the members whose ballots can count, or all if there is none. */
 function liveIn(group: ElectionGroup): readonly GroupMember[] {
@@ -75,9 +69,7 @@ export function listStates({ texts, plans }: ObserverLocale, group: ElectionGrou
   if (group.kind === 'meeting')
     return isOver ? [texts.hall.over, ...states] : states.length > 0 ? states : [texts.hall.none]
   if (isRoster(first) && first.roll !== undefined) return [isOver ? texts.hall.over : texts.series.roster]
-  return exchangeIn(first.draft.questions) === undefined || hasEndedWithoutResult(first)
-    ? states
-    : [texts.exchange]
+  return !isExchangeRecord(first) || hasEndedWithoutResult(first) ? states : [texts.exchange]
 }
 
 /** Says the date that matters: the closing while people vote, else the next opening, else the end. */
@@ -85,7 +77,7 @@ export function describeDates(locale: ObserverLocale, group: ElectionGroup): rea
   const { texts, format, plans } = locale
   const members = liveIn(group).filter(
     ({ read: { record } }) =>
-      !hasEndedWithoutResult(record) && !isRoster(record) && exchangeIn(record.draft.questions) === undefined,
+      !hasEndedWithoutResult(record) && !isRoster(record) && !isExchangeRecord(record),
   )
   const at = (ms: number): { readonly time: string } => ({ time: format.timeWithZone(ms) })
 
@@ -167,7 +159,7 @@ function explainWait(
 function describeOutcome({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly string[] {
   if (statusOf(record) === 'abandoned' && !(isRoster(record) && record.roll !== undefined))
     return [texts.reason({ reason: storedCauseText(storedCause(record), plans) })]
-  if (!hasResult(record) || exchangeIn(record.draft.questions) !== undefined) return []
+  if (!hasResult(record) || isExchangeRecord(record)) return []
 
   const figures = recordFigures(record)
   if (figures.paper?.totals !== undefined) return lacksPaperVotes(figures) ? [texts.withoutPaperRankings] : []
@@ -215,8 +207,8 @@ export function listAwaitedSteps(
 ): readonly string[] {
   const { record, ceremony } = read
   const { draft, roll } = record
-  const names = (indexes: readonly number[]): readonly string[] =>
-    indexes.map((index) => holderText(keyHolder(allTrustees(draft)[index]!, genesis), custody))
+  const names = (indexes: readonly number[]): string =>
+    format.all(indexes.map((index) => holderText(keyHolder(allTrustees(draft)[index]!, genesis), custody)))
 
   const lines: string[] = []
   if (isDraft(record)) {
@@ -224,8 +216,8 @@ export function listAwaitedSteps(
     const isTimed = indexes.some((index) => index >= ceremony.mandatory.length)
     const until = isTimed ? ceremony.deadline : draft.opensAt
     if (indexes.length > 0)
-      lines.push(texts.awaitsKey({ names: format.all(names(indexes)), until: format.timeWithZone(until) }))
-    const registrars = registrarNames(registrarsOf(record), genesis)
+      lines.push(texts.awaitsKey({ names: names(indexes), until: format.timeWithZone(until) }))
+    const registrars = registrarsOf(record).map((key) => genesis.nameOf('registrar', key) ?? '')
     if (roll === undefined)
       lines.push(
         texts.awaitsRoll({ needed: format.number(draft.registrarThreshold), names: format.all(registrars) }),
@@ -235,21 +227,20 @@ export function listAwaitedSteps(
   const { turn = 0, deadline = 0 } = record.mixing ?? {}
   if (awaitsValidators(record)) lines.push(texts.awaitsValidators)
   else if (turn !== 0) {
-    const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
+    const name = names([placeOfOwner(draft, ceremony, turn)])
     lines.push(texts.awaitsShuffle({ name, until: format.timeWithZone(deadline) }))
   } else if (statusOf(record) === 'decrypting') {
     const { mandatory, members, needed } = missingDecryptions(record, ceremony)
-    if (mandatory.length > 0) lines.push(texts.awaitsMandatory({ names: format.all(names(mandatory)) }))
+    if (mandatory.length > 0) lines.push(texts.awaitsMandatory({ names: names(mandatory) }))
     if (members.length > 0)
-      lines.push(texts.awaitsMembers({ needed: format.number(needed), names: format.all(names(members)) }))
+      lines.push(texts.awaitsMembers({ needed: format.number(needed), names: names(members) }))
   }
 
   for (const { step, mandatory, members, needed } of ticketSteps(read)) {
     const line = joinSentences([
       texts.awaitsTickets[step],
-      mandatory.length > 0 && texts.needsAll({ names: format.all(names(mandatory)) }),
-      members.length > 0 &&
-        texts.needsSome({ needed: format.number(needed), names: format.all(names(members)) }),
+      mandatory.length > 0 && texts.needsAll({ names: names(mandatory) }),
+      members.length > 0 && texts.needsSome({ needed: format.number(needed), names: names(members) }),
     ])
     if (!lines.includes(line)) lines.push(line)
   }

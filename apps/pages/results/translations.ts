@@ -1,7 +1,7 @@
 /** Lists an election's translations, so that registrars can read all of them before they sign the roll. */
 import { readDescription } from '../../../client/index.ts'
 import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
-import { element, inOrder } from '../parts/element.ts'
+import { AS_WRITTEN, disclosure, element, inOrder, paragraph } from '../parts/element.ts'
 import { allTranslations } from '../parts/original.ts'
 import { type ObserverLocale, section } from './parts.ts'
 
@@ -15,20 +15,21 @@ export function drawTranslations({ texts }: ObserverLocale, record: ElectionReco
   if (!hasFile && companionOf(record).translations === undefined) return undefined
 
   const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
-    element('details', {}, element('summary', {}, language), drawPairs(pairs)),
+    disclosure(language, drawPairs(pairs)),
   )
   // Mention a missing translations file only until the roll is signed. The note is meant for registrars who
   // have yet to sign.
   if (languages.length === 0 && roll !== undefined) return undefined
-  const missing = element('p', {}, texts.translationsMissing)
-  return section(texts.translations, ...(languages.length === 0 ? [missing] : languages))
+  return section(
+    texts.translations,
+    languages.length === 0 ? paragraph(texts.translationsMissing) : languages,
+  )
 }
 
 function drawPairs(pairs: Readonly<Record<string, string>>): HTMLElement {
-  const attributes = { dir: 'auto', translate: 'no' }
   const items = Object.entries(pairs).flatMap(([original, translation]) => [
-    element('dt', attributes, inOrder(original)),
-    element('dd', attributes, inOrder(translation)),
+    element('dt', AS_WRITTEN, inOrder(original)),
+    element('dd', AS_WRITTEN, inOrder(translation)),
   ])
-  return element('dl', {}, ...items)
+  return element('dl', {}, items)
 }

@@ -3,7 +3,7 @@ import { hasTurnout } from '../../../client/changes/index.ts'
 import { type ElectionFigures, summariseTurnout, turnoutOf } from '../../../client/index.ts'
 import { sumOf } from '../../../core/base/index.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
-import { type ElementChild, element } from '../parts/element.ts'
+import { bold, type ElementChild, element } from '../parts/element.ts'
 import { type ObserverLocale, pairs } from './parts.ts'
 import { drawLater } from './verdict/lazy-drawer.ts'
 
@@ -20,10 +20,10 @@ export function drawTurnoutBar(
 
   const summaries = live.map(summariseTurnout)
   const all = sumOf(summaries, ({ voters }) => voters)
-  const voted = summaries.reduce((sum, { electronic, paper }) => sum + electronic + paper, 0)
-  if (!live.some(hasTurnout)) return [element('strong', {}, texts.mayVote({ count: all }))]
+  const voted = sumOf(summaries, ({ electronic, paper }) => electronic + paper)
+  if (!live.some(hasTurnout)) return [bold(texts.mayVote({ count: all }))]
   return [
-    element('strong', {}, texts.hall.voted({ voted: format.number(voted), all: format.number(all) })),
+    bold(texts.hall.voted({ voted: format.number(voted), all: format.number(all) })),
     element('progress', { max: `${all}`, value: `${voted}`, 'aria-hidden': 'true' }),
   ]
 }

@@ -10,7 +10,7 @@ import { Mutex } from '../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { PageError } from '../parts/errors.ts'
 import { createFrame } from '../parts/frame.ts'
-import { commonTexts, openTranslation } from '../parts/translation.ts'
+import { openTranslation } from '../parts/translation.ts'
 import { createSession } from '../vote/flow.ts'
 import { readElection } from '../vote/reading.ts'
 import { openOwnBallots } from '../vote/receipts.ts'
@@ -50,7 +50,7 @@ const session = createSession({
   texts,
   ownBallots,
   enrolments,
-  common: () => commonTexts(language()),
+
   addTexts: translation.add,
   frame: createFrame(drafts(), language, translation.choose),
   voter: async () => {

@@ -2,6 +2,7 @@
  * Stands in for the client while a clerk tries out a draft. It answers as the network would, but asks only
  * the desk. It encrypts nothing, so a trial never produces a ballot that could be cast.
  */
+
 import type {
   CastOptions,
   Choice,
@@ -14,6 +15,8 @@ import { unwrap } from '../../../core/base/index.ts'
 import { decodeBooklet, decodePicture } from '../../../core/election/files/index.ts'
 import { isShown, linesOf } from '../../../core/election/return-codes/index.ts'
 import { PageError } from '../parts/errors.ts'
+import { fetchBytes } from '../parts/load-site.ts'
+import { sleep } from '../parts/sleep.ts'
 import type { OwnBallots } from '../vote/receipts.ts'
 import type { VotersClient } from '../vote/session.ts'
 import type { TrialFile, TrialQuestion } from './file.ts'
@@ -97,16 +100,16 @@ function createSampleDigits(election: Election, answers: Choice['answers']): rea
 
 function prepareBallot(election: string, opening: string): PreparedBallot {
   const tracker = randomText()
-  const wait = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, STEP_MS))
+
   return {
     commitment: randomText(),
     challenge: () => JSON.stringify({ trial: true, election }),
     cast: async (_timeoutMs?: number, { onProgress, beforeSending }: CastOptions = {}) => {
       await beforeSending?.({ tracker, opening })
       onProgress?.({ step: 'sent', attempt: 1, tracker, opening })
-      await wait()
+      await sleep(STEP_MS)
       onProgress?.({ step: 'accepted', peer: 'trial', peers: 1 })
-      await wait()
+      await sleep(STEP_MS)
       const receipt = JSON.stringify({ trial: true, election, tracker, time: Date.now() })
       return { ...HEAD, tracker, receipt }
     },
@@ -141,10 +144,4 @@ const TRIAL_FILES: Pick<VotersClient, 'logo' | 'booklet' | 'document'> = {
   booklet: async ({ uuid, appearance = {}, questions }) =>
     unwrap(decodeBooklet(await fetchBytes(`booklet?election=${uuid}`), appearance, questions)),
   document: ({ uuid }, question) => fetchBytes(`document?election=${uuid}&question=${question}`),
-}
-
-async function fetchBytes(address: string): Promise<Uint8Array> {
-  const response = await fetch(address)
-  if (!response.ok) throw new PageError('no-peer', `${address}: HTTP status ${response.status}`)
-  return new Uint8Array(await response.arrayBuffer())
 }

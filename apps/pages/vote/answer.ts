@@ -6,11 +6,11 @@
 import { joinSentences } from '../../../client/format/index.ts'
 import type { Standing, VoterStatus } from '../../../client/pages.ts'
 import { hasEndedWithoutResult, hasResult, takesBallots } from '../../../core/ledger/record/status.ts'
-import { type ElementChild, element, userText } from '../parts/element.ts'
+import { definition, type ElementChild, element, paragraph, userText } from '../parts/element.ts'
 import { PageError } from '../parts/errors.ts'
 import type { ArrivedBallot } from './receipts.ts'
-import { drawFacts, type Fact, paragraph, strong } from './screens/parts.ts'
-import type { BallotAnswer, BallotState, VoterSession } from './session.ts'
+import { drawFacts, strong } from './screens/parts.ts'
+import type { BallotAnswer, BallotState, VoterSession, VotersClient } from './session.ts'
 
 /** Returns the state of a voting code. `own` is the tracker of the ballot that the voter cast here before. */
 export function stateOfCode(status: VoterStatus, own?: string): BallotState {
@@ -50,15 +50,24 @@ export async function fetchAnswer(
   }
 }
 
+/** Reads the status of a ballot that arrived from this device, by its receipt if there is one. */
+export function fetchOwnStanding(
+  voter: VotersClient,
+  election: string,
+  { receipt, tracker }: ArrivedBallot,
+): Promise<Standing> {
+  return receipt === undefined ? voter.find({ election, tracker }) : voter.check(receipt)
+}
+
 /** Asks about a ballot that arrived from this device. */
 export async function fetchOwnAnswer(
   session: VoterSession,
   election: string,
-  { receipt, tracker, time }: ArrivedBallot,
+  arrived: ArrivedBallot,
 ): Promise<BallotAnswer> {
-  const voter = await session.voter()
-  const standing = await (receipt === undefined ? voter.find({ election, tracker }) : voter.check(receipt))
-  if (standing.time < time) throw new PageError('untrusted-answer', 'the answer is older than the ballot')
+  const standing = await fetchOwnStanding(await session.voter(), election, arrived)
+  if (standing.time < arrived.time)
+    throw new PageError('untrusted-answer', 'the answer is older than the ballot')
   return fetchAnswer(session, standing)
 }
 
@@ -79,7 +88,7 @@ export function drawState(
   session: VoterSession,
   answer: Pick<BallotAnswer, 'state' | 'canVote'>,
 ): readonly ElementChild[] {
-  return [strong(session.texts()[answer.state]), ...drawAdvice(session, answer)]
+  return [strong(session.texts()[answer.state]), drawAdvice(session, answer)]
 }
 
 /** Says as of when an answer is true, and whether it can still change. */
@@ -97,8 +106,9 @@ export function drawSubject(session: VoterSession, { election, tracker }: Ballot
   const texts = session.texts()
   const { name, series, translations } = election
   const named = (text: string): HTMLElement => userText(text, { translations })
-  const facts: Fact[] = [[texts.election, series && named(series.name), series && ' · ', named(name)]]
-  if (tracker !== undefined)
-    facts.push([texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)])
-  return drawFacts(facts)
+  return drawFacts(
+    definition(texts.election, series && [named(series.name), ' · '], named(name)),
+    tracker !== undefined &&
+      definition(texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)),
+  )
 }

@@ -15,6 +15,7 @@ import { fetchAnswer } from './answer.ts'
 import { encodeChoice, NO_CHOICE } from './choices.ts'
 import type { ArrivedBallot, OwnBallot } from './receipts.ts'
 import {
+  askIfPossible,
   type BallotAnswer,
   type CastingState,
   type CastOutcome,
@@ -32,16 +33,18 @@ const PROGRESS_EVERY_MS = 10_000
  * may still arrive.
  */
 const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
-  ...(['refused', 'not-open', 'unknown-credential', 'struck-off', 'answers-invalid'] as const),
-  ...([
-    'earlier-not-final',
-    'code-invalid',
-    'already-voted',
-    'other-ballot',
-    'slowed-down',
-    'board-full',
-  ] as const),
-])
+  'refused',
+  'not-open',
+  'unknown-credential',
+  'struck-off',
+  'answers-invalid',
+  'earlier-not-final',
+  'code-invalid',
+  'already-voted',
+  'other-ballot',
+  'slowed-down',
+  'board-full',
+] as const)
 
 /**
  * Encrypts the voter's choices, as shown on the check screen (where the voter reviews them before casting).
@@ -229,24 +232,21 @@ function recordArrival(
 async function explainFailure(session: VoterSession, caster: Caster, error: unknown): Promise<CastOutcome> {
   const { election, memory } = caster
   const tracker = memory.sent
-  const earlier = codeOf(error) === 'already-voted' ? await fetchEarlierArrival(session, caster) : undefined
+  const code = codeOf(error)
+  const earlier = code === 'already-voted' ? await fetchEarlierArrival(session, caster) : undefined
   if (earlier !== undefined) return recordArrival(session, caster, earlier, true)
 
   if (tracker !== undefined) {
-    if (!REFUSALS.has(codeOf(error))) return { kind: 'unknown', error }
+    if (!REFUSALS.has(code)) return { kind: 'unknown', error }
     // Look for the ballot despite the refusal, because an earlier attempt to send it may have succeeded.
-    const standing = await session
-      .voter()
-      .then((voter) => voter.find({ election, tracker }))
-      .catch(() => undefined)
+    const standing = await askIfPossible(session, (voter) => voter.find({ election, tracker }))
     if (standing?.counts) return recordArrival(session, caster, { tracker, time: standing.time }, true)
     keepSent(session, caster, undefined)
   }
 
-  const instead =
-    codeOf(error) === 'not-open' ? await fetchInstead(session, caster).catch(() => undefined) : undefined
+  const instead = code === 'not-open' ? await fetchInstead(session, caster).catch(() => undefined) : undefined
   // The next screen tells the voter about this ballot, and does not go on by itself.
-  if (codeOf(error) === 'other-ballot')
+  if (code === 'other-ballot')
     Object.assign(memory, { standing: 'voted', replaces: (error as PsephosError).tracker })
   return { kind: 'refused', error, instead }
 }
@@ -266,9 +266,8 @@ async function fetchEarlierArrival(
   { election, owner, memory }: Caster,
 ): Promise<ArrivedBallot | undefined> {
   if (session.digits === undefined) return undefined
-  const status = await session
-    .voter()
-    .then((voter) => voter.ballotOf({ election, credential: memory.typed }))
-    .catch(() => undefined)
+  const status = await askIfPossible(session, (voter) =>
+    voter.ballotOf({ election, credential: memory.typed }),
+  )
   return status && session.digits.claim(status, owner)
 }

@@ -50,11 +50,22 @@ export function findUnfinished(questions: readonly Question[], choices: readonly
   )
 }
 
+/** Returns the choice that has these answers, with or without the answer at `index`. */
+export function withAnswer(answers: readonly number[], index: number, isChosen: boolean): VoterChoice {
+  const others = answers.filter((other) => other !== index)
+  return { answers: isChosen ? [...others, index].sort((a, b) => a - b) : others, isBlank: false }
+}
+
+/** Returns a 1 for each chosen answer, and a 0 for each other one. */
+export function encodeTicks({ answers }: Question, choice: VoterChoice): number[] {
+  return answers.map((_, index) => (choice.answers.includes(index) ? 1 : 0))
+}
+
 /**
  * Encodes a choice for a ballot as a 0 or 1 for each answer. If the question allows a blank vote, an extra 0
  * or 1 at the start says whether the vote is blank.
  */
-export function encodeChoice({ answers, blank }: Question, choice: VoterChoice): readonly number[] {
-  const numbers = answers.map((_, index) => (choice.answers.includes(index) ? 1 : 0))
-  return blank ? [choice.isBlank ? 1 : 0, ...numbers] : numbers
+export function encodeChoice(question: Question, choice: VoterChoice): number[] {
+  const numbers = encodeTicks(question, choice)
+  return question.blank ? [choice.isBlank ? 1 : 0, ...numbers] : numbers
 }

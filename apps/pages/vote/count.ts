@@ -6,8 +6,8 @@ import { createFormat, joinSentences } from '../../../client/format/index.ts'
 import { reconciliationOf, recordBehind } from '../../../client/index.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../locales/compiled/causes.ts'
 import { loadTexts } from '../../locales/compiled/changes.ts'
-import { isolated } from '../parts/element.ts'
-import { drawReason, paragraph, strong } from './screens/parts.ts'
+import { isolated, paragraph } from '../parts/element.ts'
+import { drawReason, strong } from './screens/parts.ts'
 import type { VoterSession } from './session.ts'
 
 /** Loads the texts of the count in the page's language. */

@@ -23,7 +23,7 @@ import { drawQuestion } from './screens/question.ts'
 import { drawReceiptForm } from './screens/receipt.ts'
 import { drawFailure, drawList, drawOpening, drawStart } from './screens/start.ts'
 import {
-  currentElection,
+  askIfPossible,
   electionOf,
   emptyMemory,
   networkTime,
@@ -45,7 +45,7 @@ interface HistoryState {
 /** The parts of the page that a session depends on. */
 export type SessionDependencies = Pick<
   VoterSession,
-  'language' | 'texts' | 'common' | 'addTexts' | 'frame' | 'ownBallots' | 'voter' | 'enrolments'
+  'language' | 'texts' | 'addTexts' | 'frame' | 'ownBallots' | 'voter' | 'enrolments'
 >
 
 const START: VoteStep = { name: 'start' }
@@ -99,7 +99,7 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
     const distance = Math.min(Math.abs(election.opensAt - networkTime(session)), OPENING_POLL_MS)
     openingTimer = setTimeout(
       async () => {
-        const current = await currentElection(session, election.uuid)
+        const current = await askIfPossible(session, (voter) => voter.election(election.uuid))
         if (session.step !== step) return
         if (current && current.status !== election.status) void session.restart()
         else watchOpening(step)

@@ -75,12 +75,13 @@ async function openClient(session: VoterSession, site: LoadedSite | undefined): 
   const options = loadClientOptions(settings)
   const ownNode = ownNodeOf(settings, document.baseURI)
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loadClient(), asking, options])
-  const { texts, common } = session
+  const { texts } = session
   const voter = await openVoter({
     ...(await options),
     ...ownNode,
     onBusy: () => tellReason(session, texts().busy),
-    onAway: () => tellReason(session, navigator.onLine ? texts().restarting : common().errors['no-peer']),
+    onAway: () =>
+      tellReason(session, navigator.onLine ? texts().restarting : commonTexts().errors['no-peer']),
     fetch: outlasting(send ?? fetch),
   })
 
@@ -104,7 +105,7 @@ async function openVisit(): Promise<VoterSession> {
   const session: VoterSession = createSession({
     language,
     texts,
-    common: () => commonTexts(language()),
+
     addTexts: translation.add,
     frame: createFrame(site ?? {}, language, translation.choose),
     ownBallots: openOwnBallots(),

@@ -2,6 +2,7 @@
  * The client, including all the cryptography. The page loads this module after it has drawn the first screen.
  */
 
+import { randomBytes } from '@noble/hashes/utils.js'
 import {
   ballotRuleOf,
   joinReceipts,
@@ -65,10 +66,8 @@ export async function openVoter(
     splitReceipts,
     verdicts: async (session) => (await import('./series/verdict.ts')).loadVerdicts(session, voter),
     ownerOf: (code) => toHex(sha256(utf8(`psephos/receipt-owner/${plainCode(code)}`))).slice(0, 16),
-    paperCode: ({ election, credential, station }) => {
-      const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
-      return paperCodeText(createPaperCode(election, station, credential, random))
-    },
+    paperCode: ({ election, credential, station }) =>
+      paperCodeText(createPaperCode(election, station, credential, randomBytes)),
     election: async (uuid) => applyTranslations(await voter.election(uuid)),
     mayResend: (election) => ballotRuleOf(recordBehind(election)!) !== 'last',
     peek: async (uuid) => {

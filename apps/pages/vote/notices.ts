@@ -7,10 +7,10 @@ import { joinSentences } from '../../../client/format/index.ts'
 import type { Election } from '../../../client/pages.ts'
 import { hasEndedWithoutResult, isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
-import { type ElementChild, element, userText } from '../parts/element.ts'
+import { div, type ElementChild, element, lead, paragraph, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
-import { drawReason, lead, paragraph } from './screens/parts.ts'
+import { drawReason, strong } from './screens/parts.ts'
 import { type ChangeNotices, electionOf, type VoterSession } from './session.ts'
 
 /** Loads the texts of the notices in the page's language. */
@@ -64,12 +64,12 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
       if (withdrawn.length === 0) return undefined
 
       const lines = withdrawn.flatMap(({ answer, reason }) => [
-        paragraph(element('strong', {}, texts().withdrawn, ' ', userText(question.answers[answer]!))),
+        strong(texts().withdrawn, ' ', userText(question.answers[answer]!)),
         chosen === undefined && drawReason(session, reason),
       ])
       const isRanked = methodOf(question)?.numbers === 'ranking'
       lines.push(paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))
-      return chosen === undefined ? notice('act', ...lines) : element('div', {}, ...lines)
+      return chosen === undefined ? notice('act', lines) : div(lines)
     },
     mark: (index, root) => {
       for (const { answer } of withdrawnFrom(index)) {

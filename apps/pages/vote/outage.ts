@@ -1,8 +1,7 @@
 /** Repeats a step that failed because of an outage, as soon as the network answers again. */
-import { type ElementChild, element } from '../parts/element.ts'
+import { type ElementChild, element, paragraph } from '../parts/element.ts'
 import { errorText, isOutage } from '../parts/errors.ts'
 import type { PageScreen } from '../parts/frame.ts'
-import { paragraph } from './screens/parts.ts'
 import type { VoterSession } from './session.ts'
 
 /** How long the page waits at least between two looks at the network. It adds up to as much at random. */
@@ -31,7 +30,7 @@ export function showFormError(
   error: unknown,
   form: { draw(): PageScreen; refuse(say: () => string): void; submit(): unknown },
 ): void {
-  const say = (): string => errorText(error, session.common())
+  const say = (): string => errorText(error)
   if (!isOutage(error)) return void form.refuse(say)
 
   // The page sends no code that the voter is changing, or has left behind.
@@ -45,7 +44,7 @@ export function showFormError(
     const lines = [paragraph(say()), drawResuming(session, error, resume)]
     return {
       title,
-      body: [element('div', { id: 'outage', class: 'panel' }, ...lines), ...body],
+      body: [element('div', { id: 'outage', class: 'panel' }, lines), body],
       focus: 'outage',
     }
   })

@@ -1,9 +1,11 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
+
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
 import { isBeforeCount, isOpenOrAwaitingCount, takesBallots } from '../../../core/ledger/record/status.ts'
 import { codeOf } from '../parts/errors.ts'
 import { laterPart } from '../parts/load-site.ts'
-import { UNKNOWN_OWNER } from './receipts.ts'
+import { sleep } from '../parts/sleep.ts'
+import { type ArrivedBallot, UNKNOWN_OWNER } from './receipts.ts'
 import { drawLooking } from './screens/casting.ts'
 import type { VoterSession, VotersClient } from './session.ts'
 
@@ -57,7 +59,7 @@ export async function loadScripts(
     if (election.provisions ?? election.corrects ?? election.series)
       session.notices ??= await (await loadNotices()).loadNotices(session, voter.methodOf)
   }
-  await Promise.all([addNotices(), addDigits(session, [election]), addCount(session, [election])])
+  await Promise.all([addNotices(), addEndScripts(session, [election])])
 
   if (election.appearance !== undefined)
     session.appearance ??= await (await loadAppearance()).loadAppearance(session, voter)
@@ -68,8 +70,13 @@ export async function loadScripts(
   return Object.assign(election, { questions: questions.map(session.kinds.allowed) })
 }
 
+/** Loads the scripts for the check numbers and the counts of these elections. */
+export function addEndScripts(session: VoterSession, elections: readonly Election[]): Promise<unknown> {
+  return Promise.all([addDigits(session, elections), addCount(session, elections)])
+}
+
 /** Loads the script for check numbers, if one of these elections has them. */
-export async function addDigits(session: VoterSession, elections: readonly Election[]): Promise<void> {
+async function addDigits(session: VoterSession, elections: readonly Election[]): Promise<void> {
   if (elections.some(({ provisions }) => provisions?.returnCodes))
     session.digits ??= await (await loadDigits()).loadDigits(session)
 }
@@ -161,21 +168,19 @@ export async function findSent(
     return false
   }
 
+  const settle = (arrived: ArrivedBallot, counts: boolean): boolean => {
+    ownBallots.keep(counts ? { election, owner, arrived } : { ...stored, sent: undefined })
+    return counts
+  }
   if (resumed !== undefined) {
     const { tracker, receipt } = resumed
     const { counts, time } = voter.verify(receipt)
-    ownBallots.keep(
-      counts ? { election, owner, arrived: { tracker, receipt, time } } : { ...stored, sent: undefined },
-    )
-    return counts
+    return settle({ tracker, receipt, time }, counts)
   }
-
   for (let looks = 0; looks < LOOKUPS_MAX; looks++) {
-    if (looks > 0) await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
+    if (looks > 0) await sleep(LOOK_AGAIN_MS)
     const { isOnBoard, counts, time, tracker } = await voter.find({ election, tracker: stored.sent })
-    if (!isOnBoard) continue
-    ownBallots.keep(counts ? { election, owner, arrived: { tracker, time } } : { ...stored, sent: undefined })
-    return counts
+    if (isOnBoard) return settle({ tracker, time }, counts)
   }
   return false
 }

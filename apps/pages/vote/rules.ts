@@ -17,8 +17,8 @@ import {
 import { type BudgetRule, costOf } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
-import { type ElementChild, element, isolated } from '../parts/element.ts'
-import { folded, paragraph } from './screens/parts.ts'
+import { type ElementChild, element, isolated, paragraph } from '../parts/element.ts'
+import { folded } from './screens/parts.ts'
 import { electionOf, type ShownRules, type VoterSession } from './session.ts'
 
 /** Loads the texts of rules in the page's language. `seatsOf` returns the seats that a ranking states. */

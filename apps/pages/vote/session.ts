@@ -5,7 +5,6 @@
 
 import type { CustodyLines } from '../../../client/custody/index.ts'
 import type { Election, ListedElection, PreparedBallot, Voter, VoterStatus } from '../../../client/pages.ts'
-import type { Texts as CommonTexts } from '../../locales/compiled/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/index.ts'
 import type { ElementChild } from '../parts/element.ts'
@@ -246,7 +245,6 @@ export interface VoterSession {
   readonly texts: () => Texts
   /** Returns the texts without the changes that the election's provisions make. */
   readonly usualTexts: () => Texts
-  readonly common: () => CommonTexts
   /** Adds the texts of a module that the page loads on demand. */
   readonly addTexts: PageTranslation<Texts>['add']
   readonly frame: PageFrame
@@ -312,6 +310,12 @@ export function emptyMemory(): SessionMemory {
   return { typed: '', isFromLink: false, isAdmitted: false, choices: [] }
 }
 
+/** Returns the memory of a voter who may begin the questions. `replaces` is the tracker of a ballot that counts. */
+export function admittedMemory(typed: string, replaces?: string): SessionMemory {
+  const standing = replaces === undefined ? undefined : 'voted'
+  return { ...emptyMemory(), typed, isAdmitted: true, standing, replaces }
+}
+
 /**
  * Discards the prepared ballot. Call it when the code or a choice changes, so that a retry cannot cast a
  * ballot that the voter has not checked.
@@ -351,10 +355,13 @@ export function removeReceipt({ ownBallots, digits, owner }: VoterSession, elect
   digits?.remove(election, owner)
 }
 
-/** Reads an election again, in case its plans have changed; undefined if the network does not answer. */
-export function currentElection({ voter }: VoterSession, uuid: string): Promise<Election | undefined> {
+/** Asks the network; undefined if it does not answer. */
+export function askIfPossible<T>(
+  { voter }: VoterSession,
+  ask: (voter: VotersClient) => Promise<T>,
+): Promise<T | undefined> {
   return voter()
-    .then((client) => client.election(uuid))
+    .then(ask)
     .catch(() => undefined)
 }
 

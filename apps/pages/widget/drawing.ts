@@ -1,58 +1,45 @@
-/** Draws the content of `<psephos-result>` from the parts of the observers' page. */
-import { createFormat } from '../../../client/format/index.ts'
-import type { ActLocale, CertifiedGenesis, GroupResult } from '../../../client/index.ts'
+import type { CertifiedGenesis, GroupResult } from '../../../client/index.ts'
 import { decide, type VerdictLocale } from '../../../client/verdict/index.ts'
-import { companionOf, hasResult } from '../../../core/ledger/index.ts'
-import { type Language, localeOf } from '../../locales/index.ts'
-import { custodyLocale } from '../parts/custody-locale.ts'
-import { type ElementChild, element, inOrder } from '../parts/element.ts'
+import { hasResult } from '../../../core/ledger/index.ts'
+import type { Language } from '../../locales/index.ts'
+import { div, type ElementChild, element, panel, paragraph, paragraphs } from '../parts/element.ts'
 import { setLanguage, setTranslations } from '../parts/original.ts'
 import { loneWarning } from '../results/lone.ts'
 import {
+  approvedTranslations,
   createView,
   drawCertificate,
   drawName,
-  drawParagraphs,
   drawProgress,
   drawStanding,
   explainPollSum,
   listPapers,
 } from '../results/overview.ts'
-import { linkTo, type ObserverLocale } from '../results/parts.ts'
+import { createObserverLocale, linkTo, type ObserverLocale, type ObserverTexts } from '../results/parts.ts'
 import { listNotes } from '../results/standing.ts'
 import { drawPapers, translateName } from '../results/verdict/drawer.ts'
 import type { WidgetState } from './follow.ts'
 
 /** The texts of one language, by part. `scripts/build/widget.ts` packs them. */
-export interface WidgetTexts
-  extends Pick<VerdictLocale, 'counting' | 'rules' | 'verdict'>,
-    Pick<ActLocale, 'acts' | 'causes' | 'changes'> {
-  readonly results: ObserverLocale['texts']
-  readonly custody: ObserverLocale['custody']['texts']
-}
+export interface WidgetTexts extends Pick<VerdictLocale, 'counting' | 'rules' | 'verdict'>, ObserverTexts {}
 
 export type WidgetLocale = ObserverLocale & { readonly verdict: VerdictLocale }
 
 export function createLocale(language: Language, all: WidgetTexts): WidgetLocale {
-  const format = createFormat(localeOf(language))
-  const custody = custodyLocale(language, all.custody)
-  const plans = { ...all, format, name: (name: string) => custody.name(inOrder(name)) }
-  const verdict = { ...all, format, name: (name: string) => translateName(name) }
-  return { language, format, custody, plans, verdict, texts: all.results }
+  const locale = createObserverLocale(language, all)
+  return { ...locale, verdict: { ...all, format: locale.format, name: (name) => translateName(name) } }
 }
 
 /** Draws a state. Its links lead to the observers' page of a node. */
 export function drawState(locale: WidgetLocale, { reading, problem }: WidgetState): readonly ElementChild[] {
   const { texts, format, language } = locale
-  if (reading === undefined) return drawParagraphs([problem ? texts.widget[problem] : texts.asking])
+  if (reading === undefined) return [paragraph(problem ? texts.widget[problem] : texts.asking)]
 
   const { site, genesis, group } = reading
   const stale = problem && texts.hall.stale({ time: format.timeWithZone(genesis.time) })
-  const content = element(
-    'div',
-    {},
-    stale && element('p', { class: 'panel' }, stale),
-    ...(group ? drawGroup(locale, group, genesis) : drawParagraphs([texts.widget.unpublished])),
+  const content = div(
+    stale && panel(stale),
+    group ? drawGroup(locale, group, genesis) : paragraph(texts.widget.unpublished),
   )
   for (const link of content.querySelectorAll('a'))
     link.href = `${site}results.html?lang=${language}${link.hash}`
@@ -69,28 +56,26 @@ function drawGroup(
   // All elements of a page share these two settings, so nothing below may wait.
   setLanguage(locale.language)
   const { record } = reads[0]!
-  setTranslations((group.series === undefined && record.roll && companionOf(record).translations) || {})
+  setTranslations(group.series === undefined ? approvedTranslations(record) : {})
 
   const view = createView(locale, group)
   const warnings = [genesis.next.practice && texts.widget.practice, loneWarning(locale, genesis, reads)]
   const hasPaper = view.isCounted && group.members.some(({ paper }) => paper !== undefined)
   const figure = view.isCounted
     ? drawPapers(listPapers(view), decide, locale.verdict, texts)
-    : [drawProgress(view)]
+    : drawProgress(view)
   return [
-    ...warnings.map((text) => text && element('p', { class: 'panel' }, text)),
+    warnings.map((text) => text && panel(text)),
     element('p', { class: 'name' }, drawName(group)),
-    ...drawStanding(view),
-    ...(view.isExchange ? [] : figure),
+    drawStanding(view),
+    !view.isExchange && figure,
     element(
       'div',
       { class: 'notes' },
-      ...drawParagraphs([...explainPollSum(view), ...listNotes(locale, group)]),
-      hasPaper && element('p', {}, texts.paperUnchecked),
-      reads.some(({ record }) => hasResult(record) && !record.result) && element('p', {}, texts.widget.large),
-      element(
-        'p',
-        {},
+      paragraphs([...explainPollSum(view), ...listNotes(locale, group)]),
+      hasPaper && paragraph(texts.paperUnchecked),
+      reads.some(({ record }) => hasResult(record) && !record.result) && paragraph(texts.widget.large),
+      paragraph(
         texts.widget.by({
           name: locale.plans.name(genesis.nameOf('administrator', record.administrator) ?? '?'),
         }),

@@ -1,23 +1,23 @@
 /** Follows what an id names. It only reads, so it wakes no resting network. */
+
 import {
   allRecords,
   type CertifiedGenesis,
   type ChainReader,
   ElectionWatch,
   electionWithoutVotes,
-  followCopies,
   type GroupResult,
-  groupOfOne,
   groupSource,
   PsephosError,
+  readCurrentGroup,
   readGenesis,
-  readGroup,
   sumGroup,
   unlessUnknown,
   withVotes,
 } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { reasonOf, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
+import { sleep } from '../parts/sleep.ts'
 import { READ_ANYWAY_MS, REFRESH_MS } from '../results/limits.ts'
 import { canChange } from '../results/overview.ts'
 import { connectOnce } from './network.ts'
@@ -64,7 +64,7 @@ export async function follow(
       const { reader, site } = await connectOnce(network)
       // Reads never go back, so the group is at least as new as this height.
       const genesis = await readGenesis(reader)
-      const group = await unlessUnknown(readCurrentGroup(reader, id))
+      const group = await unlessUnknown(readShownGroup(reader, id))
       if (group && organiser !== null && organiser !== toHex(allRecords(group)[0]!.administrator))
         throw new PsephosError('unknown-election', `organiser="${organiser}" has not drafted this election`)
       if (signal.aborted) break
@@ -83,27 +83,24 @@ export async function follow(
       const problem = classifyProblem(error)
       if (problem !== 'outage') reading = undefined
       show({ reading, problem })
-      const cause = error instanceof Error ? error.message : String(error)
+      const cause = reasonOf(error)
       // biome-ignore lint/suspicious/noConsole: the site's programmer needs the cause. Browsers log an outage anyway
       if (problem !== 'outage' && cause !== lastCause) console.warn(`<psephos-result> ${id}: ${cause}`)
       lastCause = cause
       watch?.release()
-      await new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
+      await sleep(REFRESH_MS)
     }
   }
   watch?.release()
 }
 
-async function readCurrentGroup(reader: ChainReader, id: string): Promise<GroupResult> {
+async function readShownGroup(reader: ChainReader, id: string): Promise<GroupResult> {
   const source = groupSource(reader, async (_, uuid) => {
     const read = await electionWithoutVotes(reader, uuid)
     const { result: _result, ...record } = read.record
     return record.mixing && record.voted > BALLOTS_MAX ? { ...read, record } : withVotes(reader, read)
   })
-  const group = await readGroup(source, id)
-  return sumGroup(
-    group.kind === 'election' ? groupOfOne(await followCopies(source, group.selected[0]!)) : group,
-  )
+  return sumGroup(await readCurrentGroup(source, id))
 }
 
 function classifyProblem(error: unknown): NonNullable<WidgetState['problem']> {

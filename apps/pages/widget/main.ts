@@ -37,8 +37,7 @@ export function defineElement(loaders: TextLoaders): void {
       const show = async (state: WidgetState): Promise<void> => {
         const locale = await loading
         const attributes = { lang: language, dir: LANGUAGES[language].direction }
-        if (!signal.aborted)
-          this.#root.replaceChildren(element('div', attributes, ...drawState(locale, state)))
+        if (!signal.aborted) this.#root.replaceChildren(element('div', attributes, drawState(locale, state)))
       }
       void show({})
       const read = (name: string): string | undefined => this.getAttribute(name)?.trim()

@@ -5,6 +5,7 @@ import { setImmediate } from 'node:timers/promises'
 import { TEXTS as acts } from '../../../apps/locales/compiled/acts.ts'
 import { TEXTS as causes } from '../../../apps/locales/compiled/causes.ts'
 import { TEXTS } from '../../../apps/locales/compiled/results.ts'
+import { type ElementChild, present } from '../../../apps/pages/parts/element.ts'
 import type { ObserverLocale } from '../../../apps/pages/results/parts.ts'
 import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
@@ -32,7 +33,7 @@ export function readOf(chain: TestChain, uuid: string): CertifiedElection {
 
 /** Returns the English text that `draw` shows, once the parts that load later are drawn, too. */
 export async function drawnText(
-  draw: (words: ObserverLocale) => readonly unknown[],
+  draw: (words: ObserverLocale) => readonly ElementChild[],
   separator = '\n',
 ): Promise<string> {
   const createElement = (): object => {
@@ -48,7 +49,7 @@ export async function drawnText(
   const document = { createElement, createElementNS: createElement }
   Object.assign(globalThis, { document, location: { search: '' } })
   try {
-    const parts = draw(WORDS)
+    const parts = present(draw(WORDS))
     while (parts.join().includes(TEXTS.asking)) await setImmediate()
     return parts.join(separator).replace(/[\u2068\u2069]/g, '')
   } finally {

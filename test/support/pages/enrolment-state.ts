@@ -22,7 +22,6 @@ export function aState(names: readonly string[], client: object): EnrolmentState
       replace: () => {},
       voter: async () => client,
       texts: () => words,
-      common: () => ({ errors: words }),
       language: () => 'en',
       time: (at: number) => writeTime('en', at),
       memory: {},

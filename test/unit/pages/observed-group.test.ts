@@ -18,10 +18,7 @@ async function readTop(chain: TestChain, id: string): Promise<string> {
     position: async (uuid: string) => findElectionEntry(chain.state, uuid)?.index,
   }
   const group = await countGroup(await readGroup(source, id))
-  const text = await drawnText(
-    (words) => drawGroup(words, group, foundersOf(chain)).body.filter(Boolean),
-    ' ',
-  )
+  const text = await drawnText((words) => drawGroup(words, group, foundersOf(chain)).body, ' ')
   const [top = ''] = text.replace(/\s+/g, ' ').split(/ Questions and rules| All figures/)
   return top.replace(/\w+day, [^.]+/g, 'TIME')
 }

@@ -23,14 +23,23 @@ import {
   hasEndedWithoutResult,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { type ElementChild, element, userText } from '../../parts/element.ts'
+import {
+  type ElementChild,
+  element,
+  h1,
+  li,
+  paragraph,
+  paragraphs,
+  span,
+  userText,
+} from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import type { DomNodes } from '../../parts/nodes.ts'
 import { setTranslations } from '../../parts/original.ts'
 import { prose } from '../../parts/prose.ts'
 import { withLoneWarning } from '../lone.ts'
 import { createElectionLetterhead, type ObserverNetwork } from '../network.ts'
-import type { ObserverLocale } from '../parts.ts'
+import { linkTo, type ObserverLocale } from '../parts.ts'
 import { drawQuorum } from '../turnout.ts'
 import type { VerdictDrawer } from '../verdict/drawer.ts'
 import { drawLater } from '../verdict/lazy-drawer.ts'
@@ -155,11 +164,11 @@ function drawHall(locale: ObserverLocale, meeting: MeetingProceedings, isStale: 
     element(
       'p',
       { class: 'hall-top' },
-      element('a', { href: `#${meeting.id}` }, userText(record.draft.name)),
-      isOver && motion && element('span', {}, t.over),
-      motion && element('span', {}, t.motion({ number: motion.number })),
+      linkTo(meeting.id, userText(record.draft.name)),
+      isOver && motion && span(t.over),
+      motion && span(t.motion({ number: motion.number })),
     ),
-    ...(motion ? drawMotion(locale, motion) : [element('h1', {}, isOver ? t.over : t.none)]),
+    motion ? drawMotion(locale, motion) : h1(isOver ? t.over : t.none),
   )
   return { title: record.draft.name, body: [hall] }
 }
@@ -176,7 +185,7 @@ function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): r
   const { texts, format } = locale
   const figures = recordFigures(record)
   const question = record.draft.questions[0]!
-  const wording = element('h1', {}, userText(question.question))
+  const wording = h1(userText(question.question))
 
   if (stage === 'decided') return [wording, drawLater(locale, (drawer) => drawVerdict(drawer, figures))]
 
@@ -184,11 +193,11 @@ function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): r
   const stageText = statusOf(record) === 'closed' ? locale.plans.changes.states.closed : staged
   const standing = element('p', { class: `hall-stage is-${stage}` }, stageText)
   const lines = [...failureLines(record, locale.plans), ...waitLines(record, locale.plans).slice(1)]
-  const why = lines.map((line) => element('p', {}, line))
+  const why = paragraphs(lines)
 
-  if (statusOf(record) === 'failed') return [wording, standing, ...why]
+  if (statusOf(record) === 'failed') return [wording, standing, why]
   if (hasEndedWithoutResult(record))
-    return [wording, standing, element('p', {}, userText(cancellationOf(record)?.request.reason ?? ''))]
+    return [wording, standing, paragraph(userText(cancellationOf(record)?.request.reason ?? ''))]
 
   const { roll = 0, voters } = turnoutOf(figures)
   const voted = texts.hall.voted({ voted: format.number(voters.sum), all: format.number(roll) })
@@ -202,11 +211,11 @@ function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): r
     element(
       'ul',
       { class: 'hall-answers' },
-      ...question.answers.flat().map((answer) => element('li', {}, userText(answer))),
+      question.answers.flat().map((answer) => li(userText(answer))),
     ),
     standing,
-    ...why,
-    ...(stage === 'open' || stage === 'counting' ? turnout : []),
+    why,
+    (stage === 'open' || stage === 'counting') && turnout,
     drawLater(locale, (drawer) => drawer.rule(question, figures.rules)),
     drawQuorum(locale, figures),
   ]

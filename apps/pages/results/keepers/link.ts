@@ -1,7 +1,7 @@
 /** Links to the page "Who keeps this record". Other screens import only this file of the folder. */
-import { type ElementChild, element } from '../../parts/element.ts'
+import { type ElementChild, link } from '../../parts/element.ts'
 
 /** Draws a link to a block. `text` is usually the block's number in the visitor's format. */
 export function blockLink(height: number, text: ElementChild = String(height)): HTMLElement {
-  return element('a', { href: `#keepers/${height}` }, text)
+  return link(`#keepers/${height}`, text)
 }

@@ -2,12 +2,14 @@
  * The page "Who keeps this record": whether the network works, its institutions, who signed the latest blocks,
  * and the changes of members. The light client verifies all of it.
  */
+
 import { memoize } from '../../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/keepers.ts'
-import { button, type ElementChild, element } from '../../parts/element.ts'
+import { button, type ElementChild, element, h2, paragraph, quietLine } from '../../parts/element.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageFrame } from '../../parts/frame.ts'
-import { commonTexts, type PageTranslation } from '../../parts/translation.ts'
+import { sleep } from '../../parts/sleep.ts'
+import type { PageTranslation } from '../../parts/translation.ts'
 import type { ObserverNetwork } from '../network.ts'
 import { type ObserverLocale, ways } from '../parts.ts'
 import { NetworkFollower, type NetworkView } from './follower.ts'
@@ -20,6 +22,7 @@ import {
   drawLatest,
   drawLinked,
   drawMembers,
+  drawPanel,
   type KeepersLocale,
 } from './screen.ts'
 
@@ -75,7 +78,7 @@ export async function showKeepers(options: KeepersOptions): Promise<void> {
   // The timer also takes an old condition off the screen while a read hangs.
   const timer = setInterval(update, REFRESH_MS)
   try {
-    for (await pause(); isShown(); await pause()) {
+    for (await sleep(REFRESH_MS); isShown(); await sleep(REFRESH_MS)) {
       if (shown.isPaused || document.hidden) continue
       const before = shown.view.condition
       await refresh(shown, follower, height)
@@ -85,10 +88,6 @@ export async function showKeepers(options: KeepersOptions): Promise<void> {
   } finally {
     clearInterval(timer)
   }
-}
-
-function pause(): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, REFRESH_MS))
 }
 
 async function refresh(shown: Shown, follower: NetworkFollower, height: number | undefined): Promise<void> {
@@ -118,35 +117,27 @@ function drawContent(
     { class: 'keepers' },
     drawStatus(locale, shown),
     height !== undefined && drawLinked(locale, view, height),
-    height !== undefined && element('h2', {}, keepers.institutions),
+    height !== undefined && h2(keepers.institutions),
     isAlone
-      ? element('p', {}, custody.texts.loneNetwork({ name: custody.name(lone.name) }))
+      ? paragraph(custody.texts.loneNetwork({ name: custody.name(lone.name) }))
       : drawMembers(locale, view.offices),
     drawGrid(locale, view),
     button(isPaused ? keepers.resume : keepers.pause, togglePause, { id: 'pause', class: 'plain' }),
     drawLatest(locale, view),
     drawChanges(locale, view),
-    element('p', { class: 'quiet' }, keepers.verified),
+    quietLine(keepers.verified),
   )
 }
 
 /** Draws the network's condition, or the reason why the page does not know it now. */
 function drawStatus(locale: KeepersLocale, { view, readAt, error, isPaused }: Shown): ElementChild {
-  const panel = (condition: string, text: string, ...more: readonly ElementChild[]): HTMLElement =>
-    element(
-      'div',
-      { class: 'panel condition', 'data-condition': condition },
-      element('p', {}, element('b', {}, text)),
-      ...more,
-    )
-  if (isPaused) return panel('paused', locale.keepers.paused)
+  if (isPaused) return drawPanel('paused', locale.keepers.paused)
 
   if (error !== undefined) {
-    const common = commonTexts(locale.language)
-    const reason = element('p', {}, errorText(error, common))
-    return panel('failed', locale.keepers.conditions.unconfirmed, reason, errorDetails(error, common))
+    const reason = paragraph(errorText(error))
+    return drawPanel('failed', locale.keepers.conditions.unconfirmed, [reason, errorDetails(error)])
   }
   return Date.now() - readAt > OUTDATED_MS
-    ? panel('asking', locale.texts.asking)
+    ? drawPanel('asking', locale.texts.asking)
     : drawCondition(locale, view)
 }

@@ -1,11 +1,25 @@
 /** Draws the page "Who keeps this record". */
+
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { equalBytes, quorum } from '../../../../core/base/index.ts'
 import type { OfficeChange } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/keepers.ts'
-import { type ElementChild, element, isolated, userText } from '../../parts/element.ts'
-import { type ObserverLocale, section, table } from '../parts.ts'
+import {
+  definition,
+  div,
+  type ElementChild,
+  element,
+  isolated,
+  li,
+  paragraph,
+  paragraphs,
+  quietSpan,
+  span,
+  userText,
+} from '../../parts/element.ts'
+import { table } from '../../parts/table.ts'
+import { type ObserverLocale, section } from '../parts.ts'
 import type { SignedBlock } from './blocks.ts'
 import type { NetworkCondition } from './condition.ts'
 import type { NetworkView } from './follower.ts'
@@ -39,24 +53,28 @@ export function describeCondition(locale: KeepersLocale, { condition, offices }:
 export function drawCondition(locale: KeepersLocale, view: NetworkView): HTMLElement {
   const { condition, restEnd, offices } = view
   const { reasons } = locale.keepers
-  const time = writeTime(locale, offices.time)
+  const time =
+    condition === 'mistimed' ? locale.format.timeWithZone(offices.time) : writeTime(locale, offices.time)
   // Round up, because times are written without seconds.
   const until = writeTime(locale, (restEnd ?? 0) + 60_000)
-  const reason = {
-    working: () => reasons.working({ time }),
-    quiet: () => reasons.quiet({ until }),
-    late: () => reasons.late({ time }),
-    stopped: () => reasons.stopped({ time }),
-    unconfirmed: () => reasons.unconfirmed({ time }),
-    mistimed: () => reasons.mistimed({ time: locale.format.timeWithZone(offices.time) }),
-  }[condition]()
+  const reason = reasons[condition]({ time, until })
 
   const sign = element('span', { 'aria-hidden': 'true' }, SIGNS[condition])
+  return drawPanel(condition, describeCondition(locale, view), paragraph(reason), sign)
+}
+
+/** Draws the panel at the top of the page. */
+export function drawPanel(
+  condition: string,
+  text: string,
+  more?: ElementChild,
+  sign?: HTMLElement,
+): HTMLElement {
   return element(
     'div',
     { class: 'panel condition', 'data-condition': condition },
-    element('p', {}, sign, element('b', {}, describeCondition(locale, view))),
-    element('p', {}, reason),
+    paragraph(sign, element('b', {}, text)),
+    more,
   )
 }
 
@@ -71,7 +89,7 @@ export function drawMembers({ keepers, format }: KeepersLocale, offices: Certifi
       : keepers.named({ all: counts.all, names: format.all(names) }),
     counts.spare === 0 ? keepers.noneMayFail : keepers.mayFail({ needed, spare: counts.spare }),
   ]
-  return element('div', {}, ...sentences.map((sentence) => element('p', {}, sentence)))
+  return div(paragraphs(sentences))
 }
 
 /** Draws the block to which a link has led. */
@@ -83,19 +101,16 @@ export function drawLinked(
   const { keepers, format } = locale
   const heading = keepers.block({ height: format.number(height) })
   if (linked === undefined)
-    return section(heading, element('p', {}, height > offices.height ? keepers.notYet : keepers.notSent))
+    return section(heading, paragraph(height > offices.height ? keepers.notYet : keepers.notSent))
 
-  const facts: readonly (readonly [string, ElementChild])[] = [
-    [keepers.time, format.timeWithZone(linked.time)],
-    [keepers.proposer, userText(linked.proposer)],
-    [keepers.signers, format.all(linked.signers.map(isolated))],
-    [keepers.content, describeContent(locale, linked)],
-    [keepers.fingerprint, element('code', { dir: 'ltr' }, linked.id)],
+  const facts = [
+    definition(keepers.time, format.timeWithZone(linked.time)),
+    definition(keepers.proposer, userText(linked.proposer)),
+    definition(keepers.signers, format.all(linked.signers.map(isolated))),
+    definition(keepers.content, describeContent(locale, linked)),
+    definition(keepers.fingerprint, element('code', { dir: 'ltr' }, linked.id)),
   ]
-  const rows = facts.map(([name, value]) =>
-    element('div', {}, element('dt', {}, name), element('dd', {}, value)),
-  )
-  return section(heading, element('dl', { class: 'facts linked' }, ...rows))
+  return section(heading, element('dl', { class: 'facts linked' }, facts))
 }
 
 /**
@@ -116,29 +131,23 @@ export function drawGrid({ keepers, format }: KeepersLocale, { blocks, offices }
     const last = blocks.find(({ signers, proposer }) => signers.includes(name) || proposer === name)
     const seen =
       last === undefined ? keepers.notSeen : keepers.lastSeen({ height: format.number(last.height) })
-    return element(
-      'li',
-      {},
+    return li(
       element('span', { class: 'keeper' }, userText(name), !current.includes(name) && ` ${keepers.former}`),
-      element('span', { class: 'quiet' }, seen),
-      element('span', { class: 'marks', 'aria-hidden': 'true' }, ...marks),
+      quietSpan(seen),
+      element('span', { class: 'marks', 'aria-hidden': 'true' }, marks),
     )
   })
 
   const range = { from: format.number(oldestFirst[0]?.height ?? 0), to: format.number(offices.height) }
   const hasGaps = blocks.some(({ members, signers }) => signers.length < members.length)
-  const drawKey = (mark: string, text: string): HTMLElement =>
-    element('span', {}, element('i', { class: mark }), text)
-  const legend = [
-    drawKey('signed', keepers.signed),
-    drawKey('proposed', keepers.proposed),
-    drawKey('unsigned', keepers.unsigned),
-  ]
+  const legend = (['signed', 'proposed', 'unsigned'] as const).map((mark) =>
+    span(element('i', { class: mark }), keepers[mark]),
+  )
   return section(
     keepers.grid,
-    element('p', {}, joinSentences([keepers.range(range), hasGaps && keepers.noFault])),
-    element('p', { class: 'legend', 'aria-hidden': 'true' }, ...legend),
-    element('ul', { class: 'signatures' }, ...rows),
+    paragraph(joinSentences([keepers.range(range), hasGaps && keepers.noFault])),
+    element('p', { class: 'legend', 'aria-hidden': 'true' }, legend),
+    element('ul', { class: 'signatures' }, rows),
   )
 }
 
@@ -155,8 +164,8 @@ export function drawLatest(locale: KeepersLocale, { blocks }: NetworkView): Elem
     const link = blockLink(block.height, format.number(block.height))
     // The id keeps the focus on the link when the page is redrawn.
     link.id = `block-${block.height}`
-    const time = element('span', { class: 'quiet' }, writeTime(locale, block.time))
-    return [element('span', {}, link, ' ', time), userText(block.proposer), describeContent(locale, block)]
+    const time = quietSpan(writeTime(locale, block.time))
+    return [span(link, ' ', time), userText(block.proposer), describeContent(locale, block)]
   })
 
   const list = table([keepers.number, keepers.proposer, keepers.content], rows)
@@ -172,20 +181,20 @@ export function drawChanges(locale: KeepersLocale, { amendments, offices }: Netw
     const ofValidators = measure.changes.filter(({ office }) => office === 'validator')
     return ofValidators.map((change) => ({ change, from: measure.from }))
   })
-  if (changes.length === 0) return section(keepers.changes, element('p', {}, keepers.noChanges))
+  if (changes.length === 0) return section(keepers.changes, paragraph(keepers.noChanges))
 
   const items = changes.slice(-MAX_LISTED_CHANGES).map(({ change, from }) => {
     const when = keepers.from({ height: format.number(from) })
     const link = from <= offices.height ? blockLink(from, when) : when
     const text = describeChange(keepers, change, offices.at(from - 1).validators)
-    return element('li', {}, element('span', { class: 'quiet' }, link), text)
+    return li(quietSpan(link), text)
   })
 
   const omitted = changes.length - items.length
   return section(
     keepers.changes,
-    element('ul', { class: 'rows' }, ...items.reverse()),
-    omitted > 0 && element('p', {}, keepers.earlierChanges({ count: omitted })),
+    element('ul', { class: 'rows' }, items.reverse()),
+    omitted > 0 && paragraph(keepers.earlierChanges({ count: omitted })),
   )
 }
 
@@ -208,9 +217,9 @@ function describeContent({ keepers, format }: KeepersLocale, { isEmpty, counts }
   if (isEmpty) return keepers.empty
   if (counts === undefined) return keepers.notLoaded
   const lines = [...counts].map(([subject, count]) =>
-    element('div', {}, keepers.count({ subject: keepers.subjects[subject], count: format.number(count) })),
+    div(keepers.count({ subject: keepers.subjects[subject], count: format.number(count) })),
   )
-  return element('div', {}, ...lines)
+  return div(lines)
 }
 
 function writeTime({ format }: KeepersLocale, time: number): string {

@@ -8,7 +8,7 @@ import {
 } from '../../../../client/archive/index.ts'
 import { fromUtf8, jsonOf } from '../../../../core/base/index.ts'
 import { archiveParts, sourceOf } from '../../../../core/election/index.ts'
-import { button, element, userText } from '../../parts/element.ts'
+import { actionsLine, button, element, h2, paragraph, SECONDARY, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import type { ObserverLocale } from '../parts.ts'
 import type { ExtraFiles } from './start.ts'
@@ -55,14 +55,12 @@ export function drawOpened(
 ): PageScreen {
   const content =
     typeof opened === 'string'
-      ? [element('h2', {}, recount.otherFile({ kind: opened })), element('p', {}, recount.notARecordAdvice)]
+      ? [h2(recount.otherFile({ kind: opened })), paragraph(recount.notARecordAdvice)]
       : opened.map(({ archive, name = '', ...beside }) =>
-          element(
-            'p',
-            {},
+          paragraph(
             element('button', { type: 'button', onclick: () => choose(archive, beside) }, userText(name)),
           ),
         )
-  const back = element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' }))
-  return { title: recount.fileHeading, body: [...content, back] }
+  const back = actionsLine(button(recount.again, again, SECONDARY))
+  return { title: recount.fileHeading, body: [content, back] }
 }

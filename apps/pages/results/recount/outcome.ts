@@ -9,9 +9,23 @@ import { differenceOf, needsUrn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type AuditReport, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
 import { type ElectionRecord, isOpenOrAwaitingCount, statusOf } from '../../../../core/ledger/index.ts'
-import { button, type ElementChild, element } from '../../parts/element.ts'
+import {
+  actionsLine,
+  bold,
+  button,
+  disclosure,
+  div,
+  type ElementChild,
+  element,
+  h2,
+  paragraph,
+  paragraphs,
+  SECONDARY,
+} from '../../parts/element.ts'
+import { englishLine } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { type ObserverLocale, pairs, table, ways } from '../parts.ts'
+import { table } from '../../parts/table.ts'
+import { linkTo, type ObserverLocale, pairs, ways } from '../parts.ts'
 import { checkText } from './running.ts'
 import { drawRecountedVotes, type RecountSources } from './votes.ts'
 import type { RecountResult } from './worker-messages.ts'
@@ -47,35 +61,35 @@ export function drawOutcome(locale: ObserverLocale, outcome: RecountOutcome, aga
 
   // An archive without a result can still have the ballots of voters who are struck off.
   const isOver = report.result !== undefined
-  const counting = [recount.counting, format.number(counted)] as const
+
   const drawSaveLink = (ending: keyof DownloadLinks, text: string): ElementChild =>
     download?.[ending] !== undefined &&
-    element('p', {}, element('a', { href: download[ending], download: `${election}.${ending}` }, text))
+    paragraph(element('a', { href: download[ending], download: `${election}.${ending}` }, text))
 
   return {
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
       drawVerdict(locale, outcome),
-      record && statusOf(record) === 'cancelled' && element('p', {}, recount.cancelled),
-      ...(record ? failureLines(record, locale.plans) : []).map((line) => element('p', {}, line)),
-      ...drawLimits(locale, report),
-      ...drawRecountedVotes(locale, outcome, isCertified(outcome)),
+      record && statusOf(record) === 'cancelled' && paragraph(recount.cancelled),
+      record && paragraphs(failureLines(record, locale.plans)),
+      drawLimits(locale, report),
+      drawRecountedVotes(locale, outcome, isCertified(outcome)),
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],
-          ...(isOver ? [counting] : []),
+          [recount.counting, isOver && format.number(counted)],
           [recount.duration, recount.seconds({ seconds: format.number(Math.ceil(seconds)) })],
         ]),
       isOver && drawLeftOut(locale, outcome),
-      record !== undefined && needsUrn(record) && !outcome.isWhole && element('p', {}, recount.unchecked),
+      record !== undefined && needsUrn(record) && !outcome.isWhole && paragraph(recount.unchecked),
       drawChecks(locale, report),
       drawSaveLink('bel', recount.save),
       drawSaveLink('proofs', recount.saveProofs),
       drawSaveLink('companion', recount.saveCompanion),
       drawSaveLink('status', recount.saveStatus),
-      element('p', {}, element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
-      element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' })),
-      record !== undefined && element('p', {}, element('a', { href: `#${record.draft.uuid}` }, recount.back)),
+      paragraph(element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
+      actionsLine(button(recount.again, again, SECONDARY)),
+      record !== undefined && paragraph(linkTo(record.draft.uuid, recount.back)),
       ways(locale, record?.draft.uuid),
     ],
   }
@@ -90,11 +104,11 @@ function drawLeftOut(
   const onPaper = (record?.paper?.leftOut ?? 0) - revoked
   const sealed = record?.reconciliation?.sealed
   const sentences = [
-    ...(sealed ? [recount.sealed({ number: format.number(sealed.ballots) })] : []),
-    ...(onPaper > 0 ? [recount.leftOut({ ballots: format.number(onPaper), count: onPaper })] : []),
-    ...(revoked > 0 ? [recount.revoked({ ballots: format.number(revoked) })] : []),
+    sealed && recount.sealed({ number: format.number(sealed.ballots) }),
+    onPaper > 0 && recount.leftOut({ ballots: format.number(onPaper), count: onPaper }),
+    revoked > 0 && recount.revoked({ ballots: format.number(revoked) }),
   ]
-  return sentences.length > 0 && element('p', {}, joinSentences([...sentences, isWhole && recount.noOther]))
+  return sentences.some(Boolean) && paragraph(joinSentences([...sentences, isWhole && recount.noOther]))
 }
 
 /** Whether the archive is sound, and is exactly the one that the network has certified. */
@@ -106,29 +120,29 @@ function isCertified({ report, record, head }: RecountOutcome): boolean {
 
 function drawVerdict({ texts: { recount } }: ObserverLocale, outcome: RecountOutcome): HTMLElement {
   const { report, record } = outcome
-  const panel = (isGood: boolean, title: string, ...more: readonly ElementChild[]): HTMLElement =>
-    element('section', { class: isGood ? 'panel' : 'mistakes' }, element('h2', {}, title), ...more)
+  const drawPanel = (isGood: boolean, title: string, ...more: readonly ElementChild[]): HTMLElement =>
+    element('section', { class: isGood ? 'panel' : 'mistakes' }, h2(title), more)
   const isOver = report.result !== undefined
 
   if (report.outcomes.length === 0 && !report.ok)
-    return panel(false, recount.notARecord, element('p', {}, recount.notARecordAdvice), drawFailures(report))
+    return drawPanel(false, recount.notARecord, paragraph(recount.notARecordAdvice), drawFailures(report))
   if (!report.ok)
-    return panel(false, recount.unsound, drawFailures(report), element('p', {}, recount.unsoundAdvice))
+    return drawPanel(false, recount.unsound, drawFailures(report), paragraph(recount.unsoundAdvice))
 
   const sound = report.unproven === undefined ? recount.sound : recount.soundUnproven
   if (record === undefined)
-    return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
-  if (isCertified(outcome)) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
+    return drawPanel(true, isOver ? sound : recount.soundSoFar, paragraph(recount.alone))
+  if (isCertified(outcome)) return drawPanel(true, isOver ? recount.agrees : recount.agreesSoFar)
 
   const difference = differenceOf(record, report)
   // While voting is open, a file without a result might differ from the certified board simply because the
   // file is older.
   const isOpen = isOpenOrAwaitingCount(record) && !isOver
-  return panel(
+  return drawPanel(
     isOpen,
     recount.different,
-    difference !== undefined && drawExact(difference),
-    isOpen && element('p', {}, recount.earlier),
+    difference !== undefined && englishLine(difference),
+    isOpen && paragraph(recount.earlier),
   )
 }
 
@@ -139,8 +153,8 @@ function drawLimits(
 ): readonly ElementChild[] {
   if (!ok || unproven === undefined) return []
   return [
-    element('p', {}, recount.unproven),
-    irregular !== undefined && element('p', {}, recount.irregular({ count: format.number(irregular) })),
+    paragraph(recount.unproven),
+    irregular !== undefined && paragraph(recount.irregular({ count: format.number(irregular) })),
   ]
 }
 
@@ -149,14 +163,9 @@ function isLast({ board }: ElectionRecord, head: RecountResult['head']): boolean
   return board !== undefined && head?.height === board.height && head.hash === toHex(board.hash)
 }
 
-/** Shows a message from the audit. These messages are always in English. */
-function drawExact(text: string): HTMLElement {
-  return element('p', { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' }, text)
-}
-
 function drawFailures({ checks }: AuditReport): HTMLElement {
   const failed = checks.filter(({ ok, detail }) => !ok && detail?.startsWith('not checked') !== true)
-  return element('div', {}, ...failed.map(({ id, detail = '' }) => drawExact(`${id}: ${detail}`)))
+  return div(failed.map(({ id, detail = '' }) => englishLine(`${id}: ${detail}`)))
 }
 
 function drawChecks({ texts: { recount } }: ObserverLocale, { checks }: AuditReport): HTMLElement {
@@ -166,16 +175,8 @@ function drawChecks({ texts: { recount } }: ObserverLocale, { checks }: AuditRep
     const outcome = ok ? passed : recount.failed
     const description = `${id}: ${checkText(recount, id)}`
     const isNote = ok && detail !== undefined && !isNotYet(detail)
-    return [
-      isNote ? element('div', {}, description, drawExact(detail)) : description,
-      ok ? outcome : element('strong', {}, outcome),
-    ]
+    return [isNote ? div(description, englishLine(detail)) : description, ok ? outcome : bold(outcome)]
   })
 
-  return element(
-    'details',
-    {},
-    element('summary', {}, recount.checks),
-    table([recount.what, recount.outcome], rows),
-  )
+  return disclosure(recount.checks, table([recount.what, recount.outcome], rows))
 }

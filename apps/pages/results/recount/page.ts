@@ -1,12 +1,14 @@
 /**
  * Leads a visitor through a recount: choosing the archive, watching the progress, and reading the outcome.
  */
+
 import { custodyOf, statusFileOf } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { element } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
+import { sleep } from '../../parts/sleep.ts'
 import type { ObserverNetwork } from '../network.ts'
 import type { ObserverLocale } from '../parts.ts'
 import { checkMissing, type DownloadedArchive, loadArchive } from './load.ts'
@@ -23,7 +25,7 @@ export interface RecountPage {
   readonly frame: PageFrame
   readonly network: () => Promise<ObserverNetwork>
   /** Draws an error, and a button that tries again. */
-  readonly problem: (error: unknown, retry: () => void) => PageScreen
+  problem: (error: unknown) => PageScreen
   /** The election to recount. If it is absent, visitors can only recount a file. */
   readonly record?: ElectionRecord | undefined
 }
@@ -40,10 +42,11 @@ const LEFT = 'left'
  * Shows the first screen of a recount. Returns a function that stops the recount. Call that function when the
  * visitor leaves.
  */
-export function openRecount({ words: locale, frame, network, problem, record }: RecountPage): () => void {
+export function openRecount(page: RecountPage): () => void {
+  const { words: locale, frame, network, problem, record } = page
   let stopping = new AbortController()
   let download: DownloadLinks | undefined
-  const warnOfLone = createLoneWarning({ words: locale, frame, network })
+  const warnOfLone = createLoneWarning(page)
 
   const leave = (): void => {
     stopping.abort(LEFT)
@@ -77,7 +80,7 @@ export function openRecount({ words: locale, frame, network, problem, record }: 
     try {
       await act(view.update, signal)
     } catch (error) {
-      if (!signal.aborted) frame.show(() => problem(error, start))
+      if (!signal.aborted) frame.show(() => problem(error))
       else if (signal.reason !== LEFT) start(true)
     }
   }
@@ -117,7 +120,7 @@ export function openRecount({ words: locale, frame, network, problem, record }: 
 
       const { election } = recounted.report
       const asking = isUuid(election) ? fetchRecord(election) : undefined
-      const early = await Promise.race([asking, pause(RECORD_WAIT_MS)])
+      const early = await Promise.race([asking, sleep(RECORD_WAIT_MS)])
       signal.throwIfAborted()
       show({ ...recounted, record: early })
       warnOfLone(early?.draft.uuid)
@@ -156,7 +159,7 @@ function createLoneWarning({
   words: locale,
   frame,
   network,
-}: Pick<RecountPage, 'words' | 'frame' | 'network'>): (uuid: string | undefined) => void {
+}: RecountPage): (uuid: string | undefined) => void {
   let shown: string | undefined
   const warn = async (uuid: string): Promise<void> => {
     const { client } = await network()
@@ -177,13 +180,13 @@ function createLoneWarning({
 function createDownloadLinks({ archive, proofs, certified }: DownloadedArchive): DownloadLinks {
   const { companion } = certified.record
   const status = statusFileOf(certified.record)
+  const addressOf = (content: BlobPart): string =>
+    URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }))
   return {
     bel: URL.createObjectURL(archive),
     ...(proofs && { proofs: URL.createObjectURL(proofs) }),
-    ...(companion !== undefined && {
-      companion: URL.createObjectURL(new Blob([companion], { type: 'application/octet-stream' })),
-    }),
-    ...(status && { status: URL.createObjectURL(new Blob([status], { type: 'application/octet-stream' })) }),
+    ...(companion !== undefined && { companion: addressOf(companion) }),
+    ...(status && { status: addressOf(status) }),
   }
 }
 
@@ -199,8 +202,4 @@ async function timed(
   const began = performance.now()
   const recounted = await recounting
   return { ...recounted, seconds: (performance.now() - began) / 1000 }
-}
-
-function pause(ms: number): Promise<undefined> {
-  return new Promise((resolve) => setTimeout(() => resolve(undefined), ms))
 }

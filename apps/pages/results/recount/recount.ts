@@ -6,6 +6,7 @@
  * archive is a `Blob`, so every worker can read it without making a copy.
  */
 
+import { sumOf } from '../../../../core/base/index.ts'
 import { WORKER } from './worker.ts'
 import type { RecountInput, RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
 
@@ -39,8 +40,6 @@ export interface RecountOptions {
   readonly hints?: Blob | undefined
   /** The archive's `.proofs` file, which proves that the trustees' decryption factors are correct. */
   readonly proofs?: Blob | undefined
-  /** The number of workers. Default: one for each core. */
-  readonly workers?: number | undefined
 }
 
 /** The part of the Trusted Types API that this file uses. Some browsers lack the API. */
@@ -64,7 +63,7 @@ const policy = trustedTypes?.createPolicy('recount', {
 export function recount(archive: Blob, options: RecountOptions): Promise<RecountResult> {
   const { onProgress, signal, hints, proofs } = options
   const piece = hints === undefined ? PIECE_BALLOTS : PIECE_WITH_HINTS
-  const count = Math.min(options.workers ?? navigator.hardwareConcurrency, WORKERS_MAX)
+  const count = Math.min(navigator.hardwareConcurrency, WORKERS_MAX)
   const workers = Array.from({ length: Math.max(1, count) }, startWorker)
   const [first] = workers as [Worker, ...Worker[]]
   const send = (worker: Worker, request: RecountRequest): void => worker.postMessage(request)
@@ -104,7 +103,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
       else {
         if (message.kind === 'seen') {
           send(first, { kind: 'take', seen: message.seen })
-          done = message.seen.reduce((sum, { from, to }) => sum + to - from, done)
+          done += sumOf(message.seen, ({ from, to }) => to - from)
           onProgress({ stage: 'ballots', done, ballots })
         }
         if (done === ballots) end()

@@ -4,7 +4,7 @@
  */
 
 import type { Texts } from '../../../locales/compiled/results.ts'
-import { button, element } from '../../parts/element.ts'
+import { actionsLine, button, element, h2, li, ul } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import type { ObserverLocale } from '../parts.ts'
 import type { DownloadProgress } from './load.ts'
@@ -39,9 +39,8 @@ export function createRunningView(
 
   const draw = (): PageScreen => {
     const { texts } = locale()
-    const heading = element('p', { class: 'lead' })
+    const heading = element('p', { class: 'lead', id: 'stage' })
     const bar = element('progress', { 'aria-labelledby': 'stage' })
-    heading.id = 'stage'
     const count = element('p')
     const checks = element('div')
 
@@ -65,11 +64,7 @@ export function createRunningView(
         heading,
         bar,
         count,
-        element(
-          'p',
-          { class: 'actions' },
-          button(texts.recount.stop, stop, { id: 'stop', class: 'secondary' }),
-        ),
+        actionsLine(button(texts.recount.stop, stop, { id: 'stop', class: 'secondary' })),
         checks,
       ],
     }
@@ -118,8 +113,8 @@ function drawChecks(
   { texts: { recount } }: ObserverLocale,
   stage: RecountProgress['stage'],
 ): readonly HTMLElement[] {
-  const items = CHECKS[stage].map((id) => element('li', {}, checkText(recount, id)))
-  return [element('h2', {}, recount.checksNow), element('ul', {}, ...items)]
+  const items = CHECKS[stage].map((id) => li(checkText(recount, id)))
+  return [h2(recount.checksNow), ul(items)]
 }
 
 /** Explains a check in the language of the page. */

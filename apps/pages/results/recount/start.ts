@@ -8,7 +8,7 @@ import { ballotsOnBoard } from '../../../../client/index.ts'
 import { sumOf } from '../../../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
-import { button, element } from '../../parts/element.ts'
+import { actionsLine, button, element, fieldLabel, panel, paragraph, SECONDARY } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { type ObserverLocale, section, ways } from '../parts.ts'
 import type { RecountOptions } from './recount.ts'
@@ -61,7 +61,7 @@ export function drawStart(
   const file = element(
     'div',
     { class: 'drop', ondragover: (event) => event.preventDefault(), ondrop: drop },
-    element('label', { class: 'field', for: 'file' }, recount.file),
+    fieldLabel('file', recount.file),
     element('input', { type: 'file', id: 'file', multiple: true, onchange: choose }),
   )
 
@@ -69,31 +69,19 @@ export function drawStart(
   return {
     title: titleOf(locale, record),
     body: [
-      isStopped && element('p', { class: 'panel' }, recount.stopped),
-      element('p', {}, recount.story),
-      record && !hasBoard && element('p', { class: 'panel' }, texts.standing.sorting),
+      isStopped && panel(recount.stopped),
+      paragraph(recount.story),
+      record && !hasBoard && panel(texts.standing.sorting),
       hasBoard &&
-        element(
-          'p',
-          {},
+        paragraph(
           recount.size({
             ballots: format.number(ballotsOnBoard(record)),
             count: ballotsOnBoard(record),
             size: format.size(estimateArchiveBytes(record)),
           }),
         ),
-      hasBoard &&
-        element(
-          'p',
-          { class: 'actions' },
-          button(recount.here, recountHere),
-          button(recount.save, save, { class: 'secondary' }),
-        ),
-      section(
-        recount.fileHeading,
-        element('p', {}, joinSentences([recount.fileStory, recount.proofsStory])),
-        file,
-      ),
+      hasBoard && actionsLine(button(recount.here, recountHere), button(recount.save, save, SECONDARY)),
+      section(recount.fileHeading, paragraph(joinSentences([recount.fileStory, recount.proofsStory])), file),
       ways(locale, record?.draft.uuid),
     ],
   }
@@ -104,7 +92,7 @@ export function drawStart(
  * ballot's size grows with the number of answers.
  */
 function estimateArchiveBytes({ draft, ballots }: ElectionRecord): number {
-  const choices = sumOf(draft.questions, (question) => choiceCount(question))
+  const choices = sumOf(draft.questions, choiceCount)
   // For rankings and grades, each trustee's shuffle and decryption also add data for every ballot.
   const ranked = draft.questions.filter(isNumbers).length
   const trustees = draft.mandatoryTrustees.length + draft.trusteeThreshold

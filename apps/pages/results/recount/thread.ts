@@ -2,6 +2,7 @@
  * Runs inside each worker of a recount. The worker reads a large archive in chunks, so that its memory
  * use does not grow with the archive's size.
  */
+import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
 import {
@@ -73,8 +74,7 @@ export async function handleRequest(request: RecountRequest): Promise<void> {
 function openHints(blob: Blob | undefined): AuditHints | undefined {
   if (blob === undefined) return undefined
   ballotsAtOnce = BALLOTS_WITH_HINTS
-  const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
-  return { source: sourceOfBlob(blob, BALLOTS_BYTES), random }
+  return { source: sourceOfBlob(blob, BALLOTS_BYTES), random: randomBytes }
 }
 
 function open(blob: Blob, hints: Blob | undefined): void {

@@ -9,7 +9,7 @@ import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { type ElementChild, element } from '../../parts/element.ts'
+import { type ElementChild, paragraph } from '../../parts/element.ts'
 import { type ObserverLocale, section } from '../parts.ts'
 import { drawLater } from '../verdict/lazy-drawer.ts'
 
@@ -42,13 +42,12 @@ export function drawRecountedVotes(
     shown.result &&
       section(
         texts.result,
-        shown.gap === 'rules' && !isCertified && element('p', {}, texts.recount.companionMissing),
+        shown.gap === 'rules' && !isCertified && paragraph(texts.recount.companionMissing),
         drawLater(locale, (drawer) => drawer.result(shown)),
         exchangeIn(shown.questions) === undefined && drawLater(locale, (drawer) => drawer.turnout(shown)),
-        shown.paper?.totals && element('p', {}, texts.paperUnchecked),
+        shown.paper?.totals && paragraph(texts.paperUnchecked),
       ),
-    certified?.result &&
-      section(texts.recount.comparison, ...drawComparisons(locale, fromArchive, certified)),
+    certified?.result && section(texts.recount.comparison, drawComparisons(locale, fromArchive, certified)),
   ]
 }
 

@@ -20,11 +20,11 @@ import {
   resultView,
   type VerdictLocale,
 } from '../../../../client/verdict/index.ts'
-import { getOrInsert } from '../../../../core/base/index.ts'
+import { memoize } from '../../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { element, isolated, present, userText } from '../../parts/element.ts'
+import { element, h3, isolated, present, userText } from '../../parts/element.ts'
 import { createNodes, type DomNodes } from '../../parts/nodes.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { ObserverLocale } from '../parts.ts'
@@ -77,10 +77,7 @@ export async function loadDrawer({
   }
 
   // Counting rankings can take seconds, so all parts of a screen share one decision.
-  const decisions = new WeakMap<ElectionFigures, DecidedElection>()
-  const decideOnce = (figures: ElectionFigures): DecidedElection => {
-    return getOrInsert(decisions, figures, () => decide(figures))
-  }
+  const decideOnce = memoize(decide)
 
   return {
     overview: (papers) => drawPapers(papers, decideOnce, locale, texts),
@@ -92,10 +89,7 @@ export async function loadDrawer({
       const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
       return [...questions, ...finality]
     },
-    turnout: (figures) => {
-      const view = resultView(decideOnce(figures), locale)
-      return createNodes(paragraphs(view.turnout))
-    },
+    turnout: (figures) => createNodes(paragraphs(resultView(decideOnce(figures), locale).turnout)),
     rule: (question, rules, index = 0) =>
       createNodes(
         paragraphs([
@@ -148,7 +142,7 @@ export function drawPapers(
 }
 
 function drawWithHeading(question: string, drawing: Drawing): DomNodes {
-  return [element('h3', {}, userText(question)), ...createNodes(drawing)]
+  return [h3(userText(question)), ...createNodes(drawing)]
 }
 
 function describeMethod(question: AnyQuestion, locale: VerdictLocale): readonly string[] {

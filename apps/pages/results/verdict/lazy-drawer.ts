@@ -2,10 +2,9 @@
 
 import { getOrInsert } from '../../../../core/base/index.ts'
 import type { Language } from '../../../locales/index.ts'
-import { element } from '../../parts/element.ts'
-import { errorText, PageError } from '../../parts/errors.ts'
+import { div, paragraph, waitingLine } from '../../parts/element.ts'
+import { errorText, missingPartError } from '../../parts/errors.ts'
 import type { DomNodes } from '../../parts/nodes.ts'
-import { commonTexts } from '../../parts/translation.ts'
 import type { ObserverLocale } from '../parts.ts'
 import type { VerdictDrawer } from './drawer.ts'
 
@@ -17,9 +16,9 @@ const drawers = new Map<Language, VerdictDrawer>()
  */
 export function drawLater(locale: ObserverLocale, fill: (drawer: VerdictDrawer) => DomNodes): HTMLElement {
   const loaded = drawers.get(locale.language)
-  if (loaded !== undefined) return element('div', {}, ...fill(loaded))
+  if (loaded !== undefined) return div(fill(loaded))
 
-  const container = element('div', {}, element('p', { class: 'waiting' }, locale.texts.asking))
+  const container = div(waitingLine(locale.texts.asking))
   import('./drawer.ts')
     .then(async ({ loadDrawer }) => {
       const created = await loadDrawer(locale)
@@ -28,8 +27,7 @@ export function drawLater(locale: ObserverLocale, fill: (drawer: VerdictDrawer) 
       container.replaceChildren(...fill(drawer))
     })
     .catch((cause: unknown) => {
-      const error = new PageError('no-peer', 'a part of the page did not arrive', cause)
-      container.replaceChildren(element('p', {}, errorText(error, commonTexts(locale.language))))
+      container.replaceChildren(paragraph(errorText(missingPartError(cause))))
     })
   return container
 }

@@ -4,7 +4,7 @@
  */
 import type { QuestionAppearance } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
-import { element, isolated } from '../../parts/element.ts'
+import { element, isolated, paragraph } from '../../parts/element.ts'
 import { createCanvas, paint } from '../../parts/picture.ts'
 import { prose } from '../../parts/prose.ts'
 import { spoken } from '../kinds/controls.ts'
@@ -68,7 +68,7 @@ function drawStatement(
   booklet.watch(() => {
     const { content, state } = booklet
     if (content === undefined)
-      return body.replaceChildren(element('p', {}, texts.booklet[state === 'failed' ? state : 'loading']))
+      return body.replaceChildren(paragraph(texts.booklet[state === 'failed' ? state : 'loading']))
     // The booklet's translations apply only here. Otherwise they could rename an answer.
     body.replaceChildren(prose(content.profiles[index]?.[answer]?.statement ?? '', content.translations))
     for (const link of body.querySelectorAll('a')) connectOnlyOnClick(link)

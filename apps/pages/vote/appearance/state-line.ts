@@ -9,7 +9,7 @@ export function createStateLine<State extends string>(
     element('span', { 'data-state': state }, text),
   )
   return {
-    line: element('p', { class: 'aside states', 'aria-live': 'polite' }, ...sentences),
+    line: element('p', { class: 'aside states', 'aria-live': 'polite' }, sentences),
     show: (state) => {
       for (const sentence of sentences) sentence.hidden = sentence.dataset.state !== state
     },

@@ -8,9 +8,11 @@
  * - The election has an exchange.
  * - This device has a key for the election.
  */
+
 import type { Election } from '../../../../client/pages.ts'
 import { hasEndedWithoutResult, isDraft, isUpcoming } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
+import { sleep } from '../../parts/sleep.ts'
 import type { VoterSession } from '../session.ts'
 import { openKeys, type VoterKey, type VoterKeyStore } from './keys.ts'
 import { fetchKeyStatus, refreshLetters } from './letters.ts'
@@ -58,14 +60,14 @@ export async function openEnrolment(
 ): Promise<EnrolmentModule> {
   const keys: VoterKeyStore = openKeys()
   const texts = await session.addTexts(TEXTS, loadTexts)
-  const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
+
   const state: EnrolmentState = {
     ...context,
     session,
     election,
     keys,
     texts,
-    pause,
+    pause: sleep,
     desks: { kind: 'none' },
     arrival,
   }

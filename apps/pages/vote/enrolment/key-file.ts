@@ -1,5 +1,7 @@
 /** Writes and reads the file in which a voter keeps a copy of the key. */
+
 import { fileName, saveFile } from '../../parts/files.ts'
+import { pageAddress } from '../screens/parts.ts'
 import type { VoterKey } from './keys.ts'
 import type { EnrolmentState } from './state.ts'
 
@@ -8,7 +10,7 @@ const FILE_BYTES_MAX = 65_536
 
 /** Returns a URL that opens this page with the key filled in, like the link in a letter's QR code. */
 export function linkOf({ election, code }: VoterKey): string {
-  return `${location.origin}${location.pathname}#${election}/${code}`
+  return `${pageAddress()}#${election}/${code}`
 }
 
 /** Makes the browser save the key as a text file. */

@@ -10,8 +10,11 @@
  * also waits a second before it sends the entry. If a server then copies the nonce, any token that it gets
  * will be later than the voter's.
  */
+
 import { TOKEN_SECOND_MS, warningsIn } from '../../../../client/index.ts'
-import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
+import type { DeskFailure, DeskNotice, HandedIn } from '../../../../client/pages.ts'
+import { reasonOf } from '../../../../core/base/index.ts'
+import { pageAddress } from '../screens/parts.ts'
 import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {
   type EnrolmentState,
@@ -35,12 +38,10 @@ export async function queryServers(state: EnrolmentState): Promise<void> {
 
   const client = await loadClient(session)
   const answers = await Promise.all(
-    addresses.map((address) =>
-      client.readDesk(address).then(
-        (notice) => ({ address, notice }),
-        () => ({ address, notice: undefined }),
-      ),
-    ),
+    addresses.map(async (address) => ({
+      address,
+      notice: await client.readDesk(address).catch(() => undefined),
+    })),
   )
 
   const chosen = chooseServer(
@@ -135,12 +136,13 @@ export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   const isDone = isEnrolled(before) && state.isVoid !== true
   if (prepared === undefined || isDone) return queryServers(state).then(() => true)
 
-  const key = createKey(election.uuid, prepared, notice)
+  const { credential: code, ...logIn } = prepared
+  const key = { ...logIn, election: election.uuid, code, desks: all, receipts: [], contact: notice.contact }
   const sent = before === undefined ? [] : listSentKeys(before)
   const unconfirmed = sent.length === 0 ? undefined : sent
   const contested = before?.contested
   const tried = listTried(before, [desk])
-  if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk, desks: all })) return false
+  if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk })) return false
 
   // Discard the prepared key. The browser can restore this page from its history, and the key must not be
   // used for a second log-in.
@@ -148,7 +150,7 @@ export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   // Keep only the `lang` parameter in the return URL. Enrolment servers refuse long URLs, and links from
   // newsletters have long query strings.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
-  const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
+  const returnTo = pageAddress() + (language === undefined ? '' : `?lang=${language}`)
   location.assign((await loadClient(session)).logInAddress(desk, key.nonce, returnTo))
   return true
 }
@@ -166,21 +168,6 @@ export function listSentKeys(key: VoterKey): NonNullable<VoterKey['unconfirmed']
   // If there are too many keys, prefer to drop the oldest one without a receipt.
   const dropped = keys.findLast((sent) => sent.receipts.length === 0 && sent !== keys[0]) ?? keys.at(-1)
   return keys.length > UNCONFIRMED_MAX ? keys.filter((sent) => sent !== dropped) : keys
-}
-
-function createKey(
-  election: string,
-  { credential, ...rest }: PreparedLogIn,
-  { contact }: DeskNotice,
-): VoterKey {
-  return {
-    ...rest,
-    election,
-    code: credential,
-    desks: [],
-    receipts: [],
-    ...(contact !== undefined && { contact }),
-  }
 }
 
 /**
@@ -262,7 +249,7 @@ export async function handIn(state: EnrolmentState, logIn: LogInToken): Promise<
     const isFinal = code !== 'unconfirmed' && !TEMPORARY.has(code)
     show({ kind: 'refused', code, message, token: canRetry && !isFinal ? token : undefined })
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error)
+    const message = reasonOf(error)
     show({ kind: 'refused', code: token === undefined ? 'not-logged-in' : 'unreachable', message, token })
   }
 }

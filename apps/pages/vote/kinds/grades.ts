@@ -1,7 +1,7 @@
 /** The question type for grades. Each answer has a radio button for every grade, the best grade first. */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { element, userText } from '../../parts/element.ts'
+import { bold, element, legend, li, mistakeLine, ul, userText } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 import { background } from '../screens/parts.ts'
 import { idOf } from './controls.ts'
@@ -16,7 +16,7 @@ export function createGradesKind(texts: () => Texts, methodOf: MethodOf): Questi
       const grades = gradesOf(context.question).map((grade, i) => ({ value: i + 1, text: userText(grade) }))
       return drawGrades(context, grades, texts().noGrade)
     },
-    below: () => [background(texts().answersPublic)],
+    below: () => background(texts().answersPublic),
     show: showGrades,
     mistake: (order, choice) => ({
       text: texts().noGrades,
@@ -68,12 +68,12 @@ export function drawGrades(
     element(
       'fieldset',
       { class: 'graded' },
-      element('legend', {}, userText(answer)),
+      legend(userText(answer)),
       context.isRefused &&
         missing !== undefined &&
         gradeOf(context.choice(), index) === 0 &&
-        element('p', { class: 'mistake' }, missing),
-      ...grades.map((grade, i) => radio(index, grade, i === 0)),
+        mistakeLine(missing),
+      grades.map((grade, i) => radio(index, grade, i === 0)),
     ),
   )
 }
@@ -99,11 +99,5 @@ export function drawGradeList(
   { answers }: Question,
   gradeText: (index: number) => HTMLElement | string,
 ): HTMLElement {
-  return element(
-    'ul',
-    {},
-    ...answers.map((answer, index) =>
-      element('li', {}, userText(answer), ': ', element('strong', {}, gradeText(index))),
-    ),
-  )
+  return ul(answers.map((answer, index) => li(userText(answer), ': ', bold(gradeText(index)))))
 }

@@ -17,7 +17,7 @@ export interface QuestionRenderer {
    */
   controls?(context: QuestionContext): readonly ElementChild[]
   /** Draws the content below the answers. */
-  below?(context: QuestionContext): readonly ElementChild[]
+  below?(context: QuestionContext): ElementChild
   /** Updates the elements from {@link controls} and {@link below} to show the current choice. */
   show?(context: QuestionContext, root: ParentNode): void
   /**

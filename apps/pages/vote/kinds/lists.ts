@@ -2,9 +2,11 @@
  * The question type for lists of candidates. The voter chooses a list, and then at least one of its
  * candidates.
  */
+
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { button, element, userText } from '../../parts/element.ts'
+import { bold, button, div, element, legend, li, ul, userText } from '../../parts/element.ts'
+import { encodeTicks, withAnswer } from '../choices.ts'
 import { idOf, preserveScroll } from './controls.ts'
 import type { QuestionContext, QuestionRenderer } from './kind.ts'
 
@@ -36,14 +38,9 @@ export function createListsKind(texts: () => Texts): QuestionRenderer {
 
     words: ({ answers }, choice) => {
       const [list = 0, ...candidates] = choice.answers
-      return element(
-        'div',
-        {},
-        element('strong', {}, userText(answers[list]!)),
-        element('ul', {}, ...candidates.map((index) => element('li', {}, userText(answers[index]!)))),
-      )
+      return div(bold(userText(answers[list]!)), ul(candidates.map((index) => li(userText(answers[index]!)))))
     },
-    numbers: ({ answers }, choice) => answers.map((_, index) => (choice.answers.includes(index) ? 1 : 0)),
+    numbers: encodeTicks,
   }
 }
 
@@ -70,12 +67,7 @@ function drawList(context: QuestionContext, list: List, texts: Texts): readonly 
 
   const chooseCandidate = (answerIndex: number): void => {
     const { answers } = choice()
-    const isChosen = !answers.includes(answerIndex)
-    const others = answers.filter((other) => other !== answerIndex)
-    choose(
-      { answers: isChosen ? [...others, answerIndex].sort((a, b) => a - b) : others, isBlank: false },
-      '',
-    )
+    choose(withAnswer(answers, answerIndex, !answers.includes(answerIndex)), '')
   }
 
   const dropped = element('p', { class: 'hint', hidden: true }, texts.otherList)
@@ -97,9 +89,9 @@ function drawList(context: QuestionContext, list: List, texts: Texts): readonly 
     element(
       'fieldset',
       { id: `candidates-${index + 1}`, class: 'candidates', hidden: true },
-      element('legend', {}, texts.candidates),
+      legend(texts.candidates),
       dropped,
-      ...candidates.map((candidate) =>
+      candidates.map((candidate) =>
         drawRow(
           candidate,
           drawInput(candidate, 'checkbox', () => chooseCandidate(candidate)),

@@ -2,9 +2,11 @@
  * The question type in which voters give points to each answer. If the maximum is one point (approval
  * voting), the answers have checkboxes.
  */
+
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, userText } from '../../parts/element.ts'
+import { encodeTicks } from '../choices.ts'
 import { background } from '../screens/parts.ts'
 import { idOf } from './controls.ts'
 import { drawGradeList, drawGrades, encodeGrades, giveGrade, gradeOf, showGrades } from './grades.ts'
@@ -32,7 +34,7 @@ export function createPointsKind(texts: () => Texts, methodOf: MethodOf): Questi
             points.map((value) => ({ value, text: String(value) })),
           )
     },
-    below: () => [background(texts().answersPublic)],
+    below: () => background(texts().answersPublic),
     show: (context, root) => {
       showGrades(context, root)
       for (const [i, field] of root.querySelectorAll<HTMLSelectElement>('.points select').entries())
@@ -53,7 +55,7 @@ function drawPointsField(
   const field = element(
     'select',
     { id: idOf(index), onchange: () => giveGrade(context, index, Number(field.value)) },
-    ...points.toReversed().map((value) => element('option', {}, String(value))),
+    points.toReversed().map((value) => element('option', {}, String(value))),
   )
   return element('p', { class: 'points' }, element('label', { for: idOf(index) }, userText(answer)), field)
 }
@@ -62,7 +64,7 @@ function drawPointsField(
 export function createApprovalKind(texts: () => Texts): QuestionRenderer {
   return {
     hint: () => texts().approve,
-    below: () => [background(texts().answersPublic)],
-    numbers: ({ answers }, choice) => answers.map((_, index) => (choice.answers.includes(index) ? 1 : 0)),
+    below: () => background(texts().answersPublic),
+    numbers: encodeTicks,
   }
 }

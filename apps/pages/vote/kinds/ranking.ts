@@ -5,7 +5,7 @@
  */
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
-import { button, element, userText } from '../../parts/element.ts'
+import { button, div, element, li, quietLine, span, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
 import { idOf, preserveScroll, spoken } from './controls.ts'
 import { drawRows, type QuestionContext, type QuestionRenderer } from './kind.ts'
@@ -31,11 +31,13 @@ export function createRankingKind(texts: () => Texts): QuestionRenderer {
     show: (context, root) => show(context, root, texts()),
     words: ({ answers }, choice) => {
       const others = answers.length - choice.answers.length
-      return element(
-        'div',
-        {},
-        element('ol', {}, ...choice.answers.map((index) => element('li', {}, userText(answers[index]!)))),
-        others > 0 && element('p', { class: 'quiet' }, texts().unranked({ count: others })),
+      return div(
+        element(
+          'ol',
+          {},
+          choice.answers.map((index) => li(userText(answers[index]!))),
+        ),
+        others > 0 && quietLine(texts().unranked({ count: others })),
       )
     },
     numbers: ({ answers }, choice) => answers.map((_, index) => choice.answers.indexOf(index) + 1),
@@ -122,7 +124,7 @@ function drawOrderItem(context: QuestionContext, index: number, texts: Texts): H
     element('span', { class: 'rank', onpointerdown: (event) => drag(context, item, event, texts) }),
     ' ',
     userText(answer),
-    element('span', {}, arrow('↑', 'up', -1), ' ', arrow('↓', 'down', 1)),
+    span(arrow('↑', 'up', -1), ' ', arrow('↓', 'down', 1)),
   )
   return item
 }
@@ -132,15 +134,10 @@ function drawOrderItem(context: QuestionContext, index: number, texts: Texts): H
  * element would take the focus from it.
  */
 function move(context: QuestionContext, item: HTMLElement, steps: -1 | 1, texts: Texts): void {
-  const pass = (): void => {
-    if (steps < 0) item.after(...present(item.previousElementSibling))
-    else item.before(...present(item.nextElementSibling))
-  }
-  preserveScroll(item, pass)
+  const neighbour = steps < 0 ? item.previousElementSibling : item.nextElementSibling
+  preserveScroll(item, () => neighbour && item[steps < 0 ? 'after' : 'before'](neighbour))
   keepOrder(context, item, texts)
 }
-
-const present = (element: Element | null): readonly Element[] => (element === null ? [] : [element])
 
 function keepOrder(context: QuestionContext, item: HTMLElement, texts: Texts): void {
   const answers = itemsOf(item.parentElement!).map(answerOf)

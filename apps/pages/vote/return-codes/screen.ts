@@ -7,11 +7,24 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, QuestionDigits } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-digits.ts'
-import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import {
+  bold,
+  button,
+  definition,
+  type ElementChild,
+  element,
+  h2,
+  lead,
+  PLAIN,
+  paragraph,
+  SECONDARY,
+  userText,
+  waitingLead,
+} from '../../parts/element.ts'
 import { errorDetails } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { actions, lead, paragraph, strong } from '../screens/parts.ts'
+import { actions, retryButton, strong } from '../screens/parts.ts'
 import type { VoterSession } from '../session.ts'
 
 /** What the page knows of a ballot's check numbers. They are `lost` if this tab lacks the ballot's opening. */
@@ -47,25 +60,24 @@ export function drawDigits(session: VoterSession, words: () => Texts, check: Che
   const screen = (title: string, ...body: readonly ElementChild[]): PageScreen => ({
     title,
     above: ballots.map(
-      ({ election }) =>
-        !hasHeadings && element('p', { class: 'paper' }, element('strong', {}, userText(election.name))),
+      ({ election }) => !hasHeadings && element('p', { class: 'paper' }, bold(userText(election.name))),
     ),
     body,
   })
   const call = (when: string): HTMLElement => notice('act', joinSentences([when, texts.call]))
-  const giveUp = button(texts.giveUp, () => leave(false), { class: 'plain' })
+  const giveUp = button(texts.giveUp, () => leave(false), PLAIN)
   const doubt = (): void =>
     session.frame.show(() => drawDigits(session, words, { ...check, outcome: { kind: 'doubted' } }))
 
   switch (outcome.kind) {
     case 'asking':
-      return screen(texts.arrived, element('p', { class: 'waiting lead' }, texts.asking), call(texts.ifNone))
+      return screen(texts.arrived, waitingLead(texts.asking), call(texts.ifNone))
     case 'failed':
       return screen(
         texts.failed,
         call(texts.unchecked),
-        actions(button(session.common().tryAgain, again), giveUp),
-        errorDetails(outcome.error, session.common()),
+        actions(retryButton(again), giveUp),
+        errorDetails(outcome.error),
       )
     case 'lost':
       return screen(
@@ -78,7 +90,7 @@ export function drawDigits(session: VoterSession, words: () => Texts, check: Che
       return screen(
         texts.callNow,
         call(texts.unchecked),
-        actions(button(session.texts().back, again, { class: 'secondary' }), giveUp),
+        actions(button(session.texts().back, again, SECONDARY), giveUp),
       )
     case 'shown':
       return screen(
@@ -88,9 +100,8 @@ export function drawDigits(session: VoterSession, words: () => Texts, check: Che
         element(
           'div',
           { id: 'digits', class: 'unprinted' },
-          ...ballots.flatMap((ballot) => [
-            hasHeadings && element('h2', {}, userText(ballot.election.name)),
-            hasHeadings && ballot.isEarlier && strong(texts.earlier),
+          ballots.flatMap((ballot) => [
+            hasHeadings && [h2(userText(ballot.election.name)), ballot.isEarlier && strong(texts.earlier)],
             ballot.outcome.kind === 'shown' && drawNumbers(ballot.election, ballot.outcome.digits),
           ]),
         ),
@@ -98,7 +109,7 @@ export function drawDigits(session: VoterSession, words: () => Texts, check: Che
         // Both answers look alike, so that habit does not choose one.
         actions(
           button(texts.yes, () => leave(true), { id: 'compared', class: 'secondary' }),
-          button(texts.no, doubt, { class: 'secondary' }),
+          button(texts.no, doubt, SECONDARY),
         ),
         paragraph(texts.neverType),
       )
@@ -108,12 +119,10 @@ export function drawDigits(session: VoterSession, words: () => Texts, check: Che
 function drawNumbers({ questions }: Election, numbersByQuestion: readonly QuestionDigits[]): HTMLElement {
   const row = ({ question, digits }: QuestionDigits): HTMLElement => {
     const numbers = digits.map((number) => element('li', { dir: 'ltr', translate: 'no' }, number))
-    return element(
-      'div',
-      {},
-      element('dt', {}, userText(questions[question]?.question ?? '')),
-      element('dd', {}, element('ul', { class: 'digits' }, ...numbers)),
+    return definition(
+      userText(questions[question]?.question ?? ''),
+      element('ul', { class: 'digits' }, numbers),
     )
   }
-  return element('dl', { class: 'answers' }, ...numbersByQuestion.map(row))
+  return element('dl', { class: 'answers' }, numbersByQuestion.map(row))
 }

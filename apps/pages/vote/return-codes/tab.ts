@@ -24,14 +24,14 @@ type HeldBallot = TabBallot & { readonly voter: string; readonly tracker: string
 const NAME = 'psephos-digits'
 
 /** Opens the store. If the browser allows no storage, the entries last only until a reload. */
-export function openTabBallots(storage: () => Storage = () => sessionStorage): TabBallots {
-  let entries = readEntries(storage)
+export function openTabBallots(): TabBallots {
+  let entries = readEntries()
   const write = (next: readonly HeldBallot[]): void => {
     entries = next
     try {
       // Remove the old entries first, so that a full storage does not keep an opening.
-      storage().removeItem(NAME)
-      if (next.length > 0) storage().setItem(NAME, JSON.stringify(next))
+      sessionStorage.removeItem(NAME)
+      if (next.length > 0) sessionStorage.setItem(NAME, JSON.stringify(next))
     } catch {
       // The storage is full or not allowed.
     }
@@ -47,9 +47,9 @@ export function openTabBallots(storage: () => Storage = () => sessionStorage): T
   }
 }
 
-function readEntries(storage: () => Storage): readonly HeldBallot[] {
+function readEntries(): readonly HeldBallot[] {
   try {
-    const stored: readonly HeldBallot[] = JSON.parse(storage().getItem(NAME) ?? '[]')
+    const stored: readonly HeldBallot[] = JSON.parse(sessionStorage.getItem(NAME) ?? '[]')
     return stored.filter((entry) => 'opening' in entry || Array.isArray(entry.digits))
   } catch {
     // The data is damaged, or the browser allows no storage.

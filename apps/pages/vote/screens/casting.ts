@@ -2,14 +2,25 @@
  * The screens for a ballot that is being sent, was refused, or might not have arrived. The success screen is
  * in `done.ts`.
  */
-import { button, type ElementChild, element } from '../../parts/element.ts'
+
+import {
+  button,
+  type ElementChild,
+  element,
+  lead,
+  PLAIN,
+  paragraph,
+  SECONDARY,
+  waitingLead,
+} from '../../parts/element.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
+import { commonTexts } from '../../parts/translation.ts'
 import { drawAsOf, drawState, drawSubject } from '../answer.ts'
 import { castNow } from '../casting.ts'
 import { drawResuming } from '../outage.ts'
 import { type BallotAnswer, forgetBallot, type VoterSession } from '../session.ts'
-import { actions, drawReason, lead, paragraph, strong } from './parts.ts'
+import { actions, drawReason, strong } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */
 export function drawCasting(session: VoterSession): PageScreen {
@@ -24,12 +35,11 @@ export function drawCasting(session: VoterSession): PageScreen {
   }
 
   const { kind, error } = casting
-  const again = button(kind === 'unknown' ? texts.lookAgain : session.common().tryAgain, () =>
-    castNow(session),
-  )
-  const resuming = session.memory.mayResend && drawResuming(session, error, () => castNow(session))
-  const details = errorDetails(error, session.common())
-  const choices = button(texts.backToChoices, () => session.go({ name: 'check' }), { class: 'plain' })
+  const cast = (): Promise<void> => castNow(session)
+  const again = button(kind === 'unknown' ? texts.lookAgain : commonTexts().tryAgain, cast)
+  const resuming = session.memory.mayResend && drawResuming(session, error, cast)
+  const details = errorDetails(error)
+  const choices = button(texts.backToChoices, () => session.go({ name: 'check' }), PLAIN)
   if (casting.kind === 'unknown')
     return {
       title: texts.unknown,
@@ -45,19 +55,19 @@ export function drawCasting(session: VoterSession): PageScreen {
 
   const code = codeOf(error)
   if (code === 'other-ballot') {
-    const replace = button(texts.replaceOther, () => castNow(session))
-    const keep = button(texts.keepOther, () => keepOther(session), { class: 'secondary' })
+    const replace = button(texts.replaceOther, cast)
+    const keep = button(texts.keepOther, () => keepOther(session), SECONDARY)
     return {
       title: texts.refused,
-      body: [lead(errorText(error, session.common())), actions(replace, keep), details],
+      body: [lead(errorText(error)), actions(replace, keep), details],
     }
   }
 
-  const restart = button(texts.toStart, session.restart, { class: 'secondary' })
+  const restart = button(texts.toStart, session.restart, SECONDARY)
   return {
     title: texts.refused,
     body: [
-      ...drawRefusal(session, error, casting.instead),
+      drawRefusal(session, error, casting.instead),
       casting.instead && drawSubject(session, casting.instead),
       resuming,
       code === 'already-voted' && session.digits?.reminder(),
@@ -86,30 +96,30 @@ export function drawRefusal(
   error: unknown,
   instead: BallotAnswer | undefined,
 ): readonly ElementChild[] {
-  if (codeOf(error) !== 'not-open') return [lead(errorText(error, session.common()))]
+  if (codeOf(error) !== 'not-open') return [lead(errorText(error))]
   const { refusedClosed, refusedPaper, noBallot } = session.texts()
   if (instead === undefined) return [lead(refusedClosed)]
 
   const { election, state } = instead
   if (state === 'cancelled')
-    return [...drawState(session, instead), drawReason(session, election.cancelled?.reason)]
+    return [drawState(session, instead), drawReason(session, election.cancelled?.reason)]
   const waiting = session.notices?.waiting(election)
   if (waiting && election.awaitsOpening) return waiting
 
   const mayTakePaper = !waiting && election.provisions?.paper !== false && instead.finality === 'pending'
   return [
     lead(refusedClosed),
-    ...(state === 'noBallot'
+    state === 'noBallot'
       ? [strong(noBallot), mayTakePaper && paragraph(refusedPaper)]
-      : drawState(session, instead)),
+      : drawState(session, instead),
     drawAsOf(session, instead),
     // The notice's first line only says that the vote has ended.
-    ...(waiting?.slice(1) ?? []),
+    waiting?.slice(1),
   ]
 }
 
 /** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */
 export function drawLooking({ texts }: VoterSession): PageScreen {
   const { looking, checking } = texts()
-  return { title: looking, body: [element('p', { class: 'waiting lead' }, checking)] }
+  return { title: looking, body: [waitingLead(checking)] }
 }

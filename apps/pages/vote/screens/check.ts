@@ -3,7 +3,20 @@
  * ballot, and an optional test of the device.
  */
 import type { Question } from '../../../../client/pages.ts'
-import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import {
+  button,
+  div,
+  type ElementChild,
+  element,
+  exactLine,
+  legend,
+  li,
+  paragraph,
+  quietLine,
+  SECONDARY,
+  ul,
+  userText,
+} from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -12,7 +25,7 @@ import { isSkipped, NO_CHOICE, type VoterChoice } from '../choices.ts'
 import { electionOf, isOneBallot, type VoterSession } from '../session.ts'
 import { drawCustodyWarning, drawRulesFold } from './custody.ts'
 import { drawEndsSoon } from './ending.ts'
-import { actions, folded, paragraph, strong } from './parts.ts'
+import { actions, folded, strong } from './parts.ts'
 
 /**
  * Shows the voter's choices for review. The ballot is encrypted now, before the voter decides whether to cast
@@ -25,10 +38,10 @@ export function drawReview(session: VoterSession): PageScreen {
     body: [
       drawNotVoted(session),
       drawEndsSoon(session),
-      ...drawReviewedChoices(session),
-      ...drawSecrecy(session),
+      drawReviewedChoices(session),
+      drawSecrecy(session),
       drawCustodyWarning([session]),
-      ...drawEffects(session),
+      drawEffects(session),
       actions(button(texts.cast, () => castNow(session), { id: 'cast' })),
       drawDeviceTest(session, [session]),
       drawRulesFold(session),
@@ -76,29 +89,27 @@ function drawChoices(
 ): HTMLElement {
   const { choices } = session.memory
   const row = (question: Question, index: number): HTMLElement =>
-    element(
-      'div',
-      {},
+    div(
       element('dt', { id: `${prefix}question-${index + 1}` }, userText(question.question)),
-      element('dd', {}, ...drawChoice(session, index, choices[index] ?? NO_CHOICE)),
+      element('dd', {}, drawChoice(session, index, choices[index] ?? NO_CHOICE)),
       change?.(index),
     )
-  return element('dl', { class: 'answers' }, ...electionOf(session).questions.map(row))
+  return element('dl', { class: 'answers' }, electionOf(session).questions.map(row))
 }
 
 function drawChoice(session: VoterSession, index: number, choice: VoterChoice): readonly ElementChild[] {
   const texts = session.texts()
   const question = electionOf(session).questions[index]!
-  if (choice.isBlank) return [element('ul', {}, element('li', {}, texts.blankVote))]
+  if (choice.isBlank) return [ul(li(texts.blankVote))]
   if (isSkipped(choice)) return [texts.nothingChosen]
 
   const chosen = choice.answers.map((answer) =>
-    element('li', {}, userText(question.answers[answer] ?? ''), session.rules?.cost(index, answer)),
+    li(userText(question.answers[answer] ?? ''), session.rules?.cost(index, answer)),
   )
   const sum = session.rules?.sum(index, choice)
   return [
-    session.kinds?.of(question)?.words?.(question, choice) ?? element('ul', {}, ...chosen),
-    sum !== undefined && element('p', { class: 'quiet' }, sum),
+    session.kinds?.of(question)?.words?.(question, choice) ?? ul(chosen),
+    sum !== undefined && quietLine(sum),
     session.notices?.withdrawals(index, choice.answers),
   ]
 }
@@ -121,14 +132,14 @@ export function drawDeviceTest(session: VoterSession, papers: readonly VoterSess
     return folded(test, paragraph(testWhy), parts[0]![0], paragraph(testHow), parts[0]![1])
 
   const groups = papers.map((paper, index) =>
-    element('fieldset', {}, element('legend', {}, userText(electionOf(paper).name)), ...parts[index]!),
+    element('fieldset', {}, legend(userText(electionOf(paper).name)), parts[index]!),
   )
-  return folded(test, paragraph(testWhy), paragraph(testHow), ...groups)
+  return folded(test, paragraph(testWhy), paragraph(testHow), groups)
 }
 
 function drawTestParts(session: VoterSession): readonly [commitment: HTMLElement, opener: HTMLElement] {
   const texts = session.texts()
-  const commitment = element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, texts.testPreparing)
+  const commitment = exactLine(texts.testPreparing)
   const open = button(texts.openBallot, () => openBallot(session), { class: 'secondary', disabled: true })
   prepareVoterBallot(session).then(
     (ballot) => {
@@ -136,7 +147,7 @@ function drawTestParts(session: VoterSession): readonly [commitment: HTMLElement
       open.disabled = false
     },
     (error: unknown) => {
-      commitment.textContent = errorText(error, session.common())
+      commitment.textContent = errorText(error)
     },
   )
 
@@ -158,11 +169,11 @@ function drawTested(session: VoterSession, file: string, commitment: string): Pa
     title: texts.tested,
     body: [
       paragraph(texts.testedHelp),
-      element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, commitment),
+      exactLine(commitment),
       paragraph(texts.testedChoices),
       drawChoices(session),
       actions(
-        button(texts.saveTest, save, { class: 'secondary' }),
+        button(texts.saveTest, save, SECONDARY),
         button(texts.backToChoices, () => session.replace({ name: 'check' })),
       ),
     ],

@@ -3,14 +3,25 @@
  * used to vote.
  */
 import { hasEndedWithoutResult, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type ElementAttributes, type ElementChild, element, form } from '../../parts/element.ts'
+import {
+  button,
+  type ElementAttributes,
+  type ElementChild,
+  element,
+  form,
+  h1,
+  lead,
+  mistakeLine,
+  paragraph,
+  SECONDARY,
+} from '../../parts/element.ts'
 import { codeOf, ERROR_SUMMARY_ID } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { showFormError } from '../outage.ts'
 import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../session.ts'
 import { describeTypo, findTypo } from '../typing.ts'
 import { fetchCustody } from './custody.ts'
-import { actions, drawFormActions, drawFormScreen, folded, lead, paragraph } from './parts.ts'
+import { actions, drawFormActions, drawFormScreen, folded } from './parts.ts'
 
 const FIELD = 'code'
 
@@ -33,7 +44,7 @@ export function drawCodeField(
   label: HTMLElement,
   hint: string,
   mistake?: string,
-): readonly HTMLElement[] {
+): ElementChild[] {
   const { memory } = session
   const isRepeated = mistake !== undefined && label.tagName !== 'H1'
   const field = element('input', {
@@ -62,8 +73,8 @@ export function drawCodeField(
 
   return [
     label,
-    element('p', { id: 'code-hint', class: 'hint' }, ...drawHint(hint)),
-    ...(isRepeated ? [element('p', { class: 'mistake' }, mistake)] : []),
+    element('p', { id: 'code-hint', class: 'hint' }, drawHint(hint)),
+    isRepeated && mistakeLine(mistake),
     field,
   ]
 }
@@ -73,27 +84,28 @@ export function drawCodeLabel({ texts }: VoterSession, attributes: ElementAttrib
   return element('label', { for: FIELD, ...attributes }, texts().code)
 }
 
+/** Draws the line that appears while {@link admit} looks a voting code up. */
+export function drawCheckingCode({ texts }: VoterSession): HTMLElement {
+  return element('p', { id: 'progress', class: 'waiting', hidden: true }, texts().checkingCode)
+}
+
 /** Asks for the voting code, and looks it up before the first question. */
 export function drawCodeForm(session: VoterSession, mistake?: () => string): PageScreen {
   const { texts, memory } = session
-  const { code, codeHint, codeFromLink, checkingCode } = texts()
+  const { code, codeHint, codeFromLink } = texts()
   const hint = memory.isFromLink && mistake === undefined ? codeFromLink : codeHint
   const fields = form(
     () => admit(session, session.memory.typed),
-    ...drawCodeField(session, element('h1', {}, drawCodeLabel(session)), hint, mistake?.()),
-    element('p', { id: 'progress', class: 'waiting', hidden: true }, checkingCode),
+    drawCodeField(session, h1(drawCodeLabel(session)), hint, mistake?.()),
+    drawCheckingCode(session),
     drawFormActions(session),
     memory.isFromLink && folded(texts().shared, paragraph(texts().linkStays)),
   )
 
-  const offer = mistake === undefined ? [] : drawKeyFileOffer(session)
-  return drawFormScreen(session, code, mistake && { text: mistake(), field: FIELD }, [fields, ...offer])
-}
-
-/** Offers the field for a key file, if voters may have keys and this device has none. */
-function drawKeyFileOffer({ enrolment }: VoterSession): readonly ElementChild[] {
-  const voting = enrolment?.voting()
-  return voting === undefined || voting.code !== undefined ? [] : [voting.more]
+  // Offer the field for a key file, if voters may have keys and this device has none.
+  const voting = mistake && session.enrolment?.voting()
+  const offer = voting?.code === undefined && voting?.more
+  return drawFormScreen(session, code, mistake && { text: mistake(), field: FIELD }, [fields, offer])
 }
 
 /** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
@@ -180,9 +192,7 @@ export function drawAlreadyVoted(session: VoterSession): PageScreen {
       lead(words.alreadyVotedHelp),
       !electionOf(session).provisions?.returnCodes && paragraph(words.againUntilEnd),
       !isOneBallot(session) &&
-        actions(
-          button(words.change, () => session.go({ name: 'question', place: 0 }), { class: 'secondary' }),
-        ),
+        actions(button(words.change, () => session.go({ name: 'question', place: 0 }), SECONDARY)),
       paragraph(words.alreadyVotedOther),
       session.digits?.reminder(),
     ],

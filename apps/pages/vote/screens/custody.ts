@@ -6,10 +6,9 @@ import type { CustodyLines } from '../../../../client/custody/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
-import { type ElementChild, element } from '../../parts/element.ts'
+import { type ElementChild, element, paragraph, paragraphs } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'
 import { electionOf, type VoterSession, type VotersClient } from '../session.ts'
-import { paragraph } from './parts.ts'
 
 /** Asks the network who can decrypt, unless the page already has the answer or is waiting for it. */
 export function fetchCustody(session: VoterSession): void {
@@ -53,13 +52,13 @@ export function drawRulesFold(
   const custody = element('div')
   const ontoggle = async (): Promise<void> => {
     const { dangers, facts } = await fetchAllLines(papers)
-    custody.replaceChildren(...[...dangers, ...facts].map((line) => paragraph(line)))
+    custody.replaceChildren(...paragraphs([...dangers, ...facts]))
   }
   return element(
     'details',
     { id: 'security', class: 'unprinted', ontoggle },
     element('summary', {}, session.texts().rules),
-    ...rules,
+    rules,
     custody,
   )
 }
@@ -71,7 +70,7 @@ export function drawRules(
 ): readonly ElementChild[] {
   const { againUntilEnd, secret } = session.texts()
   return [
-    ...(session.notices?.changes(election) ?? []),
+    session.notices?.changes(election),
     session.rules?.quorum(),
     takesBallots(election) && paragraph(joinSentences([againUntilEnd, secret])),
   ]

@@ -5,7 +5,18 @@
  * not compared the check numbers.
  */
 import { isOpenOrAwaitingCount, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, element, userText } from '../../parts/element.ts'
+import {
+  button,
+  definition,
+  element,
+  h1,
+  h2,
+  PLAIN,
+  paragraph,
+  paragraphs,
+  SECONDARY,
+  userText,
+} from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -20,7 +31,7 @@ import {
   type VoterSession,
   type VoteStep,
 } from '../session.ts'
-import { actions, drawFacts, drawReason, folded, paragraph } from './parts.ts'
+import { actions, drawFacts, drawReason, folded, pageAddress } from './parts.ts'
 import { drawTracker } from './tracker.ts'
 
 /** The network's answer about the ballot. `isNew` is set if the ballot has just arrived, and counts. */
@@ -43,7 +54,7 @@ export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScr
   const { name } = election
   const { receipt } = arrival
   const voting = session.enrolment?.voting()
-  const print = button(texts.print, () => window.print(), { class: 'secondary' })
+  const print = button(texts.print, () => window.print(), SECONDARY)
   const save =
     receipt !== undefined &&
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
@@ -57,44 +68,42 @@ export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScr
   const isDone = counts && !reminder
 
   const title = isDone ? texts.done : texts[state ?? 'receipt']
-  const pendingText = error === undefined ? texts.checking : errorText(error, session.common())
+  const pendingText = error === undefined ? texts.checking : errorText(error)
   const help =
-    answer && !counts ? drawAdvice(session, answer) : [paragraph(counts ? texts.doneHelp : pendingText)]
+    answer && !counts ? drawAdvice(session, answer) : paragraph(counts ? texts.doneHelp : pendingText)
 
   return {
     title,
     body: [
-      element('div', { class: isDone && 'done' }, element('h1', {}, title), ...help),
+      element('div', { class: isDone && 'done' }, h1(title), help),
       drawResuming(session, error, () => session.replace({ name: 'done' })),
       (counts || state === undefined) && reminder,
       drawReason(session, answer?.election.cancelled?.reason),
       answer && drawAsOf(session, answer),
-      state !== undefined && element('h2', {}, texts.receipt),
+      state !== undefined && h2(texts.receipt),
       isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
-      drawFacts([
-        [texts.election, userText(name)],
-        [texts.arrived, session.time(arrival.time)],
-        [texts.tracker, ...drawTracker(session, arrival.tracker)],
-      ]),
+      drawFacts(
+        definition(texts.election, userText(name)),
+        definition(texts.arrived, session.time(arrival.time)),
+        definition(texts.tracker, drawTracker(session, arrival.tracker)),
+      ),
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
       actions(save, print),
       isVoting &&
         folded(
           texts.later,
-          canChange && paragraph(texts.againUntilEnd),
-          canChange && paragraph(texts.againIsSeen),
+          canChange && paragraphs([texts.againUntilEnd, texts.againIsSeen]),
           paragraph(texts.resultAfter),
         ),
       folded(
         texts.shared,
-        isOpenOrAwaitingCount(election) && voting?.keyWarning,
-        isOpenOrAwaitingCount(election) && paragraph(texts.linkStays),
+        isOpenOrAwaitingCount(election) && [voting?.keyWarning, paragraph(texts.linkStays)],
         paragraph(texts.sharedHelp),
-        paragraph(button(texts.remove, () => remove(session), { class: 'secondary' })),
+        paragraph(button(texts.remove, () => remove(session), SECONDARY)),
       ),
       // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
       // opens the page's address again.
-      paragraph(button(texts.toStart, () => session.go({ name: 'start' }), { class: 'plain' })),
+      paragraph(button(texts.toStart, () => session.go({ name: 'start' }), PLAIN)),
     ],
   }
 }
@@ -121,11 +130,6 @@ function resolveFinding(session: VoterSession, arrival: ArrivedBallot): Finding 
       (error: unknown) => show({ error }),
     )
   return first
-}
-
-/** Returns the address at which the voter can check the ballot later. */
-function pageAddress(): string {
-  return location.origin + location.pathname
 }
 
 async function remove(session: VoterSession): Promise<void> {

@@ -1,31 +1,68 @@
 /** Small elements that several screens use. */
+
 import { createFormat } from '../../../../client/format/index.ts'
 import type { Election } from '../../../../client/pages.ts'
-import { button, type ElementChild, element, userText } from '../../parts/element.ts'
-import { ERROR_SUMMARY_ID, errorSummary, type FieldError } from '../../parts/errors.ts'
+import {
+  bold,
+  button,
+  type ElementAttributes,
+  type ElementChild,
+  element,
+  h2,
+  lead,
+  PLAIN,
+  paragraph,
+  quietLine,
+  userText,
+} from '../../parts/element.ts'
+import {
+  ERROR_SUMMARY_ID,
+  errorDetails,
+  errorSummary,
+  errorText,
+  type FieldError,
+} from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
+import { commonTexts } from '../../parts/translation.ts'
 import type { VoterSession } from '../session.ts'
 
-export const paragraph = (...content: readonly ElementChild[]): HTMLElement => element('p', {}, ...content)
-export const lead = (text: string): HTMLElement => element('p', { class: 'lead' }, text)
-export const strong = (text: string): HTMLElement => paragraph(element('strong', {}, text))
+export const strong = (...content: ElementChild[]): HTMLElement => paragraph(bold(content))
 export const folded = (summary: string, ...content: readonly ElementChild[]): HTMLElement =>
-  element('details', { class: 'unprinted' }, element('summary', {}, summary), ...content)
+  element('details', { class: 'unprinted' }, element('summary', {}, summary), content)
 /** Draws paragraphs for "Rules and security of this vote". */
 export const background = (...lines: readonly ElementChild[]): HTMLElement =>
-  notice('background', ...lines.map((line) => line && paragraph(line)))
-export const actions = (...content: readonly ElementChild[]): HTMLElement =>
-  element('div', { class: 'actions' }, ...content)
-
-export type Fact = readonly [name: string, ...value: ElementChild[]]
-
-/** Draws a list of names and values. */
-export function drawFacts(facts: readonly Fact[]): HTMLElement {
-  const rows = facts.map(([name, ...value]) =>
-    element('div', {}, element('dt', {}, name), element('dd', {}, ...value)),
+  notice(
+    'background',
+    lines.map((line) => line && paragraph(line)),
   )
-  return element('dl', { class: 'facts' }, ...rows)
+export const actions = (...content: readonly ElementChild[]): HTMLElement =>
+  element('div', { class: 'actions' }, content)
+
+/** Draws a list of definitions. */
+export const drawFacts = (...facts: ElementChild[]): HTMLElement => element('dl', { class: 'facts' }, facts)
+
+/** Draws a notice with a heading. */
+export function drawWarning(rank: 'act' | 'know', heading: string, help?: string): HTMLElement {
+  return notice(rank, h2(heading), help !== undefined && paragraph(help))
+}
+
+export function retryButton(retry: () => unknown, attributes?: ElementAttributes): HTMLElement {
+  return button(commonTexts().tryAgain, retry, attributes)
+}
+
+/** Says what has gone wrong. A button stands between that text and the details. */
+export function drawError(error: unknown, retry?: HTMLElement): ElementChild[] {
+  return [lead(errorText(error)), retry && actions(retry), errorDetails(error)]
+}
+
+export function drawOpensAt(session: VoterSession, { opensAt }: Election): HTMLElement {
+  return paragraph(session.texts().opensAt({ time: session.time(opensAt) }))
+}
+
+/** Returns the address of this page, without a language or a link. */
+export function pageAddress(): string {
+  return location.origin + location.pathname
 }
 
 /** Shows the reason for a change as the text of its author. */
@@ -35,7 +72,7 @@ export function drawReason({ texts }: VoterSession, reason: string | undefined):
 
 /** Returns the address of the observers' page, for one election if its id is given. */
 export function resultsAddress(uuid?: string): string {
-  return uuid === undefined ? `results.html${location.search}` : `results.html${location.search}#${uuid}`
+  return `results.html${location.search}${uuid === undefined ? '' : `#${uuid}`}`
 }
 
 /** Draws the button that leads to the result of an election or a series. */
@@ -57,17 +94,15 @@ export function drawTurnout(
   const { turnout, listed } = session.texts()
   const { number, share } = createFormat(session.language())
   const all = number(voters)
-  return element(
-    'p',
-    { class: 'quiet' },
-    ...(paper === undefined ? [] : [userText(paper), ' · ']),
+  return quietLine(
+    paper !== undefined && [userText(paper), ' · '],
     voted > 0 ? turnout({ voted: number(voted), all, share: share(voted, voters) }) : listed({ all }),
   )
 }
 
 /** Draws the buttons of a form: one submits it, and one leads back. */
 export function drawFormActions({ texts }: VoterSession, submit: string = texts().next): HTMLElement {
-  const back = button(texts().back, () => history.back(), { class: 'plain' })
+  const back = button(texts().back, () => history.back(), PLAIN)
   return actions(element('button', {}, submit), back)
 }
 
@@ -80,5 +115,5 @@ export function drawFormScreen(
 ): PageScreen {
   if (mistake === undefined) return { title, body }
   const summary = errorSummary(session.texts().mistakes, mistake)
-  return { title: session.common().errorTitle({ title }), body: [summary, ...body], focus: ERROR_SUMMARY_ID }
+  return { title: commonTexts().errorTitle({ title }), body: [summary, body], focus: ERROR_SUMMARY_ID }
 }

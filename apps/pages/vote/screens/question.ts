@@ -6,10 +6,10 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Question } from '../../../../client/pages.ts'
 import { rangeValues } from '../../../locales/index.ts'
-import { button, element, form, userText } from '../../parts/element.ts'
+import { button, element, form, h1, legend, span, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { linked } from '../../parts/prose.ts'
-import { excessOf, isSingle, isSkipped, NO_CHOICE, type VoterChoice } from '../choices.ts'
+import { excessOf, isSingle, isSkipped, NO_CHOICE, type VoterChoice, withAnswer } from '../choices.ts'
 import { drawRows, type QuestionContext, type QuestionRenderer } from '../kinds/kind.ts'
 import { electionOf, forgetBallot, type TextPicker, type VoterSession, type VoteStep } from '../session.ts'
 import { drawRulesFold } from './custody.ts'
@@ -35,12 +35,7 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, mistake?
   const question = questions[step.place]!
   const { blank, min, max } = question
   const number = questions.length > 1 && texts.place({ place: step.place + 1, all: questions.length })
-  const heading = element(
-    'h1',
-    {},
-    number && element('span', { class: 'place' }, number, ' '),
-    linked(question.question),
-  )
+  const heading = h1(number && element('span', { class: 'place' }, number, ' '), linked(question.question))
 
   const wrong = mistake?.say(texts)
   const kind = session.kinds?.of(question)
@@ -49,41 +44,31 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, mistake?
   const task = kind?.hint(question) ?? session.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
   const answerRow = (answer: string, index: number): HTMLElement => {
     const cost = session.rules?.cost(step.place, index)
-    return drawRow(
-      session,
-      step,
-      index,
-      cost ? element('span', {}, userText(answer), cost) : userText(answer),
-    )
+    return drawRow(session, step, index, cost ? span(userText(answer), cost) : userText(answer))
   }
 
   const fieldset = element(
     'fieldset',
     { 'aria-describedby': wrong ? 'range mistake' : 'range' },
-    element('legend', {}, heading),
+    legend(heading),
     element(
       'div',
       { id: 'range' },
       strong(joinSentences([session.rules?.seats(step.place), task])),
       session.rules?.sides(step.place),
     ),
-    ...(session.appearance?.notes(step.place) ?? []),
+    session.appearance?.notes(step.place),
     session.notices?.withdrawals(step.place),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
-    ...(kind?.controls?.(context) ?? drawRows(context, answerRow)),
-    ...(blank
-      ? [
-          element('p', { class: 'or' }, texts.or),
-          drawRow(session, step, BLANK, element('span', {}, texts.blank)),
-        ]
-      : []),
+    kind?.controls?.(context) ?? drawRows(context, answerRow),
+    blank && [element('p', { class: 'or' }, texts.or), drawRow(session, step, BLANK, span(texts.blank))],
   )
 
   const fields = form(
     () => goOn(session, step),
     fieldset,
     session.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
-    ...(kind?.below?.(context) ?? []),
+    kind?.below?.(context),
     kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
     drawFormActions(session),
     session.rules?.counting(step.place),
@@ -99,7 +84,7 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, mistake?
 }
 
 function drawRow(session: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
-  const type = isSingle(electionOf(session).questions[step.place]!) ? 'radio' : 'checkbox'
+  const type = isSingle(questionAt(session, step)) ? 'radio' : 'checkbox'
   const input = element('input', {
     id: idOf(index),
     type,
@@ -113,7 +98,7 @@ function drawRow(session: VoterSession, step: QuestionStep, index: number, text:
 /** Returns the question in the form that `kinds/` uses. */
 function createContext(session: VoterSession, step: QuestionStep, isRefused = false): QuestionContext {
   return {
-    question: electionOf(session).questions[step.place]!,
+    question: questionAt(session, step),
     isRefused,
     order: orderFor(session, step),
     withProfile: (index, row) => session.appearance?.withProfile(step.place, index, row) ?? row,
@@ -126,8 +111,12 @@ function createContext(session: VoterSession, step: QuestionStep, isRefused = fa
   }
 }
 
-function orderFor(session: VoterSession, { place: index }: QuestionStep): readonly number[] {
-  return session.appearance?.order(index) ?? [...electionOf(session).questions[index]!.answers.keys()]
+function questionAt(session: VoterSession, { place }: QuestionStep): Question {
+  return electionOf(session).questions[place]!
+}
+
+function orderFor(session: VoterSession, step: QuestionStep): readonly number[] {
+  return session.appearance?.order(step.place) ?? [...questionAt(session, step).answers.keys()]
 }
 
 function choiceFor({ memory }: VoterSession, { place: index }: QuestionStep): VoterChoice {
@@ -139,7 +128,7 @@ function choiceFor({ memory }: VoterSession, { place: index }: QuestionStep): Vo
  * answers.
  */
 function choose(session: VoterSession, step: QuestionStep, index: number, isChosen: boolean): void {
-  const question = electionOf(session).questions[step.place]!
+  const question = questionAt(session, step)
   const before = choiceFor(session, step)
   const after = applyTick(question, before, index, isChosen)
   keep(session, step, after)
@@ -163,8 +152,7 @@ function applyTick(
   isChosen: boolean,
 ): VoterChoice {
   if (index === BLANK) return { answers: [], isBlank: isChosen }
-  const others = isSingle(question) ? [] : answers.filter((other) => other !== index)
-  return { answers: isChosen ? [...others, index].sort((a, b) => a - b) : others, isBlank: false }
+  return withAnswer(isSingle(question) ? [] : answers, index, isChosen)
 }
 
 function keep(session: VoterSession, step: QuestionStep, choice: VoterChoice): void {
@@ -179,7 +167,7 @@ function keep(session: VoterSession, step: QuestionStep, choice: VoterChoice): v
 
 /** Updates the controls to show the stored choice. */
 function show(session: VoterSession, step: QuestionStep, root: ParentNode): void {
-  const question = electionOf(session).questions[step.place]!
+  const question = questionAt(session, step)
   const choice = choiceFor(session, step)
   for (const input of root.querySelectorAll<HTMLInputElement>('input[name=answer]')) {
     const index = Number(input.value)

@@ -3,7 +3,17 @@
  * by its receipt, its tracking number or the voting code. Each result tells the voter what to do next.
  */
 
-import { button, type ElementChild, element, form } from '../../parts/element.ts'
+import {
+  button,
+  type ElementChild,
+  element,
+  fieldLabel,
+  form,
+  h1,
+  h2,
+  PLAIN,
+  SECONDARY,
+} from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { drawAdvice, drawAsOf, drawSubject, fetchAnswer } from '../answer.ts'
 import { endTask } from '../forgetting.ts'
@@ -46,7 +56,7 @@ export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScr
       session.frame.say(texts.checking)
       return act()
     }
-    return form(submit, ...content, progress, actions(element('button', {}, label)))
+    return form(submit, content, progress, actions(element('button', {}, label)))
   }
 
   const file = element('input', { id: 'receipt-file', type: 'file' })
@@ -67,25 +77,25 @@ export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScr
 
   const hint = memory.isFromLink ? texts.codeFromLink : texts.codeHint
   const body = [
-    element('h1', {}, texts.check),
+    h1(texts.check),
     storedReceipt !== undefined &&
       drawCheckForm(texts.onThisDevice, () => checkReceipt(session, storedReceipt)),
-    element('h2', {}, texts.byReceipt),
+    h2(texts.byReceipt),
     drawCheckForm(
       texts.checkNow,
       async () => checkReceipt(session, (await file.files?.[0]?.text()) ?? pasted.value),
       receiptMistake !== undefined &&
         element('p', { id: 'receipt-mistake', class: 'mistake' }, receiptMistake),
-      element('label', { for: 'receipt-file', class: 'field' }, texts.receiptField),
+      fieldLabel('receipt-file', texts.receiptField),
       file,
-      element('label', { for: 'receipt-text', class: 'field' }, texts.receiptText),
+      fieldLabel('receipt-text', texts.receiptText),
       pasted,
     ),
-    element('h2', {}, texts.byCode),
+    h2(texts.byCode),
     drawCheckForm(
       texts.checkNow,
       () => checkCode(session, memory.typed),
-      ...drawCodeField(session, drawCodeLabel(session, { class: 'field' }), hint, mistakeAt('code')),
+      drawCodeField(session, drawCodeLabel(session, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
   return drawFormScreen(session, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
@@ -158,11 +168,11 @@ function drawAnswers(session: VoterSession, answers: readonly BallotAnswer[]): P
   const texts = session.texts()
   const drawLines = (answer: BallotAnswer): readonly ElementChild[] => [
     drawSubject(session, answer),
-    ...drawAdvice(session, answer),
+    drawAdvice(session, answer),
     drawAsOf(session, answer),
   ]
   const drawSection = (answer: BallotAnswer): HTMLElement =>
-    element('section', { class: 'paper' }, element('h2', {}, texts[answer.state]), ...drawLines(answer))
+    element('section', { class: 'paper' }, h2(texts[answer.state]), drawLines(answer))
 
   const only = answers.length === 1 ? answers[0] : undefined
   const open = answers.find(({ canVote }) => canVote)
@@ -171,11 +181,11 @@ function drawAnswers(session: VoterSession, answers: readonly BallotAnswer[]): P
   return {
     title: texts[only?.state ?? 'receipt'],
     body: [
-      ...(only ? drawLines(only) : answers.map(drawSection)),
+      only ? drawLines(only) : answers.map(drawSection),
       actions(
-        button(texts.checkAnother, () => session.replace({ name: 'receipt' }), { class: 'secondary' }),
-        open && button(open.state === 'noBallot' ? texts.voteNow : texts.voteAgain, vote, { class: 'plain' }),
-        button(texts.toStart, session.restart, { class: 'plain' }),
+        button(texts.checkAnother, () => session.replace({ name: 'receipt' }), SECONDARY),
+        open && button(open.state === 'noBallot' ? texts.voteNow : texts.voteAgain, vote, PLAIN),
+        button(texts.toStart, session.restart, PLAIN),
       ),
     ],
   }

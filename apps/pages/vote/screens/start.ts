@@ -6,7 +6,19 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { hasEnded, isBeforeClosing, statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import {
+  button,
+  type ElementChild,
+  element,
+  h1,
+  lead,
+  li,
+  link,
+  PLAIN,
+  paragraph,
+  userText,
+  waitingLine,
+} from '../../parts/element.ts'
 import { errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
@@ -16,16 +28,16 @@ import { drawResuming } from '../outage.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
 import { electionOf, isOneBallot, ownBallot, promptOtherCode, type VoterSession } from '../session.ts'
 import { plainCode } from '../typing.ts'
-import { admit } from './code.ts'
+import { admit, drawCheckingCode } from './code.ts'
 import { drawRules, drawRulesFold } from './custody.ts'
 import {
   actions,
   drawReason,
   drawResultButton,
   drawTurnout,
-  lead,
-  paragraph,
+  drawWarning,
   resultsAddress,
+  retryButton,
   strong,
 } from './parts.ts'
 
@@ -37,23 +49,23 @@ export function drawOpening({ texts, enrolments }: VoterSession): PageScreen {
   const { title, needLetter, opening } = texts()
   return {
     title,
-    body: [enrolments?.hasServers !== true && lead(needLetter), element('p', { class: 'waiting' }, opening)],
+    body: [enrolments?.hasServers !== true && lead(needLetter), waitingLine(opening)],
   }
 }
 
 /** Shows an error that occurred before the voter could begin. */
 export function drawFailure(session: VoterSession, error: unknown, again: () => unknown): PageScreen {
-  const { texts, common, begin } = session
+  const { texts, begin } = session
   return {
     title: texts().failed,
     body: [
-      lead(errorText(error, common())),
+      lead(errorText(error)),
       drawResuming(session, error, again),
       actions(
-        button(common().tryAgain, again),
-        button(texts().toStart, () => begin(), { class: 'plain' }),
+        retryButton(again),
+        button(texts().toStart, () => begin(), PLAIN),
       ),
-      errorDetails(error, common()),
+      errorDetails(error),
     ],
   }
 }
@@ -61,18 +73,8 @@ export function drawFailure(session: VoterSession, error: unknown, again: () => 
 /** Lets the voter choose among several elections, or says that there is none. */
 export function drawList(session: VoterSession): PageScreen {
   const { elections, texts } = session
-  const open = (uuid: string): Promise<void> => {
-    // Duplicate the history entry. The election's start screen replaces the copy, so that Back leads to the
-    // list.
-    history.pushState(history.state, '')
-    return session.begin(uuid)
-  }
   const row = ({ uuid, name }: ListedElection): HTMLElement =>
-    element(
-      'li',
-      {},
-      button(name, () => open(uuid), { class: 'plain', dir: 'auto', translate: 'no' }),
-    )
+    li(button(name, () => openElection(session, uuid), { class: 'plain', dir: 'auto', translate: 'no' }))
 
   return elections.length === 0
     ? {
@@ -81,8 +83,15 @@ export function drawList(session: VoterSession): PageScreen {
       }
     : {
         title: texts().chooseVote,
-        body: [element('ul', { class: 'rows' }, ...elections.map(row)), drawOtherLinks(session)],
+        body: [element('ul', { class: 'rows' }, elections.map(row)), drawOtherLinks(session)],
       }
+}
+
+/** Opens an election, or else looks for the current ones. */
+function openElection(session: VoterSession, uuid?: string): Promise<void> {
+  // Duplicate the history entry. The next start screen replaces the copy, so that Back leads to this screen.
+  history.pushState(history.state, '')
+  return session.begin(uuid)
 }
 
 /** Shows the start screen, in any status. One election of a series speaks for all of them. */
@@ -101,9 +110,9 @@ export function drawStart(session: VoterSession): PageScreen {
     title: name,
     // The description can have any length, so it follows the main button.
     body: [
-      element('h1', {}, userText(name, { translations: guide && electionOf(session).translations })),
+      h1(userText(name, { translations: guide && electionOf(session).translations })),
       again && notice('act', again),
-      ...(ownState ?? drawStatus(session, election)),
+      ownState ?? drawStatus(session, election),
       isCounting && actions(drawCheckButton(session)),
       description !== '' && prose(description),
       enrolment?.end(),
@@ -119,7 +128,7 @@ function drawStatus(session: VoterSession, election: Election): readonly Element
   const turnout = drawTurnout(session, election, session.guide && name)
 
   const [waiting, ...reasons] = session.notices?.waiting(election) ?? []
-  if (waiting) return [waiting, turnout, ...reasons]
+  if (waiting) return [waiting, turnout, reasons]
 
   const ended = lead(texts.endedAt({ time: session.time(closesAt) }))
   switch (statusOf(election)) {
@@ -157,11 +166,7 @@ function drawStatus(session: VoterSession, election: Election): readonly Element
 
 /** Leads to the current elections. A reload does not, because the tab keeps its election. */
 function drawOtherVote(session: VoterSession): HTMLElement {
-  const leave = (): Promise<void> => {
-    history.pushState(history.state, '')
-    return session.begin()
-  }
-  return paragraph(button(session.texts().otherVote, leave, { class: 'plain' }))
+  return paragraph(button(session.texts().otherVote, () => openElection(session), PLAIN))
 }
 
 function drawOpenState(
@@ -182,8 +187,7 @@ function drawOpenState(
 
   return [
     hasOtherLink(session) && drawKeyOffer(session),
-    ...(guide?.drawPanels() ??
-      (own === undefined ? drawUnclaimedPanels(session) : drawOwnPanels(session, own))),
+    guide?.drawPanels() ?? (own === undefined ? drawUnclaimedPanels(session) : drawOwnPanels(session, own)),
     memory.isInterrupted === true &&
       stored?.sent === undefined &&
       notice(
@@ -194,8 +198,7 @@ function drawOpenState(
     lead(joinSentences([until, session.notices?.deadline(election)])),
     turnout,
     need && paragraph(need),
-    code !== undefined &&
-      element('p', { id: 'progress', class: 'waiting', hidden: true }, texts.checkingCode),
+    code !== undefined && drawCheckingCode(session),
     actions(
       hasVoted && button(texts.showReceipt, () => session.go({ name: 'done' })),
       !(hasVoted && isOneBallot(session)) &&
@@ -203,8 +206,7 @@ function drawOpenState(
           id: 'start',
           class: hasVoted && 'secondary',
         }),
-      (hasVoted || code !== undefined) &&
-        button(texts.otherCode, () => promptOtherCode(session), { class: 'plain' }),
+      (hasVoted || code !== undefined) && button(texts.otherCode, () => promptOtherCode(session), PLAIN),
     ),
     need === undefined && !hasOtherLink(session) && !hasVoted && paragraph(texts.needLetter),
     more,
@@ -233,13 +235,11 @@ function drawOwnPanels(session: VoterSession, { sent, arrived }: OwnBallot): rea
   const { notArrived, notArrivedHelp, votedHere } = session.texts()
   const { own } = session.memory
   // Another tab may have cast a ballot since the page asked.
-  const lines =
-    own && own.tracker === arrived?.tracker
-      ? [...drawState(session, own), drawAsOf(session, { time: own.time })]
-      : []
+  const lines = own &&
+    own.tracker === arrived?.tracker && [drawState(session, own), drawAsOf(session, { time: own.time })]
   return [
-    sent !== undefined && notice('act', element('h2', {}, notArrived), paragraph(notArrivedHelp)),
-    arrived !== undefined && notice(own?.state === 'counts' ? 'know' : 'act', paragraph(votedHere), ...lines),
+    sent !== undefined && drawWarning('act', notArrived, notArrivedHelp),
+    arrived !== undefined && notice(own?.state === 'counts' ? 'know' : 'act', paragraph(votedHere), lines),
     arrived !== undefined && session.digits?.reminder(),
   ]
 }
@@ -257,7 +257,7 @@ function drawUnclaimedPanels(session: VoterSession): readonly ElementChild[] {
   return [
     stored?.sent !== undefined && notice('act', paragraph(notArrivedHere)),
     stored?.arrived !== undefined &&
-      notice('know', paragraph(somebodyVoted), paragraph(button(thatWasMe, claim, { class: 'plain' }))),
+      notice('know', paragraph(somebodyVoted), paragraph(button(thatWasMe, claim, PLAIN))),
   ]
 }
 
@@ -269,7 +269,7 @@ function drawOtherLinks(session: VoterSession, hasCheck = true): HTMLElement {
   return element(
     'ul',
     { class: 'links' },
-    hasCheck && element('li', {}, drawCheckButton(session, 'plain')),
-    element('li', {}, element('a', { href: resultsAddress() }, session.texts().results)),
+    hasCheck && li(drawCheckButton(session, 'plain')),
+    li(link(resultsAddress(), session.texts().results)),
   )
 }

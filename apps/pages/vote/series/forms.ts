@@ -3,16 +3,15 @@
  * of the session, so the ordinary screens draw it as they draw a single election.
  */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { button, element, userText } from '../../parts/element.ts'
+import { bold, button, element, PLAIN, paragraph, userText } from '../../parts/element.ts'
 import type { DrawScreen, PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
 import { findUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
 import { fetchCustody } from '../screens/custody.ts'
-import { paragraph } from '../screens/parts.ts'
-import { emptyMemory, type SeriesGuide, type VoterSession, type VoteStep } from '../session.ts'
-import { PLAIN, translateAs } from './parts.ts'
+import { admittedMemory, type SeriesGuide, type VoterSession, type VoteStep } from '../session.ts'
+import { translateAs } from './parts.ts'
 import type { PaperForm, SeriesContext, VoterProgress } from './state.ts'
 
 /** Shows the first question of the `wanted` papers. Asks for the voting code first if it is forgotten. */
@@ -35,7 +34,7 @@ export async function fillIn(
   if (session.step !== step || progress.ending.signal.aborted) return
 
   Object.assign(progress, { forms, isReviewed: false, trouble: undefined })
-  session.memory = { ...emptyMemory(), typed: code, isAdmitted: true }
+  session.memory = admittedMemory(code)
   session.go(questionOf(forms[0]!))
 }
 
@@ -50,20 +49,11 @@ async function openForm(
   const { rules, notices, appearance, ...shared } = session
   // The choices stay if the voter has only gone back to an earlier screen.
   const { choices = [], orders } = findForm(progress, election.uuid)?.view.memory ?? {}
-  const standing = status.tracker === undefined ? undefined : 'voted'
 
   const view: VoterSession = {
     ...shared,
     election,
-    memory: {
-      ...emptyMemory(),
-      typed,
-      isAdmitted: true,
-      choices,
-      orders,
-      standing,
-      replaces: status.tracker,
-    },
+    memory: { ...admittedMemory(typed, status.tracker), choices, orders },
     texts: () => ({ ...session.usualTexts(), ...view.notices?.wording() }),
     frame: {
       ...session.frame,
@@ -155,13 +145,13 @@ export function drawOnPaper(
         { class: 'paper' },
         number && element('span', { class: 'place' }, number),
         ' ',
-        element('strong', {}, userText(name)),
+        bold(userText(name)),
       ),
       again && notice('act', again),
       isFirst && isNew && description !== '' && prose(description),
     ],
     body: [
-      ...screen.body,
+      screen.body,
       step.name === 'question' && paragraph(button(texts().skip, skip, { id: 'skip', ...PLAIN })),
     ],
   }

@@ -8,7 +8,7 @@ import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { IDLE_MS } from '../forgetting.ts'
-import { addCount, addDigits } from '../reading.ts'
+import { addCount, addEndScripts } from '../reading.ts'
 import { drawQuestion } from '../screens/question.ts'
 import { drawStart } from '../screens/start.ts'
 import {
@@ -30,6 +30,7 @@ import { drawSending } from './sending.ts'
 import {
   canVote,
   createProgress,
+  electionsOf,
   isDue,
   isPending,
   ownCounts,
@@ -94,7 +95,7 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
 
 function draw(context: SeriesContext, step: VoteStep, ordinary: () => PageScreen): PageScreen {
   const { session, progress } = context
-  const elections = progress?.papers?.map(({ election }) => election) ?? []
+  const elections = electionsOf(progress?.papers)
   if (!context.isMeeting && progress !== undefined)
     translateAs([...elections, context.leading, context.first])
 
@@ -142,8 +143,7 @@ async function admit(
     lookedUp = await voter.papers(letter)
 
   const papers = lookedUp?.papers ?? []
-  const elections = papers.map(({ election }) => election)
-  await Promise.all([addCount(session, elections), addDigits(session, elections)])
+  await addEndScripts(session, electionsOf(papers))
   if (isGone()) return undefined
   for (const { status } of papers) session.digits?.claim(status, owner)
 

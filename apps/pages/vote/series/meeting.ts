@@ -4,7 +4,13 @@ import { hasResult, takesBallots } from '../../../../core/ledger/record/status.t
 import { codeOf, errorText } from '../../parts/errors.ts'
 import { notice } from '../../parts/notices.ts'
 import { addCount } from '../reading.ts'
-import { findNextMotion, type SeriesContext, type VerdictOf, type VoterProgress } from './state.ts'
+import {
+  electionsOf,
+  findNextMotion,
+  type SeriesContext,
+  type VerdictOf,
+  type VoterProgress,
+} from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
 /** Follows the meeting until it ends or the page forgets the voting code. */
@@ -26,9 +32,9 @@ export async function follow(
     progress.papers = motions.map((motion) => withArrival(motion, progress))
     progress.trouble = undefined
     for (const motion of motions) void addVerdict(context, progress, motion, verdicts)
-    const elections = motions.map(({ election }) => election)
+
     const { count } = context.session
-    addCount(context.session, elections).then(
+    addCount(context.session, electionsOf(motions)).then(
       () => count === context.session.count || refresh(context, progress),
       onTrouble,
     )
@@ -75,12 +81,12 @@ async function addVerdict(
   verdicts: Promise<VerdictOf>,
 ): Promise<void> {
   if (!hasResult(election) || progress.verdicts.has(election.uuid)) return
-  const { frame, common } = context.session
+  const { frame } = context.session
   progress.verdicts.set(election.uuid, () => [])
 
   const draw = await verdicts
     .then((verdictOf) => verdictOf(election))
-    .catch((error: unknown) => () => [notice('know', errorText(error, common()))])
+    .catch((error: unknown) => () => [notice('know', errorText(error))])
   progress.verdicts.set(election.uuid, draw)
   refresh(context, progress)
 

@@ -7,20 +7,33 @@ import {
   isUpcoming,
   takesBallots,
 } from '../../../../core/ledger/record/status.ts'
-import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import {
+  button,
+  type ElementChild,
+  element,
+  h1,
+  lead,
+  li,
+  PLAIN,
+  paragraph,
+  SECONDARY,
+  userText,
+  waitingLine,
+} from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { drawAsOf, drawState, stateOfCode } from '../answer.ts'
-import { actions, drawReason, folded, lead, paragraph, resultsAddress, strong } from '../screens/parts.ts'
+import { actions, drawOpensAt, drawReason, folded, resultsAddress, strong } from '../screens/parts.ts'
 import { drawTracker } from '../screens/tracker.ts'
 import { removeReceipt } from '../session.ts'
 import { fillIn } from './forms.ts'
-import { drawPaperSection, drawSharedFirst, ofPaper, PLAIN, splitShared } from './parts.ts'
+import { drawPaperSection, drawSharedFirst, ofPaper, splitShared } from './parts.ts'
 import {
   canChange,
   canVote,
+  electionsOf,
   isDue,
   isPending,
   mayArrive,
@@ -39,7 +52,7 @@ export function drawOverview(context: SeriesContext, progress: VoterProgress): P
   const { papers = [], code, unready, trouble } = progress
   const allCount = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(context, paper))
   const cast = papers.filter(({ status }) => status.tracker !== undefined)
-  const reminder = session.digits?.reminder(cast.map(({ election }) => election))
+  const reminder = session.digits?.reminder(electionsOf(cast))
   const isDone = allCount && !reminder
   const heading = isDone ? common.done : texts.yourPapers
 
@@ -47,7 +60,7 @@ export function drawOverview(context: SeriesContext, progress: VoterProgress): P
     forgetCode(context, progress)
     session.replace({ name: 'done' })
   }
-  const elections = papers.map(({ election }) => election)
+  const elections = electionsOf(papers)
   const changes = drawSharedFirst(
     elections,
     elections.map((election) => session.notices?.changes(election) ?? []),
@@ -58,19 +71,13 @@ export function drawOverview(context: SeriesContext, progress: VoterProgress): P
     title: isMeeting ? context.name : heading,
     body: [
       isMeeting
-        ? element('h1', {}, userText(context.name))
-        : element(
-            'div',
-            { class: isDone && 'done' },
-            element('h1', {}, heading),
-            allCount && paragraph(texts.allCount),
-          ),
-      trouble !== undefined &&
-        element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, session.common())),
-      ...(isMeeting ? drawMeetingState(context, progress) : drawPapersState(context, progress)),
+        ? h1(userText(context.name))
+        : element('div', { class: isDone && 'done' }, h1(heading), allCount && paragraph(texts.allCount)),
+      trouble !== undefined && element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble)),
+      isMeeting ? drawMeetingState(context, progress) : drawPapersState(context, progress),
       reminder,
       allCount && drawReceiptActions(context, progress, true),
-      ...(isMeeting ? drawMotions(context, progress) : drawPapers(context, progress, allCount)),
+      isMeeting ? drawMotions(context, progress) : drawPapers(context, progress, allCount),
       !allCount && hasReceipts && drawReceiptActions(context, progress, false),
       code === undefined
         ? paragraph(texts.forgotten)
@@ -81,7 +88,7 @@ export function drawOverview(context: SeriesContext, progress: VoterProgress): P
           paragraph(common.receiptWhy),
           cast.some(canVote) && paragraph(common.againIsSeen),
         ),
-      changes.length > 0 && folded(common.rules, ...changes),
+      changes.length > 0 && folded(common.rules, changes),
       drawSharedDevice(context, progress, hasReceipts),
       code === undefined && paragraph(button(common.toStart, () => session.begin(context.id), PLAIN)),
     ],
@@ -108,7 +115,7 @@ function drawMeetingState(
   { code, isOver }: VoterProgress,
 ): readonly ElementChild[] {
   if (isOver) return [lead(texts().meetingOver)]
-  return [code === undefined ? lead(texts().left) : element('p', { class: 'waiting' }, texts().following)]
+  return [code === undefined ? lead(texts().left) : waitingLine(texts().following)]
 }
 
 /** Says what is left to do, and offers to do it. */
@@ -128,7 +135,7 @@ function drawPapersState(context: SeriesContext, progress: VoterProgress): reado
   return [
     count > 0 && !progress.isRestored && lead(texts.due({ count })),
     progress.unready > 0 && notice('know', texts.unready),
-    buttons.some(Boolean) && actions(...buttons),
+    buttons.some(Boolean) && actions(buttons),
   ]
 }
 
@@ -154,15 +161,15 @@ function drawPapers(
   const sections = papers.map((paper, index) =>
     drawPaperSection(
       paper.election,
-      ...(allCount ? [] : drawBallotStatus(context, progress, paper)),
-      ...own[index]!,
+      !allCount && drawBallotStatus(context, progress, paper),
+      own[index]!,
       drawTrackerLine(context, paper),
     ),
   )
 
   return [
-    element('div', { class: 'papers' }, ...sections),
-    ...shared,
+    element('div', { class: 'papers' }, sections),
+    shared,
     drawAsOf(context.session, { time: Math.min(...papers.map(({ status }) => status.time)) }),
     papers.some(canChange) &&
       paragraph(button(texts.change, () => vote(context, progress, canChange), { id: 'change', ...PLAIN })),
@@ -179,9 +186,9 @@ function drawMotions(context: SeriesContext, progress: VoterProgress): readonly 
     const label = isDue(motion) ? context.session.texts().voteNow : context.session.texts().change
     return drawPaperSection(
       election,
-      ...(progress.verdicts.get(election.uuid)?.() ?? []),
-      ...drawBallotStatus(context, progress, motion),
-      ...drawElectionState(context, motion),
+      progress.verdicts.get(election.uuid)?.(),
+      drawBallotStatus(context, progress, motion),
+      drawElectionState(context, motion),
       drawTrackerLine(context, motion),
       canVote(motion) &&
         paragraph(button(label, () => enter(context, progress, motion), ofPaper('vote', election))),
@@ -193,7 +200,7 @@ function drawMotions(context: SeriesContext, progress: VoterProgress): readonly 
 /** The result opens in another tab, because leaving this page would lose the voting code. */
 function drawResultLink({ session }: SeriesContext, id: string): HTMLElement {
   const link = element('a', { href: resultsAddress(id), target: '_blank' }, session.texts().toResult)
-  return element('ul', { class: 'links' }, element('li', {}, link))
+  return element('ul', { class: 'links' }, li(link))
 }
 
 function drawTrackerLine(context: SeriesContext, { election }: OwnPaper): ElementChild {
@@ -201,7 +208,7 @@ function drawTrackerLine(context: SeriesContext, { election }: OwnPaper): Elemen
   if (tracker === undefined) return undefined
 
   const label = element('span', { class: 'place' }, context.session.texts().tracker)
-  return paragraph(label, ...drawTracker(context.session, tracker, ofPaper('copy', election)))
+  return paragraph(label, drawTracker(context.session, tracker, ofPaper('copy', election)))
 }
 
 function drawBallotStatus(
@@ -228,26 +235,28 @@ function drawBallotStatus(
     return [again && strong(again), pending || (!isUpcoming(election) && strong(none))]
   }
   const shown = state === 'codeCounts' && arrived ? 'replaced' : state
-  return [pending, ...drawState(context.session, { state: shown, canVote: canVote(paper) })]
+  return [pending, drawState(context.session, { state: shown, canVote: canVote(paper) })]
 }
 
 function drawElectionState({ session, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
   const texts = session.texts()
   const { election } = paper
-  const { cancelled, opensAt, closesAt } = election
-  const time = (at: number): { readonly time: string } => ({ time: session.time(at) })
+  const { cancelled, closesAt } = election
 
   if (election.status === 'failed') return [session.count?.(election), paragraph(texts.cancelledHelp)]
   if (hasEndedWithoutResult(election))
     return [
-      paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
+      strong(cancelled ? texts.cancelled : texts.abandoned),
       paragraph(cancelled ? texts.cancelledHelp : texts.abandonedHelp),
       cancelled ? drawReason(session, cancelled.reason) : session.count?.(election),
     ]
 
   if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
-  if (isUpcoming(election)) return [paragraph(texts.opensAt(time(opensAt)))]
-  const until = joinSentences([texts.until(time(closesAt)), session.notices?.deadline(election)])
+  if (isUpcoming(election)) return [drawOpensAt(session, election)]
+  const until = joinSentences([
+    texts.until({ time: session.time(closesAt) }),
+    session.notices?.deadline(election),
+  ])
   if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(until)]
   return (
     session.notices?.waiting(election) ?? [
@@ -275,6 +284,6 @@ function drawSharedDevice(
     shared,
     paragraph(linkStays),
     hasReceipts && paragraph(sharedHelp),
-    hasReceipts && paragraph(button(context.texts().remove, remove, { class: 'secondary' })),
+    hasReceipts && paragraph(button(context.texts().remove, remove, SECONDARY)),
   )
 }

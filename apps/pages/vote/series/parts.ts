@@ -2,10 +2,8 @@
 import type { Translations } from '../../../../client/index.ts'
 import type { Election } from '../../../../client/pages.ts'
 import type { Companion } from '../../../../core/election/rules/index.ts'
-import { type ElementChild, element, present, userText } from '../../parts/element.ts'
+import { type ElementChild, element, h3, PLAIN, present, userText } from '../../parts/element.ts'
 import { setTranslations } from '../../parts/original.ts'
-
-export const PLAIN = { class: 'plain' } as const
 
 /** Makes the page use the translations of these papers. Pass a single paper before drawing its answers. */
 export function translateAs(elections: readonly (Election & Companion)[]): void {
@@ -19,7 +17,7 @@ export function translateAs(elections: readonly (Election & Companion)[]): void 
 /** Draws a section under the name of a ballot paper or motion. */
 export function drawPaperSection({ uuid, name }: Election, ...content: readonly ElementChild[]): HTMLElement {
   const heading = element('h2', { id: `name-${uuid}` }, userText(name))
-  return element('section', { id: `paper-${uuid}`, class: 'paper' }, heading, ...content)
+  return element('section', { id: `paper-${uuid}`, class: 'paper' }, heading, content)
 }
 
 /** Returns the attributes of a button that several papers have, so that screen readers tell them apart. */
@@ -49,7 +47,7 @@ export function drawSharedFirst(
 ): readonly ElementChild[] {
   const { shared, own } = splitShared(lines)
   const named = own.flatMap((paperLines, index) =>
-    paperLines.length === 0 ? [] : [element('h3', {}, userText(elections[index]!.name)), ...paperLines],
+    paperLines.length === 0 ? [] : [h3(userText(elections[index]!.name)), ...paperLines],
   )
   return [...shared, ...named]
 }

@@ -1,8 +1,10 @@
 /** Finishes a voter's ballot papers after a reload, and restores their overview. Needs no voting code. */
+
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { addCount, addDigits, findSent } from '../reading.ts'
+import { fetchOwnStanding } from '../answer.ts'
+import { addEndScripts, findSent } from '../reading.ts'
 import type { VoteStep } from '../session.ts'
-import { createProgress, type SeriesContext, storedBallot } from './state.ts'
+import { createProgress, electionsOf, type SeriesContext, storedBallot } from './state.ts'
 
 /** Resends the stored ballots of these papers. Returns whether there were any. */
 export async function sendStored(
@@ -23,8 +25,7 @@ export async function resume(context: SeriesContext, step: VoteStep): Promise<bo
   if (session.owner === undefined || !(wasPending || step.name === 'done')) return false
 
   const papers = await Promise.all(uuids.map((uuid) => fetchStoredPaper(context, uuid)))
-  const elections = papers.map(({ election }) => election)
-  await Promise.all([addCount(session, elections), addDigits(session, elections)])
+  await addEndScripts(session, electionsOf(papers))
   context.progress = { ...createProgress(undefined), papers, unready, isRestored: true }
   return true
 }
@@ -40,9 +41,7 @@ async function fetchStoredPaper(context: SeriesContext, uuid: string): Promise<O
   const arrived = storedBallot(context, election)?.arrived
   if (arrived === undefined) return { election, status }
 
-  const { tracker, counts, replacedBy, ...standing } = await (arrived.receipt === undefined
-    ? voter.find({ election: uuid, tracker: arrived.tracker })
-    : voter.check(arrived.receipt))
+  const { tracker, counts, replacedBy, ...standing } = await fetchOwnStanding(voter, uuid, arrived)
   const counting = counts ? tracker : replacedBy
   const isOnRoll = standing.whyInvalid === undefined
   return { election, status: { ...standing, isOnRoll, ...(counting !== undefined && { tracker: counting }) } }

@@ -1,5 +1,5 @@
 /** The one review of all ballot papers, with the button that casts them. */
-import { button, type ElementChild, element } from '../../parts/element.ts'
+import { button, type ElementChild, element, paragraph } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import {
   drawDeviceTest,
@@ -10,11 +10,11 @@ import {
 } from '../screens/check.ts'
 import { drawCustodyWarning, drawRules, drawRulesFold } from '../screens/custody.ts'
 import { drawEndsSoon } from '../screens/ending.ts'
-import { actions, paragraph } from '../screens/parts.ts'
+import { actions } from '../screens/parts.ts'
 import { questionOf, remainingForms } from './forms.ts'
 import { drawPaperSection, drawSharedFirst, ofPaper, splitShared, translateAs } from './parts.ts'
 import { castForms } from './sending.ts'
-import { type PaperForm, type SeriesContext, storedBallot, type VoterProgress } from './state.ts'
+import { electionsOf, type PaperForm, type SeriesContext, storedBallot, type VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
 
 /** Shows the choices on all papers. A sentence that is true of all of them stands once. */
@@ -32,36 +32,36 @@ export function drawPapersReview(context: SeriesContext, progress: VoterProgress
     const { election, view } = form
     const index = filled.indexOf(form)
     translateAs([election])
-    if (form.isSkipped) return drawPaperSection(election, ...drawSkipped(context, form))
+    if (form.isSkipped) return drawPaperSection(election, drawSkipped(context, form))
     const paperLines = [...notes.own[index]!, ...effects.own[index]!]
     // The frame moves ranked notices, but these must stay under the name of their paper.
     for (const line of paperLines) if (line instanceof HTMLElement) line.removeAttribute('data-rank')
     return drawPaperSection(
       election,
-      ...(notVoted.own[index] ?? []),
-      ...drawReviewedChoices(view, `${election.uuid}-`),
-      ...paperLines,
+      notVoted.own[index],
+      drawReviewedChoices(view, `${election.uuid}-`),
+      paperLines,
     )
   })
 
-  const list = element('div', { class: 'papers' }, ...sections)
+  const list = element('div', { class: 'papers' }, sections)
   if (filled.length === 0)
     return {
       title: texts.yourPapers,
       body: [list, actions(button(texts.overview, () => leave(context, progress)))],
     }
 
-  const elections = filled.map(({ election }) => election)
+  const elections = electionsOf(filled)
   const { checkChoices, cast } = filled.length === 1 ? session.texts() : texts
   translateAs(elections)
   return {
     title: checkChoices,
     body: [
-      ...notVoted.shared,
+      notVoted.shared,
       list,
       drawCustodyWarning(views),
-      ...notes.shared,
-      ...effects.shared,
+      notes.shared,
+      effects.shared,
       actions(button(cast, () => castForms(context, progress, filled), { id: 'cast' })),
       drawDeviceTest(session, views),
       drawRulesFold(

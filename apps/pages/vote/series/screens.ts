@@ -1,11 +1,19 @@
 /** What a series adds to the start screen, and the frame of a motion. */
-import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import {
+  bold,
+  button,
+  type ElementChild,
+  element,
+  lead,
+  PLAIN,
+  paragraph,
+  userText,
+} from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
-import { actions, drawReason, drawResultButton, drawTurnout, lead, paragraph } from '../screens/parts.ts'
+import { actions, drawReason, drawResultButton, drawTurnout } from '../screens/parts.ts'
 import { electionOf } from '../session.ts'
-import { PLAIN } from './parts.ts'
 import type { SeriesContext, VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
 
@@ -57,9 +65,9 @@ export function drawOnMotion(
     title: `${screen.title} – ${name}`,
     above: [
       // A motion's name would repeat its question.
-      element('p', { class: 'paper' }, element('strong', {}, userText(context.name))),
+      element('p', { class: 'paper' }, bold(userText(context.name))),
       isFirst && description !== '' && prose(description),
     ],
-    body: [...screen.body, exit && paragraph(exit)],
+    body: [screen.body, exit && paragraph(exit)],
   }
 }

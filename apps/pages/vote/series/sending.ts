@@ -1,14 +1,14 @@
 /** Casts the ballots of several papers at once. If only some arrive, says which, and sends the rest again. */
-import { button, type ElementChild, element } from '../../parts/element.ts'
+import { button, type ElementChild, element, PLAIN, paragraph } from '../../parts/element.ts'
 import { codeOf, errorDetails } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castTogether } from '../casting.ts'
 import { drawResuming } from '../outage.ts'
 import { drawCasting, drawRefusal, isFinal } from '../screens/casting.ts'
-import { actions, paragraph, strong } from '../screens/parts.ts'
+import { actions, strong } from '../screens/parts.ts'
 import { emptyMemory } from '../session.ts'
-import { drawPaperSection, ofPaper, PLAIN } from './parts.ts'
-import type { PaperForm, SeriesContext, VoterProgress } from './state.ts'
+import { drawPaperSection, ofPaper } from './parts.ts'
+import { electionsOf, type PaperForm, type SeriesContext, type VoterProgress } from './state.ts'
 import { forgetCode, leave, markArrived } from './steps.ts'
 
 /** Casts the ballots of `forms`. Goes to the overview once all of the voter's ballots have arrived. */
@@ -73,7 +73,7 @@ export function drawSending(context: SeriesContext, progress: VoterProgress): Pa
     const screen = drawCasting(session)
     return forms.length === 1
       ? screen
-      : { title: texts.casting, body: [...screen.body, drawOutcomes(context, progress)] }
+      : { title: texts.casting, body: [screen.body, drawOutcomes(context, progress)] }
   }
 
   const has = (kind: string): boolean => forms.some(({ outcome }) => outcome?.kind === kind)
@@ -92,18 +92,17 @@ export function drawSending(context: SeriesContext, progress: VoterProgress): Pa
         hasRest && button(texts.sendRest, () => castRest(context, progress), { id: 'send-rest' }),
         button(hasDigits ? texts.toDigits : texts.overview, toOverview, hasRest ? PLAIN : {}),
       ),
-      has('unknown') &&
-        (session.digits?.reminder(forms.map(({ election }) => election)) || paragraph(common.unknownHelp)),
-      errorDetails(casting.error, session.common()),
+      has('unknown') && (session.digits?.reminder(electionsOf(forms)) || paragraph(common.unknownHelp)),
+      errorDetails(casting.error),
     ],
   }
 }
 
 function drawOutcomes(context: SeriesContext, progress: VoterProgress): HTMLElement {
   const sections = filledForms(progress).map((form) =>
-    drawPaperSection(form.election, ...drawOutcome(context, progress, form)),
+    drawPaperSection(form.election, drawOutcome(context, progress, form)),
   )
-  return element('div', { id: 'outcomes', class: 'papers' }, ...sections)
+  return element('div', { id: 'outcomes', class: 'papers' }, sections)
 }
 
 function drawOutcome(
@@ -120,7 +119,7 @@ function drawOutcome(
     codeOf(outcome.error) === 'other-ballot' && context.session.memory.casting?.kind !== 'under-way'
   return [
     strong(texts.refused),
-    ...drawRefusal(view, outcome.error, outcome.instead),
+    drawRefusal(view, outcome.error, outcome.instead),
     canReplace &&
       paragraph(
         button(texts.replaceOther, () => castForms(context, progress, [form]), ofPaper('replace', election)),

@@ -67,6 +67,10 @@ export interface VoterProgress {
   isOver?: boolean
 }
 
+export function electionsOf(papers: readonly { readonly election: Election }[] = []): Election[] {
+  return papers.map(({ election }) => election)
+}
+
 /** Whether the network would take a ballot of this voter. */
 export function canVote({ election, status }: OwnPaper): boolean {
   const isSpent = status.tracker !== undefined && election.provisions?.oneBallot === true

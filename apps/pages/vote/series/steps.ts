@@ -3,7 +3,7 @@ import type { OwnPaper } from '../../../../client/pages.ts'
 import { readElection } from '../reading.ts'
 import type { ArrivedBallot } from '../receipts.ts'
 import { fetchCustody } from '../screens/custody.ts'
-import { emptyMemory } from '../session.ts'
+import { admittedMemory, emptyMemory } from '../session.ts'
 import type { SeriesContext, VoterProgress } from './state.ts'
 
 /** Shows the first question of a motion, or says that a ballot of the voting code has arrived. */
@@ -22,20 +22,13 @@ export async function enter(
   if (session.step !== step || progress.code === undefined) return
   if (election === undefined) return session.frame.redraw()
 
-  const standing = status.tracker === undefined ? undefined : 'voted'
   progress.trouble = undefined
   progress.passed.add(uuid)
   session.election = election
-  session.memory = {
-    ...emptyMemory(),
-    typed: progress.code,
-    isAdmitted: true,
-    standing,
-    replaces: status.tracker,
-  }
+  session.memory = admittedMemory(progress.code, status.tracker)
 
   fetchCustody(session)
-  session.go(standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
+  session.go(status.tracker === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
 }
 
 /** Notes that a ballot has arrived and counts. */

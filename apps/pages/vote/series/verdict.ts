@@ -4,8 +4,18 @@ import { recordBehind, recordFigures } from '../../../../client/index.ts'
 import type { Voter } from '../../../../client/pages.ts'
 import { decide, ENGLISH_VERDICTS, type QuestionView, resultView } from '../../../../client/verdict/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { type ElementChild, element, isolated, userText } from '../../parts/element.ts'
-import { paragraph } from '../screens/parts.ts'
+import {
+  bold,
+  type ElementChild,
+  element,
+  isolated,
+  lead,
+  li,
+  paragraph,
+  quietLine,
+  ul,
+  userText,
+} from '../../parts/element.ts'
 import type { VoterSession } from '../session.ts'
 import type { VerdictOf } from './state.ts'
 
@@ -26,8 +36,8 @@ export async function loadVerdicts(session: VoterSession, voter: Pick<Voter, 're
       const lines = view.questions.flatMap((question) =>
         drawQuestionVerdict(question, election.name, decision.columns.length - 1),
       )
-      const turnout = element('p', { class: 'quiet' }, joinSentences(view.turnout))
-      return [element('div', { class: 'panel verdict' }, ...lines, turnout)]
+      const turnout = quietLine(joinSentences(view.turnout))
+      return [element('div', { class: 'panel verdict' }, lines, turnout)]
     }
   }
 }
@@ -38,11 +48,11 @@ function drawQuestionVerdict(
   name: string,
   total: number,
 ): readonly ElementChild[] {
-  const rows = table?.rows.map((row) => element('li', {}, userText(row.name), ': ', row.cells[total]))
+  const rows = table?.rows.map((row) => li(userText(row.name), ': ', row.cells[total]))
   return [
     question !== name && paragraph(userText(question)),
-    headline.length > 0 && element('p', { class: 'lead' }, element('strong', {}, joinSentences(headline))),
+    headline.length > 0 && lead(bold(joinSentences(headline))),
     reasons.length > 0 && paragraph(joinSentences(reasons)),
-    rows && element('ul', {}, ...rows),
+    rows && ul(rows),
   ]
 }

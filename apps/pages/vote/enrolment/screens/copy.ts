@@ -2,12 +2,21 @@
  * Draws the last step of enrolling: the voter makes a copy of the key, and shows that copy to the page.
  * Browsers do not tell a page whether a file was saved or printed, so a pressed button proves nothing.
  */
-import { button, element, form } from '../../../parts/element.ts'
+import {
+  button,
+  element,
+  exactLine,
+  fieldLabel,
+  form,
+  h1,
+  mistakeLine,
+  paragraph,
+} from '../../../parts/element.ts'
 import type { FieldError } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
 import { drawCodeField } from '../../screens/code.ts'
 import { drawRulesFold } from '../../screens/custody.ts'
-import { actions, drawFormActions, drawFormScreen, folded, paragraph } from '../../screens/parts.ts'
+import { actions, drawFormActions, drawFormScreen, folded, pageAddress } from '../../screens/parts.ts'
 import { emptyMemory } from '../../session.ts'
 import { plainCode } from '../../typing.ts'
 import { findKeyInFile } from '../key-file.ts'
@@ -32,17 +41,17 @@ export function drawSaveStep(state: EnrolmentState, key: VoterKey): PageScreen {
     body: [
       element('h1', { class: 'unprinted' }, texts.saveStep),
       element('p', { class: 'unprinted' }, texts.forgets),
-      ...drawCopyControls(state, key),
+      drawCopyControls(state, key),
       folded(
         texts.writeDown,
         paragraph(texts.writeDownHelp),
         // The code cannot be selected, because a copy in the clipboard would pass the check and then get lost.
         element('p', { class: 'exact lead unselectable', dir: 'ltr', translate: 'no' }, key.code),
-        element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, location.origin + location.pathname),
+        exactLine(pageAddress()),
       ),
       // Show the name now, because a telephone may reload the page while the voter looks for the file.
       drawEnrolledAs(state, key, texts.keyOf),
-      ...drawLetterNotices(state, key),
+      drawLetterNotices(state, key),
       actions(button(session.texts().next, next, { id: 'to-check' })),
       key.letter && drawRulesFold(session),
       folded(session.texts().shared, paragraph(texts.saveHelp), !key.letter && paragraph(texts.logOut)),
@@ -60,15 +69,15 @@ export function drawCopyCheck(state: EnrolmentState, key: VoterKey, mistake?: ()
   const file = element('input', { id: FILE, type: 'file', onchange: () => void take() })
 
   return drawFormScreen(session, texts.checkCopy, wrong, [
-    element('h1', {}, texts.checkCopy),
-    element('label', { for: FILE, class: 'field' }, texts.chooseCopy),
-    wrong?.field === FILE && element('p', { class: 'mistake' }, wrong.text),
+    h1(texts.checkCopy),
+    fieldLabel(FILE, texts.chooseCopy),
+    wrong?.field === FILE && mistakeLine(wrong.text),
     paragraph(file),
     form(
       () => compareCopy(state, CODE, session.memory.typed),
-      ...drawCodeField(
+      drawCodeField(
         session,
-        element('label', { for: CODE, class: 'field' }, texts.typeCopy),
+        fieldLabel(CODE, texts.typeCopy),
         texts.typeCopyHint,
         wrong?.field === CODE ? wrong.text : undefined,
       ),

@@ -5,11 +5,23 @@
 
 import { joinSentences } from '../../../../../client/format/index.ts'
 import { isUpcoming } from '../../../../../core/ledger/record/status.ts'
-import { button, type ElementChild, element, userText } from '../../../parts/element.ts'
+import {
+  AS_WRITTEN,
+  button,
+  type ElementChild,
+  element,
+  exactLine,
+  h1,
+  lead,
+  PLAIN,
+  paragraph,
+  SECONDARY,
+  userText,
+} from '../../../parts/element.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
 import { drawRulesFold } from '../../screens/custody.ts'
-import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
+import { actions, background, drawOpensAt, folded, pageAddress } from '../../screens/parts.ts'
 import { networkTime } from '../../session.ts'
 import { linkOf, saveKey } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
@@ -38,24 +50,24 @@ export function drawKey(state: EnrolmentState, key: VoterKey): PageScreen {
   return {
     title,
     body: [
-      element('h1', {}, title),
+      h1(title),
       drawEnrolledAs(state, key, texts.enrolledAs),
       isBefore && drawCopyReminder(state, key),
       element('p', { class: 'unprinted' }, joinSentences(lines)),
-      ...drawLetterNotices(state, key),
+      drawLetterNotices(state, key),
       !isFinished && buttons,
       printout,
       folded(
         texts.move,
         paragraph(texts.moveHelp),
         drawQrCode(linkOf(key), texts.key),
-        drawCode(key),
+        exactLine(key.code),
         isFinished && buttons,
       ),
       folded(session.texts().shared, paragraph(texts.removeHelp), paragraph(drawRemoveButton(state))),
       drawPrivacyNotes(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
       drawRulesFold(session),
-      paragraph(button(session.texts().toStart, () => session.go({ name: 'start' }), { class: 'plain' })),
+      paragraph(button(session.texts().toStart, () => session.go({ name: 'start' }), PLAIN)),
     ],
   }
 }
@@ -68,19 +80,24 @@ export function drawEnrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameL
   const { person } = named
   const texts = state.texts()
   const fact = (label: string, value: string): HTMLElement =>
-    element('p', { class: 'lead' }, label, ': ', element('strong', { dir: 'auto', translate: 'no' }, value))
+    lead(label, ': ', element('strong', AS_WRITTEN, value))
   const lines =
     person === 'unconfirmed'
       ? [lead(texts.nameUnconfirmed)]
       : [
-          element('p', { dir: 'auto', translate: 'no' }, state.election.name),
+          element('p', AS_WRITTEN, state.election.name),
           fact(nameLabel, person.name),
           fact(texts.votes, person.votes),
           paragraph(texts.otherName),
         ]
 
-  const again = button(texts.enrolAgain, () => enrolAgain(state, nonce), { class: 'secondary' })
-  return element('div', { class: 'unprinted' }, ...lines, paragraph(again))
+  const again = button(texts.enrolAgain, () => enrolAgain(state, nonce), SECONDARY)
+  return element('div', { class: 'unprinted' }, lines, paragraph(again))
+}
+
+/** Says where a voter gets help with the log-in. */
+export function drawContact({ texts }: EnrolmentState, contact: string | undefined): ElementChild {
+  return contact !== undefined && paragraph(texts().contact, ': ', userText(contact))
 }
 
 /** Returns the notices to show to a voter who has exchanged a letter for the key. */
@@ -101,8 +118,8 @@ export function drawCopyControls(state: EnrolmentState, key: VoterKey): readonly
   const texts = state.texts()
   return [
     actions(
-      button(texts.saveKey, () => saveKey(state, key), { class: 'secondary' }),
-      button(texts.printKey, () => window.print(), { class: 'secondary' }),
+      button(texts.saveKey, () => saveKey(state, key), SECONDARY),
+      button(texts.printKey, () => window.print(), SECONDARY),
     ),
     drawPrintout(state, key),
   ]
@@ -122,17 +139,13 @@ function drawPrintout({ session, election, texts }: EnrolmentState, key: VoterKe
   return element(
     'div',
     { class: 'printed' },
-    element('p', { class: 'lead' }, userText(election.name)),
-    paragraph(session.texts().opensAt({ time: session.time(election.opensAt) })),
+    lead(userText(election.name)),
+    drawOpensAt(session, election),
     paragraph(paperHelp),
     drawQrCode(linkOf(key), texts().key),
-    paragraph(address, ': ', element('span', { dir: 'ltr' }, location.origin + location.pathname)),
+    paragraph(address, ': ', element('span', { dir: 'ltr' }, pageAddress())),
     paragraph(texts().code, ': ', element('span', { class: 'exact', dir: 'ltr' }, key.code)),
   )
-}
-
-function drawCode(key: VoterKey): HTMLElement {
-  return element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, key.code)
 }
 
 /** Returns the button that opens the key's screen. */
@@ -141,7 +154,7 @@ export function drawShowKey(state: EnrolmentState): HTMLElement {
     state.hasJustEnrolled = false
     state.session.go({ name: 'enrolment', view: 'key' })
   }
-  return actions(button(state.texts().showKey, show, { class: 'secondary' }))
+  return actions(button(state.texts().showKey, show, SECONDARY))
 }
 
 /** Returns the button that removes the key. */
@@ -152,5 +165,5 @@ export function drawRemoveButton({ session, election, keys, texts }: EnrolmentSt
     await session.begin(election.uuid)
     session.frame.say(texts().removed)
   }
-  return button(texts().remove, remove, { class: 'secondary' })
+  return button(texts().remove, remove, SECONDARY)
 }

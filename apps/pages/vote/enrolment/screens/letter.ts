@@ -5,13 +5,29 @@
 
 import { joinSentences } from '../../../../../client/format/index.ts'
 import type { PsephosError } from '../../../../../client/pages.ts'
-import { button, type ElementChild, element, form } from '../../../parts/element.ts'
-import { codeOf, errorDetails, errorText, isOutage } from '../../../parts/errors.ts'
+import {
+  button,
+  type ElementChild,
+  form,
+  h1,
+  lead,
+  paragraph,
+  waitingLead,
+  waitingLine,
+} from '../../../parts/element.ts'
+import { codeOf, errorText, isOutage } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
 import { showFormError } from '../../outage.ts'
 import { drawCodeField, drawCodeLabel } from '../../screens/code.ts'
 import { drawCustodyWarning, drawRulesFold } from '../../screens/custody.ts'
-import { actions, background, drawFormActions, drawFormScreen, lead, paragraph } from '../../screens/parts.ts'
+import {
+  actions,
+  background,
+  drawError,
+  drawFormActions,
+  drawFormScreen,
+  retryButton,
+} from '../../screens/parts.ts'
 import { emptyMemory } from '../../session.ts'
 import { describeTypo, findTypo } from '../../typing.ts'
 import { exchangeLetter, findReserveOpening, prepareLetter, refreshLetters } from '../letters.ts'
@@ -28,13 +44,12 @@ export function drawLetterOffer(state: EnrolmentState): readonly ElementChild[] 
     case undefined:
       return []
     case 'asking':
-      return [element('p', { class: 'waiting' }, texts.asking)]
+      return [waitingLine(texts.asking)]
     case 'unknown':
-      return [
-        lead(errorText(letters.error, session.common())),
-        actions(button(session.common().tryAgain, () => refreshLetters(state), { id: 'ask' })),
-        errorDetails(letters.error, session.common()),
-      ]
+      return drawError(
+        letters.error,
+        retryButton(() => refreshLetters(state), { id: 'ask' }),
+      )
     case 'void':
       return [lead(texts.letterVoid)]
     case 'early':
@@ -70,9 +85,9 @@ export function drawLetterForm(state: EnrolmentState, mistake?: () => string): P
   return drawFormScreen(session, code, mistake && { text: mistake(), field: FIELD }, [
     form(
       () => submitLetter(state),
-      ...drawCodeField(
+      drawCodeField(
         session,
-        element('h1', {}, drawCodeLabel(session)),
+        h1(drawCodeLabel(session)),
         session.memory.isFromLink ? codeFromLink : codeHint,
         wrong,
       ),
@@ -133,7 +148,7 @@ export async function explainLetterError(
   error: unknown,
 ): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => session.texts().notOnRoll
-  if (codeOf(error) !== 'not-open') return () => errorText(error, session.common())
+  if (codeOf(error) !== 'not-open') return () => errorText(error)
 
   const later = findReserveOpening(await (await loadClient(session)).exchanges(election.uuid))
   return () => {
@@ -146,22 +161,14 @@ export async function explainLetterError(
 function drawUnderWay({ texts }: EnrolmentState): PageScreen {
   return {
     title: texts().exchanging,
-    body: [element('p', { class: 'waiting lead' }, texts().exchangingHelp)],
+    body: [waitingLead(texts().exchangingHelp)],
   }
 }
 
 /** Returns the screen for a failed attempt. The exchange might have received the key despite the error. */
-function drawFailure(
-  { session, texts }: EnrolmentState,
-  error: unknown,
-  again: () => Promise<void>,
-): PageScreen {
+function drawFailure({ texts }: EnrolmentState, error: unknown, again: () => Promise<void>): PageScreen {
   return {
     title: texts().notExchanged,
-    body: [
-      lead(errorText(error, session.common())),
-      actions(button(session.common().tryAgain, again)),
-      errorDetails(error, session.common()),
-    ],
+    body: drawError(error, retryButton(again)),
   }
 }

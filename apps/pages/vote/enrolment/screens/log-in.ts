@@ -1,10 +1,12 @@
 /** Draws the screens that follow a log-in. They say that the entry is being sent, or that it was refused. */
-import { button, element, userText } from '../../../parts/element.ts'
+
+import { button, lead, waitingLead } from '../../../parts/element.ts'
 import { errorDetails } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { actions, lead, paragraph } from '../../screens/parts.ts'
+import { actions, retryButton } from '../../screens/parts.ts'
 import { handIn } from '../log-in.ts'
 import { type EnrolmentState, keyOf, type LogInReturn } from '../state.ts'
+import { drawContact } from './key.ts'
 
 /** Shows that the entry is being sent, or why it was refused. */
 export function drawLogInResult(state: EnrolmentState, arrival: LogInReturn): PageScreen {
@@ -13,7 +15,7 @@ export function drawLogInResult(state: EnrolmentState, arrival: LogInReturn): Pa
   if (arrival.kind === 'under-way')
     return {
       title: texts.entering,
-      body: [element('p', { class: 'waiting lead' }, texts.entryUnderWay)],
+      body: [waitingLead(texts.entryUnderWay)],
     }
 
   const { code, message, token } = arrival
@@ -22,20 +24,19 @@ export function drawLogInResult(state: EnrolmentState, arrival: LogInReturn): Pa
   // The error code comes from the page's URL, so show it only if it is a short word. Otherwise an attacker
   // could craft a link that makes the page show any text or telephone number.
   const name = /^[a-z-]{1,24}$/.test(code) ? code : 'unknown'
-  const contact = keyOf(state)?.contact
 
   return {
     title: code === 'unconfirmed' ? texts.unfinished : texts.refused,
     body: [
       lead(texts.refusals[isKnown ? code : 'malformed']),
-      contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
+      drawContact(state, keyOf(state)?.contact),
       actions(
-        token !== undefined && button(session.common().tryAgain, () => handIn(state, { token })),
+        token !== undefined && retryButton(() => handIn(state, { token })),
         button(session.texts().toStart, () => session.begin(state.election.uuid), {
           class: token === undefined ? false : 'plain',
         }),
       ),
-      errorDetails(new Error(`${name}: ${message}`), session.common()),
+      errorDetails(new Error(`${name}: ${message}`)),
     ],
   }
 }

@@ -2,10 +2,21 @@
  * Draws the screens for voting on paper. The voter's phone shows a code, which a polling station scans in
  * order to strike off the voter's key.
  */
-import { button, element, form } from '../../../parts/element.ts'
+import {
+  AS_WRITTEN,
+  button,
+  element,
+  exactLine,
+  fieldLabel,
+  form,
+  h1,
+  lead,
+  PLAIN,
+  paragraph,
+} from '../../../parts/element.ts'
 import { errorText } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { drawFormActions, drawFormScreen, lead, paragraph } from '../../screens/parts.ts'
+import { drawFormActions, drawFormScreen } from '../../screens/parts.ts'
 import type { VoterKey } from '../keys.ts'
 import { drawQrCode } from '../qr.ts'
 import { type EnrolmentState, loadClient } from '../state.ts'
@@ -15,7 +26,7 @@ const FIELD = 'station'
 /** Returns the button that opens the screen for voting on paper. */
 export function drawPaperButton({ session, texts }: EnrolmentState): HTMLElement {
   const go = (): void => session.go({ name: 'enrolment', view: 'paper' })
-  return paragraph(button(texts().paper, go, { class: 'plain' }))
+  return paragraph(button(texts().paper, go, PLAIN))
 }
 
 /** Asks which polling station the voter is at, and shows a code that is valid only for that station. */
@@ -45,16 +56,16 @@ export function drawStationForm(state: EnrolmentState, key: VoterKey, mistake?: 
       const code = await (await loadClient(session)).paperCode({ election, credential, station: name })
       session.frame.show(() => drawPaperCode(state, name, code))
     } catch (error) {
-      refuse(() => errorText(error, session.common()))
+      refuse(() => errorText(error))
     }
   }
 
   return drawFormScreen(session, texts.paper, mistake && { text: mistake(), field: FIELD }, [
-    element('h1', {}, texts.paper),
+    h1(texts.paper),
     paragraph(texts.paperWhy),
     form(
       show,
-      element('label', { for: FIELD, class: 'field' }, texts.station),
+      fieldLabel(FIELD, texts.station),
       element('p', { id: 'station-hint', class: 'hint' }, texts.stationHint),
       wrong !== undefined && element('p', { id: 'station-mistake', class: 'mistake' }, wrong),
       station,
@@ -70,13 +81,11 @@ function drawPaperCode(state: EnrolmentState, station: string, code: string): Pa
     title: texts.paperCode,
     body: [
       lead(texts.paperCodeHelp),
-      paragraph(texts.station, ': ', element('span', { dir: 'auto', translate: 'no' }, station)),
+      paragraph(texts.station, ': ', element('span', AS_WRITTEN, station)),
       drawQrCode(code, texts.paperCode),
-      element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, code),
+      exactLine(code),
       paragraph(texts.paperCodeNot),
-      paragraph(
-        button(session.texts().toStart, () => session.begin(state.election.uuid), { class: 'plain' }),
-      ),
+      paragraph(button(session.texts().toStart, () => session.begin(state.election.uuid), PLAIN)),
     ],
   }
 }

@@ -11,17 +11,35 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../../core/ledger/record/status.ts'
-import { button, type ElementChild, element, userText } from '../../../parts/element.ts'
-import { codeOf, errorDetails, errorText } from '../../../parts/errors.ts'
+import {
+  button,
+  type ElementChild,
+  element,
+  lead,
+  paragraph,
+  paragraphs,
+  userText,
+  waitingLine,
+} from '../../../parts/element.ts'
+import { codeOf } from '../../../parts/errors.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { notice } from '../../../parts/notices.ts'
 import { drawCustodyWarning } from '../../screens/custody.ts'
-import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
+import {
+  actions,
+  background,
+  drawError,
+  drawOpensAt,
+  drawWarning,
+  folded,
+  retryButton,
+  strong,
+} from '../../screens/parts.ts'
 import { promptOtherCode } from '../../session.ts'
 import type { VoterKey } from '../keys.ts'
 import { isOpen, leaveForLogIn, opensLater, queryServers } from '../log-in.ts'
 import { type EnrolmentState, findUsableKey, isEnrolled, keyOf, type ServersState } from '../state.ts'
-import { drawCopyReminder, drawLetterNotices, drawRemoveButton, drawShowKey } from './key.ts'
+import { drawContact, drawCopyReminder, drawLetterNotices, drawRemoveButton, drawShowKey } from './key.ts'
 import { drawLetterOffer } from './letter.ts'
 import { drawPaperButton } from './paper.ts'
 import { drawPrivacyNotes } from './privacy.ts'
@@ -33,8 +51,8 @@ export function drawEnrolmentStart(state: EnrolmentState): readonly ElementChild
   const key = keyOf(state)
   if (state.earlierKey !== undefined && isBeforeClosing(election) && !isDraft(election))
     return [
-      ...drawEarlierOffer(state, state.earlierKey),
-      isEnrolled(key) && folded(state.texts().notEarlierKey, ...drawRollStatus(state, key)),
+      drawEarlierOffer(state, state.earlierKey),
+      isEnrolled(key) && folded(state.texts().notEarlierKey, drawRollStatus(state, key)),
       takesBallots(election) && drawOtherCode(state),
     ]
 
@@ -45,15 +63,12 @@ export function drawEnrolmentStart(state: EnrolmentState): readonly ElementChild
         return withLinkNote(state, drawWaysToEnrol(state))
       // Offer the log-in too. Otherwise, a forged link that looks like one from a letter could hide the
       // log-in from the voter.
-      return withLinkNote(state, [
-        ...drawLetterOffer(state),
-        ...(mayLogIn(state) ? (drawServerState(state) ?? []) : []),
-      ])
+      return withLinkNote(state, [drawLetterOffer(state), mayLogIn(state) && drawServerState(state)])
     case 'frozen':
       return isEnrolled(key) ? drawRollStatus(state, key) : drawWithoutKey(state)
     case 'open':
       if (!isEnrolled(key) || status === undefined || isAdmitted(status)) return undefined
-      return [...drawRollStatus(state, key), drawOtherCode(state)]
+      return [drawRollStatus(state, key), drawOtherCode(state)]
     default:
       return undefined
   }
@@ -66,7 +81,7 @@ function withLinkNote(
 ): readonly ElementChild[] | undefined {
   if (content === undefined || !state.session.memory.isFromLink || state.exchange !== undefined)
     return content
-  return [notice('know', paragraph(state.texts().earlyLink)), ...content]
+  return [notice('know', paragraph(state.texts().earlyLink)), content]
 }
 
 /**
@@ -93,7 +108,7 @@ function drawEarlierOffer(
     await session.begin(election.uuid)
   }
   return [
-    notice('know', element('h2', {}, earlierKey), paragraph(earlierKeyHelp)),
+    drawWarning('know', earlierKey, earlierKeyHelp),
     actions(button(useEarlierKey, use, { id: 'earlier-key', class: 'secondary' })),
   ]
 }
@@ -128,38 +143,37 @@ function drawOtherCode({ session }: EnrolmentState): HTMLElement {
 function drawWaysToEnrol(state: EnrolmentState): readonly ElementChild[] | undefined {
   const serverPart = drawServerState(state)
   if (serverPart === undefined) return state.letters && drawLetterOffer(state)
-  return [...serverPart, drawLetterFold(state, () => drawLetterOffer(state))]
+  return [serverPart, drawLetterFold(state, () => drawLetterOffer(state))]
 }
 
 function drawServerState(state: EnrolmentState): readonly ElementChild[] | undefined {
   const { desks, session } = state
   const texts = state.texts()
-  const common = session.texts()
 
   switch (desks.kind) {
     case 'none':
       return undefined
     case 'asking':
       return [
-        lead(common.notOpenYet),
-        paragraph(common.opensAt({ time: session.time(state.election.opensAt) })),
-        element('p', { class: 'waiting' }, texts.asking),
+        lead(session.texts().notOpenYet),
+        drawOpensAt(session, state.election),
+        waitingLine(texts.asking),
       ]
     case 'away':
-      return [
-        lead(texts.away),
-        paragraph(texts.awayHelp),
-        actions(button(session.common().tryAgain, () => queryServers(state), { id: 'ask' })),
-      ]
+      return [lead(texts.away), paragraph(texts.awayHelp), actions(drawAskAgain(state))]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
       if (opensLater(desks.notice))
         return [lead(texts.opensAt({ time: session.time(opensAt) })), paragraph(texts.why)]
       return isOpen(desks.notice)
         ? drawLogIn(state, desks, session.time(closesAt))
-        : [lead(texts.over), ...drawOverHelp(state)]
+        : [lead(texts.over), drawOverHelp(state)]
     }
   }
+}
+
+function drawAskAgain(state: EnrolmentState): HTMLElement {
+  return retryButton(() => queryServers(state), { id: 'ask' })
 }
 
 /** Returns the explanation and the button for logging in. */
@@ -170,12 +184,8 @@ function drawLogIn(
 ): readonly ElementChild[] {
   const { session, prepared, failure } = state
   const texts = state.texts()
-  if (prepared === undefined) {
-    const again = actions(button(session.common().tryAgain, () => queryServers(state), { id: 'ask' }))
-    return failure === undefined
-      ? [element('p', { class: 'waiting' }, texts.asking)]
-      : [lead(errorText(failure, session.common())), again, errorDetails(failure, session.common())]
-  }
+  if (prepared === undefined)
+    return failure === undefined ? [waitingLine(texts.asking)] : drawError(failure, drawAskAgain(state))
 
   const go = async (): Promise<void> => {
     if (await leaveForLogIn(state)) return
@@ -185,7 +195,7 @@ function drawLogIn(
   const hides = prepared.hidesWhoVotes
   return [
     (findUsableKey(state) !== undefined || keyOf(state)?.isUnanswered === true) &&
-      notice('know', element('h2', {}, texts.unfinished)),
+      drawWarning('know', texts.unfinished),
     lead(texts.until({ time: until })),
     paragraph(joinSentences([texts.why, texts.usualBrowser])),
     background(texts.whichBrowser, texts.logOut),
@@ -193,7 +203,7 @@ function drawLogIn(
     paragraph(texts.provider, ': ', userText(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
-    contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
+    drawContact(state, contact),
     folded(texts.lostDevice, paragraph(texts.lostDeviceHelp)),
     drawPrivacyNotes(state, { hides }),
   ]
@@ -205,13 +215,12 @@ function drawLetterFold(
   content: () => readonly ElementChild[],
 ): ElementChild {
   if (letters === undefined || !['early', 'open', 'unknown'].includes(letters.kind)) return undefined
-  return folded(texts().haveLetter, ...content())
+  return folded(texts().haveLetter, content())
 }
 
 /** Returns the help text that is shown after enrolment has ended, if this device has no key. */
-function drawOverHelp(state: EnrolmentState): readonly ElementChild[] {
-  const { overHelp, overLost } = state.texts()
-  return [paragraph(overHelp), paragraph(overLost)]
+function drawOverHelp({ texts }: EnrolmentState): ElementChild {
+  return paragraphs([texts().overHelp, texts().overLost])
 }
 
 function drawWithoutKey(state: EnrolmentState): readonly ElementChild[] | undefined {
@@ -224,7 +233,7 @@ function drawWithoutKey(state: EnrolmentState): readonly ElementChild[] | undefi
   const { letterOver, letterOverHelp } = state.texts()
   const opening = session.texts().opensAt({ time: session.time(election.opensAt) })
   return isForLogIns
-    ? [lead(opening), ...drawOverHelp(state)]
+    ? [lead(opening), drawOverHelp(state)]
     : [lead(letterOver), paragraph(letterOverHelp), paragraph(opening)]
 }
 
@@ -235,22 +244,22 @@ function drawWithoutKey(state: EnrolmentState): readonly ElementChild[] | undefi
 function drawEnrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const { session, election, isVoid, exchange } = state
   const texts = state.texts()
-  const warning = (heading: string, help: string): HTMLElement =>
-    notice('act', element('h2', {}, heading), paragraph(help))
+
   const { letter } = key
 
   if (isVoid === true) {
-    if (letter !== undefined) return [warning(texts.void, texts.letterVoidKey), ...drawLetterOffer(state)]
+    if (letter !== undefined)
+      return [drawWarning('act', texts.void, texts.letterVoidKey), drawLetterOffer(state)]
     const again = drawWaysToEnrol(state)
-    if (again === undefined) return [warning(texts.void, texts.voidHelp)]
-    return [notice('act', element('h2', {}, texts.void)), background(texts.voidHelp), ...again]
+    if (again === undefined) return [drawWarning('act', texts.void, texts.voidHelp)]
+    return [drawWarning('act', texts.void), background(texts.voidHelp), again]
   }
   if (letter !== undefined && letter.receipt === undefined)
-    return [warning(texts.notExchanged, texts.exchangeAgain), ...drawLetterOffer(state)]
+    return [drawWarning('act', texts.notExchanged, texts.exchangeAgain), drawLetterOffer(state)]
 
   // A device stores one key per election, so exchanging a letter would overwrite the current key.
   const removeKeyOffer = (): readonly ElementChild[] => [
-    paragraph(element('strong', {}, texts.onlyCopy)),
+    strong(texts.onlyCopy),
     paragraph(drawRemoveButton(state)),
   ]
   return [
@@ -259,7 +268,7 @@ function drawEnrolled(state: EnrolmentState, key: VoterKey): readonly ElementChi
     paragraph(texts.ifYou({ time: session.time(election.opensAt) })),
     paragraph(texts.lookLater),
     drawPrivacyNotes(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
-    ...drawLetterNotices(state, key),
+    drawLetterNotices(state, key),
     drawShowKey(state),
     element(
       'details',
@@ -268,7 +277,7 @@ function drawEnrolled(state: EnrolmentState, key: VoterKey): readonly ElementChi
       { open: exchange !== undefined && session.memory.isFromLink },
       element('summary', {}, texts.notYou),
       paragraph(texts.notYouHelp),
-      ...removeKeyOffer(),
+      removeKeyOffer(),
     ),
     letter === undefined && drawLetterFold(state, removeKeyOffer),
   ]
@@ -278,12 +287,9 @@ function drawEnrolled(state: EnrolmentState, key: VoterKey): readonly ElementChi
 function drawRollStatus(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const { session, election, status, failure } = state
   const texts = state.texts()
-  const opening = paragraph(session.texts().opensAt({ time: session.time(election.opensAt) }))
-
+  const opening = drawOpensAt(session, election)
   if (status === undefined)
-    return failure === undefined
-      ? [opening, element('p', { class: 'waiting' }, texts.lookingUp)]
-      : [opening, lead(errorText(failure, session.common())), errorDetails(failure, session.common())]
+    return [opening, failure === undefined ? waitingLine(texts.lookingUp) : drawError(failure)]
   if (status.isStruckOff) return [lead(texts.struckOff)]
   if (status.isOnRoll)
     return [
@@ -304,9 +310,9 @@ function drawRollStatus(state: EnrolmentState, key: VoterKey): readonly ElementC
   const save = (): void => saveFile(fileName(election.name, `-${texts.receiptFile}.json`), receipt)
 
   return [
-    notice('know', element('h2', {}, texts.notOnRoll), paragraph(texts.complain)),
+    drawWarning('know', texts.notOnRoll, texts.complain),
     actions(button(session.texts().saveReceipt, save)),
-    contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
+    drawContact(state, contact),
     paragraph(letter === undefined ? texts.notOnRollOther : texts.letterOther),
   ]
 }

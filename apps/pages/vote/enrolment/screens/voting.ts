@@ -3,8 +3,8 @@
  * copy of the key from a file or a printout.
  */
 
-import { element } from '../../../parts/element.ts'
-import { folded, paragraph } from '../../screens/parts.ts'
+import { div, element, fieldLabel, paragraph } from '../../../parts/element.ts'
+import { folded } from '../../screens/parts.ts'
 import { emptyMemory } from '../../session.ts'
 import { findKeyInFile } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
@@ -38,8 +38,8 @@ export function drawVotingStart(state: EnrolmentState): EnrolledStart {
     return {
       need: chooseReadyText(state, key),
       code: key.code,
-      more: element('div', {}, drawShowKey(state), drawPaperButton(state)),
-      keyWarning: element('div', {}, paragraph(texts.keyHere), drawShowKey(state)),
+      more: div(drawShowKey(state), drawPaperButton(state)),
+      keyWarning: div(paragraph(texts.keyHere), drawShowKey(state)),
     }
 
   const take = async (): Promise<void> => {
@@ -57,7 +57,7 @@ export function drawVotingStart(state: EnrolmentState): EnrolledStart {
   const file = element('input', { id: 'key-file', type: 'file', onchange: () => void take() })
   const more = folded(
     texts.useFile,
-    element('label', { for: 'key-file', class: 'field' }, texts.keyField),
+    fieldLabel('key-file', texts.keyField),
     element('p', { id: 'no-key', class: 'mistake', hidden: true }, texts.noKey),
     file,
   )

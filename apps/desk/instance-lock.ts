@@ -79,7 +79,7 @@ export async function releaseLock(folder: string, url: string): Promise<void> {
 
 function drawLockPage(url: string, texts: Texts): string {
   const head = html`<meta name="referrer" content="no-referrer">
-<meta name="pid" content="${String(process.pid)}"><meta name="computer" content="${hostname()}">`
+<meta name="pid" content="${process.pid}"><meta name="computer" content="${hostname()}">`
   return drawForwarding(texts, url, head)
 }
 

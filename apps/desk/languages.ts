@@ -15,8 +15,7 @@ import type { LetterSettings } from './store/election.ts'
  * that the desk supports.
  */
 export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
-  const language = bestLanguage([chosen, ...accepted.split(',').map((range) => range.split(';')[0]!.trim())])
-  return loadTexts(language)
+  return loadTexts(bestLanguage([chosen, ...accepted.split(',').map((range) => range.split(';')[0]!.trim())]))
 }
 
 /**

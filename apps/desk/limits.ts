@@ -26,6 +26,8 @@ export const FINALITY_TIMEOUT_S = 60
  * sooner, the clerk sees no progress page.
  */
 export const QUICK_WORK_MS = 1_000
+/** How long a page waits for the next one before it says that the desk is still working. People notice longer waits. */
+export const LATE_ANSWER_MS = 100
 /**
  * How long an election can be contested after voting closes, unless the clerk sets a deadline. Most towns
  * allow less than 30 days.

@@ -5,6 +5,7 @@
 
 import { connectPicker, sendChosenFiles } from './pages/appearance/upload.ts'
 import { keepInput } from './pages/frame/keep-input.ts'
+import { showWhileLate } from './pages/frame/late-answer.ts'
 import { leftText } from './pages/frame/time-left.ts'
 import { followForm } from './pages/trial/follow.ts'
 
@@ -13,9 +14,8 @@ const COUNTDOWN_STEP_MS = 5_000
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
-const status = document.getElementById('status')
 const say = (text = ''): void => {
-  if (status !== null) status.textContent = text
+  document.getElementById('status')!.textContent = text
 }
 
 // Focus the list of form errors, if there is one.
@@ -57,6 +57,8 @@ const unsent = document.getElementById('unsent')
 for (const form of document.querySelectorAll<HTMLFormElement>('main [data-form]'))
   if (unsent) keepInput(form, unsent)
 for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]')) followForm(form)
+
+showWhileLate(document.getElementById('late')!)
 
 // Show the line of the cursor below a long field, because messages name its lines by number.
 for (const shown of document.querySelectorAll<HTMLElement>('[data-line-of]')) {

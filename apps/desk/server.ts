@@ -4,6 +4,7 @@
  * inline scripts and content from other origins. Each address is the `path` of a page in `pages/index.ts`.
  */
 
+import { randomUUID } from 'node:crypto'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
@@ -99,8 +100,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   limitHttpSocketsAndRequests(server.server)
   const closer = new ServerCloser(server.server)
   server.removeAllContentTypeParsers()
-  const whole = (_: unknown, body: Buffer, done: (error: null, body: Buffer) => void): void =>
-    done(null, body)
+  const whole = async (_: unknown, body: Buffer): Promise<Buffer> => body
   server.addContentTypeParser('application/x-www-form-urlencoded', { parseAs: 'buffer' }, whole)
   server.addContentTypeParser(
     /^multipart\/form-data/,
@@ -123,14 +123,14 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     const isFor = isForHost(http.headers, host)
     // Refuse unauthorised requests before their body is read.
     if (!isFor || !(isOpening || isAllowed(session, http, host))) await refuseLocked(http, reply)
-    else if (isStopping && !isOpening) await refuseStopping(folder, http, reply)
+    else if (isStopping && !isOpening) {
+      const texts = await loadClerkTexts(folder, http)
+      await sendNotice(reply.code(503), texts, texts.closing.closed, texts.closing.closedStory)
+    }
   })
   server.get('/', async (http, reply) => open(session, await loadClerkTexts(folder, http), http, reply))
 
-  let close = (): void => {}
-  const closed = new Promise<void>((resolve) => {
-    close = resolve
-  })
+  const { promise: closed, resolve: close } = Promise.withResolvers<void>()
   const service = { folder, work, keyring, connection, practice, session, close, answers: new FormAnswers() }
   const answering = new Set<Promise<void>>()
   const handler = async (http: FastifyRequest, reply: FastifyReply): Promise<void> => {
@@ -268,12 +268,6 @@ async function refuseLocked({ headers }: FastifyRequest, reply: FastifyReply): P
   await sendNotice(reply.code(403), texts, texts.locked, texts.lockedStory)
 }
 
-/** Refuses a request that arrives while the desk stops. */
-async function refuseStopping(folder: DeskFolder, http: FastifyRequest, reply: FastifyReply): Promise<void> {
-  const texts = await loadClerkTexts(folder, http)
-  await sendNotice(reply.code(503), texts, texts.closing.closed, texts.closing.closedStory)
-}
-
 /**
  * Sends a bare page without the desk's usual layout. Used for requests that do not reach any of the desk's
  * pages.
@@ -346,8 +340,10 @@ interface Visit {
 async function handleRequest(service: Service, http: FastifyRequest, reply: FastifyReply): Promise<void> {
   const { session, connection, answers } = service
   const address = parseAddress(session, http.url)
-  const asset = isAsset(address.path) ? await readAsset(address.path) : undefined
-  if (asset !== undefined) return void reply.headers(ASSET_HEADERS).type(asset.type).send(asset.content)
+  if (isAsset(address.path)) {
+    const { type, content } = await readAsset(address.path)
+    return void reply.headers(ASSET_HEADERS).type(type).send(content)
+  }
 
   if (http.method === 'POST') await connection.saveLearnt()
   const visit = await openVisit(service, address, http, reply)
@@ -398,9 +394,7 @@ async function openVisit(
     query: http.query as DeskPageRequest['query'],
     close: () => void reply.raw.once('close', close),
   }
-  const page = isOwn
-    ? (isReal ? PAGES : PRACTICE_PAGES).find((candidate) => candidate.path === path)
-    : undefined
+  const page = (isReal ? PAGES : PRACTICE_PAGES).find((candidate) => isOwn && candidate.path === path)
   return { request, page, path, url, isReal }
 }
 
@@ -456,7 +450,12 @@ async function takeForm(
 }
 
 function sendFile(reply: FastifyReply, { content, type, saveAs, policy }: DownloadResponse): void {
-  if (saveAs !== undefined) reply.header('content-disposition', dispositionOf(saveAs, policy !== undefined))
+  if (saveAs !== undefined)
+    reply.headers({
+      'content-disposition': dispositionOf(saveAs, policy !== undefined),
+      // Tells the open page that its wait is over (`late-answer.ts`).
+      'set-cookie': `psephos-download=${randomUUID()}; SameSite=Strict`,
+    })
   if (policy !== undefined) reply.header('content-security-policy', policy)
   const isWhole = typeof content === 'string' || content instanceof Uint8Array
   reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content))
@@ -469,13 +468,27 @@ function dispositionOf(name: string, isShown: boolean): string {
   return `${isShown ? 'inline' : 'attachment'}; filename="${plain}"${exact}`
 }
 
-async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen): Promise<void> {
-  const { request, page, path, url, isReal } = visit
+async function sendScreen(
+  reply: FastifyReply,
+  { request, page, path, url, isReal }: Visit,
+  screen: DeskScreen,
+): Promise<void> {
+  const { texts, network, folder, keyring, now } = request
   // A change of language reloads `here`. A kept screen has only one language, so its back link stands in.
   const isKept = request.query.answer !== undefined && !page?.onlyReads
   const here = isKept ? (screen.back?.[0] ?? 'elections') : url
-  const around = {
-    ...(await loadLayout(request, path, here)),
+  const layout: PageLayout = {
+    texts,
+    path,
+    place: here,
+    now,
+    isPractice: network?.isPractice,
+    unlockedUntil: keyring.until,
+    isRegisterOpen: (keyring.fileKey('register') ?? keyring.fileKey('names')) !== undefined,
+    silentSince: network?.silentSince,
+    network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
+    // Ignore a damaged key here, so that the "keys" page can still be drawn and can report the damage.
+    offices: await heldOffices(folder).catch(() => []),
     notices: [
       workNotice(request, here),
       ...(isReal ? await findKeyNotices(request, path, screen.errors) : []),
@@ -487,7 +500,7 @@ async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen)
   reply
     .code(status)
     .type(HTML_TYPE)
-    .send(drawDocument(await withEdits(request, screen, here), around))
+    .send(drawDocument(await withEdits(request, screen, here), layout))
 }
 
 /**
@@ -503,7 +516,7 @@ async function loadClerkTexts({ settings }: DeskFolder, http?: FastifyRequest): 
  * Returns the HTTP status of a page. Status 202 tells the browser script that background work is still
  * running.
  */
-function statusOf({ errors = {}, isWaiting = false }: DeskScreen): number {
+function statusOf({ errors = {}, isWaiting }: DeskScreen): number {
   if (isWaiting) return 202
   return hasErrors(errors) ? 422 : 200
 }
@@ -513,25 +526,5 @@ function drawFailure({ texts }: DeskPageRequest, error: unknown): DeskScreen {
   return {
     title: texts.problem,
     body: [errorHtml(texts, error), paragraph(linkButton('elections', texts.elections.title))],
-  }
-}
-
-async function loadLayout(
-  { texts, network, folder, keyring, now }: DeskPageRequest,
-  path: string,
-  here: string,
-): Promise<PageLayout> {
-  return {
-    texts,
-    path,
-    place: here,
-    now,
-    isPractice: network?.isPractice === true,
-    unlockedUntil: keyring.until,
-    isRegisterOpen: (keyring.fileKey('register') ?? keyring.fileKey('names')) !== undefined,
-    silentSince: network?.silentSince,
-    network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
-    // Ignore a damaged key here, so that the "keys" page can still be drawn and can report the damage.
-    offices: await heldOffices(folder).catch(() => []),
   }
 }

@@ -28,7 +28,7 @@ function partsOf(content: PageContent): readonly Html[] {
 export type TagAttributes = Readonly<Record<string, string | number | boolean | undefined>>
 
 /** Writes HTML attributes, each preceded by a space. */
-export function attributesOf(values: TagAttributes): Html {
+export function attributesOf(values: TagAttributes = {}): Html {
   const written = Object.entries(values).map(([name, value]) => {
     if (value === undefined || value === false) return undefined
     return value === true ? html` ${name}` : html` ${name}="${value}"`
@@ -36,7 +36,7 @@ export function attributesOf(values: TagAttributes): Html {
   return html`${written}`
 }
 
-export function heading(text: HtmlPart, attributes: TagAttributes = {}): Html {
+export function heading(text: HtmlPart, attributes?: TagAttributes): Html {
   return html`<h2${attributesOf(attributes)}>${text}</h2>`
 }
 
@@ -44,7 +44,7 @@ export function subheading(text: HtmlPart): Html {
   return html`<h3>${text}</h3>`
 }
 
-export function paragraph(text: HtmlPart, attributes: TagAttributes = {}): Html {
+export function paragraph(text: HtmlPart, attributes?: TagAttributes): Html {
   return html`<p${attributesOf(attributes)}>${text}</p>`
 }
 
@@ -83,12 +83,12 @@ export function withDetailBelow(text: HtmlPart, detail: HtmlPart): Html {
 }
 
 /** Draws a highlighted paragraph for a warning. A page has at most one above its main button. */
-export function panel(text: HtmlPart, attributes: TagAttributes = {}): Html {
+export function panel(text: HtmlPart, attributes?: TagAttributes): Html {
   return paragraph(text, { class: 'panel', ...attributes })
 }
 
 /** Draws a panel around several paragraphs or lists. */
-export function largePanel(content: PageContent, attributes: TagAttributes = {}): Html {
+export function largePanel(content: PageContent, attributes?: TagAttributes): Html {
   return block({ class: 'panel', ...attributes }, content)
 }
 
@@ -120,8 +120,7 @@ export function section(attributes: TagAttributes, content: PageContent): Html {
  * set.
  */
 export function details(summary: HtmlPart, content: PageContent, isOpen = false): Html {
-  const open = attributesOf({ open: isOpen })
-  return html`<details${open}><summary>${summary}</summary>${stack(content)}</details>`
+  return html`<details${attributesOf({ open: isOpen })}><summary>${summary}</summary>${stack(content)}</details>`
 }
 
 /** The attributes of a text that exists only in English. */
@@ -130,7 +129,7 @@ export const IN_ENGLISH: TagAttributes = { lang: 'en', dir: 'ltr' }
 /** The attributes of a link that opens in a new tab. */
 export const NEW_TAB: TagAttributes = { target: '_blank', rel: 'noopener' }
 
-export function link(address: string, text: HtmlPart, attributes: TagAttributes = {}): Html {
+export function link(address: string, text: HtmlPart, attributes?: TagAttributes): Html {
   return html`<a href="${address}"${attributesOf(attributes)}>${text}</a>`
 }
 
@@ -152,7 +151,7 @@ export function linkButton(
   address: string,
   text: HtmlPart,
   kind: 'primary' | 'secondary' = 'primary',
-  attributes: TagAttributes = {},
+  attributes?: TagAttributes,
 ): Html {
   const look = kind === 'primary' ? 'button' : 'button secondary'
   return html`<a class="${look}" href="${address}"${attributesOf(attributes)}>${text}</a>`
@@ -179,7 +178,7 @@ const LISTS = {
 export function list(
   items: readonly PageContent[],
   kind: keyof typeof LISTS = 'bullets',
-  attributes: TagAttributes = {},
+  attributes?: TagAttributes,
 ): Html {
   const { tag, look, item }: { tag: string; look?: string; item?: string } = LISTS[kind]
   const rows = items

@@ -29,7 +29,7 @@ export function drawDisclosure(
 
   return [
     facts([[texts.plans.reason, userText(disclosure.asked)]]),
-    fieldset({ name, legend: t.asked, hint: undefined }, checkbox(name, t.agree, value !== ''), errors),
+    fieldset({ name, legend: t.asked }, checkbox(name, t.agree, value !== ''), errors),
   ]
 }
 

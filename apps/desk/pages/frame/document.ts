@@ -16,7 +16,7 @@ export interface PageLayout {
   readonly texts: Texts
   /** The name of the network; undefined until the clerk has chosen one. */
   readonly network?: string | undefined
-  readonly isPractice?: boolean
+  readonly isPractice?: boolean | undefined
   readonly offices: readonly HeldOffice[]
   /** Notices about the page's last work, and about the network's members. */
   readonly notices?: readonly ScreenNotice[] | undefined
@@ -39,8 +39,7 @@ export interface PageLayout {
 /** Returns the complete HTML document for a screen. */
 export function drawDocument(screen: DeskScreen, layout: PageLayout): string {
   const { texts } = layout
-  const { title, subject, body, back, errors = {}, isWaiting = false } = screen
-  const isWrong = hasErrors(errors)
+  const { title, subject, body, back, errors = {}, isWaiting } = screen
   const hasNetwork = layout.network !== undefined
   const name = subject && (subject.name || texts.elections.unnamed)
   const isNamed = name === undefined || name === title
@@ -80,11 +79,12 @@ ${languageForm(texts, layout.place)}
 ${main}
 </main>
 <p class="heard" role="status" id="status"></p>
+<div role="status"><p id="late" class="panel waiting unprinted" hidden>${texts.stillWorking}</p></div>
 <footer>
 ${lockForm(layout, subject?.timeZone)}
 ${postForm('close', button(texts.closing.close, undefined, 'secondary'))}</footer>
 </body>`
-  const shownTitle = isWrong ? texts.errorTitle({ title: fullTitle }) : fullTitle
+  const shownTitle = hasErrors(errors) ? texts.errorTitle({ title: fullTitle }) : fullTitle
   return drawBarePage(texts, `${shownTitle} - ${texts.desk}`, content, head)
 }
 

@@ -35,7 +35,6 @@ export function errorText(texts: Texts, error: unknown): string {
       ? text.replace(/^(?!psephos)./, (first) => first.toUpperCase()).replace(/(?<![.?])$/, '.')
       : text
 
-  const code = codeOf(error)
   const known: Readonly<Record<string, string>> = {
     ...texts.errors,
     'plan-changed': texts.signing.changed,
@@ -46,7 +45,7 @@ export function errorText(texts: Texts, error: unknown): string {
     'unknown-administrator': texts.errors['unknown-registrar'],
     'roll-differs': texts.errors['people-differ'],
   }
-  return (code === undefined ? undefined : known[code]) ?? texts.errors.unknown
+  return known[codeOf(error) ?? ''] ?? texts.errors.unknown
 }
 
 /**

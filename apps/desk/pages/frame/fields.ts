@@ -21,7 +21,7 @@ import {
  * Draws a form that is posted to the desk page at the path `to`. Its hidden fields and its first button give it the
  * id under which the desk keeps its input. So a form about another person or an older state has other input.
  */
-export function postForm(to: string, content: PageContent, more: TagAttributes = {}): Html {
+export function postForm(to: string, content: PageContent, more?: TagAttributes): Html {
   const fields = stack(content)
   const id = versionOf([
     to,
@@ -35,12 +35,12 @@ ${fields}
 
 const WITH_FILES: TagAttributes = { enctype: 'multipart/form-data' }
 
-export function fileForm(to: string, content: PageContent, more: TagAttributes = {}): Html {
+export function fileForm(to: string, content: PageContent, more?: TagAttributes): Html {
   return postForm(to, content, { ...WITH_FILES, ...more })
 }
 
 /** Draws a form for an `electionPage`, with the hidden field that names the election. */
-export function electionForm(to: string, uuid: string, content: PageContent, more: TagAttributes = {}): Html {
+export function electionForm(to: string, uuid: string, content: PageContent, more?: TagAttributes): Html {
   return postForm(to, [hidden('election', uuid), content], more)
 }
 
@@ -66,7 +66,7 @@ export function button(
   text: HtmlPart,
   does?: string,
   kind?: 'secondary' | 'plain',
-  more: TagAttributes = {},
+  more?: TagAttributes,
 ): Html {
   const attributes = { name: does && 'does', value: does, class: kind, ...more }
   return html`<button type="submit"${attributesOf(attributes)}>${text}</button>`
@@ -110,15 +110,15 @@ export const OTHER_PASSPHRASE = { type: 'password', more: { autocomplete: 'new-p
 
 /** Draws a field below its label, its hint and its error message. */
 export function field(
-  { name, label, hint, value, type = 'text', lines = 1, more = {} }: FormField,
+  { name, label, hint, value, type = 'text', lines = 1, more }: FormField,
   errors: FieldErrors = {},
 ): Html {
   const isWrong = errors[name] !== undefined
-  const about = [hint === undefined ? '' : `${name}-hint`, isWrong ? `${name}-mistake` : ''].join(' ').trim()
+  const about = [hint !== undefined && `${name}-hint`, isWrong && `${name}-mistake`].filter(Boolean).join(' ')
   const attributes = attributesOf({
     id: name,
     name,
-    'aria-describedby': about !== '' && about,
+    'aria-describedby': about || undefined,
     'aria-invalid': isWrong && 'true',
     ...(type === 'password' && { autocomplete: 'current-password' }),
     ...more,
@@ -208,7 +208,7 @@ export function fieldset(
     name,
     legend,
     hint,
-  }: { readonly name: string; readonly legend: string; readonly hint: string | undefined },
+  }: { readonly name: string; readonly legend: string; readonly hint?: string | undefined },
   boxes: PageContent,
   errors: FieldErrors,
 ): Html {
@@ -230,11 +230,11 @@ export interface SelectField {
   readonly options: readonly { readonly value: string; readonly text: string; readonly lang?: string }[]
 }
 
-export function select({ id, name, chosen, options }: SelectField, more: TagAttributes = {}): Html {
-  const rows = options.map(({ value, text, lang }) => {
-    const attributes = attributesOf({ value, lang, selected: value === chosen })
-    return html`<option${attributes}>${text}</option>`
-  })
+export function select({ id, name, chosen, options }: SelectField, more?: TagAttributes): Html {
+  const rows = options.map(
+    ({ value, text, lang }) =>
+      html`<option${attributesOf({ value, lang, selected: value === chosen })}>${text}</option>`,
+  )
   return html`<select id="${id}" name="${name}"${attributesOf(more)}>${rows}</select>`
 }
 

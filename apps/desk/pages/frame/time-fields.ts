@@ -25,7 +25,7 @@ export function timeFields(
     return html`<span><label for="${id}">${texts.draft[kind]}</label> <input${attributes}></span>`
   }
 
-  const help = hint === undefined ? undefined : html`<span class="hint">${hint}</span>`
+  const help = hint && html`<span class="hint">${hint}</span>`
   return html`<fieldset class="times"><legend class="field">${label}</legend>
 ${help}${(['date', 'time'] as const).map((kind) => errorAt(`${name}-${kind}`, errors))}
 <div>${part('date')} ${part('time')}</div></fieldset>`

@@ -42,8 +42,6 @@ export interface DeskReply {
   readonly bytes: Uint8Array
   /** The page that was shown in the end, relative to the others. */
   readonly page: string
-  /** Whether a progress page came first. */
-  readonly hasWaited?: true
 }
 
 /** Pages that are no part of the desk: letters and reports to print, and the voters' page. */
@@ -79,9 +77,11 @@ export function requestPage(
   headers: OutgoingHttpHeaders = {},
   method = 'GET',
   body: Uint8Array = new Uint8Array(0),
+  onHeaders?: () => void,
 ): Promise<Omit<DeskReply, 'page'>> {
   return new Promise((resolve, reject) => {
     const sent = request(url, { method, headers }, async (response) => {
+      onHeaders?.()
       const bytes = Buffer.concat(await response.toArray())
       resolve({ status: response.statusCode ?? 0, headers: response.headers, text: bytes.toString(), bytes })
     })
@@ -93,7 +93,12 @@ export function requestPage(
  * Opens a desk at the address that it printed. A desk in this process can be `watched`. A browser that `unlocks`
  * types the passphrase when a page asks only for that.
  */
-export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = true): Promise<DeskBrowser> {
+export async function aBrowser(
+  url: string,
+  watched?: WatchedDesk,
+  unlocks = true,
+  ask: typeof requestPage = requestPage,
+): Promise<DeskBrowser> {
   const watch = new FolderWatch(watched)
   const { host, origin } = new URL(url)
   const opened = await requestPage(url)
@@ -119,11 +124,11 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     return next.page === 'unlock' ? { ...next, page } : next
   }
   const open = async (address: string, page = address): Promise<DeskReply> => {
-    const get = (): ReturnType<typeof requestPage> => requestPage(`${origin}/${place}/${address}`, { cookie })
+    const get = (): ReturnType<typeof requestPage> => ask(`${origin}/${place}/${address}`, { cookie })
     const reply = await follow(await watch.get(page, get), page)
     if (reply.status !== 202) return reply
     await wait(LOOK_MS)
-    return { ...(await open(address, page)), hasWaited: true }
+    return open(address, page)
   }
   const post: DeskBrowser['send'] = async (page, fields) => {
     const data = new FormData()
@@ -133,7 +138,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const encoded = new Response(data)
     const headers = { cookie, origin, 'content-type': encoded.headers.get('content-type') ?? '' }
     const body = new Uint8Array(await encoded.arrayBuffer())
-    const reply = await watch.post(() => requestPage(`${origin}/${place}/${page}`, headers, 'POST', body))
+    const reply = await watch.post(() => ask(`${origin}/${place}/${page}`, headers, 'POST', body))
     assert.ok(!reply.text.includes('<main id="main">'), `${page} answers a POST with a screen`)
     return follow(reply, page)
   }

@@ -10,6 +10,7 @@ import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
 import { aBrowser, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
 import { privateKeyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { cpuMsOf, PSEPHOS } from './daemons.ts'
+import { type WaitWatch, watchWaits } from './doors-wait.ts'
 
 /** Makes the folder of a desk that has the first registrar's key. */
 export async function makeFolder(
@@ -31,13 +32,15 @@ export async function makeFolder(
 /** Runs `use` while a desk runs. */
 export async function withDesk<T>(
   folder: string,
-  use: (browser: DeskBrowser, pid: number) => Promise<T>,
+  use: (browser: DeskBrowser, pid: number, waits: WaitWatch) => Promise<T>,
 ): Promise<T> {
   const [command = '', ...args] = PSEPHOS
   const child = spawn(command, [...args, 'desk', folder, '--json'], { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
     const [line] = (await once(createInterface({ input: child.stdout }), 'line')) as [string]
-    return await use(await aBrowser((JSON.parse(line) as { url: string }).url), child.pid!)
+    const { url } = JSON.parse(line) as { url: string }
+    const waits = watchWaits(child.pid!)
+    return await use(await aBrowser(url, undefined, true, waits.request), child.pid!, waits)
   } finally {
     const ended = once(child, 'exit')
     if (child.kill('SIGINT')) await ended

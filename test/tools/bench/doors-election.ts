@@ -27,6 +27,7 @@ import { codesIn } from '../../support/desk/spares.ts'
 import { MAIN } from '../../support/processes/processes.ts'
 import { skipToClosing, skipToOpening } from '../../support/processes/town.ts'
 import { withDesk } from './desk-process.ts'
+import type { WaitWatch } from './doors-wait.ts'
 import { type Measured, measured } from './measured.ts'
 import { nameOf } from './strikes.ts'
 
@@ -34,8 +35,8 @@ import { nameOf } from './strikes.ts'
 export interface Stopwatch {
   /** The step starts a process. */
   child<T>(name: string, work: () => Promise<Measured<T>>): Promise<T>
-  /** The step happens in a running process. */
-  server<T extends object>(name: string, pid: number, work: () => Promise<T>): Promise<T>
+  /** The step happens in a running process. A desk has `waits`. */
+  server<T>(name: string, pid: number, work: () => Promise<T>, waits?: WaitWatch): Promise<T>
 }
 
 const QUESTIONS = Array.from({ length: 10 }, (_, i) => ({
@@ -175,9 +176,13 @@ async function atDesk(
   const folder = at(`desk-${registrar}`)
   await (await aSettledDesk(town, folder, [town.registrarKeys[registrar]!])).stop()
 
-  await withDesk(folder, (browser, pid) => {
+  await withDesk(folder, async (browser, pid, waits) => {
+    // A clerk begins each step on an open page. This one reads no election.
+    await browser.open('keys')
+    waits.take()
+
     const step = (name: string, work: () => Promise<DeskReply>): Promise<DeskReply> =>
-      watch.server(`desk.${name}`, pid, async () => succeeded(name, await work()))
+      watch.server(`desk.${name}`, pid, async () => succeeded(name, await work()), waits)
     const post: Desk['post'] = (name, path, fields) =>
       step(name, () => browser.post(path, { election, passphrase: PASSPHRASE, ...fields }))
     return use({

@@ -4,16 +4,25 @@
  *
  * A step's time is that of its process and of the validator together. Its memory is the peak of its process during
  * the step; for an HTTP route, that is the validator. A command and a library call start a process of their own.
+ * The note of a desk's step says what the clerk sees meanwhile (`doors-wait.ts`).
  */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { residentMemory } from './daemons.ts'
 import { holdElection, type Stopwatch } from './doors-election.ts'
+import { readThreadMs, SHOWN, type Shown } from './doors-wait.ts'
 import type { Used } from './measured.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
 
 const VOTERS_MIN = 500
+/** Maximum growth of a desk's step from the smallest to the largest size, unless the step shows progress. */
+const DESK_GROWTH_MAX = 5
 
-interface Step extends Used {
+interface StepUse extends Used {
+  /** Only for a desk's step. */
+  readonly shown?: Shown | undefined
+}
+
+interface Step extends StepUse {
   readonly voters: number
 }
 
@@ -37,11 +46,19 @@ export async function run(report: BenchReporter, { voters: most }: BenchOptions)
         })
       }),
     )
+
+  const grown = [...steps].filter(([, sizes]) => sizes.at(-1)!.cpuMs > DESK_GROWTH_MAX * sizes[0]!.cpuMs)
+  for (const shown of SHOWN) {
+    const names = grown.filter(([, sizes]) => sizes.at(-1)!.shown === shown).map(([name]) => name)
+    report(`doors.${shown.replaceAll(' ', '-')}`, names.length, `desk steps over ${DESK_GROWTH_MAX} x`, {
+      note: names.join(', '),
+    })
+  }
 }
 
 function createStopwatch(
   node: number,
-  record: (name: string, used: Used, notes: readonly (string | false)[]) => void,
+  record: (name: string, used: StepUse, notes: readonly (string | false)[]) => void,
 ): Stopwatch {
   return {
     async child(name, work) {
@@ -52,16 +69,17 @@ function createStopwatch(
       return ended.answer
     },
 
-    async server(name, pid, work) {
+    async server(name, pid, work, waits) {
       // Linux then measures the peak anew.
       writeFileSync(`/proc/${pid}/clear_refs`, '5')
       const [ownBefore, nodeBefore] = [exactCpuMsOf(pid), exactCpuMsOf(node)]
       const answer = await work()
       const nodeMs = pid === node ? 0 : exactCpuMsOf(node) - nodeBefore
       const used = { cpuMs: exactCpuMsOf(pid) - ownBefore + nodeMs, peak: (await residentMemory(pid)).peak }
-      record(name, used, [
+      const wait = waits?.take()
+      record(name, { ...used, shown: wait?.shown }, [
         pid !== node && `validator: ${nodeMs.toFixed(0)} ms`,
-        'hasWaited' in answer && 'shows progress',
+        wait !== undefined && `longest wait: ${wait.waitMs.toFixed(0)} ms; ${wait.shown}`,
       ])
       return answer
     },
@@ -77,10 +95,7 @@ function exactCpuMsOf(pid: number): number {
   threadTimes.set(pid, times)
   for (const thread of readdirSync(`/proc/${pid}/task`))
     try {
-      times.set(
-        thread,
-        Number.parseFloat(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'utf8')) / 1e6,
-      )
+      times.set(thread, readThreadMs(pid, thread))
     } catch {
       // The thread has just ended.
     }

@@ -453,7 +453,7 @@ function sendFile(reply: FastifyReply, { content, type, saveAs, policy }: Downlo
   if (saveAs !== undefined)
     reply.headers({
       'content-disposition': dispositionOf(saveAs, policy !== undefined),
-      // Tells the open page that its wait is over (`late-answer.ts`).
+      // Tells the open page that its wait is over (`late-answer.ts`). The default path keeps it from other desks.
       'set-cookie': `psephos-download=${randomUUID()}; SameSite=Strict`,
     })
   if (policy !== undefined) reply.header('content-security-policy', policy)

@@ -14,12 +14,13 @@ const NOTICE = 'The desk is still working. Please wait.'
  */
 async function pressAndHold(page: Page, name: string, meanwhile?: () => Promise<unknown>): Promise<void> {
   await page.evaluate(() => {
-    for (const status of document.querySelectorAll<HTMLElement>('[role=status]'))
+    for (const status of document.querySelectorAll<HTMLElement>('[role=status]')) {
       // biome-ignore lint/suspicious/noConsole: the page's only way out
       new MutationObserver(() => console.info(status.innerText)).observe(status, {
         attributes: true,
         subtree: true,
       })
+    }
   })
   const held = page.waitForEvent('console', (message) => message.text() === NOTICE).then(meanwhile)
   await page.route('**', async (route) => {

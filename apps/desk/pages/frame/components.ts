@@ -120,7 +120,8 @@ export function section(attributes: TagAttributes, content: PageContent): Html {
  * set.
  */
 export function details(summary: HtmlPart, content: PageContent, isOpen = false): Html {
-  return html`<details${attributesOf({ open: isOpen })}><summary>${summary}</summary>${stack(content)}</details>`
+  const open = attributesOf({ open: isOpen })
+  return html`<details${open}><summary>${summary}</summary>${stack(content)}</details>`
 }
 
 /** The attributes of a text that exists only in English. */

@@ -3,6 +3,7 @@
  * such as an observer's, stay. Former addresses go: a validator could otherwise pose as several peers, and
  * the next owner of a domain would get voters' codes.
  */
+
 import {
   type CertifiedGenesis,
   checkpointOrGenesisValidators,
@@ -11,6 +12,7 @@ import {
 } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
+import { unique } from '../../office/base/index.ts'
 import { type AddressedValidators, addWebAddresses, genesisPeers } from '../../office/network/index.ts'
 import type { DeskSettings } from '../store/folder.ts'
 
@@ -22,12 +24,13 @@ function addressesOf(validators: readonly Pick<GenesisValidator, 'addresses'>[])
 }
 
 export class PeerAddresses {
-  #peers: readonly string[]
+  peers: readonly string[]
   /** The peers without former addresses, until the desk has tried and taken them. */
-  #proposed: readonly string[] | undefined
+  proposed: readonly string[] | undefined
   #followed: readonly string[]
   readonly #pages: readonly string[]
-  #validators: AddressedValidators
+  /** The validators as last read. A connection needs them to tell which addresses belong to one validator. */
+  validators: AddressedValidators
   /** The peers with their web addresses, as they were when the desk took them. */
   #taken: readonly string[]
   #former: readonly string[] = []
@@ -39,32 +42,19 @@ export class PeerAddresses {
 
   /** If `peers` is empty, the desk asks the validators of the checkpoint or the genesis file. */
   constructor(trust: TrustRoot, { peers, page = [], followed = [], validators }: StoredAddresses) {
-    this.#validators = validators ?? checkpointOrGenesisValidators(trust)
-    const known = peers.length === 0 ? genesisPeers({ validators: this.#validators }) : []
+    this.validators = validators ?? checkpointOrGenesisValidators(trust)
+    const known = peers.length === 0 ? genesisPeers({ validators: this.validators }) : []
     const founders = addressesOf(trust.genesis.validators)
-    this.#peers = [...peers, ...known]
+    this.peers = [...peers, ...known]
     this.#followed = [...followed, ...known.filter((peer) => !founders.includes(peer))]
     this.#pages = page
     this.#taken = this.addWebAddresses()
   }
 
-  get peers(): readonly string[] {
-    return this.#peers
-  }
-
-  /** The validators as last read. A connection needs them to tell which addresses belong to one validator. */
-  get validators(): AddressedValidators {
-    return this.#validators
-  }
-
   /** Adds the validators' web addresses to these peers, because offices often block the other ports. */
-  addWebAddresses(peers: readonly string[] = this.#peers): readonly string[] {
-    const extended = addWebAddresses(peers, this.#validators)
+  addWebAddresses(peers: readonly string[] = this.peers): readonly string[] {
+    const extended = addWebAddresses(peers, this.validators)
     return extended.filter((peer) => peers.includes(peer) || !this.#former.includes(peer))
-  }
-
-  get proposed(): readonly string[] | undefined {
-    return this.#proposed
   }
 
   /**
@@ -77,7 +67,7 @@ export class PeerAddresses {
     const onCards = addressesOf(offices.everyone('validator') as readonly GenesisValidator[])
     const present = addressesOf(validators)
     const former = [...onCards, ...this.#followed].filter((address) => !present.includes(address))
-    const formerPeers = this.#peers.filter((peer) => former.includes(peer))
+    const formerPeers = this.peers.filter((peer) => former.includes(peer))
     const followed = [...present, ...formerPeers].filter((address) => !onCards.includes(address))
     const formerPages = this.#pages.filter((page) => former.includes(page) && !this.#formerPages.has(page))
 
@@ -85,31 +75,31 @@ export class PeerAddresses {
     this.#followed = followed
     this.#former = former
     this.admittedPage = listValidatorPageUrls(validators).find((page) => onCards.includes(page))
-    this.#validators = validators
+    this.validators = validators
     for (const page of formerPages) this.#formerPages.add(page)
 
-    const wanted = this.#peers.some(isWebAddress)
+    const wanted = this.peers.some(isWebAddress)
       ? listValidatorPageUrls(validators)
       : genesisPeers(offices.next)
-    const next = [...new Set([...this.#peers.filter((peer) => !formerPeers.includes(peer)), ...wanted])]
+    const next = unique([...this.peers.filter((peer) => !formerPeers.includes(peer)), ...wanted])
     const isRerouted = this.addWebAddresses().join() !== this.#taken.join()
-    this.#proposed = formerPeers.length > 0 || isRerouted ? next : undefined
-    if (formerPeers.length > 0 || wanted.every((peer) => this.#peers.includes(peer))) return false
+    this.proposed = formerPeers.length > 0 || isRerouted ? next : undefined
+    if (formerPeers.length > 0 || wanted.every((peer) => this.peers.includes(peer))) return false
     this.take(next)
     return true
   }
 
   take(peers: readonly string[]): void {
-    this.#peers = peers
+    this.peers = peers
     this.#taken = this.addWebAddresses()
-    this.#proposed = undefined
+    this.proposed = undefined
     this.isUnsaved = true
   }
 
   /** Returns the settings with what the desk has learnt. A new page never takes the place of a former one. */
   stored(settings: DeskSettings): DeskSettings {
     const page = settings.page.filter((address) => !this.#formerPages.has(address))
-    const validators = this.#validators.map(({ addresses }) => ({ addresses }))
-    return { ...settings, peers: this.#peers, page, followed: this.#followed, validators }
+    const validators = this.validators.map(({ addresses }) => ({ addresses }))
+    return { ...settings, peers: this.peers, page, followed: this.#followed, validators }
   }
 }

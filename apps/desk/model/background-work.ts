@@ -18,7 +18,7 @@ export interface WorkState {
   /** The hash of the plan that the work signs, if any. */
   readonly plan?: string | undefined
   /** How much of the work is done, from 0 to 1, if known. */
-  readonly share?: number
+  readonly share?: number | undefined
   /** The warnings that the work has produced for the clerk. */
   readonly warnings: readonly Warning[]
 }
@@ -42,8 +42,9 @@ export class BackgroundWork {
     set({ state: 'running' })
 
     const reporter: Reporter = {
-      ...this.#reporterOf(warnings),
-      progress: (_, share) => set({ state: 'running', ...(share !== undefined && { share }) }),
+      ...this.reporter,
+      warn: (line, message) => void warnings.push(message ?? line),
+      progress: (_, share) => set({ state: 'running', share }),
     }
     const running = run(reporter).then(
       () => set({ state: 'done' }),
@@ -82,15 +83,5 @@ export class BackgroundWork {
   }
 
   /** A reporter for quick work, which shows nothing. */
-  get reporter(): Reporter {
-    return this.#reporterOf([])
-  }
-
-  #reporterOf(warnings: Warning[]): Reporter {
-    return {
-      progress: () => {},
-      warn: (line, message) => void warnings.push(message ?? line),
-      signal: () => this.#stop.signal,
-    }
-  }
+  readonly reporter: Reporter = { progress: () => {}, warn: () => {}, signal: () => this.#stop.signal }
 }

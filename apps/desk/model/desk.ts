@@ -1,5 +1,13 @@
 /** Defines what the desk's model works with. */
+
+import type { Reporter } from '../../office/base/index.ts'
+import type { NetworkConnection, SigningKey, SigningSession } from '../../office/network/index.ts'
+import { openSession } from '../../office/network/index.ts'
+import { FINALITY_TIMEOUT_S } from '../limits.ts'
+import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder, DeskSettings } from '../store/folder.ts'
+import type { DeskOffice } from '../store/keys.ts'
+import { keyPath } from '../store/keys.ts'
 import type { BackgroundWork } from './background-work.ts'
 import type { Keyring } from './keyring.ts'
 import type { NetworkCache } from './network-cache.ts'
@@ -22,4 +30,21 @@ export async function presentSettings({
 }: Pick<Desk, 'folder' | 'network'>): Promise<DeskSettings> {
   const settings = await folder.settings.read()
   return network?.addresses.stored(settings) ?? settings
+}
+
+/** Opens a session in which one of the desk's keys signs. */
+export function beginSigning(
+  folder: DeskFolder,
+  connection: NetworkConnection,
+  office: DeskOffice,
+  key: SigningKey,
+  reporter: Reporter,
+): Promise<SigningSession> {
+  const signer = { ...key, office, path: keyPath(folder, office) }
+  return openSession(connection, signer, { timeoutS: FINALITY_TIMEOUT_S, reporter })
+}
+
+/** Returns the folder of an election at this desk. */
+export function folderOf({ folder }: Pick<Desk, 'folder'>, uuid: string): ElectionFolder {
+  return new ElectionFolder(folder, uuid)
 }

@@ -3,16 +3,30 @@
 import { createUuid } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
+import type { PublicationPlan } from '../../office/acts/index.ts'
 import { isChangeable, type PlanContext } from '../../office/acts/index.ts'
+import type { Problem } from '../../office/base/index.ts'
 import { type DraftFileContext, loadDraftFiles } from '../../office/importing/index.ts'
+import type { DraftContent } from '../store/draft.ts'
 import { fieldsIn } from '../store/draft.ts'
 import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
+import { draftProblems } from './draft.ts'
 
 /** Returns what the desk needs to read a draft as `psephos election draft` does. */
 export async function fetchDraftContext({ network, now }: Desk): Promise<DraftFileContext> {
   const genesis = (await network!.offices()).value?.next ?? network!.trust.genesis
   return { genesis, now, newUuid: () => createUuid(systemRandom) }
+}
+
+/** Returns the problems of a draft, including those with the network's officers. */
+export async function fetchDraftProblems(desk: Desk, draft: DraftContent): Promise<readonly Problem[]> {
+  return draftProblems(draft, desk.now, (await fetchDraftContext(desk)).genesis)
+}
+
+/** Returns the drafts of a plan in the shape of records. */
+export function plannedRecords({ content }: PublicationPlan) {
+  return content.drafts.map((draft) => ({ ...draft, draft }))
 }
 
 /** Returns the record as a cancellation would leave it; unchanged if the registrars cannot cancel it. */

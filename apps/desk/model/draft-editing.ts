@@ -1,4 +1,5 @@
 /** Changes the desk's drafts: keeps their times together, saves and deletes them. */
+
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { fieldTime } from '../../office/base/index.ts'
@@ -8,13 +9,14 @@ import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type JsonFile, versionOf } from '../store/json-file.ts'
+import { objectFrom } from '../store/lists.ts'
 import { changeUnsent } from '../store/unsent.ts'
+import { valueIn } from './failures.ts'
 import type { DeskElection } from './load-election.ts'
 
 /** Reads a time as the clerk has typed it into a draft; NaN if it is unfinished. */
 export function timeIn({ timeZone }: DraftContent, text: string, now = 0): number {
-  const read = readTime(text, now, timeZone)
-  return read.ok ? read.value : Number.NaN
+  return valueIn(readTime(text, now, timeZone)) ?? Number.NaN
 }
 
 /**
@@ -47,7 +49,7 @@ export function usualLimitsOf(draft: DraftContent): Readonly<Record<(typeof LIMI
 export function followDates(draft: DraftContent, before: DraftContent): DraftContent {
   const [earlier, usual] = [usualLimitsOf(before), usualLimitsOf(draft)]
   const following = LIMITS.filter((key) => draft[key] === earlier[key])
-  return { ...draft, ...Object.fromEntries(following.map((key) => [key, usual[key]])) }
+  return { ...draft, ...objectFrom(following, (key) => usual[key]) }
 }
 
 /**

@@ -14,6 +14,7 @@ import {
 } from '../../../core/election/rules/index.ts'
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
 import type { Problem } from '../../office/base/index.ts'
+import { unique } from '../../office/base/index.ts'
 import {
   checkContent,
   checkWithoutLetters,
@@ -42,6 +43,7 @@ import {
   profilesOf,
   withoutLook,
 } from '../store/draft.ts'
+import { listNames } from '../store/lists.ts'
 
 /** Returns what the clerk must correct before publishing. With `genesis`, also checks the trustees. */
 export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {
@@ -163,14 +165,14 @@ export function translatableTexts(draft: DraftContent): readonly string[] {
     ...profilesOf(question).flatMap(({ name, statement }) => [name, statement]),
     question.document?.name,
   ])
-  const names = [draft, ...(draft.paperHeads ?? [])].map(({ name }) => name)
+  const names = listNames([draft, ...(draft.paperHeads ?? [])])
   const texts = [draft.organiser?.name, ...names, draft.description, ...ofQuestions]
-  return [...new Set(texts.flatMap((text) => text || []))]
+  return unique(texts.flatMap((text) => text || []))
 }
 
 /** Returns the translated texts that the draft no longer has. */
 export function outdatedTexts(draft: DraftContent): readonly string[] {
   const present = new Set(translatableTexts(draft))
   const originals = Object.values(draft.translations ?? {}).flatMap(Object.keys)
-  return [...new Set(originals)].filter((text) => !present.has(text))
+  return unique(originals).filter((text) => !present.has(text))
 }

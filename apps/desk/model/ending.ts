@@ -9,6 +9,9 @@ import {
   readGroupForActs,
   type ValidatorDecisions,
 } from '../../office/acts/index.ts'
+import type { ClosingSteps } from '../store/afterwards.ts'
+import { afterwardsFile } from '../store/afterwards.ts'
+import { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
 import { type PublishedElection, uuidsOf } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
@@ -24,6 +27,15 @@ export async function readGroupAt(
 /** Returns the ids of the folders that one declaration ends. Each electorate of a poll has a folder of its own. */
 export function folderIdsOf({ joint, folder }: PublishedElection): readonly string[] {
   return joint?.kind === 'poll' ? uuidsOf(currentRecords(joint)) : [folder.uuid]
+}
+
+/** Notes steps after the count in each of those folders, which share one declaration and dossier. */
+export async function noteForWholeVote(
+  { folder }: Desk,
+  election: PublishedElection,
+  steps: Partial<ClosingSteps>,
+): Promise<undefined> {
+  for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(steps)
 }
 
 /** Whether a provisional result has a tie that only a lot can decide. */

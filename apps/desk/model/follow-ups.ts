@@ -4,7 +4,7 @@ import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.t
 import { lastSpareLetters, requestsOf } from '../../office/network/index.ts'
 import { keepsCodes } from '../../office/register/index.ts'
 import { ElectionFolder } from '../store/election.ts'
-import { followUpsFile } from '../store/follow-ups.ts'
+import { followUpsFile, markFollowUp } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'
 import { originalsIn, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
 import { loadSpareLetters, type SpareLetter } from './spares.ts'
@@ -61,6 +61,5 @@ export async function finishFollowUp(
   const made = requestsIn(snapshot).filter(
     (request) => request.missing === 0 && groupOf(request, snapshot) === group,
   )
-  for (const { id, record } of made)
-    await followUpsFile(folder, record.draft.uuid).change((file) => ({ ...file, done: [...file.done, id] }))
+  for (const { id, record } of made) await markFollowUp(folder, record.draft.uuid, id)
 }

@@ -1,4 +1,5 @@
 /** Gives each complete poll, series and meeting one entry in the network's list of elections. */
+
 import { type ElectionGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
 import { groupBy, memoize } from '../../../core/base/index.ts'
 import {
@@ -9,7 +10,8 @@ import {
   isUpcoming,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { PROGRESS } from './members.ts'
+import { sortBy } from '../store/lists.ts'
+import { firstRecordOf, PROGRESS } from './members.ts'
 import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
 
 /** The parts of a complete group that its drafts fix. A meeting may have further motions by now. */
@@ -48,9 +50,9 @@ export async function readOutline(network: NetworkCache, id: string): Promise<Ca
   const { value: group, ...reading } = await network.group(id)
   if (group === undefined || group.kind === 'election' || group.missing.length > 0) return reading
 
-  const members = group.members.map(({ name, corrected, read }) => ({
-    uuid: (corrected[0] ?? read).record.draft.uuid,
-    name,
+  const members = group.members.map((member) => ({
+    uuid: firstRecordOf(member).draft.uuid,
+    name: member.name,
   }))
   const value = { id, kind: group.kind, name: group.name, members }
   outlinesIn(network).set(id, value)
@@ -93,7 +95,7 @@ export function entriesOf(
     if (kind === 'meeting') return meetingRow(group, listed) ?? []
 
     const order = kind === 'poll' ? POLL_ORDER : PROGRESS
-    const [first] = listed.toSorted((a, b) => order[statusOf(a)] - order[statusOf(b)])
+    const [first] = sortBy(listed, (election) => order[statusOf(election)])
     return first ? { id, name, first, ...(kind === 'poll' && { electorates: members }) } : []
   })
 }

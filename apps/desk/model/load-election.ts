@@ -6,18 +6,12 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type CodedError, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import {
-  administratorOf,
-  companionOf,
-  hasResult,
-  provisionsOf,
-  type WithCompanion,
-} from '../../../core/ledger/index.ts'
+import { administratorOf, companionOf, hasResult, type WithCompanion } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { vacanciesOf } from '../../office/acts/index.ts'
 import { canShowTimesIn, LETTERS_IN_FILE_MAX, machineTimeZone } from '../../office/base/index.ts'
 import { readTime } from '../../office/importing/index.ts'
-import { afterwardsFile, isArchived, isRecounted, printedAt } from '../store/afterwards.ts'
+import { isArchived, isRecounted, loadAfterwards, printedAt } from '../store/afterwards.ts'
 import { loadDeletionDay } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
 import { accessOf, paperSetting } from '../store/draft.ts'
@@ -29,12 +23,21 @@ import { summariseMails } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import { afterCorrections } from './changes/after-correction.ts'
 import type { Desk } from './desk.ts'
+import { folderOf } from './desk.ts'
 import type { DeskElection } from './desk-election.ts'
 import { draftProblems } from './draft.ts'
 import { fetchDecisions, hasOpenTie } from './ending.ts'
+import { valueIn } from './failures.ts'
 import { readFollowUps } from './follow-ups.ts'
 import { fetchPublishedPoll, loadSentGroups } from './groups.ts'
-import { ownRecord, type PublishedElection, recordsOf, resolveElection, unpublished } from './members.ts'
+import {
+  ownRecord,
+  type PublishedElection,
+  provisionsIn,
+  recordsOf,
+  resolveElection,
+  unpublished,
+} from './members.ts'
 import { loadPaperStatus } from './paper/status.ts'
 import { findTakenBack } from './paper/unstrike.ts'
 import { loadSafekeeping } from './safekeeping/status.ts'
@@ -53,12 +56,12 @@ export async function loadElection(
   if (!isUuid(uuid)) return undefined
 
   const { network, now } = desk
-  const stored = new ElectionFolder(desk.folder, uuid)
-  const [resolved, offices, held, hasDraft] = await Promise.all([
+  const stored = folderOf(desk, uuid)
+  const { hasDraft } = stored
+  const [resolved, offices, held] = await Promise.all([
     resolveElection(network!, stored),
     network!.offices(),
     heldOffices(desk.folder),
-    stored.hasDraft(),
   ])
   if (resolved.members.length === 0 && !hasDraft) return undefined
 
@@ -72,7 +75,7 @@ export async function loadElection(
   const draft = await folder.draft.read()
   const timeZone = await electionZone(desk, uuid, slowest?.record)
   const opening = readTime(draft.opensAt, now, timeZone)
-  const roll = await folder.roll()
+  const roll = folder.roll()
   const exchanges = ownRecord(published) && (await network!.exchanges(slowest!)).value
   const counted = await loadCounted(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
@@ -85,13 +88,13 @@ export async function loadElection(
     isForGroups: draft.electorates !== undefined,
     logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
     exchangesWithVoters: counted && exchangesWithVoters(counted),
-    opensAt: opening.ok ? opening.value : undefined,
+    opensAt: valueIn(opening),
     isRecounted: await isRecounted(desk.folder, members),
     isTried: await isTried(folder, draft),
     voters: progress.voters?.voters,
     roll: roll && (await rollHash(roll, acceptedRoll)),
     hasKeptRegister:
-      (await findStoredRegister(published)) !== undefined &&
+      findStoredRegister(published) !== undefined &&
       (!progress.isHandedBack || progress.comparedLists?.[acceptedRoll!] !== undefined),
     safekeeping: await loadSafekeeping(desk, published, keyOf('registrar'), settles),
     lacksMailAddresses: lacksMailAddresses(progress),
@@ -103,9 +106,9 @@ export async function loadElection(
     isPutAway: await isArchived(folder, together.some(hasResult)),
     paper: await loadPaperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
-      (slowest && provisionsOf(slowest.record).paper) ??
+      provisionsIn(published).paper ??
       (progress.votingOnPaper || Boolean(findPaperPlace(folder, progress, draft)) || paperSetting(draft)),
-    printedDeclaration: printedAt(await afterwardsFile(folder).read(), together),
+    printedDeclaration: printedAt(await loadAfterwards(folder), together),
     codeSets: Object.keys(progress.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
     ...(await afterCorrections(desk, published)),

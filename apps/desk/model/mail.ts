@@ -16,6 +16,7 @@ import {
   readRecipients,
 } from '../../office/mail/index.ts'
 import { findContact } from '../store/letters.ts'
+import { oneOf } from '../store/lists.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
 import { unlessFailed } from './failures.ts'
@@ -59,11 +60,7 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
   if (checksMaker(election)) {
     // The kept register has the names and addresses of this desk's own list.
     const { added } = (await loadChangedRegister(election)) ?? {}
-    const recipients = await loadRecipients(
-      (await findStoredRegister(election)) ?? '',
-      record.addresses,
-      added,
-    )
+    const recipients = await loadRecipients(findStoredRegister(election) ?? '', record.addresses, added)
     return { ...common, recipients, page: '', contact: server.replyTo || server.from }
   }
 
@@ -121,14 +118,12 @@ async function hasAddresses(desk: Desk, election: DeskElection): Promise<boolean
 /** Returns an election's mailings. A voter who got the code by e-mail would have no check numbers. */
 export function mailingsOf(election: DeskElection): readonly Mailing[] {
   if (checksMaker(election)) return ['cast']
-  return MAILINGS.filter(
-    (mailing) => mailing !== 'cast' && (mailing !== 'codes' || !hasDigits(election.snapshot)),
-  )
+  return MAILINGS.filter((mailing) => mailing !== 'cast' && (mailing !== 'codes' || !hasDigits(election)))
 }
 
 /** Returns the election's mailing with this name, or undefined if there is none. */
 export function mailingOf(election: DeskElection, name: string): Mailing | undefined {
-  return mailingsOf(election).find((mailing) => mailing === name)
+  return oneOf(mailingsOf(election), name)
 }
 
 /** Whether voting has not opened yet. */

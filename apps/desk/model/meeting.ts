@@ -5,10 +5,10 @@
 
 import { existsSync } from 'node:fs'
 import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts'
-import { equalBytes, memoize, toHex } from '../../../core/base/index.ts'
+import { memoize, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import type { MotionWording } from '../../office/acts/index.ts'
-import { MOTIONS_BYTES_MAX, readText } from '../../office/base/index.ts'
+import { includesBytes, MOTIONS_BYTES_MAX, readText } from '../../office/base/index.ts'
 import type { SigningKey } from '../../office/network/index.ts'
 import {
   acceptedRoll,
@@ -37,7 +37,7 @@ interface Seat {
   worded?: MotionWording
 }
 
-const SEATS = new WeakMap<DeskFolder, Map<string, Seat>>()
+const seatsIn = memoize((_: DeskFolder) => new Map<string, Seat>())
 
 /** The ids of meetings, by the uuids of their elections. */
 const meetingIdsIn = memoize((_: NetworkCache) => new Map<string, string>())
@@ -54,10 +54,7 @@ export async function readMeetingId(network: NetworkCache, uuid: string): Promis
 }
 
 export function seatIn({ folder, keyring }: Desk, { id }: Pick<MeetingProceedings, 'id'>): Seat {
-  const seats = SEATS.get(folder) ?? new Map<string, Seat>()
-  const seat = seats.get(id) ?? { keyring: keyring.separate(UNLOCKED_MS) }
-  SEATS.set(folder, seats.set(id, seat))
-  return seat
+  return seatsIn(folder).getOrInsertComputed(id, () => ({ keyring: keyring.separate(UNLOCKED_MS) }))
 }
 
 /** Returns the offices that this desk holds in a meeting. */
@@ -67,7 +64,7 @@ export async function officesIn(
 ): Promise<readonly DeskOffice[]> {
   const holders = { administrator: [administratorOf(record)], registrar: registrarsOf(record) }
   return (await heldOffices(folder))
-    .filter(({ office, publicKey }) => holders[office].some((key) => equalBytes(key, publicKey)))
+    .filter(({ office, publicKey }) => includesBytes(holders[office], publicKey))
     .map(({ office }) => office)
 }
 
@@ -85,8 +82,13 @@ export async function meetingKeys(
   return keys
 }
 
-export function rosterFolder({ folder }: Desk, { roster }: MeetingProceedings): ElectionFolder {
-  return new ElectionFolder(folder, roster.record.draft.uuid)
+/** Returns the uuid under which the desk knows a meeting. */
+export function rosterIdOf({ roster }: MeetingProceedings): string {
+  return roster.record.draft.uuid
+}
+
+export function rosterFolder({ folder }: Desk, meeting: MeetingProceedings): ElectionFolder {
+  return new ElectionFolder(folder, rosterIdOf(meeting))
 }
 
 /**
@@ -96,7 +98,7 @@ export function rosterFolder({ folder }: Desk, { roster }: MeetingProceedings): 
 export async function loadMotions(desk: Desk, meeting: MeetingProceedings): Promise<Seat['motions']> {
   const seat = seatIn(desk, meeting)
   const { record } = meeting.roster
-  const path = await findMotions(rosterFolder(desk, meeting), acceptedRoll(record).hash)
+  const path = findMotions(rosterFolder(desk, meeting), acceptedRoll(record).hash)
   const codes = path ? undefined : await findCodes(desk, meeting)
   if (path === undefined && codes === undefined) return undefined
   if (seat.motions !== undefined) return seat.motions
@@ -110,10 +112,9 @@ export async function loadMotions(desk: Desk, meeting: MeetingProceedings): Prom
 async function findCodes(desk: Desk, meeting: MeetingProceedings): Promise<string | undefined> {
   const accepted = toHex(acceptedRoll(meeting.roster.record).hash)
   const { folder } = await acceptedCodes(rosterFolder(desk, meeting), accepted)
-  const roll = await folder.roll()
+  const roll = folder.roll()
   if (roll === undefined || (await rollHash(roll, accepted)) !== accepted) return undefined
-  const { credentials } = folder
-  return existsSync(await credentialsIn(credentials)) ? credentials : undefined
+  return existsSync(await credentialsIn(folder.credentials)) ? folder.credentials : undefined
 }
 
 /** Returns the roll of a motion; undefined without the file of the motions. */

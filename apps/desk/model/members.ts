@@ -1,6 +1,7 @@
 /** Selects the members of an election group that a folder of the desk is about, and joins their rolls. */
 
 import * as z from 'zod'
+import type { GroupMember } from '../../../client/index.ts'
 import {
   allRecords,
   type CertifiedElection,
@@ -10,7 +11,7 @@ import {
   readOriginals,
 } from '../../../client/index.ts'
 import { concatAll, equalBytes, present, toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { sha256Hex } from '../../../core/crypto/index.ts'
 import {
   agreedTotals,
   closingOf,
@@ -20,15 +21,16 @@ import {
   hasEndedWithoutResult,
   isRoster,
   listOriginalsOfElectionCopy,
+  provisionsOf,
   registrarsOf,
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { includesBytes, OfficeError } from '../../office/base/index.ts'
 import { isPaperGroup, isTooOld, type PaperGroup, recordsIn } from '../../office/network/index.ts'
 import type { ElectionFolder } from '../store/election.ts'
-import { fileIn } from '../store/files.ts'
-import { fileSchema, JsonFile, STRINGS_BY_NAME } from '../store/json-file.ts'
+import { electionFile, fileSchema, STRINGS_BY_NAME } from '../store/json-file.ts'
+import { indexBy } from '../store/lists.ts'
 import type { CachedRead, NetworkCache } from './network-cache.ts'
 
 /** A roll that registrars sign. For ballot papers, it stands for one roll of each paper. */
@@ -111,8 +113,8 @@ export async function readPlace(network: NetworkCache, id: string): Promise<Cach
     const originals = await readOriginals(source, read.record)
     const [first = read] = originals
     const { corrected, read: holder } = await followCopies(source, first)
-    const records = [...corrected, holder, ...originals, read].map(({ record }) => record)
-    const lineage = [...new Map(records.map((record) => [record.draft.uuid, record])).values()]
+    const records = recordsIn([...corrected, holder, ...originals, read])
+    const lineage = [...indexBy(records, (record) => record.draft.uuid).values()]
     const voteId = group.kind === 'papers' ? group.id : first.record.draft.uuid
     return { group, read, voteId, holderId: holder.record.draft.uuid, lineage }
   })
@@ -137,8 +139,14 @@ export function unpublished(
   folder: ElectionFolder,
   reading: PublishedElection['reading'],
 ): PublishedElection {
-  const { uuid } = folder
-  return { ...singleMember<CertifiedElection>(), voteId: uuid, holderId: uuid, lineage: [], folder, reading }
+  return {
+    ...singleMember<CertifiedElection>(),
+    voteId: folder.uuid,
+    holderId: folder.uuid,
+    lineage: [],
+    folder,
+    reading,
+  }
 }
 
 function jointGroup(group: ElectionGroup, read: CertifiedElection): ElectionGroup {
@@ -153,7 +161,7 @@ export function originalsIn(
   { lineage }: Pick<PublishedElection, 'lineage'>,
   copy: ElectionRecord,
 ): readonly ElectionRecord[] {
-  return listOriginalsOfElectionCopy(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
+  return listOriginalsOfElectionCopy(copy, (uuid) => lineage.find(hasUuid(uuid)))
 }
 
 export function singleMember<E extends ElectionWithCeremony>(election?: E): GroupSelection<E> {
@@ -178,6 +186,16 @@ export function recordsOf({ members }: GroupSelection): readonly ElectionRecord[
   return recordsIn(members)
 }
 
+/** Returns a test for the record with this uuid. */
+export function hasUuid(uuid: string): (record: ElectionRecord) => boolean {
+  return ({ draft }) => draft.uuid === uuid
+}
+
+/** Returns the record of a member as it was first drafted. */
+export function firstRecordOf({ corrected, read }: GroupMember): ElectionRecord {
+  return (corrected[0] ?? read).record
+}
+
 /** Leaves out the elections that have ended without a result. */
 export function liveAmong(records: readonly ElectionRecord[]): ElectionRecord[] {
   return records.filter((record) => !hasEndedWithoutResult(record))
@@ -190,9 +208,7 @@ const ROLL_SETS = fileSchema({
   sets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STRINGS_BY_NAME).default({}),
 })
 
-function rollSetsFile({ path }: ElectionFolder): JsonFile<{ readonly sets: RollSets }> {
-  return new JsonFile<{ readonly sets: RollSets }>(fileIn(path, 'rolls.json'), ROLL_SETS)
-}
+const rollSetsFile = electionFile('rolls.json', ROLL_SETS)
 
 /** Records which rolls belong together. Throws if the roll of all voters already belongs to other rolls. */
 export async function noteRolls(
@@ -236,7 +252,7 @@ export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelecti
 
   const records = recordsIn(papers)
   // A corrected copy has a roll of its own.
-  const firsts = group.members.map(({ corrected, read }) => (corrected[0] ?? read).record)
+  const firsts = group.members.map(firstRecordOf)
   const sharing = liveAmong(firsts)
   const ended = firsts.filter(({ roll }) => roll !== undefined)
   return {
@@ -265,17 +281,19 @@ function joinRolls(
     const fits = (hash: string): boolean =>
       rolls.every((roll, i) => roll === undefined || sets[hash]![records[i]!.draft.uuid] === toHex(roll.hash))
     return {
-      hash:
-        Object.keys(sets).find(fits) ?? toHex(sha256(concatAll(rolls.flatMap((roll) => roll?.hash ?? [])))),
+      hash: Object.keys(sets).find(fits) ?? sha256Hex(concatAll(rolls.flatMap((roll) => roll?.hash ?? []))),
       publisher,
       isComplete: rolls.every((roll) => roll && signedRoll(roll).isComplete),
-      signers: registrars.filter((key) =>
-        rolls.every((roll) => roll?.signers.some((signer) => equalBytes(signer, key))),
-      ),
+      signers: registrars.filter((key) => rolls.every((roll) => roll && includesBytes(roll.signers, key))),
     }
   }
 
   const accepted = records.every(({ roll }) => roll) ? joined(records[0]!.roll!.registrar) : undefined
   const publishers = registrars.filter((key) => records.some((record) => pendingOf(record, key)))
   return { rolls: accepted ? [accepted] : publishers.map(joined), acceptedRoll: accepted?.hash }
+}
+
+/** Returns the provisions of a published election; none if it is not published. */
+export function provisionsIn({ slowest }: GroupSelection): Partial<ReturnType<typeof provisionsOf>> {
+  return slowest ? provisionsOf(slowest.record) : {}
 }

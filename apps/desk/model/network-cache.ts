@@ -27,6 +27,7 @@ import {
 import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import type { Reporter } from '../../office/base/index.ts'
+import { compact } from '../../office/base/index.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/founding/index.ts'
 import {
   foundersOf,
@@ -72,7 +73,7 @@ type CachedReading = CachedRead<unknown> & {
 }
 
 export class NetworkCache {
-  #trust: TrustRoot
+  trust: TrustRoot
   /** The trust with an extended checkpoint, until the desk has stored it. */
   unsavedTrust: TrustRoot | undefined
   /** The running search for a newer checkpoint. */
@@ -98,16 +99,12 @@ export class NetworkCache {
 
   constructor(trust: TrustRoot, stored: StoredAddresses) {
     this.members = trust.genesis
-    this.#trust = trust
+    this.trust = trust
     this.addresses = new PeerAddresses(trust, stored)
   }
 
-  get trust(): TrustRoot {
-    return this.#trust
-  }
-
   get isPractice(): boolean {
-    return this.#trust.genesis.practice === true
+    return this.trust.genesis.practice === true
   }
 
   get peers(): readonly string[] {
@@ -129,20 +126,20 @@ export class NetworkCache {
   }
 
   #startFrom(checkpoint: Checkpoint): void {
-    this.#trust = { ...this.#trust, checkpoint }
-    this.unsavedTrust = this.#trust
+    this.trust = { ...this.trust, checkpoint }
+    this.unsavedTrust = this.trust
     this.#reconnect()
   }
 
   /** Extends the checkpoint in the background. After a failure, the next read of the offices tries again. */
   #extend({ validators }: Genesis): void {
     const keys = validators.map(({ publicKey }) => publicKey)
-    if (this.#stop.signal.aborted || !hasOtherValidators(this.#trust, keys)) return
+    if (this.#stop.signal.aborted || !hasOtherValidators(this.trust, keys)) return
     const extend = async (before: TrustRoot): Promise<void> => {
       const checkpoint = await newerCheckpoint(await this.connection())
-      if (checkpoint !== undefined && this.#trust === before) this.#startFrom(checkpoint)
+      if (checkpoint !== undefined && this.trust === before) this.#startFrom(checkpoint)
     }
-    this.#extending ??= extend(this.#trust)
+    this.#extending ??= extend(this.trust)
       .catch(() => undefined)
       .finally(() => (this.#extending = undefined))
   }
@@ -188,9 +185,7 @@ export class NetworkCache {
 
   /** Returns the records of those elections that are known. */
   async records(uuids: readonly string[]): Promise<ElectionRecord[]> {
-    return (await Promise.all(uuids.map((uuid) => this.record(uuid)))).filter(
-      (record) => record !== undefined,
-    )
+    return compact(await Promise.all(uuids.map((uuid) => this.record(uuid))))
   }
 
   async client(): Promise<Client> {
@@ -387,15 +382,16 @@ export class NetworkCache {
   #ask(key: string, question: Question<unknown>): Promise<void> {
     const ask = async (): Promise<void> => {
       const { running: _, ...before } = this.#entries.get(key) ?? {}
-      const answer = await this.connection()
-        .then(async ({ client }) => ({ ok: true as const, value: await question(client) }))
-        .catch((error: unknown) => ({ ok: false as const, error: refusalOf(error) }))
-      this.#isSilent = !answer.ok && answer.error.code === 'no-peer'
+      let entry: CachedReading
+      try {
+        entry = { value: await question(await this.client()), readAt: Date.now() }
+      } catch (error) {
+        entry = { ...before, problem: refusalOf(error) }
+      }
+
+      this.#isSilent = entry.problem?.code === 'no-peer'
       if (!this.#isSilent) this.#answeredAt = Date.now()
-      this.#entries.set(
-        key,
-        answer.ok ? { value: answer.value, readAt: Date.now() } : { ...before, problem: answer.error },
-      )
+      this.#entries.set(key, entry)
     }
 
     const running = ask()

@@ -1,8 +1,10 @@
 /** Finds the desk's folders of votes that ended too long ago to be in the network's first list. */
+
 import { allRecords } from '../../../client/index.ts'
 import { memoize } from '../../../core/base/index.ts'
 import { hasEnded } from '../../../core/ledger/index.ts'
-import { afterwardsFile, findFileGroups } from '../store/afterwards.ts'
+import { compact } from '../../office/base/index.ts'
+import { findFileGroups, loadAfterwards } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { groupsFile } from '../store/groups.ts'
@@ -33,8 +35,7 @@ export async function findOldVotes(
 
     // The draft of several papers or groups has no tasks. They have folders of their own.
     const hasTasks = poll === '' && (await findFileGroups(folder)).length > 0
-    const mayBeDraft =
-      (await folder.hasDraft()) && (await afterwardsFile(folder).read()).archivedAt === undefined
+    const mayBeDraft = folder.hasDraft && (await loadAfterwards(folder)).archivedAt === undefined
     if (!hasTasks && !mayBeDraft) return { id }
 
     const name = await fetchEndedName(network, sent)
@@ -42,8 +43,7 @@ export async function findOldVotes(
   }
 
   // A folder that cannot be read must not hide the others. Its own page reports the fault.
-  const votes = await Promise.all(ids.map((id) => find(id).catch(() => undefined)))
-  return votes.filter((vote) => vote !== undefined)
+  return compact(await Promise.all(ids.map((id) => find(id).catch(() => undefined))))
 }
 
 async function fetchEndedName(network: NetworkCache, id: string): Promise<string | undefined> {

@@ -22,11 +22,13 @@ import {
 } from '../../office/importing/index.ts'
 import type { SigningSession } from '../../office/network/index.ts'
 import { accessOf, type DraftContent, papersFile } from '../store/draft.ts'
-import { ElectionFolder } from '../store/election.ts'
+import type { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'
 import type { Desk } from './desk.ts'
+import { folderOf } from './desk.ts'
 import { lacksEligible } from './draft.ts'
 import { planContext } from './draft-context.ts'
+import { valueIn } from './failures.ts'
 import { createGroupFolders } from './groups.ts'
 import type { DeskElection } from './load-election.ts'
 import { hasList, viewList } from './voters/list.ts'
@@ -54,15 +56,15 @@ export async function planDraft(
   const needsList = accessOf(draft) !== 'letters' && draft.electorates === undefined
   const { voters } = progress
   const list =
-    voters && (needsList || (await hasList(folder, voters)))
-      ? (await viewList(folder, voters)).list
+    voters && (needsList || hasList(folder, voters))
+      ? valueIn((await viewList(folder, voters)).list)
       : undefined
-  const listed = needsList && list?.ok ? list.value.voters.map(({ weight }) => weight) : undefined
-  const listedScale = list?.ok ? list.value.weightScale : 1n
+  const listed = needsList ? list?.voters.map(({ weight }) => weight) : undefined
+  const listedScale = list?.weightScale ?? 1n
 
   // An interrupted publication must go on with the same draft.
   const stated = wholeIn(draft.weightScale ?? 1)
-  const scale = list?.ok && stated ? findFinerScale(list.value.voters, BigInt(stated)) : undefined
+  const scale = list && stated ? findFinerScale(list.voters, BigInt(stated)) : undefined
   if (scale && !progress.isPublishing) draft = { ...draft, weightScale: Number(scale) }
   if (listed && lacksEligible(draft) && !progress.isPublishing)
     draft = { ...draft, eligible: eligibleOn(listed, listedScale) }
@@ -75,9 +77,9 @@ export async function planDraft(
     ...(await planContext(desk, draft, folder.path)),
     listed,
     listedScale,
-    hasUnequalWeights: list?.ok && hasUnequalWeights(list.value.voters),
+    hasUnequalWeights: list && hasUnequalWeights(list.voters),
     liveElections,
-    list: isListChecked && list?.ok && !draft.electorates ? list.value : undefined,
+    list: isListChecked && !draft.electorates ? list : undefined,
   }
 
   const file = draft.paperHeads
@@ -101,11 +103,10 @@ export async function sendDraft(
     folder.progress.set({ isPublishing, publisher })
 
   const { poll: earlier } = await groupsFile(folder).read()
-  const series = plan.papers && new ElectionFolder(desk.folder, plan.papers.id)
+  const series = plan.papers && folderOf(desk, plan.papers.id)
   // An earlier attempt with other ballot papers has left the list of voters in their folder.
-  const abandoned =
-    earlier === '' || earlier === series?.uuid ? undefined : new ElectionFolder(desk.folder, earlier)
-  if (abandoned && (await abandoned.hasDraft())) await deleteLists(abandoned)
+  const abandoned = earlier === '' || earlier === series?.uuid ? undefined : folderOf(desk, earlier)
+  if (abandoned?.hasDraft) await deleteLists(abandoned)
 
   await createGroupFolders(desk.folder, folder, draft, plan, publisher)
   await setPublishing(true)

@@ -14,7 +14,7 @@ import {
   savePublicRecord,
 } from '../../office/documents/index.ts'
 import type { NetworkConnection } from '../../office/network/index.ts'
-import { afterwardsFile, type ClosingSteps, isCurrent, stateOf } from '../store/afterwards.ts'
+import { afterwardsFile, type ClosingSteps, isCurrent, loadAfterwards, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { hasMisprint, keepSuperseded } from '../store/superseded.ts'
@@ -59,8 +59,8 @@ export interface RecountStanding {
 
 export async function loadRecountStanding(vote: WholeVote): Promise<RecountStanding> {
   const { group, home, counted } = vote
-  const steps = await Promise.all(counted.map(({ folder }) => afterwardsFile(folder).read()))
-  const { callsInJointReport = 0, statesInJointReport } = await afterwardsFile(home).read()
+  const steps = await Promise.all(counted.map(({ folder }) => loadAfterwards(folder)))
+  const { callsInJointReport = 0, statesInJointReport } = await loadAfterwards(home)
   const hasJointReport =
     group === undefined ||
     (callsInJointReport === ((await countCalls(vote)) ?? 0) &&
@@ -77,7 +77,7 @@ export async function loadRecountStanding(vote: WholeVote): Promise<RecountStand
 /** Adds up the calls about check numbers; undefined if this desk has counted none. */
 async function countCalls({ home, counted }: WholeVote): Promise<number | undefined> {
   const folders = [home, ...counted.map(({ folder }) => folder).filter(({ uuid }) => uuid !== home.uuid)]
-  const steps = await Promise.all(folders.map((folder) => afterwardsFile(folder).read()))
+  const steps = await Promise.all(folders.map((folder) => loadAfterwards(folder)))
   return steps.some(({ calls }) => calls !== undefined) ? sumOf(steps, ({ calls = 0 }) => calls) : undefined
 }
 
@@ -110,14 +110,19 @@ export async function recountVote(
   const audited = new Map<string, CertifiedContent>()
   for (const [i, { record, folder }] of counted.entries()) {
     const { uuid, path } = folder
-    const { calls = group?.series ? undefined : none } = await afterwardsFile(folder).read()
+    const { calls = group?.series ? undefined : none } = await loadAfterwards(folder)
     const files = { report: fileIn(path, 'report.html'), archive: fileIn(path, 'election.bel') }
     const content = await savePublicRecord(uuid, files, connection, step(i), language, calls)
-    const { board, problem } = content
     audited.set(uuid, content)
     await afterwardsFile(folder).change((after) => ({
       ...after,
-      record: { state: stateOf(record), ballots: board?.audit.ballots ?? 0, problem, language, calls },
+      record: {
+        state: stateOf(record),
+        ballots: content.board?.audit.ballots ?? 0,
+        problem: content.problem,
+        language,
+        calls,
+      },
       // After corrected paper totals or further calls, the stored dossier is out of date.
       archivedAt: isCurrent(after, record) ? after.archivedAt : undefined,
     }))
@@ -134,7 +139,7 @@ export async function recountVote(
     audited,
   )
   const states = Object.fromEntries(allRecords(group).map((record) => [record.draft.uuid, stateOf(record)]))
-  const { statesInJointReport = {}, archivedAt } = await afterwardsFile(home).read()
+  const { statesInJointReport = {}, archivedAt } = await loadAfterwards(home)
   const changed = Object.entries(statesInJointReport).filter(([uuid, state]) => state !== states[uuid])
   // The state of a declared result changes only if the stored report may miscount its quorum.
   if (changed.some(([, state]) => state.startsWith('declared')))

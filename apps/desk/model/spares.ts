@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { CertifiedElection } from '../../../client/index.ts'
-import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -31,7 +31,9 @@ import {
 import { ElectionFolder, storedRegisterPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import type { DeskFolder } from '../store/folder.ts'
+import { isSameKey } from '../store/keys.ts'
 import { rollHash } from '../store/roll-hash.ts'
+import { ifExists } from '../store/small-files.ts'
 import type { Desk } from './desk.ts'
 import { ownRecord, type PublishedElection, readPlace, recordsIn, recordsOf } from './members.ts'
 
@@ -74,8 +76,11 @@ async function registerIn(
   const directory = join(credentials, part)
   const [made] = existsSync(directory) ? await registersIn(directory) : []
   if (made !== undefined && (await rollHash(join(made, '../roll.json'), hash)) === hash) return made
-  const stored = storedRegisterPath({ path }, fromHex(hash)!)
-  return existsSync(stored) ? stored : undefined
+  return ifExists(storedRegisterPath({ path }, fromHex(hash)!))
+}
+
+export function hasCodesIn(directory: string): boolean {
+  return existsSync(join(directory, 'credentials.csv'))
 }
 
 /** Returns the cancelled ballot papers that gave out spares. */
@@ -111,7 +116,7 @@ export async function findOldFiles(
   if (oldRegister === undefined) return undefined
 
   const oldCodes = await codesFor(desk, position, record, oldRegister)
-  const hasCodes = keepsCodes(record, copy!) && existsSync(join(oldCodes, 'credentials.csv'))
+  const hasCodes = keepsCodes(record, copy!) && hasCodesIn(oldCodes)
   return { oldRegister, registerOf: (paper) => registerFor(election, paper), ...(hasCodes && { oldCodes }) }
 }
 
@@ -123,8 +128,7 @@ async function codesFor(
   register: string,
 ): Promise<string> {
   const directory = dirname(register)
-  if (basename(register) !== 'register.csv' || existsSync(join(directory, 'credentials.csv')))
-    return directory
+  if (basename(register) !== 'register.csv' || hasCodesIn(directory)) return directory
   if (isFirstPaper(record)) return dirname(directory)
   const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).progress.read()
   return areSeriesCodes(position, codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
@@ -139,7 +143,7 @@ export async function mayKeepLetters(
   copy: Parameters<typeof keepsCodes>[1],
 ): Promise<boolean> {
   if (original.roll === undefined || changesMaker(original, copy)) return false
-  if (!registrar || !equalBytes(registrar, original.roll.registrar)) return keepsCodes(original, copy)
+  if (!isSameKey(registrar, original.roll.registrar)) return keepsCodes(original, copy)
   return (await findOldFiles(desk, election, copy))?.oldCodes !== undefined
 }
 

@@ -1,11 +1,13 @@
 /** Loads a whole vote by any of its ids: that of the series, of a ballot paper, or of a corrected copy. */
+
 import { isUuid } from '../../../core/election/index.ts'
-import { hasEndedWithoutResult, isCorrectedElectionCopy, statusOf } from '../../../core/ledger/index.ts'
-import { ElectionFolder } from '../store/election.ts'
+import { isCorrectedElectionCopy, statusOf } from '../../../core/ledger/index.ts'
+import { compact } from '../../office/base/index.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
+import { folderOf } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
-import { readPlace, recordsOf, resolveElection, uuidsOf } from './members.ts'
+import { liveAmong, readPlace, recordsOf, resolveElection, uuidsOf } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { CurrentElection } from './tasks/vote.ts'
@@ -14,7 +16,7 @@ import type { CurrentElection } from './tasks/vote.ts'
 export async function loadVote(desk: Desk, anyId: string): Promise<CurrentElection | undefined> {
   if (!isUuid(anyId)) return undefined
   const network = desk.network!
-  const { voteId } = await resolveElection(network, new ElectionFolder(desk.folder, anyId))
+  const { voteId } = await resolveElection(network, folderOf(desk, anyId))
   // A ballot paper stands alone until its series is complete.
   for (const id of new Set([voteId, anyId])) {
     const placed = await loadElection(desk, (await readPlace(network, id)).value?.holderId ?? id)
@@ -49,16 +51,12 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
 }
 
 async function loadReissued(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
-  const copies = election.papers
-    ? recordsOf(election).filter(
-        (record) => isCorrectedElectionCopy(record) && !hasEndedWithoutResult(record),
-      )
-    : []
+  const copies = election.papers ? liveAmong(recordsOf(election)).filter(isCorrectedElectionCopy) : []
   const loaded = await Promise.all(copies.map(({ draft }) => loadElection(desk, draft.uuid)))
 
   const hasNewCodes = ({ progress, snapshot }: DeskElection): boolean =>
     progress.needsLetters === true ||
     (progress.codesFrom ?? election.uuid) !== election.uuid ||
     hasDigits(snapshot)
-  return loaded.flatMap((paper) => (paper && hasNewCodes(paper) ? [paper] : []))
+  return compact(loaded).filter(hasNewCodes)
 }

@@ -1,6 +1,8 @@
 /** Parses the forms that browsers submit, including uploaded files. */
 
+import { unique } from '../../office/base/index.ts'
 import { versionOf } from '../store/json-file.ts'
+import { objectFrom } from '../store/lists.ts'
 
 export interface UploadedFile {
   readonly name: string
@@ -72,7 +74,7 @@ function createReaders(
 ): Omit<SubmittedForm, 'file' | 'files'> {
   const text = (name: string): string => exact(name).trim()
   return {
-    names: [...new Set(names)],
+    names: unique(names),
     exact,
     text,
     isYes: (name) => text(name) === 'yes',
@@ -93,5 +95,5 @@ export function formWith(fields: Readonly<Record<string, string>>): SubmittedFor
 
 /** Returns the texts of these fields, by their names. */
 export function pickFields(form: SubmittedForm, names: readonly string[]): Record<string, string> {
-  return Object.fromEntries(names.map((name) => [name, form.text(name)]))
+  return objectFrom(names, form.text)
 }

@@ -2,8 +2,8 @@
 
 import * as z from 'zod'
 import { type ElectionFigures, recordFigures } from '../../../client/index.ts'
-import { isoTime, toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { isoTime } from '../../../core/base/index.ts'
+import { sha256Hex } from '../../../core/crypto/index.ts'
 import {
   agreedTotals,
   closingOf,
@@ -16,10 +16,17 @@ import { isTooOld } from '../../office/network/index.ts'
 import { deletePrivate } from '../../office/register/index.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
-import { FILE_GROUPS } from './file-groups.ts'
-import { type FileGroupId, fileIn } from './files.ts'
+import { FILE_GROUP_IDS, FILE_GROUPS } from './file-groups.ts'
+import type { FileGroupId } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { fileSchema, JsonFile, STRINGS_BY_NAME } from './json-file.ts'
+import {
+  electionFile,
+  fileSchema,
+  OPTIONAL_BOOLEAN,
+  OPTIONAL_INT,
+  OPTIONAL_STRING,
+  STRINGS_BY_NAME,
+} from './json-file.ts'
 import { deleteUnsent } from './unsent.ts'
 
 const RECOUNT = z.object({
@@ -27,10 +34,10 @@ const RECOUNT = z.object({
   state: z.string(),
   ballots: z.int(),
   /** The fault that the recount found, if any. */
-  problem: z.string().optional(),
+  problem: OPTIONAL_STRING,
   /** The language of the report, and the number of calls that it states. */
-  language: z.string().optional(),
-  calls: z.int().optional(),
+  language: OPTIONAL_STRING,
+  calls: OPTIONAL_INT,
 })
 
 /** The content of `afterwards.json`. Times are in milliseconds since 1970. */
@@ -40,24 +47,26 @@ const AFTERWARDS = fileSchema({
   /** How many voters have reported wrong or missing check numbers to this desk. */
   calls: z.int().nonnegative().optional(),
   /** The number of calls that the joint report of several ballot papers states. */
-  callsInJointReport: z.int().optional(),
+  callsInJointReport: OPTIONAL_INT,
   /** The state of each counted paper in that report, by its uuid. */
   statesInJointReport: STRINGS_BY_NAME.optional(),
   /** The time of the latest declaration that the clerk has printed. */
-  printedDeclaration: z.int().optional(),
+  printedDeclaration: OPTIONAL_INT,
   /** Whether its quorum counted ballots. Missing if release 0.7 or an earlier one printed it. */
-  isPrintedByBallots: z.boolean().optional(),
+  isPrintedByBallots: OPTIONAL_BOOLEAN,
   /** The day until which the election can be contested. */
   contestUntil: z.iso.date().optional(),
   /** When the clerk put the public files into the town's archive. */
-  archivedAt: z.int().optional(),
+  archivedAt: OPTIONAL_INT,
   /** When the clerk deleted each group of private files. The keys are those of {@link FILE_GROUPS}. */
   destroyed: z.record(z.string(), z.int()).default({}),
 })
 export type ClosingSteps = z.infer<typeof AFTERWARDS>
 
-export function afterwardsFile({ path }: ElectionFolder): JsonFile<ClosingSteps> {
-  return new JsonFile(fileIn(path, 'afterwards.json'), AFTERWARDS)
+export const afterwardsFile = electionFile('afterwards.json', AFTERWARDS)
+
+export function loadAfterwards(folder: ElectionFolder): Promise<ClosingSteps> {
+  return afterwardsFile(folder).read()
 }
 
 /**
@@ -73,7 +82,7 @@ export function stateOf(record: ElectionRecord): string {
   const state = `${phase}${rule} ${agreed.ballots}:${agreed.counts.join('|')}`
   if (agreed.details === undefined) return state
   const { weight, invalid, numbers } = agreed.details
-  return `${state} ${weight}:${invalid}:${toHex(sha256(JSON.stringify(numbers)))}`
+  return `${state} ${weight}:${invalid}:${sha256Hex(JSON.stringify(numbers))}`
 }
 
 /**
@@ -108,7 +117,7 @@ export async function isRecounted(
 ): Promise<boolean> {
   for (const { record } of elections) {
     if (record.result === undefined) continue
-    const after = await afterwardsFile(new ElectionFolder(desk, record.draft.uuid)).read()
+    const after = await loadAfterwards(new ElectionFolder(desk, record.draft.uuid))
     if (!isCurrent(after, record)) return false
   }
   return true
@@ -116,7 +125,7 @@ export async function isRecounted(
 
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
 export async function loadFigures(folder: ElectionFolder, record: ElectionRecord): Promise<ElectionFigures> {
-  const after = await afterwardsFile(folder).read()
+  const after = await loadAfterwards(folder)
   return { ...recordFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
 }
 
@@ -130,14 +139,13 @@ export function contestDay({ contestUntil }: Partial<ClosingSteps>, record: Elec
 
 /** Returns the groups of private files ({@link FILE_GROUPS}) that are not deleted yet. */
 export async function findFileGroups({ path }: ElectionFolder): Promise<readonly FileGroupId[]> {
-  const ids = Object.keys(FILE_GROUPS) as readonly FileGroupId[]
-  const paths = await Promise.all(ids.map((id) => FILE_GROUPS[id].find(path)))
-  return ids.filter((_, i) => paths[i]!.length > 0)
+  const paths = await Promise.all(FILE_GROUP_IDS.map((id) => FILE_GROUPS[id].find(path)))
+  return FILE_GROUP_IDS.filter((_, i) => paths[i]!.length > 0)
 }
 
 /** Whether the clerk has stored the dossier, if there is one, and deleted all private files. */
 export async function isArchived(folder: ElectionFolder, hasDossier: boolean): Promise<boolean> {
-  const { archivedAt } = await afterwardsFile(folder).read()
+  const { archivedAt } = await loadAfterwards(folder)
   return (archivedAt !== undefined || !hasDossier) && (await findFileGroups(folder)).length === 0
 }
 

@@ -4,31 +4,29 @@
  */
 
 import { existsSync } from 'node:fs'
-import * as z from 'zod'
+import type * as z from 'zod'
 import { changeFile, findClaims } from '../../office/base/index.ts'
 import { deletePrivate } from '../../office/register/index.ts'
-import { ElectionFolder, electionsIn } from './election.ts'
+import { type ElectionFolder, listFolders } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { fileSchema, JsonFile } from './json-file.ts'
+import { electionFile, fileSchema, OPTIONAL_INT, STRING_OR_EMPTY } from './json-file.ts'
 
 /** The content of `attendance.json`. This file contains no names, and is kept when the list is deleted. */
 const SCHEMA = fileSchema({
   /** The law or rule that requires the list. */
-  reason: z.string().default(''),
+  reason: STRING_OR_EMPTY,
   /** The day on which the list must be deleted, such as `2027-06-14`. Empty if no list has been made yet. */
-  until: z.string().default(''),
+  until: STRING_OR_EMPTY,
   /** When the clerk deleted the list, in milliseconds since 1970. */
-  deletedAt: z.int().optional(),
+  deletedAt: OPTIONAL_INT,
 })
 
 type Attendance = Readonly<z.infer<typeof SCHEMA>>
 
 type Folder = Pick<ElectionFolder, 'path'>
 
-export function attendanceFile({ path }: Folder): JsonFile<Attendance> {
-  return new JsonFile(fileIn(path, 'attendance.json'), SCHEMA)
-}
+export const attendanceFile = electionFile('attendance.json', SCHEMA)
 
 /** Returns the path of `who-voted.xlsx`, whether or not the file exists. */
 export function attendancePath({ path }: Folder): string {
@@ -65,7 +63,10 @@ export function isDue(until: string, now: number): boolean {
 
 /** Returns the uuids of the elections whose attendance list (`who-voted.xlsx`) is due for deletion. */
 export async function findDueLists(desk: DeskFolder, now: number): Promise<readonly string[]> {
-  const uuids = await electionsIn(desk)
-  const days = await Promise.all(uuids.map((uuid) => loadDeletionDay(new ElectionFolder(desk, uuid))))
-  return uuids.filter((_, i) => days[i] !== undefined && isDue(days[i], now))
+  const due: string[] = []
+  for (const folder of await listFolders(desk)) {
+    const day = await loadDeletionDay(folder)
+    if (day !== undefined && isDue(day, now)) due.push(folder.uuid)
+  }
+  return due
 }

@@ -3,21 +3,17 @@
  * the trial must be repeated.
  */
 
-import * as z from 'zod'
 import type { DraftContent } from './draft.ts'
 import type { ElectionFolder } from './election.ts'
-import { fileIn } from './files.ts'
-import { fileSchema, JsonFile, versionOf } from './json-file.ts'
+import { electionFile, fileSchema, STRING_OR_EMPTY, versionOf } from './json-file.ts'
 
 const CHECKS = fileSchema({
   /** The hash of the draft's name, questions and rules at the last trial; empty if there was none. */
-  tried: z.string().default(''),
-  proofreader: z.string().default(''),
+  tried: STRING_OR_EMPTY,
+  proofreader: STRING_OR_EMPTY,
 })
 
-function checksFile({ path }: ElectionFolder): JsonFile<z.infer<typeof CHECKS>> {
-  return new JsonFile(fileIn(path, 'checks.json'), CHECKS)
-}
+const checksFile = electionFile('checks.json', CHECKS)
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
 function hashTexts({ name, description, questions, quorum }: DraftContent): string {

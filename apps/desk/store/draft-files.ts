@@ -59,7 +59,7 @@ export async function carryFiles(draft: DraftContent, route: Route): Promise<Dra
       ...question.document,
       file: await carryFile(question.document.file, route),
     }
-    questions.push({ ...withAnswers(question, answers), ...present({ document }) })
+    questions.push({ ...withAnswers(question, answers), ...(document && { document }) })
   }
 
   return { ...draft, questions, organiser: await carryOrganiser(draft.organiser, route) }

@@ -23,7 +23,7 @@ import {
   readRuled,
   wholeIn,
 } from '../../office/importing/index.ts'
-import { STRINGS, STRINGS_BY_NAME } from './json-file.ts'
+import { BOOLEAN_OR_FALSE, OPTIONAL_INT, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A question in which voters rank or grade the answers. */
 export interface CountedQuestion extends Typed<'mistakes' | 'tieOrder' | 'lot'> {
@@ -168,7 +168,7 @@ const WORDING = {
 
 const QUESTION = z.looseObject({
   ...WORDING,
-  blank: z.boolean().default(false),
+  blank: BOOLEAN_OR_FALSE,
   min: CHOICE.shape.min,
   max: CHOICE.shape.max,
 })
@@ -176,7 +176,7 @@ const QUESTION = z.looseObject({
 const COUNTED = z.looseObject({
   ...WORDING,
   method: z.string(),
-  seats: z.int().optional(),
+  seats: OPTIONAL_INT,
   grades: RANKED.shape.grades,
 })
 
@@ -308,7 +308,7 @@ export function storedNumber(text: string): number | string {
 
 /** Returns the lines of a form field that are not empty. */
 export function linesOf(text: string): readonly string[] {
-  return text.split('\n').flatMap((line) => (line.trim() === '' ? [] : [line.trim()]))
+  return text.split('\n').flatMap((line) => line.trim() || [])
 }
 
 /** Returns the names of the groups of voters. The array is empty if there is only one list of voters. */

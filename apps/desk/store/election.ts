@@ -11,7 +11,15 @@ import { VOTER_MAPPING, type VoterOptions } from '../../office/importing/index.t
 import { type DraftContent, draftContent, NO_DRAFT } from './draft.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { fileSchema, JsonFile, STRINGS_BY_NAME } from './json-file.ts'
+import {
+  BOOLEAN_OR_FALSE,
+  fileSchema,
+  JsonFile,
+  OPTIONAL_BOOLEAN,
+  OPTIONAL_STRING,
+  STRINGS_BY_NAME,
+} from './json-file.ts'
+import { ifExists } from './small-files.ts'
 
 /** A list of voters in the election's folder, with the options for reading it. */
 export interface StoredList {
@@ -59,9 +67,9 @@ const LISTS_BY_ROLL = z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).
 
 const PROGRESS = fileSchema({
   /** Whether the draft might already have been sent to the network. If so, it must not be edited. */
-  isPublishing: z.boolean().default(false),
+  isPublishing: BOOLEAN_OR_FALSE,
   /** The key of the administrator that sent the draft, in hexadecimal. */
-  publisher: z.string().optional(),
+  publisher: OPTIONAL_STRING,
   voters: STORED_LIST.optional(),
   /**
    * For each set of voting codes, the list of voters from which the set was made. The key is the hash of the
@@ -74,19 +82,19 @@ const PROGRESS = fileSchema({
    */
   comparedLists: LISTS_BY_ROLL,
   /** For a corrected copy with old voting codes: the election or series for which they were first made. */
-  codesFrom: z.string().optional(),
+  codesFrom: OPTIONAL_STRING,
   /** For a draft of ballot papers: the series without a signed roll that is withdrawn in its favour. */
-  replaces: z.string().optional(),
+  replaces: OPTIONAL_STRING,
   /** For a corrected copy: whether the maker of its codes has kept none of the old ones. */
-  needsLetters: z.boolean().optional(),
+  needsLetters: OPTIONAL_BOOLEAN,
   /** For a corrected copy: whether all its codes have gone out for its original. */
-  isDelivered: z.boolean().optional(),
+  isDelivered: OPTIONAL_BOOLEAN,
   /** Whether the register came back in another registrar's file, and so has the maker's names and addresses. */
-  isHandedBack: z.boolean().optional(),
+  isHandedBack: OPTIONAL_BOOLEAN,
   /** The version of the codes that the last backup has. */
-  savedCodes: z.string().optional(),
+  savedCodes: OPTIONAL_STRING,
   /** Whether the maker of the codes has said that people also vote on paper. */
-  votingOnPaper: z.boolean().optional(),
+  votingOnPaper: OPTIONAL_BOOLEAN,
   /** The clerk's newest list of voters, if the accepted roll was made from an older list. */
   newerVoters: STORED_LIST.optional(),
   /** A list of voters that the clerk has imported, but not accepted yet. */
@@ -96,13 +104,13 @@ const PROGRESS = fileSchema({
       language: z.string(),
       page: z.string(),
       contact: z.string(),
-      sender: z.string().optional(),
+      sender: OPTIONAL_STRING,
       /** Only at a desk without the draft. See `letters.ts`. */
-      paperPlace: z.string().optional(),
+      paperPlace: OPTIONAL_STRING,
       /** The date of the letters, such as `2027-04-19`; empty for the day of printing. */
-      date: z.string().optional(),
+      date: OPTIONAL_STRING,
       /** Whether the paper already has a letterhead. */
-      isPreprinted: z.boolean().optional(),
+      isPreprinted: OPTIONAL_BOOLEAN,
     })
     .optional(),
   /** The clerk's own texts for letters, by language and kind of letter, such as `de page`. */
@@ -135,7 +143,7 @@ export class ElectionFolder {
   }
 
   /** Whether this desk has drafted the election. */
-  async hasDraft(): Promise<boolean> {
+  get hasDraft(): boolean {
     return existsSync(this.draft.path)
   }
 
@@ -150,9 +158,8 @@ export class ElectionFolder {
   }
 
   /** Returns the path of the roll; undefined until the voting codes have been generated. */
-  async roll(): Promise<string | undefined> {
-    const path = join(this.credentials, 'roll.json')
-    return existsSync(path) ? path : undefined
+  roll(): string | undefined {
+    return ifExists(join(this.credentials, 'roll.json'))
   }
 }
 
@@ -183,6 +190,11 @@ function realName(path: string): string {
 export async function electionsIn(desk: DeskFolder): Promise<readonly string[]> {
   const names = await readdir(join(desk.path, 'elections')).catch(() => [])
   return names.filter(isUuid)
+}
+
+/** Returns the folders of the elections that have files on this desk. */
+export async function listFolders(desk: DeskFolder): Promise<readonly ElectionFolder[]> {
+  return (await electionsIn(desk)).map((uuid) => new ElectionFolder(desk, uuid))
 }
 
 /** Returns the path at which the register of a roll is kept. */

@@ -2,6 +2,7 @@
  * Stores the result of counting the evidence: the files in which the enrolment servers report who has
  * enrolled. Also provides the paths of the evidence files and the rolls.
  */
+
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
@@ -12,7 +13,14 @@ import { ROLL_BYTES_MAX, readText, VOTERS_BYTES_MAX } from '../../office/base/in
 import { isRollOf } from '../../office/register/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
-import { JsonFile, migratedSchema, STRINGS } from './json-file.ts'
+import {
+  BOOLEAN_OR_FALSE,
+  electionFile,
+  migratedSchema,
+  STRING_OR_EMPTY,
+  STRINGS,
+  STRINGS_OR_NONE,
+} from './json-file.ts'
 
 /**
  * The states of the evidence.
@@ -36,8 +44,8 @@ export type WarningValues = CountedEvidence['faultValues'][number]
 /** The result of counting the evidence, as stored in `enrolment.json`. */
 const FIELDS = {
   /** The name of the folder that holds the rolls. The name is empty until a voter has enrolled. */
-  lists: z.string().default(''),
-  isExchange: z.boolean().default(false),
+  lists: STRING_OR_EMPTY,
+  isExchange: BOOLEAN_OR_FALSE,
   /** When enrolment ends, in milliseconds since 1970. */
   closesAt: z.number().default(0),
   /** More than half of the enrolment servers exported their evidence files at or after this time. */
@@ -48,11 +56,11 @@ const FIELDS = {
    * The state of the network when the evidence was counted: the hashes of the accepted rolls, and the ids of
    * the elections that still needed a roll. Empty if no roll was accepted.
    */
-  accepted: z.string().default(''),
+  accepted: STRING_OR_EMPTY,
   /** The version of the list of voters that this count used (see `versionOf`). */
-  list: z.string().default(''),
+  list: STRING_OR_EMPTY,
   /** The keys of the registrars whose files are missing, or were exported before enrolment ended. */
-  awaited: STRINGS.readonly().default([]),
+  awaited: STRINGS_OR_NONE,
   /** When the clerk imported each evidence file, keyed by the registrar's public key. */
   brought: z.record(z.string(), z.number()).default({}),
   /** The evidence files in the folder `enrolment`, and whether the rolls were made from each. */
@@ -65,18 +73,18 @@ const FIELDS = {
    * The keys of the registrars whose evidence is ignored, because their enrolment servers exported
    * contradictory files after enrolment ended.
    */
-  leftOut: STRINGS.readonly().default([]),
+  leftOut: STRINGS_OR_NONE,
   /** The names of the registrars whose evidence files were counted. */
-  desks: STRINGS.default([]),
+  desks: STRINGS_OR_NONE,
   enrolled: z.int().default(0),
   eligible: z.int().default(0),
   rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
-  hasMissing: z.boolean().default(false),
+  hasMissing: BOOLEAN_OR_FALSE,
   /**
    * Descriptions of the differences between the enrolment servers' files, with the names of the people
    * affected.
    */
-  faults: STRINGS.default([]),
+  faults: STRINGS_OR_NONE,
   /** The `faults` for translation; `more` counts the people who are not named. */
   faultValues: z
     .array(z.object({ code: z.string(), registrar: z.string(), people: STRINGS, more: z.int() }))
@@ -88,7 +96,7 @@ export const COUNTED = migratedSchema(
   FIELDS,
   {
     standing: z.string().default('agreed'),
-    faults: STRINGS.default([]),
+    faults: STRINGS_OR_NONE,
     faultValues: z.unknown().optional(),
   },
   ({ faults, faultValues = faults.map((code) => ({ code, registrar: '', people: [], more: 0 })) }) => ({
@@ -96,8 +104,9 @@ export const COUNTED = migratedSchema(
   }),
 )
 
-export const enrolmentFile = ({ path }: ElectionFolder): JsonFile<CountedEvidence> =>
-  new JsonFile(fileIn(path, 'enrolment.json'), COUNTED, { version: 2 }, VOTERS_BYTES_MAX)
+export const enrolmentFile = electionFile<CountedEvidence>('enrolment.json', COUNTED, VOTERS_BYTES_MAX, {
+  version: 2,
+})
 
 export const evidenceFolder = ({ path }: ElectionFolder): string => fileIn(path, 'enrolment')
 
@@ -130,7 +139,7 @@ export function rollPath(
   { lists, isExchange }: CountedEvidence,
   { election }: MadeRoll,
 ): string {
-  return join(evidenceFolder(folder), lists, ...(isExchange ? [election] : []), 'roll.json')
+  return join(evidenceFolder(folder), lists, isExchange ? election : '', 'roll.json')
 }
 
 /** Returns the path of a roll's register, which names the person behind each entry. */
@@ -139,11 +148,10 @@ export function registerPath(folder: ElectionFolder, counted: CountedEvidence, r
 }
 
 /**
- * Returns the path of `missing.csv`, which lists the people who have not enrolled. The path is an array of
- * segments, relative to the desk's folder.
+ * Returns the path of `missing.csv`, which lists the people who have not enrolled.
  */
-export function missingPath({ uuid, path }: ElectionFolder, { lists }: CountedEvidence): readonly string[] {
-  return ['elections', uuid, basename(evidenceFolder({ path } as ElectionFolder)), lists, 'missing.csv']
+export function missingPath(folder: ElectionFolder, { lists }: CountedEvidence): string {
+  return join(evidenceFolder(folder), lists, 'missing.csv')
 }
 
 /** Returns the path of a stored evidence file. */

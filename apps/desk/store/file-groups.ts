@@ -2,6 +2,7 @@
  * Lists the files that must be destroyed after an election. Each kind of voter data has an entry in {@link
  * FILE_GROUPS}. For each key, there is a translated text that explains to the clerk what deleting that data means.
  */
+
 import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -10,6 +11,7 @@ import { codeDirectories, codesIn, registerFilesIn } from '../../office/register
 import { attendancePath, deleteAttendance, loadDeletionDay } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { type FileGroupId, groupOfFile } from './files.ts'
+import { flatMapAsync } from './lists.ts'
 import { listDeskFolder } from './small-files.ts'
 
 /** Files that are destroyed together. */
@@ -46,6 +48,8 @@ export const FILE_GROUPS: Readonly<Record<FileGroupId, FileGroup>> = {
   },
 }
 
+export const FILE_GROUP_IDS = Object.keys(FILE_GROUPS) as readonly FileGroupId[]
+
 /**
  * How long a temporary file must be unchanged before the desk assumes that a killed process left it behind.
  */
@@ -59,7 +63,7 @@ function createFinder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup[
   ]
   return async (folder) => {
     const aside = pathsIn(folder, (name) => groupOfFile(name) === 'aside')
-    return (await Promise.all([...aside, folder].map(findIn))).flat()
+    return flatMapAsync([...aside, folder], findIn)
   }
 }
 

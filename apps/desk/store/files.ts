@@ -2,6 +2,7 @@
  * Declares each file of an election's folder with its group. The group decides when the clerk deletes the file, and
  * whether the desk encrypts it. A file that is not declared here is encrypted like the voting codes.
  */
+
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -98,7 +99,8 @@ export function groupOfFile(name: string): FileClass | undefined {
 
 /** Returns the key that encrypts a file. `segments` are those of its path in the election's folder. */
 export function keyKindOf(segments: readonly string[]): SecretKind | 'plain' {
-  const [top = '', name = top] = [segments[0], segments.at(-1)]
+  const [top = ''] = segments
+  const name = segments.at(-1) ?? ''
   const group = groupOfFile(top)
   if (group === undefined) return 'codes'
   // The office reads evidence in parts, which this encryption does not allow.

@@ -12,6 +12,7 @@
  *     keys/old/                   the keys that the clerk has replaced
  *     elections/UUID/             an election's files (see `election.ts`)
  */
+
 import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
@@ -24,19 +25,26 @@ import {
   GENESIS_BYTES_MAX,
   makePrivateDirectory,
   OfficeError,
-  readInput,
   replaceFile,
 } from '../../office/base/index.ts'
 import { readTrust } from '../../office/network/index.ts'
-import { fileSchema, JsonFile, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
+import {
+  fileSchema,
+  JsonFile,
+  OPTIONAL_STRING,
+  STRING_OR_EMPTY,
+  STRINGS,
+  STRINGS_BY_NAME,
+  STRINGS_OR_NONE,
+} from './json-file.ts'
 import { readDeskFile } from './small-files.ts'
 
 /** The schema of `desk.json`. Parsing preserves fields that this release does not know. */
 const SETTINGS = fileSchema({
   /** The addresses of the nodes to ask. If empty, the desk asks the validators in the genesis file. */
-  peers: STRINGS.readonly().default([]),
+  peers: STRINGS_OR_NONE,
   /** The URLs of the voters' page, to be printed in letters. */
-  page: STRINGS.readonly().default([]),
+  page: STRINGS_OR_NONE,
   /** The addresses that validators had published when the desk last looked, so that it can drop old ones. */
   followed: STRINGS.readonly().optional(),
   /** The addresses of each validator at that time. They tell which web address leads to which peer. */
@@ -45,12 +53,12 @@ const SETTINGS = fileSchema({
     .readonly()
     .optional(),
   /** If empty, the desk uses the browser's language. */
-  language: z.string().default(''),
+  language: STRING_OR_EMPTY,
   /** How voters can contact the election office for help. */
-  contact: z.string().default(''),
+  contact: STRING_OR_EMPTY,
   /** The telephone number and the time zone for new drafts. */
-  telephone: z.string().optional(),
-  timeZone: z.string().optional(),
+  telephone: OPTIONAL_STRING,
+  timeZone: OPTIONAL_STRING,
   /** The SHA-256 hash of each key file whose backup the desk has verified, by office. */
   backups: STRINGS_BY_NAME.default({}),
 })
@@ -121,10 +129,5 @@ export class DeskFolder {
       : changeFile(checkpointPath(this.path), async () => encodeCheckpointFile(networkId, checkpoint), {
           mode: 0o644,
         })
-  }
-
-  /** Reads a file in the desk's folder. `parts` are the segments of its relative path. */
-  read(bytesMax: number, ...parts: readonly string[]): Promise<Uint8Array> {
-    return readInput(join(this.path, ...parts), bytesMax)
   }
 }

@@ -4,11 +4,16 @@ import type * as z from 'zod'
 import { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { fileSchema, JsonFile, STRINGS } from './json-file.ts'
+import { fileSchema, JsonFile, STRINGS_OR_NONE } from './json-file.ts'
 
-const FOLLOW_UPS = fileSchema({ done: STRINGS.default([]) })
+const FOLLOW_UPS = fileSchema({ done: STRINGS_OR_NONE })
 
 export function followUpsFile(desk: DeskFolder, uuid: string): JsonFile<z.infer<typeof FOLLOW_UPS>> {
   const { path } = new ElectionFolder(desk, uuid)
   return new JsonFile(fileIn(path, 'follow-ups.json'), FOLLOW_UPS)
+}
+
+/** Notes that the follow-up with this id is done. */
+export async function markFollowUp(desk: DeskFolder, uuid: string, id: string): Promise<void> {
+  await followUpsFile(desk, uuid).change((file) => ({ ...file, done: [...file.done, id] }))
 }

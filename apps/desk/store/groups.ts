@@ -1,15 +1,13 @@
 /** Stores in `groups.json` which ids were sent for the draft of a poll, or of several ballot papers. */
 
-import * as z from 'zod'
 import { isSeriesId, pollIdIn } from '../../../core/ledger/index.ts'
 import type { ElectionFolder } from './election.ts'
-import { fileIn } from './files.ts'
-import { fileSchema, JsonFile, STRINGS } from './json-file.ts'
+import { electionFile, fileSchema, STRING_OR_EMPTY, STRINGS_OR_NONE } from './json-file.ts'
 
 const GROUPS = fileSchema({
   /** The id of the poll; empty before it is published. */
-  poll: z.string().default(''),
-  elections: STRINGS.default([]),
+  poll: STRING_OR_EMPTY,
+  elections: STRINGS_OR_NONE,
 })
 
 /**
@@ -20,6 +18,4 @@ export function isGroupFolder({ uuid }: ElectionFolder): boolean {
   return isSeriesId(uuid) || pollIdIn(uuid) !== undefined
 }
 
-export function groupsFile({ path }: ElectionFolder): JsonFile<z.infer<typeof GROUPS>> {
-  return new JsonFile(fileIn(path, 'groups.json'), GROUPS)
-}
+export const groupsFile = electionFile('groups.json', GROUPS)

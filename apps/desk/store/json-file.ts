@@ -1,15 +1,25 @@
 /** A small JSON file that several pages read and change. */
 
-import { createHash } from 'node:crypto'
 import { existsSync, statSync } from 'node:fs'
 import * as z from 'zod'
 import { assert, unicodeJson, utf8 } from '../../../core/base/index.ts'
+import { sha256Hex } from '../../../core/crypto/index.ts'
 import { changeFile, createReadCache, OfficeError } from '../../office/base/index.ts'
 import { FORM_BYTES_MAX, SMALL_FILE_BYTES_MAX } from '../limits.ts'
+import { fileIn } from './files.ts'
 import { readDeskFile } from './small-files.ts'
 
 export const STRINGS: z.ZodArray<z.ZodString> = z.array(z.string())
-export const STRINGS_BY_NAME: z.ZodRecord<z.ZodString, z.ZodString> = z.record(z.string(), z.string())
+
+export const STRINGS_BY_NAME = z.record(z.string(), z.string())
+
+/** The fields that a file can lack, with and without a default. */
+export const STRINGS_OR_NONE = STRINGS.readonly().default([])
+export const STRING_OR_EMPTY = z.string().default('')
+export const BOOLEAN_OR_FALSE = z.boolean().default(false)
+export const OPTIONAL_STRING = z.string().optional()
+export const OPTIONAL_INT = z.int().optional()
+export const OPTIONAL_BOOLEAN = z.boolean().optional()
 
 /** The last large file. Each page reads the list of paper voters several times. */
 const cache = createReadCache<object>()
@@ -94,7 +104,7 @@ export class JsonFile<T extends object> {
  * in another browser window.
  */
 export function versionOf(content: unknown): string {
-  return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16)
+  return sha256Hex(JSON.stringify(content)).slice(0, 16)
 }
 
 /** Describes a file of version 1. The desk keeps the fields that it does not know, for a newer release. */
@@ -121,4 +131,14 @@ export function migratedSchema<Shape extends z.ZodRawShape, Old extends z.ZodRaw
     },
     z.looseObject({ version: z.literal(2), ...shape }),
   ) as never
+}
+
+/** Describes a JSON file of an election. The returned function opens it in an election's folder. */
+export function electionFile<T extends object>(
+  name: Parameters<typeof fileIn>[1],
+  schema: z.ZodType<T>,
+  bytesMax?: number,
+  first?: object,
+): (folder: { readonly path: string }) => JsonFile<T> {
+  return ({ path }) => new JsonFile(fileIn(path, name), schema, first, bytesMax)
 }

@@ -5,8 +5,8 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/index.ts'
-import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
-import { sha256 } from '../../../core/crypto/index.ts'
+import { equalBytes, fromHex } from '../../../core/base/index.ts'
+import { sha256Hex } from '../../../core/crypto/index.ts'
 import {
   decodeCard,
   type KeyProtection,
@@ -20,6 +20,7 @@ import { createDirectoryAtomically } from '../../../node/system/index.ts'
 import { ofFile, type SecretKind } from '../../office/base/index.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/founding/index.ts'
 import type { DeskFolder } from './folder.ts'
+import { flatMapAsync } from './lists.ts'
 import { readDeskFile } from './small-files.ts'
 
 export const OFFICES = ['administrator', 'registrar'] as const
@@ -43,6 +44,15 @@ export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
   return join(path, 'keys', office, `${office}.key`)
 }
 
+export function loadKeyFile(folder: DeskFolder, office: DeskOffice): Promise<Uint8Array> {
+  return readDeskFile(keyPath(folder, office), MAX_KEY_FILE_BYTES)
+}
+
+/** Whether two keys are known and equal. */
+export function isSameKey(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
+  return !!a && !!b && equalBytes(a, b)
+}
+
 /** Returns the kind of new lists of names. It needs the registrar's key, or else the administrator's. */
 export function findListKind(folder: DeskFolder): SecretKind {
   const hasKey = (office: DeskOffice): boolean => existsSync(keyPath(folder, office))
@@ -57,13 +67,12 @@ export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffi
     return OFFICES.map((office) => ({ office, ...genesis[`${office}s`][0]!, isBackedUp: true }))
 
   const { backups } = await folder.settings.read()
-  const held = OFFICES.map(async (office): Promise<readonly HeldOffice[]> => {
+  return flatMapAsync(OFFICES, async (office): Promise<readonly HeldOffice[]> => {
     const path = keyPath(folder, office)
     if (!existsSync(path)) return []
-    const isBackedUp = backups[office] === toHex(sha256(await readDeskFile(path, MAX_KEY_FILE_BYTES)))
+    const isBackedUp = backups[office] === sha256Hex(await loadKeyFile(folder, office))
     return [{ ...(await loadHolder(path, office)), isBackedUp }]
   })
-  return (await Promise.all(held)).flat()
 }
 
 export async function loadHolder(path: string, office: DeskOffice): Promise<StoredKey> {
@@ -130,7 +139,7 @@ export async function unlockKey(
  */
 export async function verifyKeyBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
   for (const { office } of await heldOffices(folder)) {
-    if (!equalBytes(copy, await readDeskFile(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue
+    if (!equalBytes(copy, await loadKeyFile(folder, office))) continue
     await noteKeyBackup(folder, office)
     return office
   }
@@ -139,7 +148,7 @@ export async function verifyKeyBackup(folder: DeskFolder, copy: Uint8Array): Pro
 
 /** Records that the clerk has a copy of this office's key. */
 export async function noteKeyBackup(folder: DeskFolder, office: DeskOffice): Promise<void> {
-  const hash = toHex(sha256(await readDeskFile(keyPath(folder, office), MAX_KEY_FILE_BYTES)))
+  const hash = sha256Hex(await loadKeyFile(folder, office))
   await folder.settings.change((settings) => ({
     ...settings,
     backups: { ...settings.backups, [office]: hash },
@@ -155,13 +164,19 @@ export function nameInNetwork(
   office: DeskOffice,
   publicKey: Uint8Array,
 ): string | undefined {
-  const holders = office === 'administrator' ? next.administrators : next.registrars
-  return holders.find((party) => equalBytes(party.publicKey, publicKey))?.name
+  return next[`${office}s`].find(hasPublicKey(publicKey))?.name
+}
+
+/** Returns a test for the holder of a key. */
+export function hasPublicKey(
+  key: Uint8Array | undefined,
+): (party: { readonly publicKey: Uint8Array }) => boolean {
+  return ({ publicKey }) => isSameKey(publicKey, key)
 }
 
 /** Whether the validators have taken an office from this key. It then signs nothing. */
 export function isRemoved(offices: CertifiedGenesis, office: DeskOffice, publicKey: Uint8Array): boolean {
-  const hasHeld = offices.everyone(office).some((party) => equalBytes(party.publicKey, publicKey))
+  const hasHeld = offices.everyone(office).some(hasPublicKey(publicKey))
   return hasHeld && nameInNetwork(offices, office, publicKey) === undefined
 }
 

@@ -31,13 +31,13 @@ export function findContact(
 }
 
 /** Whether the clerk has made this election's letters. Until then, the settings are an earlier election's. */
-function hasLetters({ path }: ElectionFolder): boolean {
+export function hasLetters({ path }: ElectionFolder): boolean {
   return existsSync(fileIn(path, 'election.json'))
 }
 
 export async function saveLetterSettings(folder: ElectionFolder, settings: LetterSettings): Promise<void> {
   const { paperPlace, ...others } = settings
-  const hasDraft = await folder.hasDraft()
+  const hasDraft = folder.hasDraft
   if (hasDraft && (await folder.draft.read()).paperPlace !== paperPlace)
     await folder.draft.set({ paperPlace })
 

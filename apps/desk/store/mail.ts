@@ -15,20 +15,27 @@ import { readRoll, rollOfPeople } from '../../office/register/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
-import { fileSchema, JsonFile, migratedSchema } from './json-file.ts'
+import {
+  BOOLEAN_OR_FALSE,
+  electionFile,
+  fileSchema,
+  JsonFile,
+  migratedSchema,
+  STRING_OR_EMPTY,
+} from './json-file.ts'
 
 const SERVER = fileSchema({
-  host: z.string().default(''),
+  host: STRING_OR_EMPTY,
   port: z.int().default(587),
   encryption: z.enum(['starttls', 'tls', 'none']).default('starttls'),
-  user: z.string().default(''),
+  user: STRING_OR_EMPTY,
   oauth: OAUTH.optional(),
-  from: z.string().default(''),
-  name: z.string().default(''),
-  replyTo: z.string().default(''),
+  from: STRING_OR_EMPTY,
+  name: STRING_OR_EMPTY,
+  replyTo: STRING_OR_EMPTY,
   pace: z.int().default(MAILS_PER_MINUTE),
   /** Whether the server has accepted a test e-mail with these settings. */
-  isTested: z.boolean().default(false),
+  isTested: BOOLEAN_OR_FALSE,
 })
 export type ServerSettings = MailServer & Pick<z.infer<typeof SERVER>, 'version' | 'isTested'>
 
@@ -53,9 +60,7 @@ const SETTINGS = migratedSchema(
 )
 export type DeskMailSettings = z.infer<typeof SETTINGS>
 
-export function mailFile({ path }: ElectionFolder): JsonFile<DeskMailSettings> {
-  return new JsonFile(fileIn(path, 'mail.json'), SETTINGS)
-}
+export const mailFile = electionFile('mail.json', SETTINGS)
 
 export function mailLogOf({ path }: ElectionFolder): MailLog {
   return MailLog.at(fileIn(path, 'mail.jsonl'))
@@ -91,7 +96,7 @@ function loadCredentials(roll: string): Promise<readonly string[]> {
 /** Summarises the sent e-mails for the list of tasks. */
 export async function summariseMails(folder: ElectionFolder): Promise<MailsSent> {
   const record = await mailLogOf(folder).read()
-  const roll = record.isDone('codes') ? await folder.roll() : undefined
+  const roll = record.isDone('codes') ? folder.roll() : undefined
 
   return {
     hasReplacedLetters:

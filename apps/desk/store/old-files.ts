@@ -3,6 +3,7 @@
  * them as a lost desk does, and takes a colleague's register. They lie in `old-key-KEY-NUMBER/`, which has the layout
  * of the election's folder. Each step moves or replaces one file or directory, so interrupted work can be repeated.
  */
+
 import { existsSync } from 'node:fs'
 import { readdir, readFile, rmdir, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -16,11 +17,12 @@ import {
   readInput,
   reencrypt,
   replaceFile,
+  unique,
   VOTERS_BYTES_MAX,
 } from '../../office/base/index.ts'
 import type { SigningKey } from '../../office/network/index.ts'
 import { ADDED_FILE, mergeNotes, reencryptSecrets } from '../../office/register/index.ts'
-import { ElectionFolder, electionsIn } from './election.ts'
+import { type ElectionFolder, listFolders } from './election.ts'
 import { fileIn, keyKindOf, listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import type { DeskOffice } from './keys.ts'
@@ -36,10 +38,6 @@ async function findNumbers({ path }: ElectionFolder, publicKey: Uint8Array): Pro
   const prefix = prefixOf(publicKey)
   const names = (await readdir(path)).filter((name) => name.startsWith(prefix))
   return names.map((name) => Number(name.slice(prefix.length))).sort((a, b) => b - a)
-}
-
-async function listFolders(desk: DeskFolder): Promise<readonly ElectionFolder[]> {
-  return (await electionsIn(desk)).map((uuid) => new ElectionFolder(desk, uuid))
 }
 
 export async function hasFilesAside(desk: DeskFolder, publicKey: Uint8Array): Promise<boolean> {
@@ -89,9 +87,9 @@ async function findEncrypted(folder: string, office: DeskOffice): Promise<readon
     if (kind !== undefined && officeOf(kind) === office) encrypted.add(name)
   }
 
-  const topOf = (name: string): string => name.split('/')[0] ?? ''
+  const topOf = (name: string): string => name.split('/')[0]!
   const partlyPlain = new Set(files.filter((name) => !encrypted.has(name)).map(topOf))
-  return [...new Set([...encrypted].map((name) => (partlyPlain.has(topOf(name)) ? name : topOf(name))))]
+  return unique([...encrypted].map((name) => (partlyPlain.has(topOf(name)) ? name : topOf(name))))
 }
 
 /**
@@ -110,7 +108,7 @@ export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present:
 
         // Voters who were added meanwhile are noted beside the colleague's register.
         const added = fileIn(folder.path, ADDED_FILE)
-        if (existsSync(added) && (await folder.roll()))
+        if (existsSync(added) && folder.roll())
           await mergeNotes(folder.credentials, await readInput(added, VOTERS_BYTES_MAX))
       })
     if (isOtherKey) await takeOverSecrets(folder, old, present)

@@ -1,4 +1,5 @@
 /** Keeps the keys that the clerk has replaced, each with its card and notes, in `keys/old/OFFICE-RANDOM/`. */
+
 import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
@@ -6,12 +7,13 @@ import { toHex } from '../../../core/base/index.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/home/index.ts'
 import { moveDurably, systemRandom } from '../../../node/system/index.ts'
 import type { HandoverFiles } from '../../office/acts/index.ts'
-import { changeFile, makePrivateDirectory } from '../../office/base/index.ts'
+import { makePrivateDirectory, readInput } from '../../office/base/index.ts'
 import { cardFileOf } from '../../office/founding/index.ts'
 import { listFilesBelow } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { type DeskOffice, heldKey, keyPath, loadHolder, OFFICES, type StoredKey } from './keys.ts'
 import { putFilesAside } from './old-files.ts'
+import { writeOnce } from './small-files.ts'
 
 const OLD = 'keys/old'
 /** The path of an old key or of its card, in the desk's folder and in a backup. */
@@ -51,14 +53,13 @@ export async function useKeyAgain(folder: DeskFolder, { office, path }: StoredKe
 export async function packOldKeys(folder: DeskFolder): Promise<HandoverFiles> {
   const names = (await listFilesBelow(join(folder.path, OLD))).map((name) => `${OLD}/${name}`)
   const parts: Record<string, Uint8Array> = {}
-  for (const name of names) if (OLD_FILE.test(name)) parts[name] = await folder.read(MAX_KEY_FILE_BYTES, name)
+  for (const name of names)
+    if (OLD_FILE.test(name)) parts[name] = await readInput(join(folder.path, name), MAX_KEY_FILE_BYTES)
   return parts
 }
 
 /** Adds the old keys of a backup that the desk lacks. */
 export async function restoreOldKeys(folder: DeskFolder, parts: HandoverFiles): Promise<void> {
-  for (const [name, bytes] of Object.entries(parts)) {
-    const path = join(folder.path, name)
-    if (OLD_FILE.test(name)) await changeFile(path, async () => (existsSync(path) ? undefined : bytes))
-  }
+  for (const [name, bytes] of Object.entries(parts))
+    if (OLD_FILE.test(name)) await writeOnce(join(folder.path, name), bytes)
 }

@@ -3,8 +3,14 @@
 import * as z from 'zod'
 import { VOTERS_BYTES_MAX } from '../../office/base/index.ts'
 import { type ElectionFolder, OFFERED_LIST } from './election.ts'
-import { fileIn } from './files.ts'
-import { fileSchema, JsonFile, STRINGS } from './json-file.ts'
+import {
+  electionFile,
+  fileSchema,
+  OPTIONAL_BOOLEAN,
+  OPTIONAL_STRING,
+  STRINGS,
+  STRINGS_OR_NONE,
+} from './json-file.ts'
 
 const VOTER = z.object({
   name: z.string(),
@@ -13,11 +19,11 @@ const VOTER = z.object({
   /** The public credential in hexadecimal. It cannot be used to vote. */
   credential: z.string(),
   /** The verified code from the phone of a voter who is in no register. `about` then names the station. */
-  code: z.string().optional(),
+  code: OPTIONAL_STRING,
   /** Identifies the other registrar's file that has the voter. Undefined for this desk's own tick. */
-  source: z.string().optional(),
+  source: OPTIONAL_STRING,
   /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
-  isTicket: z.boolean().optional(),
+  isTicket: OPTIONAL_BOOLEAN,
   /** See `CopyDecisions`. Undefined if an older desk made the tick, before or after any correction. */
   copies: z.record(z.string(), z.enum(['no', 'unsure', 'yes'])).optional(),
   /** In a signed line, the earliest time at which the signature can lapse, in milliseconds since 1970. */
@@ -33,7 +39,7 @@ const PAPER_FILE = fileSchema({
   /** The voters that this registrar has struck off. */
   sent: z.array(VOTER).readonly().default([]),
   /** The names from imported lists that could not be matched to exactly one voter. */
-  unclear: STRINGS.readonly().default([]),
+  unclear: STRINGS_OR_NONE,
   /** For each corrected ballot paper, the unclear names whose paper ballots count for it. */
   unclearOn: z.record(z.string(), STRINGS).optional(),
   /** An imported list of people who voted on paper, until the clerk accepts it. */
@@ -47,7 +53,7 @@ const PAPER_FILE = fileSchema({
   /** The ids of the acts that took strikes back, once `sent` has been compared with them. */
   unstrikes: STRINGS.optional(),
   /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
-  dismissed: z.string().optional(),
+  dismissed: OPTIONAL_STRING,
 })
 
 /** A voter whose public credential is known. */
@@ -55,8 +61,19 @@ export type KnownVoter = Readonly<z.infer<typeof VOTER>>
 export type DoubleVoter = Readonly<z.infer<typeof DOUBLE_VOTER>>
 export type PaperFile = Readonly<z.infer<typeof PAPER_FILE>>
 
-export function paperFileOf({ path }: Pick<ElectionFolder, 'path'>): JsonFile<PaperFile> {
-  return new JsonFile(fileIn(path, 'paper.json'), PAPER_FILE, { version: 1 }, VOTERS_BYTES_MAX)
+export const paperFileOf = electionFile<PaperFile>('paper.json', PAPER_FILE, VOTERS_BYTES_MAX)
+
+type WithFolder = { readonly folder: ElectionFolder }
+
+export function loadPaperFile({ folder }: WithFolder): Promise<PaperFile> {
+  return paperFileOf(folder).read()
+}
+
+export function changePaperFile(
+  { folder }: WithFolder,
+  update: (file: PaperFile) => PaperFile,
+): Promise<PaperFile> {
+  return paperFileOf(folder).change(update)
 }
 
 /** Returns the waiting voters, and then those whose strikes this desk has signed. */

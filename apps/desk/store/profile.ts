@@ -11,10 +11,15 @@ export function organiserFile({ path }: DeskFolder): JsonFile<Pick<DraftContent,
   return new JsonFile(join(path, 'organiser.json'), FILE, {})
 }
 
+/** Returns the name, logo and colour that the desk gives to new drafts. */
+export async function loadOwnOrganiser(desk: DeskFolder): Promise<DraftContent['organiser']> {
+  return (await organiserFile(desk).read()).organiser
+}
+
 /** Returns how voters reach the office, for the letters of a draft. */
 export async function contactOf(desk: DeskFolder, draft: DraftContent): Promise<string> {
   const settings = await desk.settings.read()
   const telephone = draft.telephone ?? settings.telephone
-  const organiser = draft.organiser ?? (await organiserFile(desk).read()).organiser
+  const organiser = draft.organiser ?? (await loadOwnOrganiser(desk))
   return telephone ? [organiser?.name, telephone].filter(Boolean).join(', ') : settings.contact
 }

@@ -2,8 +2,8 @@
  * A page looks at dozens of small files. Each step of an asynchronous read passes through Node.js' thread pool,
  * which costs far more than the step itself. So the desk reads small files synchronously, and uses `existsSync`.
  */
-import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { decryptStored, readInput } from '../../office/base/index.ts'
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { changeFile, decryptStored, readInput } from '../../office/base/index.ts'
 import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
 
 /** Reads a file of the desk's folder like {@link readInput}, but sooner if it is small. */
@@ -19,6 +19,16 @@ export function listDeskFolder(path: string): readonly string[] {
   } catch {
     return []
   }
+}
+
+/** Returns a path if its file exists. */
+export function ifExists(path: string | undefined): string | undefined {
+  return path && existsSync(path) ? path : undefined
+}
+
+/** Writes a file, unless it exists. */
+export async function writeOnce(path: string, content: Uint8Array | string): Promise<void> {
+  await changeFile(path, async () => (existsSync(path) ? undefined : content))
 }
 
 function readIfSmall(path: string, bytesMax: number): Uint8Array | undefined {

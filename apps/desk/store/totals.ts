@@ -1,13 +1,18 @@
 /** Declares `totals.json`, which holds the paper totals that are typed at this desk. */
 
 import * as z from 'zod'
-import type { ElectionFolder } from './election.ts'
-import { fileIn } from './files.ts'
-import { fileSchema, JsonFile, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
+import {
+  BOOLEAN_OR_FALSE,
+  electionFile,
+  fileSchema,
+  OPTIONAL_INT,
+  STRINGS,
+  STRINGS_BY_NAME,
+} from './json-file.ts'
 
 const NUMBERS = z.record(z.string(), z.int().min(0))
-const FIELDS = STRINGS_BY_NAME
-const DRAFTS = z.object({ first: FIELDS.optional(), second: FIELDS.optional() })
+
+const DRAFTS = z.object({ first: STRINGS_BY_NAME.optional(), second: STRINGS_BY_NAME.optional() })
 const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: STRINGS })
 
 const TYPED = fileSchema({
@@ -16,7 +21,7 @@ const TYPED = fileSchema({
   /** The numbers that the first person typed. Undefined while it is still the first person's turn. */
   first: NUMBERS.optional(),
   /** The settled ballots of each ranked or graded question, as lines. */
-  piles: FIELDS.optional(),
+  piles: STRINGS_BY_NAME.optional(),
   /** The files that `piles` came from. */
   files: z.record(z.string(), BROUGHT).optional(),
   /** The fields as each person left them. */
@@ -24,17 +29,15 @@ const TYPED = fileSchema({
   /** The lines of both people when they were last compared. */
   compared: DRAFTS.optional(),
   /** Whether the clerk has started over, in order to replace totals that this registrar signed earlier. */
-  isAgain: z.boolean().default(false),
+  isAgain: BOOLEAN_OR_FALSE,
   /** The sequence number of this registrar's latest signed totals when the clerk started over. */
-  after: z.int().optional(),
+  after: OPTIONAL_INT,
 })
 
 /** The texts in the fields of the form, by `Row.key` or `Ranked.key`. */
-export type TotalsFields = Readonly<z.infer<typeof FIELDS>>
+export type TotalsFields = Readonly<z.infer<typeof STRINGS_BY_NAME>>
 /** Says how a ballot file was read. */
 export type BroughtFile = Readonly<z.infer<typeof BROUGHT>>
 export type TypedTotals = Readonly<z.infer<typeof TYPED>>
 
-export function typedFile({ path }: ElectionFolder): JsonFile<TypedTotals> {
-  return new JsonFile(fileIn(path, 'totals.json'), TYPED)
-}
+export const typedFile = electionFile('totals.json', TYPED)

@@ -18,3 +18,10 @@ export function inLongTurn<T>({ path }: Folder, work: () => Promise<T>): Promise
 export function inCodesTurn<T>({ path }: Folder, work: () => Promise<T>): Promise<T> {
   return inTurn(fileIn(path, 'credentials'), work)
 }
+
+/** Makes a function on an election's folder run in {@link inLongTurn}. */
+export function inFoldersTurn<F extends Folder, A extends unknown[], T>(
+  work: (folder: F, ...args: A) => Promise<T>,
+): (folder: F, ...args: A) => Promise<T> {
+  return (folder, ...args) => inLongTurn(folder, () => work(folder, ...args))
+}

@@ -1,4 +1,5 @@
 /** Declares `unsent.json`, which has the controls that the clerk has changed in forms that are not sent yet. */
+
 import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -6,7 +7,7 @@ import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
 import { inTurn, OfficeError, replaceFile } from '../../office/base/index.ts'
 import { UNSENT_BYTES_MAX, UNSENT_MS } from '../limits.ts'
-import { fileSchema, JsonFile } from './json-file.ts'
+import { fileSchema, JsonFile, OPTIONAL_STRING } from './json-file.ts'
 
 const CONTROL = z.object({
   form: z.string(),
@@ -16,7 +17,7 @@ const CONTROL = z.object({
   /** The JSON of the drawn and the typed value, or its encryption. */
   edit: z.string(),
   /** The public key for which `edit` is encrypted. Empty if the desk had no key, and has not stored the edit. */
-  key: z.string().optional(),
+  key: OPTIONAL_STRING,
 })
 export type UnsentControl = z.infer<typeof CONTROL>
 

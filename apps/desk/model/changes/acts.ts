@@ -2,9 +2,7 @@
 
 import { isMeetingRoll } from '../../../../client/changes/index.ts'
 import type { ElectionGroup } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
 import {
-  administratorOf,
   awaitsCount,
   closingOf,
   type ElectionRecord,
@@ -17,12 +15,13 @@ import {
   type ChangeAct,
   candidatesOf,
   isChangeable,
-  registrarIndex,
   selectedRecords,
   voidableAmong,
   type WithdrawableCandidate,
 } from '../../../office/acts/index.ts'
+import { isAdministratorOf } from '../tasks/correction.ts'
 import type { ElectionSnapshot } from '../tasks/task.ts'
+import { holdsSeat } from '../tasks/task.ts'
 
 const MINUTE_MS = 60_000
 
@@ -47,7 +46,7 @@ export function selectSubjects(
   group: ElectionGroup,
   snapshot: ElectionSnapshot,
 ): readonly ElectionRecord[] {
-  const { now, administrator, registrar } = snapshot
+  const { now, registrar } = snapshot
   const kind = ACTS[act]
   // A meeting's end cannot move, and its motions are closed and corrected on the meeting's page.
   if (selectedRecords(group).some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct'))
@@ -56,8 +55,7 @@ export function selectSubjects(
   if (act === 'correct')
     return group.kind === 'poll' ? [] : selectSubjects(chooseEnding(group, snapshot), group, snapshot)
 
-  const isSeated = (record: ElectionRecord) =>
-    registrar && registrarIndex(record, { publicKey: registrar }) >= 0
+  const isSeated = (record: ElectionRecord) => holdsSeat(record, registrar)
   if (act === 'void') {
     const voidable = voidableAmong(affectedBy(kind, group, now))
     return voidable.some(isSeated) ? voidable : []
@@ -65,11 +63,7 @@ export function selectSubjects(
 
   const live = affectedBy(kind, group, now).filter((record) => isChangeable(record, now))
   if (act === 'draft')
-    return live.every(
-      (record) => !record.roll && administrator && equalBytes(administratorOf(record), administrator),
-    )
-      ? live
-      : []
+    return live.every((record) => !record.roll && isAdministratorOf(record, snapshot)) ? live : []
 
   const signable = live.filter(isSeated)
   const allows = (record: ElectionRecord): boolean => {

@@ -1,4 +1,5 @@
 /** Finds the corrected copies that hold no place yet: on the network, and among the drafts of this desk. */
+
 import {
   companionOf,
   draftedAt,
@@ -7,8 +8,10 @@ import {
   isDraft,
 } from '../../../../core/ledger/index.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { sortBy } from '../../store/lists.ts'
 import type { Desk } from '../desk.ts'
 import { fetchPublishedPoll } from '../groups.ts'
+import { liveAmong } from '../members.ts'
 
 export interface OwnCopy {
   readonly uuid: string
@@ -38,8 +41,7 @@ export async function loadOwnCopies(
     copies.push({ uuid, corrects, record: await network!.record(uuid) })
   }
 
-  const timeOf = ({ record }: OwnCopy): number => (record ? draftedAt(record) : 0)
-  return copies.sort((a, b) => timeOf(b) - timeOf(a))
+  return sortBy(copies, ({ record }) => (record ? -draftedAt(record) : 0))
 }
 
 /** Returns the published copies of an election that wait for their roll, the newest first. */
@@ -51,9 +53,7 @@ export async function fetchPendingCopies(
 
   const drafts = ((await network!.elections()).value ?? []).filter(isDraft)
   const records = await network!.records(drafts.map(({ uuid }) => uuid))
-  return records
-    .filter(
-      (record) => !hasEndedWithoutResult(record) && companionOf(record).corrects === original.draft.uuid,
-    )
+  return liveAmong(records)
+    .filter((record) => companionOf(record).corrects === original.draft.uuid)
     .sort((a, b) => draftedAt(b) - draftedAt(a))
 }

@@ -27,6 +27,7 @@ import { COPY_LEAD_MIN_MS, COPY_LEAD_MS } from '../../limits.ts'
 import { accessOf, type DraftContent } from '../../store/draft.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
+import { plannedRecords } from '../draft-context.ts'
 import { timeIn } from '../draft-editing.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { liveAmong } from '../members.ts'
@@ -74,9 +75,8 @@ export async function planCorrection(
 
   const publishes = ending?.act !== 'change' || signaturesUnder(ending.requests, desk.now).missing <= 1
   const original = originals[0]!
-  const first = publication.content.drafts[0]!
-  const copy = { ...first, draft: first }
-  const maker = findNamedCodeMaker(copy) ?? original.roll?.registrar ?? printerOf(first)
+  const copy = plannedRecords(publication)[0]!
+  const maker = findNamedCodeMaker(copy) ?? original.roll?.registrar ?? printerOf(copy.draft)
   const voters =
     publishes && accessOf(draft) === 'letters' && isOwnKey(snapshot, maker) ? progress.voters : undefined
 

@@ -1,6 +1,7 @@
 /** Gives an election and its corrected copies one line in the network's list. */
+
 import { readOriginals } from '../../../../client/index.ts'
-import { groupBy } from '../../../../core/base/index.ts'
+import { groupBy, memoize } from '../../../../core/base/index.ts'
 import {
   hasEnded,
   hasEndedWithoutResult,
@@ -9,20 +10,20 @@ import {
   seriesIdIn,
 } from '../../../../core/ledger/index.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
+import { indexBy } from '../../store/lists.ts'
 import type { ElectionListEntry, NetworkCache } from '../network-cache.ts'
 
 type FirstDraft = Pick<ElectionListEntry, 'uuid' | 'name'>
 
 /** The first original of each election that was read. Published drafts never change. */
-const origins = new WeakMap<NetworkCache, Map<string, FirstDraft>>()
+const originsIn = memoize((_: NetworkCache) => new Map<string, FirstDraft>())
 
 /** Returns the list with each election's latest copy under the election's first uuid. */
 export async function withLatestCopies(
   network: NetworkCache,
   entries: readonly ElectionListEntry[],
 ): Promise<readonly ElectionListEntry[]> {
-  const known = origins.get(network) ?? new Map<string, FirstDraft>()
-  origins.set(network, known)
+  const known = originsIn(network)
 
   // Only its record shows that an election without a place, or with an unlisted original, is a copy.
   const unread = entries
@@ -38,7 +39,7 @@ export async function withLatestCopies(
   }
   await Promise.all(unread.slice(-REQUESTS_READ_MAX).map(read))
 
-  const originals = new Map(entries.map((entry) => [entry.course?.successor, entry]))
+  const originals = indexBy(entries, (entry) => entry.course?.successor)
   const originOf = (entry: ElectionListEntry): FirstDraft =>
     known.get(entry.uuid) ?? (originals.has(entry.uuid) ? originOf(originals.get(entry.uuid)!) : entry)
   const rank = (entry: ElectionListEntry): number =>
@@ -46,9 +47,12 @@ export async function withLatestCopies(
       ? 0
       : 1 + 2 * Number(!hasEndedWithoutResult(entry)) + Number(entry.roll !== undefined)
 
-  return [...groupBy(entries, (entry) => originOf(entry).uuid)].map(([uuid, versions]) => {
-    const latest = versions.toSorted((a, b) => rank(b) - rank(a))[0]!
-    // The name of an electorate also names its poll.
-    return { ...latest, uuid, name: (pollIdIn(uuid) ? originOf(latest) : latest).name }
-  })
+  return Array.from(
+    groupBy(entries, (entry) => originOf(entry).uuid),
+    ([uuid, versions]) => {
+      const latest = versions.toSorted((a, b) => rank(b) - rank(a))[0]!
+      // The name of an electorate also names its poll.
+      return { ...latest, uuid, name: (pollIdIn(uuid) ? originOf(latest) : latest).name }
+    },
+  )
 }

@@ -7,8 +7,8 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { calendarTime, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
-import { hasEndedWithoutResult, registrarsOf } from '../../../../core/ledger/index.ts'
+import { calendarTime, reasonOf, toHex } from '../../../../core/base/index.ts'
+import { registrarsOf } from '../../../../core/ledger/index.ts'
 import { moveDurably } from '../../../../node/system/index.ts'
 import { selectAgreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
@@ -38,11 +38,11 @@ import {
   type WarningValues,
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { inLongTurn } from '../../store/turns.ts'
+import { inFoldersTurn } from '../../store/turns.ts'
 import { unlessFailed } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
-import { liveAmong, recordsIn } from '../members.ts'
-import { enrolledIn } from '../tasks/enrolment.ts'
+import { liveAmong, recordsIn, uuidsOf } from '../members.ts'
+import { awaitsRoll, enrolledIn, namerOf } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 import { loadVoters } from '../voters/list.ts'
 import { evidenceStatus } from './evidence-status.ts'
@@ -100,14 +100,7 @@ interface Choice {
  * registrar's older files, unless they were exported after enrolment ended. A file is stored even if it
  * contradicts the other servers' files, because later evidence might show that it is the honest one.
  */
-export function importEvidence(
-  folder: ElectionFolder,
-  bytes: Uint8Array,
-  expected: EvidenceInputs,
-  reporter: Reporter,
-): Promise<void> {
-  return inLongTurn(folder, () => addFile(folder, bytes, expected, reporter))
-}
+export const importEvidence = inFoldersTurn(addFile)
 
 async function addFile(
   folder: ElectionFolder,
@@ -167,31 +160,20 @@ async function addFile(
 }
 
 /** Counts the stored evidence files again. */
-export function countAgain(
-  folder: ElectionFolder,
-  expected: EvidenceInputs,
-  reporter: Reporter,
-): Promise<CountedEvidence> {
-  return inLongTurn(folder, async () => {
+export const countAgain = inFoldersTurn(
+  async (folder: ElectionFolder, expected: EvidenceInputs, reporter: Reporter) => {
     const counted = await countAll(folder, await loadEvidence(folder, expected), expected, reporter)
     await storeEnrolmentRegisters(folder, await saveCount(folder, counted), expected)
     return counted
-  })
-}
+  },
+)
 
 /**
  * Deletes all evidence files of one registrar, and counts the remaining files again. The clerk needs this
  * when a file makes every count fail and no newer file can replace it. The function does not read the entries
  * in the files that it deletes.
  */
-export function removeEvidence(
-  folder: ElectionFolder,
-  registrar: string,
-  expected: EvidenceInputs,
-  reporter: Reporter,
-): Promise<void> {
-  return inLongTurn(folder, () => removeFiles(folder, registrar, expected, reporter))
-}
+export const removeEvidence = inFoldersTurn(removeFiles)
 
 async function removeFiles(
   folder: ElectionFolder,
@@ -204,7 +186,7 @@ async function removeFiles(
 
   const removed: string[] = []
   for (const path of await listEvidence(folder)) {
-    const known = before.files?.find(({ name }) => name === basename(path))
+    const known = before.files.find(({ name }) => name === basename(path))
     if ((known ?? (await readHead(path)).key).registrar === registrar) removed.push(path)
   }
   if (removed.length === 0) return
@@ -297,7 +279,7 @@ async function countAll(
  */
 function withFiles(error: unknown, stored: readonly Stored[], { registrarName }: EvidenceInputs): unknown {
   const isOfDesk = error instanceof LockedError || (error instanceof Error && 'syscall' in error)
-  if (isOfDesk || isFailure(error, 'interrupted') || isFailure(error, 'file-unwritable')) return error
+  if (isOfDesk || isFailure(error, 'interrupted', 'file-unwritable')) return error
   const names = stored.map(({ registrar, fingerprint }) => `${fingerprint} of ${registrarName(registrar)}`)
   // Replace the error codes that would blame the newly imported file as invalid or too large. That file has
   // already been verified.
@@ -371,7 +353,7 @@ function faultText({ desk = '', detail, people }: MergeWarning): string {
   const names = people.slice(0, NAMES_MAX)
   if (people.length > NAMES_MAX)
     names.push(`and ${people.length - NAMES_MAX} more (psephos enrolment roll names all)`)
-  return [desk, detail, names.join(', ')].filter((part) => part !== '').join(': ')
+  return [desk, detail, names.join(', ')].filter(Boolean).join(': ')
 }
 
 function faultValues({ code, desk = '', people }: MergeWarning): WarningValues {
@@ -391,12 +373,14 @@ async function saveCount(folder: ElectionFolder, counted: CountedEvidence): Prom
 /** Returns the inputs for counting the evidence now. */
 export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredList): EvidenceInputs {
   const registrars = registrarsOf(slowest!.record).map(toHex)
-  const registrarName = (key: string): string => snapshot.nameOf(fromHex(key)!)
+
   const isPublished = enrolledIn(snapshot).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.
-  const open = enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } })
-    .filter((record) => record.roll === undefined && !hasEndedWithoutResult(record))
-    .map(({ draft }) => draft.uuid)
+  const open = uuidsOf(
+    enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } }).filter(
+      awaitsRoll,
+    ),
+  )
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
   const living = liveAmong(recordsIn(snapshot.exchanges))
 
@@ -412,7 +396,7 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
     voters,
     weightScale: statedScale(slowest!.record),
     registrars,
-    registrarName,
+    registrarName: namerOf(snapshot),
     open,
     accepted,
     signed,

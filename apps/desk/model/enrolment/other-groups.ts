@@ -8,6 +8,7 @@ import { existsSync } from 'node:fs'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import { unique } from '../../../office/base/index.ts'
 import { nameKey } from '../../../office/importing/index.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/index.ts'
 import { storedRegisterPath } from '../../store/election.ts'
@@ -17,8 +18,9 @@ import {
   type MadeRoll,
   registerPath,
 } from '../../store/enrolment.ts'
+import { listNames } from '../../store/lists.ts'
 import type { DeskElection } from '../load-election.ts'
-import { liveAmong, recordsIn } from '../members.ts'
+import { hasUuid, liveAmong, recordsIn } from '../members.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 
 /** The result of comparing a roll with the rolls of other groups. */
@@ -36,7 +38,7 @@ export interface RollOverlap {
  */
 export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonly ElectionRecord[] {
   const records = recordsIn(snapshot.exchanges)
-  const exchange = records.find(({ draft }) => draft.uuid === roll.election)
+  const exchange = records.find(hasUuid(roll.election))
   const stated = exchange && exchangeIn(exchange.draft.questions)
   if (stated === undefined || exchange?.roll !== undefined || hasEndedWithoutResult(exchange)) return []
   return records.filter(({ draft }) => {
@@ -86,7 +88,7 @@ export async function findOverlap(
   // Compare only the names, because a correction to the list of voters can change voter numbers and e-mail
   // addresses.
   const twice = entries.filter(({ name }) => elsewhere.has(nameKey(name)))
-  return { twice: twice.map(({ name }) => name), isUnknown }
+  return { twice: listNames(twice), isUnknown }
 }
 
 /**
@@ -94,19 +96,15 @@ export async function findOverlap(
  * network.
  */
 export async function findOverlaps(election: DeskElection, counted: CountedEvidence): Promise<RollOverlap> {
-  const overlaps: RollOverlap[] = []
-  for (const roll of counted.rolls)
-    overlaps.push(await findOverlap(election, counted, roll, otherGroups(election, roll)))
+  const overlaps = await Array.fromAsync(counted.rolls, (roll) =>
+    findOverlap(election, counted, roll, otherGroups(election, roll)),
+  )
   return {
-    twice: [...new Set(overlaps.flatMap(({ twice }) => twice))],
+    twice: unique(overlaps.flatMap(({ twice }) => twice)),
     isUnknown: overlaps.some((overlap) => overlap.isUnknown),
   }
 }
 
-function personText({ name, id = '', email = '' }: RegisterEntry): string {
-  return JSON.stringify([name, id, email])
-}
-
-function entryText(entry: RegisterEntry): string {
-  return personText(entry) + toHex(entry.credentialOf())
+function entryText({ name, id = '', email = '', credentialOf }: RegisterEntry): string {
+  return JSON.stringify([name, id, email, toHex(credentialOf())])
 }

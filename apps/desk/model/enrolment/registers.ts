@@ -6,6 +6,7 @@
  * the roll, each new evidence file updates the register. The reason is that a new file can reveal the true
  * owner of a key: a different person, who logged in with that key earlier.
  */
+
 import { existsSync } from 'node:fs'
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -23,6 +24,7 @@ import {
   registerPath,
   rollPath,
 } from '../../store/enrolment.ts'
+import { ifExists } from '../../store/small-files.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { acceptedRolls } from '../tasks/enrolment.ts'
 
@@ -80,7 +82,7 @@ export async function isRegisterStored(
 ): Promise<boolean> {
   const { hash } = await readRoll(rollPath(folder, counted, roll))
   if (counted.isExchange) return existsSync(storedRegisterPath(folder, hash))
-  const path = await folder.roll()
+  const path = folder.roll()
   return path !== undefined && equalBytes((await readRoll(path)).hash, hash)
 }
 
@@ -99,9 +101,10 @@ export async function findAcceptedRegisters({
   const registers = new Map<string, string>()
   for (const [election, hash] of accepted) {
     const roll = matching.find((made) => made.election === election)
-    const paths = [storedRegisterPath(folder, fromHex(hash)!)]
-    if (roll !== undefined) paths.push(registerPath(folder, counted!, roll))
-    for (const path of paths) if (!registers.has(election) && existsSync(path)) registers.set(election, path)
+    const path =
+      ifExists(storedRegisterPath(folder, fromHex(hash)!)) ??
+      ifExists(roll && registerPath(folder, counted!, roll))
+    if (path) registers.set(election, path)
   }
   return registers
 }

@@ -10,6 +10,7 @@ import { type ListedPeople, readRoll, writeExchangedRoll } from '../../../office
 import { type CountedEvidence, type MadeRoll, rollPath } from '../../store/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
+import { valueIn } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
 import { recordsIn } from '../members.ts'
 import { heldExchanges } from '../tasks/enrolment.ts'
@@ -144,7 +145,7 @@ export async function loadExchangeGaps(
   return findExchangeGaps(
     members[0]!.record,
     recordsIn(snapshot.exchanges),
-    list?.ok ? list.value.voters : [],
+    valueIn(list)?.voters ?? [],
     rolls,
   )
 }

@@ -9,12 +9,12 @@ import {
   type Registers,
 } from '../../../office/acts/index.ts'
 import { fetchMissedRevocations, finderOf, type MissedRevocation } from '../../../office/register/index.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
+import { folderOf } from '../desk.ts'
 import { unlessFailed } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
-import { originalsIn, recordsOf } from '../members.ts'
+import { hasUuid, originalsIn, recordsOf } from '../members.ts'
 import { loadChangedRegister, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
 import { loadPaperPeople } from './people.ts'
@@ -70,16 +70,12 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
       return home && loadChangedRegister(home)
     },
     findUncarried: async (record) => {
-      const home = homes.find((candidate) =>
-        recordsOf(candidate).some(({ draft }) => draft.uuid === record.draft.uuid),
-      )
+      const home = homes.find((candidate) => recordsOf(candidate).some(hasUuid(record.draft.uuid)))
       if (home === undefined) return undefined
       const client = await desk.network!.client()
       return checkCarried(client, record, async (copy) => {
         const { uuid } = copy.draft
-        const file = await paperFileOf(
-          home.papers ? home.folder : new ElectionFolder(desk.folder, uuid),
-        ).read()
+        const file = await paperFileOf(home.papers ? home.folder : folderOf(desk, uuid)).read()
         return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy)
       })
     },

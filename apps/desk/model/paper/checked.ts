@@ -10,12 +10,14 @@
 
 import { memoize, toHex } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { compact } from '../../../office/base/index.ts'
 import { type ListedPerson, nameKey } from '../../../office/importing/index.ts'
 import { readPaperCode } from '../../../office/register/index.ts'
+import { indexBy } from '../../store/lists.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
-const indexByCredential = memoize(
-  (people: readonly KnownVoter[]) => new Map(people.map((person) => [person.credential, person])),
+const indexByCredential = memoize((people: readonly KnownVoter[]) =>
+  indexBy(people, (person) => person.credential),
 )
 
 /** Returns the voters that this desk cannot check, because their names come only from another registrar. */
@@ -57,7 +59,7 @@ export function checkLines(
   people: readonly (KnownVoter & ListedPerson)[] = [],
   absent: readonly ListedPerson[] = [],
 ): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
-  const byCredential = new Map(people.map((person) => [person.credential, person]))
+  const byCredential = indexBy(people, (person) => person.credential)
   const names = new Set(people.map(({ name }) => nameKey(name)))
   const marks = new Set([...people, ...absent].flatMap(marksOf))
 
@@ -74,7 +76,7 @@ export function checkLines(
       const read = readPaperCode(code, { uuid, station: about })
       if (read !== undefined && 'credential' in read && toHex(read.credential) === credential)
         voters.push(
-          ownerOfCode(known ? [known] : [], credential) ?? {
+          ownerOfCode(compact([known]), credential) ?? {
             ...line,
             name: texts.paperCodes.voter({ code: credential.slice(0, 8) }),
           },
@@ -93,7 +95,7 @@ export function checkLines(
  * other combines the name with the e-mail address.
  */
 function marksOf({ name, id = '', email = '' }: ListedPerson): readonly string[] {
-  return [id, email].filter((cell) => cell !== '').map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
+  return [id, email].filter(Boolean).map((cell) => `${nameKey(name)}\n${nameKey(cell)}`)
 }
 
 /**

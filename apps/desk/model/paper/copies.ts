@@ -8,10 +8,11 @@ import {
   isCorrectedElectionCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { ElectionFolder } from '../../store/election.ts'
+import { objectFrom } from '../../store/lists.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type GroupSelection, originalsIn, readPlace, recordsOf, uuidsOf } from '../members.ts'
+import { folderOf } from '../desk.ts'
+import { type GroupSelection, hasUuid, originalsIn, readPlace, recordsOf, uuidsOf } from '../members.ts'
 import { ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */
@@ -35,9 +36,14 @@ export function copiesAmong(records: readonly ElectionRecord[]): readonly string
   return uuidsOf(held.filter(isCorrectedElectionCopy))
 }
 
+/** Returns the decisions of a ballot that is for each corrected paper among these. */
+export function confirmCopies(records: readonly ElectionRecord[]): Record<string, 'yes'> {
+  return objectFrom(copiesAmong(records), () => 'yes')
+}
+
 /** Records in new ticks that their ballots are for the current ballot papers. */
 export function votingNow(election: GroupSelection, voters: readonly KnownVoter[]): readonly KnownVoter[] {
-  const copies = Object.fromEntries(copiesAmong(recordsOf(election)).map((uuid) => [uuid, 'yes' as const]))
+  const copies = confirmCopies(recordsOf(election))
   return election.kind === 'papers' ? voters.map((voter) => ({ ...voter, copies })) : voters
 }
 
@@ -94,9 +100,9 @@ export async function findUncopiedVoters(
   id: string,
   records: readonly ElectionRecord[],
 ): Promise<UncopiedVoters> {
-  const read = (uuid: string): Promise<PaperFile> => paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
+  const read = (uuid: string): Promise<PaperFile> => paperFileOf(folderOf(desk, uuid)).read()
   const ownFile = await read(id)
-  const isSeries = !records.some(({ draft }) => draft.uuid === id)
+  const isSeries = !records.some(hasUuid(id))
   const copies = copiesAmong(records).filter((uuid) => !ownFile.copies?.includes(uuid))
 
   const named: Record<string, number> = {}

@@ -7,6 +7,7 @@ import { lastTotals, totalsOutcome } from '../../../office/network/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'
+import { flatMapAsync } from '../../store/lists.ts'
 import { type TypedTotals, typedFile } from '../../store/totals.ts'
 import { singleMember } from '../members.ts'
 import { totalsTask } from '../tasks/after.ts'
@@ -33,7 +34,7 @@ export async function loadCountings(
   snapshot: ElectionSnapshot,
 ): Promise<readonly TotalsProgress[]> {
   const { members, registrar, now } = snapshot
-  const papers = members.map(async (member, i): Promise<TotalsProgress[]> => {
+  return flatMapAsync(members, async (member, i): Promise<TotalsProgress[]> => {
     const { record } = member
     const single = { ...snapshot, ...singleMember(member) }
     const { state = 'blocked' } = totalsTask(single) ?? {}
@@ -60,7 +61,6 @@ export async function loadCountings(
       { record, sheet, registrar, file, typed, step, isOnce, prefix: members.length > 1 ? `p${i + 1}-` : '' },
     ]
   })
-  return (await Promise.all(papers)).flat()
 }
 
 /** Returns the papers that the form asks for now. Papers that were left empty wait until the others are signed. */

@@ -86,12 +86,11 @@ function onlyLines({ drafts }: TypedTotals): Record<Typist, TotalsFields> {
  */
 export function restarted(typed: TypedTotals, after: number | undefined): TypedTotals {
   const lines = onlyLines(typed)
-  const drafts = after === typed.after ? lines : { first: lines.first }
-  return { version: 1, settled: {}, drafts, isAgain: true, after }
+  return reopened({ drafts: after === typed.after ? lines : { first: lines.first } }, after)
 }
 
 /** Opens totals that were typed once for a correction. All fields keep their texts. */
-export function reopened({ drafts }: TypedTotals, after: number | undefined): TypedTotals {
+export function reopened({ drafts }: Pick<TypedTotals, 'drafts'>, after: number | undefined): TypedTotals {
   return { version: 1, settled: {}, drafts, isAgain: true, after }
 }
 

@@ -3,7 +3,8 @@
 import { readOriginals } from '../../../../client/index.ts'
 import { canStrikeVotersOff, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, coveredBy, planStrikes } from '../../../office/acts/index.ts'
-import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { recordsIn } from '../../../office/network/index.ts'
+import { changePaperFile, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
@@ -43,7 +44,7 @@ export async function carryOver(
   for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
     agreed.push(...((await findUncarriedTicks(desk, election, record)) ?? []))
 
-  await paperFileOf(election.folder).change((before) => {
+  await changePaperFile(election, (before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = withCarried(decided, uncopied.named, stillCount)
     if (election.papers) return ticked(withClerkDecision(file, lineages, stillCount), agreed)
@@ -77,7 +78,7 @@ export async function settleEarlierPaper(
   const { record: copy } = await session.client.election(uuid)
   const home = (await loadElection(desk, await fetchVotersHome(desk, copy)))!
   // The copy has no place among the ballot papers before its roll is accepted.
-  const originals = (await readOriginals(session.client, copy)).map(({ record }) => record).reverse()
+  const originals = recordsIn(await readOriginals(session.client, copy)).reverse()
 
   const paper = paperFileOf(home.folder)
   await paper.change((before) => {

@@ -18,7 +18,7 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import { type ActPlan, type AnyPlan, countTickets, withConsequences } from '../../../office/acts/index.ts'
-import { paperFileOf } from '../../store/paper.ts'
+import { loadPaperFile } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { recordsOf } from '../members.ts'
@@ -45,7 +45,7 @@ export async function planJoinedStrikes(
   if (ticks === undefined) return undefined
 
   const plan = await withConsequences(await desk.network!.client(), ticks)
-  const { unclear } = await paperFileOf(election.folder).read()
+  const { unclear } = await loadPaperFile(election)
   // The check that totals reveal no vote needs the weights of the voters who are struck off already.
   const hasWeights = plan.records.some(({ roll }) => roll?.isWeighted)
   return isPlain(plan) && countTickets(plan) === 0 && !hasWeights && unclear.length === 0 ? plan : 'apart'

@@ -10,7 +10,13 @@ import {
   struckKeys,
   votedTwice,
 } from '../../../office/register/index.ts'
-import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import {
+  type DoubleVoter,
+  type KnownVoter,
+  loadPaperFile,
+  type PaperFile,
+  paperFileOf,
+} from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
@@ -39,13 +45,13 @@ export async function fetchLate(
 
 /** Returns the voters whose strike this registrar has signed, if it still waits or has lapsed. */
 export async function fetchUnfinished(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
-  const sent = sentIn(election, await paperFileOf(election.folder).read())
+  const sent = sentIn(election, await loadPaperFile(election))
   return fetchUnstruck(desk, election, waitingIn({ waiting: sent }), canStrikeVotersOff)
 }
 
 /** Returns the unfinished voters whose signature may have lapsed. The counters can hide them behind other strikes. */
 export async function fetchLapsed(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
-  const sent = sentIn(election, await paperFileOf(election.folder).read())
+  const sent = sentIn(election, await loadPaperFile(election))
   const isQuiet = unlapsedIn(recordsOf(election)).length === 0
   const waiting = sent.filter((line) => isQuiet || isOverdue(line, election.slowest!.time))
   return fetchUnstruck(desk, election, waitingIn({ waiting }), canStrikeVotersOff)

@@ -72,7 +72,7 @@ export async function loadPeople(election: DeskElection): Promise<DeskElectorate
 export async function loadPaperElectorate(election: DeskElection): Promise<DeskElectorate | undefined> {
   const register = await findRegister(election)
   if (register !== undefined) return loadElectorate(election, new Map([[election.uuid, register]]))
-  const hasExchanges = (election.snapshot.exchanges ?? []).length > 0
+  const hasExchanges = election.snapshot.exchanges?.length
   return loadElectorate(election, hasExchanges ? await findAcceptedRegisters(election) : new Map(), true)
 }
 

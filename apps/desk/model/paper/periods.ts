@@ -2,10 +2,12 @@
  * Dates the paper ballots on a polling station's list. A list does not say when its voters voted, so the clerk
  * says that. Each correction that ruled out earlier paper ballots begins a new period.
  */
+
 import { draftedAt } from '../../../../core/ledger/index.ts'
-import { ElectionFolder } from '../../store/election.ts'
+import { unique } from '../../../office/base/index.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
+import { folderOf } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
 import { copiesAmong, refusedIn } from './copies.ts'
@@ -32,7 +34,7 @@ export async function loadStartTimes(
     let start = 0
     for (const version of lineage) {
       const { uuid } = version.draft
-      const file = election.papers ? ownFile : await paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
+      const file = election.papers ? ownFile : await paperFileOf(folderOf(desk, uuid)).read()
       if (refusedIn(file).some(([id]) => id === uuid)) start ||= draftedAt(version)
     }
     starts[copy.draft.uuid] = start
@@ -45,7 +47,7 @@ export async function loadStartTimes(
  * several ballot papers, because its ballots still count for the other papers.
  */
 export function periodsOf({ papers }: DeskElection, starts: CopyStartTimes): readonly number[] {
-  const times = [...new Set([0, ...Object.values(starts)])].sort((a, b) => a - b)
+  const times = unique([0, ...Object.values(starts)]).sort((a, b) => a - b)
   return papers ? times : times.slice(-1)
 }
 
@@ -69,7 +71,7 @@ export function withList(
   starts: CopyStartTimes,
   since: number,
 ): PaperFile {
-  const unclear = [...new Set([...file.unclear, ...names])]
+  const unclear = unique([...file.unclear, ...names])
   if (!papers) return { ...ticked(file, voters), unclear }
 
   const answers = Object.entries(starts).map(
@@ -81,7 +83,7 @@ export function withList(
   for (const [uuid, answer] of answers) {
     // A settled name must not pass its answer on to the same name in a list from another period.
     const stillOpen = (unclearOn[uuid] ?? []).filter((name) => open.has(name))
-    unclearOn[uuid] = [...new Set([...stillOpen, ...(answer === 'yes' ? names : [])])]
+    unclearOn[uuid] = unique([...stillOpen, ...(answer === 'yes' ? names : [])])
   }
 
   const lines = voters.map((voter) => ({ ...voter, copies }))

@@ -1,14 +1,15 @@
 /** Brings a restored desk's ticks back from the network, so that it gives no voter a second paper ballot. */
 
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
+import { recordsIn } from '../../../office/network/index.ts'
 import { struckKeys } from '../../../office/register/index.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import { changePaperFile, type KnownVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
-import { readPlace, recordsOf } from '../members.ts'
+import { readPlace } from '../members.ts'
 import { registerFor } from '../spares.ts'
 import { loadRegisterElections } from './boxes.ts'
-import { copiesAmong, namedIn, refusedIn } from './copies.ts'
+import { confirmCopies, namedIn, refusedIn } from './copies.ts'
 import { isAmongIn } from './late.ts'
 import { loadPaperPeople } from './people.ts'
 import { tickedIn, withStrikesSent } from './ticks.ts'
@@ -18,13 +19,13 @@ import { withUnstrikesSeen } from './unstrike.ts'
 export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
   const { value: position } = await readPlace(desk.network!, voteId)
   const election = await loadElection(desk, position?.holderId ?? voteId, true)
-  const records = election ? recordsOf(election) : []
+  const records = recordsIn(election?.members)
   if (!election || !records.some((record) => canStrikeVotersOff(record) && namedIn(record) > 0)) return
   for (const record of election.papers ? records : [])
     if (record.roll && !(await registerFor(election, record))) return
 
   const struck = await fetchStruckVoters(desk, election)
-  await paperFileOf(election.folder).change((file) => {
+  await changePaperFile(election, (file) => {
     const isTicked = tickedIn(file)
     const refused = Object.fromEntries(refusedIn(file))
     const lost = struck
@@ -46,6 +47,6 @@ async function fetchStruckVoters({ network }: Desk, election: DeskElection): Pro
     const isStruck = boxes.map((box, i) => isAmongIn(box, keys[i]!, voter))
     if (!isStruck.includes(true)) return []
     const settled = boxes.filter((_, i) => isStruck[i] !== false).map(({ read }) => read.record)
-    return { ...voter, copies: Object.fromEntries(copiesAmong(settled).map((id) => [id, 'yes' as const])) }
+    return { ...voter, copies: confirmCopies(settled) }
   })
 }

@@ -1,5 +1,7 @@
 /** Searches for voters by name, voter number or address. */
+
 import { memoize } from '../../../../core/base/index.ts'
+import { unique } from '../../../office/base/index.ts'
 import {
   ADDRESS_PARTS,
   headingsOf,
@@ -39,8 +41,8 @@ export function aboutOf({ id = '', email = '', others = [] }: Details, address: 
     .join(' ')
     .replace(/\s+/g, ' ')
     .trim()
-  return [...new Set([id, home, ...others.filter((_, i) => !address.includes(i)), email])]
-    .filter((cell) => cell !== '')
+  return unique([id, home, ...others.filter((_, i) => !address.includes(i)), email])
+    .filter(Boolean)
     .slice(0, CELLS_SHOWN)
     .join(', ')
 }
@@ -57,7 +59,7 @@ export function searchWords(text: string): readonly string[] {
   return text
     .split(/[\s,;]+/u)
     .map(searchKey)
-    .filter((word) => word !== '')
+    .filter(Boolean)
 }
 
 /** Finds the people whose name or details contain every word of `text`. */

@@ -4,20 +4,20 @@
  */
 
 import { reconciliationOf } from '../../../../client/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import {
   canStrikeVotersOff,
   closingOf,
   type ElectionRecord,
-  hasEndedWithoutResult,
   isCorrectedElectionCopy,
   type Requests,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { requestDeadline, requestsOf } from '../../../office/network/index.ts'
-import { afterwardsFile } from '../../store/afterwards.ts'
-import { ElectionFolder } from '../../store/election.ts'
+import { loadAfterwards } from '../../store/afterwards.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
+import { folderOf } from '../desk.ts'
 import { liveAmong } from '../members.ts'
 import { copiesAmong, findUncopiedVoters, namedIn } from './copies.ts'
 import { isOverdue, unsigned, waitingIn } from './ticks.ts'
@@ -61,7 +61,7 @@ export async function loadPaperStatus(
   time = 0,
   takenBack: readonly KnownVoter[] = [],
 ): Promise<PaperStatus> {
-  const folder = new ElectionFolder(desk.folder, id)
+  const folder = folderOf(desk, id)
   const file = unsigned(await paperFileOf(folder).read(), takenBack)
   const open = records.filter(canStrikeVotersOff)
   const waiting = waitingIn(file).length
@@ -71,7 +71,7 @@ export async function loadPaperStatus(
   const { ticks, unclear, named, isRepeated } = await findUncopiedVoters(desk, id, records)
   const uncopied = Math.max(ticks.length + unclear.length, ...Object.values(named))
   const doubt = uncopied > 0 || isRepeated ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
-  const isSettled = common.isChecked || (await afterwardsFile(folder).read()).destroyed.paper !== undefined
+  const isSettled = common.isChecked || (await loadAfterwards(folder)).destroyed.paper !== undefined
   if (open.length === 0)
     return { ...common, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
 
@@ -82,7 +82,7 @@ export async function loadPaperStatus(
     (record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record) - (record.unstrikes?.length ?? 0),
   )
   const lacking = isDismissed ? 0 : Math.max(...gaps)
-  const unlapsed = unlapsedIn(records).reduce((sum, { voters }) => sum + voters, 0)
+  const unlapsed = sumOf(unlapsedIn(records), ({ voters }) => voters)
   // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.
   const recent = file.sent.filter((line) => !isOverdue(line, time)).length
   const lapsed = isDismissed ? 0 : lapsedAmong(records, sent, Math.min(unlapsed, recent))
@@ -110,13 +110,13 @@ export async function loadPaperStatus(
 
 /** Whether this desk's registrar must still sign the strike of a known paper voter. */
 export function needsOwnSignature(status: PaperStatus | undefined): boolean {
-  return status?.step !== undefined && ['uncopied', 'unsent', 'lapsed', 'unclear'].includes(status.step)
+  return ['uncopied', 'unsent', 'lapsed', 'unclear'].includes(status?.step ?? '')
 }
 
 /** Returns the groups of half-signed strikes that have not lapsed. */
 export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strikes'] {
-  return records
-    .flatMap((record) => (hasEndedWithoutResult(record) ? [] : (record.requests?.strikes ?? [])))
+  return liveAmong(records)
+    .flatMap(({ requests }) => requests?.strikes ?? [])
     .filter(({ lapsesAt }) => lapsesAt > 0)
 }
 
@@ -130,7 +130,7 @@ function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: 
   const isComparable =
     records.length === 1 || (live.length === records.length && !records.some(isCorrectedElectionCopy))
   if (!isComparable || live.length === 0) return 0
-  const made = live.reduce((sum, record) => sum + reconciliationOf(record).struckOff, 0)
+  const made = sumOf(live, (record) => reconciliationOf(record).struckOff)
   return Math.max(0, sent - made - holding)
 }
 

@@ -1,7 +1,7 @@
 /** Gives the act `STRIKE` the voters who wait in this desk's list, and notes there who is signed. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { canStrikeVotersOff, type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import {
   type ApprovedPlan,
   isDraftOfCopy,
@@ -11,10 +11,10 @@ import {
 } from '../../../office/acts/index.ts'
 import type { SigningSession } from '../../../office/network/index.ts'
 import { type PaperVoter, takesPaperCodes } from '../../../office/register/index.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import { changePaperFile, type KnownVoter, loadPaperFile } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
-import { type GroupSelection, recordsIn, recordsOf } from '../members.ts'
+import { type GroupSelection, provisionsIn, recordsIn, recordsOf } from '../members.ts'
 import { loadRegisterElections } from './boxes.ts'
 import { uncheckedAmong } from './checked.ts'
 import { undecidedIn } from './copies.ts'
@@ -38,8 +38,8 @@ export function pollingRecord(election: GroupSelection): ElectionRecord | undefi
 }
 
 /** Whether the published election rules out paper ballots. */
-export function hasNoPaper({ slowest }: GroupSelection): boolean {
-  return slowest !== undefined && provisionsOf(slowest.record).paper === false
+export function hasNoPaper(election: GroupSelection): boolean {
+  return provisionsIn(election).paper === false
 }
 
 /** Whether the desk may take codes from voters' phones, from a scanner or from another registrar's file. */
@@ -63,7 +63,7 @@ export async function planWaitingStrikes(
   election: DeskElection,
   isAgain = false,
 ): Promise<WaitingStrikes | undefined> {
-  const file = await paperFileOf(election.folder).read()
+  const file = await loadPaperFile(election)
   if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
   if (!isStrikeable(election.snapshot)) return undefined
 
@@ -108,7 +108,7 @@ export function signWaitingStrikes(
     const done = plan.lines
       .filter(({ credential }) => !leftOut.has(credential))
       .map((line) => ({ ...line, ...lapse }))
-    return paperFileOf(election.folder).change((before) =>
+    return changePaperFile(election, (before) =>
       withUnstrikesSeen(withStrikesSent(before, done), plan.records),
     )
   })
@@ -117,7 +117,7 @@ export function signWaitingStrikes(
 /** Removes the lines that this desk cannot check. A checked line of the same voter stays. */
 export async function removeUnchecked(election: DeskElection): Promise<void> {
   const people = await loadPaperPeople(election)
-  await paperFileOf(election.folder).change((before) => {
+  await changePaperFile(election, (before) => {
     const gone = new Set(uncheckedAmong(before.waiting, people))
     return { ...before, waiting: before.waiting.filter((line) => !gone.has(line)) }
   })

@@ -2,8 +2,11 @@
  * The rules for the ticks in `paper.json`. Ticking a voter off is local and can be undone. Striking a voter
  * off is a transaction on the network, and moves the voter from `waiting` to `sent`.
  */
-import { createHash } from 'node:crypto'
+
 import { present } from '../../../../core/base/index.ts'
+import { sha256Hex } from '../../../../core/crypto/index.ts'
+import { unique } from '../../../office/base/index.ts'
+import { indexBy } from '../../store/lists.ts'
 import { type KnownVoter, type PaperFile, ticksIn } from '../../store/paper.ts'
 
 /**
@@ -74,7 +77,7 @@ export function waitingIn({ waiting }: Pick<PaperFile, 'waiting'>): readonly Kno
 export function sourcesIn({ waiting }: PaperFile): readonly string[] {
   const keyOf = voterKeyAmong(waiting)
   const ownKeys = new Set(waiting.filter(({ source }) => source === undefined).map(keyOf))
-  return [...new Set(waiting.flatMap((line) => (ownKeys.has(keyOf(line)) ? [] : (line.source ?? []))))]
+  return unique(waiting.flatMap((line) => (ownKeys.has(keyOf(line)) ? [] : (line.source ?? []))))
 }
 
 /**
@@ -82,7 +85,7 @@ export function sourcesIn({ waiting }: PaperFile): readonly string[] {
  * and could search for a collision.
  */
 export function digestOf(lines: readonly KnownVoter[]): string {
-  return createHash('sha256').update(JSON.stringify(lines)).digest('hex')
+  return sha256Hex(JSON.stringify(lines))
 }
 
 /**
@@ -95,7 +98,7 @@ export function ticked(
   settled: readonly string[] = [],
 ): PaperFile {
   const keyOf = voterKeyAmong([...file.sent, ...voters])
-  const struck = new Map(file.sent.map((line) => [keyOf(line), line]))
+  const struck = indexBy(file.sent, keyOf)
   const added = voters.filter((voter) => !covers(struck.get(keyOf(voter)), voter)).map(stored)
   const waiting = joinLines([...file.waiting, ...added], (line) => `${tickOf(line)} ${line.source}`)
   return { ...file, waiting, unclear: file.unclear.filter((name) => !settled.includes(name)) }

@@ -83,12 +83,16 @@ function numberOf(box: string, labels: readonly string[]): number | undefined {
 
 /** Converts the typed lines that can be read into the lines that are stored. */
 export function storedLines(question: NumbersQuestion, typed: string): string {
-  return linesOf(pilesOf(linesIn(question, typed).flatMap(({ pile }) => pile ?? [])))
+  return linesOf(pilesIn(question, typed, labelsOf(question)))
 }
 
-/** Returns the piles of stored lines, in the ledger's order. */
-export function pilesIn(question: NumbersQuestion, stored: string): readonly PaperPile[] {
-  return pilesOf(linesIn(question, stored, []).flatMap(({ pile }) => pile ?? []))
+/** Returns the piles of lines, in the ledger's order. Stored lines have no `labels`. */
+export function pilesIn(
+  question: NumbersQuestion,
+  text: string,
+  labels: readonly string[] = [],
+): readonly PaperPile[] {
+  return pilesOf(linesIn(question, text, labels).flatMap(({ pile }) => pile ?? []))
 }
 
 /** Writes piles as the lines that are stored. */
@@ -119,9 +123,7 @@ export function lineDifferences(
     for (const line of linesIn(question, text)) {
       if (line.pile === undefined) continue
       const { numbers } = line.pile
-      const entry = ballots.get(numbers.join()) ?? { numbers, typed: [[], []] }
-      entry.typed[person]!.push(line)
-      ballots.set(numbers.join(), entry)
+      ballots.getOrInsert(numbers.join(), { numbers, typed: [[], []] }).typed[person]!.push(line)
     }
 
   return [...ballots.values()].flatMap(({ numbers, typed }) => {

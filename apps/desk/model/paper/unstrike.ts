@@ -1,4 +1,5 @@
 /** Takes back strikes that enough registrars have signed. */
+
 import type { Client } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {
@@ -11,7 +12,8 @@ import { type AnyPlan, type ApprovedPlan, signChange } from '../../../office/act
 import { isFailure, LockedError } from '../../../office/base/index.ts'
 import type { AnyRequested, SigningSession } from '../../../office/network/index.ts'
 import { credentialIn, takenBackKeys } from '../../../office/register/index.ts'
-import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { indexBy } from '../../store/lists.ts'
+import { type KnownVoter, loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { recordsOf } from '../members.ts'
@@ -22,9 +24,9 @@ import { tickOf, unsigned, unticked } from './ticks.ts'
 
 /** Returns the people of this desk's register, and the other voters whose strike it has signed. */
 export async function loadKnownVoters(election: DeskElection): Promise<readonly KnownVoter[]> {
-  const { sent } = await paperFileOf(election.folder).read()
+  const { sent } = await loadPaperFile(election)
   const voters = [...sent, ...((await loadPaperPeople(election)) ?? [])]
-  return [...new Map(voters.map((voter) => [tickOf(voter), voter])).values()]
+  return [...indexBy(voters, tickOf).values()]
 }
 
 /** Finds the voters of a request. Returns undefined if one of them is unknown to this desk. */

@@ -17,7 +17,7 @@ import { createDirectoryAtomically, NodeError, SILENT, systemRandom } from '../.
 import { describeClosedPort } from '../../../../node/web/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { makePrivateDirectory } from '../../../office/base/index.ts'
-import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { listFolders } from '../../store/election.ts'
 import { DeskFolder } from '../../store/folder.ts'
 import { keyPath, OFFICES } from '../../store/keys.ts'
 import { HEARTBEAT_MS } from './limits.ts'
@@ -82,8 +82,8 @@ export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
 }
 
 async function saveAddress(folder: DeskFolder, page: string): Promise<void> {
-  for (const uuid of await electionsIn(folder))
-    await new ElectionFolder(folder, uuid).progress.change((progress) => ({
+  for (const election of await listFolders(folder))
+    await election.progress.change((progress) => ({
       ...progress,
       letters: progress.letters && { ...progress.letters, page },
     }))

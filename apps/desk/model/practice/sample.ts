@@ -22,11 +22,12 @@ import {
   replaceFile,
 } from '../../../office/base/index.ts'
 import { electionJson, fetchOrganiserField } from '../../../office/documents/index.ts'
-import { openSession, type SigningSession } from '../../../office/network/index.ts'
+import type { SigningSession } from '../../../office/network/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
-import { type DeskOffice, keyPath } from '../../store/keys.ts'
+import type { DeskOffice } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
+import { beginSigning } from '../desk.ts'
 import { planContext } from '../draft-context.ts'
 import { loadElection } from '../load-election.ts'
 import { publishCodes } from '../voters/codes.ts'
@@ -147,8 +148,8 @@ async function signAs(
   sign: (session: SigningSession) => Promise<unknown>,
 ): Promise<void> {
   assert(network?.isPractice === true, 'only the practice signs without a preview')
-  const key = { ...(await keyring.key(office))!, office, path: keyPath(folder, office) }
+  const key = (await keyring.key(office))!
   await network.whileSending(reporter, async (connection) =>
-    sign(await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })),
+    sign(await beginSigning(folder, connection, office, key, reporter)),
   )
 }

@@ -25,12 +25,13 @@ import {
   mergeNotes,
   RETURN_SECRET_FILE,
 } from '../../../office/register/index.ts'
-import { ElectionFolder } from '../../store/election.ts'
+import type { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile, listFilesBelow } from '../../store/files.ts'
 import { forgetBackup, takeOverSecrets } from '../../store/old-files.ts'
 import { packOldKeys, restoreOldKeys } from '../../store/old-keys.ts'
 import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
 import type { Desk } from '../desk.ts'
+import { folderOf } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection, uuidsOf } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
 import { findMadeRoll, loadAdded, loadEditions, needsCodes } from './editions.ts'
@@ -55,13 +56,13 @@ export async function makeBackup(
   key: SigningKey,
 ): Promise<Uint8Array> {
   for (const { folder, acceptedRoll } of await loadEditions(desk, election))
-    if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
+    if (acceptedRoll) await settleCodes(folderOf(desk, folder.uuid), acceptedRoll)
 
   const editions = await loadEditions(desk, election)
   const ids = editions.flatMap(({ voteId, lineage }) => [voteId, ...uuidsOf(lineage)])
   const parts = { ...(await networkParts(desk)), ...(await packOldKeys(desk.folder)) }
   for (const id of new Set(ids)) {
-    const { path } = new ElectionFolder(desk.folder, id)
+    const { path } = folderOf(desk, id)
     for (const name of (await listFilesBelow(path)).filter(isBackedUp))
       parts[`${id}/${name}`] = await loadPart(path, name)
   }
@@ -128,7 +129,7 @@ export async function restoreBackup(
       .map(([name, bytes]) => [name.slice(id.length + 1), bytes] as const)
       .filter(([name]) => isBackedUp(name) && (takesCodes || !CODES.includes(basename(name))))
       .sort(([a], [b]) => LAST.indexOf(a) - LAST.indexOf(b))
-    const folder = new ElectionFolder(desk.folder, id)
+    const folder = folderOf(desk, id)
     await inLongTurn(folder, () => inCodesTurn(folder, () => restoreFolder(desk, folder, new Map(files))))
     if (equalBytes(saver.publicKey, present.publicKey)) continue
 

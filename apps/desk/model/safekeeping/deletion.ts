@@ -2,10 +2,9 @@
 
 import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { codesIn, deletePrivate, holdsSpareLetters } from '../../../office/register/index.ts'
-import { findFileGroups } from '../../store/afterwards.ts'
-import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import type { FileGroupId } from '../../store/files.ts'
+import { type ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
+import { folderOf } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { findMadeRoll, holdsCodes, loadEditions } from './editions.ts'
 
@@ -17,7 +16,7 @@ export async function deleteDuplicateCodes(accepted: readonly PublishedElection[
   if (accepted.length < 2) return
   const holders: PublishedElection[] = []
   for (const edition of accepted)
-    if ((await findMadeRoll(edition)) && (await holdsCodes(edition))) holders.push(edition)
+    if ((await findMadeRoll(edition)) && holdsCodes(edition)) holders.push(edition)
 
   const hasSpares = ({ folder }: PublishedElection): Promise<boolean> => holdsSpareLetters(folder.credentials)
   for (const edition of holders) {
@@ -41,7 +40,7 @@ export async function findFoldersToClear(
   const others = editions.filter((edition) => edition !== visited)
 
   for (const uuid of await electionsIn(desk.folder)) {
-    const folder = new ElectionFolder(desk.folder, uuid)
+    const folder = folderOf(desk, uuid)
     // Another election's damaged progress file must not keep the clerk from deleting these files.
     const { codesFrom, needsLetters } = (await folder.progress.read().catch(() => undefined)) ?? {}
     if (ids.includes(uuid) || (codesFrom ?? needsLetters) === undefined) continue
@@ -51,9 +50,4 @@ export async function findFoldersToClear(
 
   const over = others.filter((edition) => !recordsOf(edition).some(isBeforeCount))
   return [...over, visited].map(({ folder }) => folder)
-}
-
-/** Returns the groups of private files that any of these folders still has. */
-export async function findGroupsLeft(folders: readonly ElectionFolder[]): Promise<readonly FileGroupId[]> {
-  return (await Promise.all(folders.map(findFileGroups))).flat()
 }

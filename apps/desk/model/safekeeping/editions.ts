@@ -1,6 +1,5 @@
 /** Finds the editions of a vote: its first election or series, and each corrected copy. Each has its own roll. */
 
-import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import {
   hasEndedWithoutResult,
@@ -12,9 +11,10 @@ import { readInput, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
 import { ADDED_FILE } from '../../../office/register/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { rollHash } from '../../store/roll-hash.ts'
+import { ifExists } from '../../store/small-files.ts'
 import type { Desk } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
-import { wholeRegister } from '../spares.ts'
+import { hasCodesIn, wholeRegister } from '../spares.ts'
 import { acceptedCodes } from '../voters/code-sets.ts'
 
 /** Returns the editions, oldest first. A copy without an accepted roll is included only if it is `visited`. */
@@ -47,13 +47,13 @@ export async function findMadeRoll({
   rolls,
   acceptedRoll,
 }: PublishedElection): Promise<string | undefined> {
-  const file = await folder.roll()
+  const file = folder.roll()
   const hash = file && (await rollHash(file, acceptedRoll))
   return rolls.some((roll) => roll.hash === hash) ? hash : undefined
 }
 
-export async function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>): Promise<boolean> {
-  return existsSync(join(folder.credentials, 'credentials.csv'))
+export function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>): boolean {
+  return hasCodesIn(folder.credentials)
 }
 
 /** Whether a code can still vote, here or in a corrected copy. */
@@ -68,6 +68,6 @@ export function needsCodes(editions: readonly PublishedElection[]): boolean {
 /** Returns the file with the names of added voters, if there is one. */
 export async function loadAdded(edition: PublishedElection): Promise<Uint8Array | undefined> {
   const register = await wholeRegister(edition)
-  const path = register && join(register, '..', ADDED_FILE)
-  return path && existsSync(path) ? readInput(path, VOTERS_BYTES_MAX) : undefined
+  const path = ifExists(register && join(register, '..', ADDED_FILE))
+  return path ? readInput(path, VOTERS_BYTES_MAX) : undefined
 }

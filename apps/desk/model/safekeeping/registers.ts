@@ -55,8 +55,8 @@ export async function findMakersFiles(edition: PublishedElection): Promise<Reado
   const isOwn = acceptedRoll === undefined || (await findMadeRoll(edition)) !== undefined
   const pathOf = (name: string): string =>
     isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll, name)
-  const exist = partNames(edition).map((name) => existsSync(pathOf(name)))
-  return new Map(exist.includes(false) ? [] : partNames(edition).map((name) => [name, pathOf(name)]))
+  const files = new Map(partNames(edition).map((name) => [name, pathOf(name)]))
+  return files.values().every(existsSync) ? files : new Map()
 }
 
 /** Returns all that another registrar's desk needs of the vote's registers. It has no code. */
@@ -66,7 +66,7 @@ export async function packRegisters(desk: Desk, named: PublishedElection): Promi
     const { folder, kind, acceptedRoll = await findMadeRoll(edition) } = edition
     const prefix = edition === named ? '' : `${folder.uuid}/`
     const files = new Map(await findMakersFiles(edition))
-    const motions = kind === 'meeting' && acceptedRoll && (await findMotions(folder, fromHex(acceptedRoll)!))
+    const motions = kind === 'meeting' && acceptedRoll && findMotions(folder, fromHex(acceptedRoll)!)
     if (motions) files.set(MOTIONS_FILE, motions)
     for (const [name, path] of files) parts[prefix + name] = await readInput(path, REGISTERS_BYTES_MAX)
     const added = await loadAdded(edition)

@@ -6,8 +6,8 @@ import { currentOrFormerRegistrarSeatOf, registrarsOf } from '../../../../core/l
 import { claimsOf, openHandover } from '../../../office/acts/index.ts'
 import { OfficeError } from '../../../office/base/index.ts'
 import type { SigningKey } from '../../../office/network/index.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
+import { folderOf } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { recoverTicks } from '../paper/recovered.ts'
 import { BACKUP_STEP, restoreBackup } from './backup.ts'
@@ -30,7 +30,7 @@ export async function restoreVote(
 ): Promise<void> {
   const { election: named, step, sender } = claimsOf(file)
   const isBackup = step === BACKUP_STEP
-  const vote = isUuid(named) && (await resolveElection(desk.network!, new ElectionFolder(desk.folder, named)))
+  const vote = isUuid(named) && (await resolveElection(desk.network!, folderOf(desk, named)))
   if (!vote || vote.voteId !== election.voteId || vote.members.length === 0)
     throw new OfficeError('handover-misplaced', 'the file is for another election')
 

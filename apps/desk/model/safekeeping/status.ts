@@ -1,7 +1,7 @@
 /** Says whether a desk has a vote's registers, and a backup of its codes. It needs no key. */
 
-import { equalBytes } from '../../../../core/base/index.ts'
-import { afterwardsFile } from '../../store/afterwards.ts'
+import { includesBytes } from '../../../office/base/index.ts'
+import { loadAfterwards } from '../../store/afterwards.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { Desk } from '../desk.ts'
 import type { PublishedElection } from '../members.ts'
@@ -29,15 +29,16 @@ export async function loadSafekeeping(
   if (editions.length === 0) return undefined
   if (settles) await deleteDuplicateCodes(editions)
 
-  const hasOwn = (keys: readonly Uint8Array[]): boolean => keys.some((key) => equalBytes(key, registrar))
   const registers = new Set<SafekeepingStatus['register']>()
   let hasCodes = false
   let isSaved = true
   let isDeleted = false
   for (const edition of editions) {
     const { folder, rolls, slowest } = edition
-    const { destroyed } = await afterwardsFile(folder).read()
-    const isExpected = hasOwn(rolls[0]!.signers) || !hasOwn(slowest!.record.draft.registrars)
+    const { destroyed } = await loadAfterwards(folder)
+    const isExpected =
+      includesBytes(rolls[0]!.signers, registrar) ||
+      !includesBytes(slowest!.record.draft.registrars, registrar)
     if (await wholeRegister(edition)) registers.add('held')
     else if (destroyed.register !== undefined) registers.add('deleted')
     else registers.add(isExpected ? 'lost' : 'absent')
@@ -45,7 +46,7 @@ export async function loadSafekeeping(
     isDeleted ||= destroyed.codes !== undefined
     const version = await codesVersion(edition)
     if (version === undefined) continue
-    hasCodes ||= await holdsCodes(edition)
+    hasCodes ||= holdsCodes(edition)
     isSaved &&= (await folder.progress.read()).savedCodes === version
   }
 

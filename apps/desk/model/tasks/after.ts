@@ -26,7 +26,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { hasTooFewBallots, isDeclarable } from '../../../office/acts/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
-import { recordsOf } from '../members.ts'
+import { isDue } from '../../store/attendance.ts'
+import { liveAmong, recordsOf } from '../members.ts'
 import { declare, lacksDeclaration, print, release } from './ending.ts'
 import {
   blocked,
@@ -34,6 +35,7 @@ import {
   done,
   type ElectionSnapshot,
   isRegistrar,
+  optional,
   requestsIn,
   signing,
   type TaskRule,
@@ -63,8 +65,8 @@ export const totalsTask: TaskRule = (snapshot) => {
   if (ready.length > 0) return signing('totals', ready, snapshot)
   if (requests.length > 0) return blocked('totals', 'too-few')
 
-  const due = recordsOf(snapshot).filter(
-    (record) => !hasEndedWithoutResult(record) && (areTotalsDue(record, snapshot) || agreedTotals(record)),
+  const due = liveAmong(recordsOf(snapshot)).filter(
+    (record) => areTotalsDue(record, snapshot) || agreedTotals(record),
   )
   if (due.length === 0) return undefined
   const missing = due.filter((record) => !agreedTotals(record) && statusOf(record) !== 'declared')
@@ -86,9 +88,7 @@ const result: TaskRule = (snapshot) => {
     if (isDeclarable(record) && statusOf(record) === 'tallied')
       return files.isRecounted ? done('provisional') : todo('provisional')
     // An older result stays in reach while it lacks its paper totals.
-    return files.isRecounted
-      ? done('result')
-      : { ...todo('result'), isOptional: lacksRequiredPaperTotals(record) }
+    return files.isRecounted ? done('result') : optional(todo('result'), lacksRequiredPaperTotals(record))
   }
 
   if (hasEndedWithoutResult(record)) return blocked('result', 'abandoned')
@@ -132,10 +132,7 @@ const putAway: TaskRule = (snapshot) => {
   // wait only until `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {
     if (!hasResult(record) && !isRoster(record)) return blocked('put-away', 'no-result')
-    if (
-      recordsOf(snapshot).some((member) => !hasEndedWithoutResult(member) && lacksRequiredPaperTotals(member))
-    )
-      return blocked('put-away', 'no-totals')
+    if (liveAmong(recordsOf(snapshot)).some(lacksRequiredPaperTotals)) return blocked('put-away', 'no-totals')
     if (lacksDeclaration(snapshot)) return blocked('put-away', 'not-declared')
   }
   return files.isPutAway === true ? done('put-away') : todo('put-away')
@@ -144,7 +141,7 @@ const putAway: TaskRule = (snapshot) => {
 /** The task of deleting the list of people who have voted. The task exists only as long as the list does. */
 const attendance: TaskRule = ({ files, now }) => {
   if (files.attendance === undefined) return undefined
-  return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }
+  return isDue(files.attendance, now) ? todo('attendance') : { id: 'attendance', state: 'awaited' }
 }
 
 export const BEFORE_RESULT: readonly TaskRule[] = [totalsTask, release]

@@ -1,7 +1,6 @@
 /** The tasks before the vote, from the draft to the letters. */
 
 import { missingNames } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   hasCountBegun,
@@ -10,17 +9,20 @@ import {
   missingPieces,
 } from '../../../../core/ledger/index.ts'
 import { rollsLeft } from '../../../office/acts/index.ts'
+import { isSameKey } from '../../store/keys.ts'
 import { recordsOf, type SignedRoll } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
 import { hasDigits, isReturnKeyDue, printsDigits, withoutReturnKey } from './return-codes.ts'
 import {
+  awaiting,
   blocked,
   done,
   type ElectionSnapshot,
   hasOwnKey,
   isOwnKey,
   isRegistrar,
+  optional,
   passed,
   requestsIn,
   signing,
@@ -30,15 +32,13 @@ import {
   waiting,
 } from './task.ts'
 
-const draft: TaskRule = ({ slowest, files }) => {
-  if (slowest !== undefined) return done('draft')
-  return files.isDraftComplete ? done('draft') : todo('draft')
-}
+const draft: TaskRule = ({ slowest, files }) =>
+  slowest || files.isDraftComplete ? done('draft') : todo('draft')
 
 const trial: TaskRule = ({ slowest, files }) => {
   if (slowest !== undefined || !files.hasDraft) return undefined
-  if (!files.isDraftComplete) return { ...blocked('trial', 'draft-incomplete'), isOptional: true }
-  return files.isTried ? done('trial') : { ...todo('trial'), isOptional: true }
+  if (!files.isDraftComplete) return optional(blocked('trial', 'draft-incomplete'))
+  return files.isTried ? done('trial') : optional(todo('trial'))
 }
 
 /** Whether the publication was interrupted before all pictures and documents were final. */
@@ -93,14 +93,13 @@ export function isCosigned(snapshot: ElectionSnapshot): boolean {
  */
 function toSign(id: 'codes' | 'compare', snapshot: ElectionSnapshot): TaskStatus {
   return hasSignedOthersRoll(snapshot)
-    ? { ...todo(id), isOptional: true }
+    ? optional(todo(id))
     : { ...todo(id), request: requestsIn(snapshot, 'roll')[0] }
 }
 
 /** Whether another registrar has published a roll, but this desk has not published its own. */
 function hasOthersCodes(snapshot: ElectionSnapshot): boolean {
-  const { rolls, files } = snapshot
-  return othersRolls(snapshot).length > 0 && !rolls.some(({ hash }) => hash === files.roll)
+  return othersRolls(snapshot).length > 0 && !snapshot.rolls.some(({ hash }) => hash === snapshot.files.roll)
 }
 
 /**
@@ -111,7 +110,7 @@ export function hasCodesElsewhere({ kind, rolls, files, registrar }: ElectionSna
   // After an interrupted replacement, some ballot papers still have this desk's earlier rolls.
   if (kind === 'papers' && files.roll !== undefined) return false
   return (
-    rolls.some(({ publisher }) => registrar !== undefined && equalBytes(publisher, registrar)) &&
+    rolls.some(({ publisher }) => isSameKey(publisher, registrar)) &&
     !rolls.some(({ hash }) => hash === files.roll || files.codeSets?.includes(hash))
   )
 }
@@ -181,7 +180,7 @@ function codesElsewhere(snapshot: ElectionSnapshot): TaskStatus {
     return blocked('codes', 'other-desk')
   // A colleague who has signed the roll has its file, and can pass it on.
   const isPassedOn = snapshot.rolls.some(({ signers }) => signers.length > 1)
-  return isPassedOn ? { ...todo('codes'), isOptional: true } : toSign('codes', snapshot)
+  return isPassedOn ? optional(todo('codes')) : toSign('codes', snapshot)
 }
 
 /**
@@ -233,14 +232,14 @@ const key: TaskRule = ({ slowest, exchanges = [] }) => {
   if (ceremony.step === 'done') return done('key')
   const names = missingNames({ record, ceremony })
   const until = ceremony.deadline === 0 ? record.draft.opensAt : ceremony.deadline
-  return { id: 'key', state: 'awaited', awaited: { names, needed: names.length, until } }
+  return awaiting('key', names, names.length, until)
 }
 
 export const letters: TaskRule = onlyWithCodes((snapshot) => {
   const { slowest, files } = snapshot
   if (!isRegistrar(snapshot) || hasOthersCodes(snapshot) || hasOtherMaker(snapshot)) return undefined
 
-  const isOver = slowest !== undefined && hasCountBegun(slowest.record)
+  const isOver = hasCountBegun(slowest?.record)
   if (hasCodesElsewhere(snapshot)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
   // A successor has the maker's seat, but not the codes.
   if (files.roll === undefined) return snapshot.acceptedRoll ? undefined : blocked('letters', 'no-codes')

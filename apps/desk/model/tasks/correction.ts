@@ -2,7 +2,7 @@
  * The one task of a correction. The ledger fixes the order of its stages: the registrars cancel the faulty
  * ballot, the administrator publishes the copy, and the registrars sign its roll. The clerk edits before all that.
  */
-import { equalBytes } from '../../../../core/base/index.ts'
+
 import {
   administratorOf,
   canElectionBeCopied,
@@ -17,10 +17,11 @@ import {
 import { beginsCorrection, isChangeable } from '../../../office/acts/index.ts'
 import { requestsOf, type SignatureRequest } from '../../../office/network/index.ts'
 import { CONTEST_MS } from '../../limits.ts'
+import { isSameKey } from '../../store/keys.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { dueTasks, tasksOf } from './index.ts'
 import { SAFEKEEPING } from './safekeeping.ts'
-import { type ElectionSnapshot, isRegistrar, signing, type TaskStatus, todo } from './task.ts'
+import { awaiting, type ElectionSnapshot, isRegistrar, signing, type TaskStatus, todo } from './task.ts'
 
 /** The id of the follow-up with which a clerk leaves a ballot cancelled. */
 export const GIVEN_UP = 'correction'
@@ -39,7 +40,7 @@ export interface PendingCorrection {
 export type CorrectionStage = 'edit' | 'cancel' | 'publish' | 'roll'
 
 export function isAdministratorOf(record: ElectionRecord, { administrator }: ElectionSnapshot): boolean {
-  return administrator !== undefined && equalBytes(administrator, administratorOf(record))
+  return isSameKey(administrator, administratorOf(record))
 }
 
 /** Whether a copy could take an election's place, now or after a cancellation. */
@@ -88,17 +89,13 @@ export function correctionStage(correction: PendingCorrection, now: number): Cor
 export function correctionTask(correction: PendingCorrection, snapshot: ElectionSnapshot): TaskStatus {
   const { original, copy } = correction
   const { now, nameOf, isRemoved } = snapshot
-  const waitingFor = (names: readonly string[]): TaskStatus => ({
-    id: 'correction',
-    state: 'awaited',
-    awaited: { names, needed: 1, until: 0 },
-  })
+  const waitingFor = (names: readonly string[]): TaskStatus => awaiting('correction', names, 1)
 
   switch (correctionStage(correction, now)) {
     case 'edit':
       return original.roll === undefined || (isRegistrar(snapshot) && !isRemoved)
         ? todo('correction')
-        : waitingFor(registrarsOf(original).map((key) => nameOf(key)))
+        : waitingFor(registrarsOf(original).map(nameOf))
     case 'cancel':
       return signing('correction', cancellationsOf(correction, now), snapshot)
     case 'publish':

@@ -9,6 +9,7 @@ import {
   openingOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
+import { compact } from '../../../office/base/index.ts'
 import { requestDeadline } from '../../../office/network/index.ts'
 import { liveAmong, recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
@@ -38,7 +39,7 @@ export function deadlineOf(
     kind: TaskDeadline['kind'],
     ...times: readonly (number | undefined)[]
   ): TaskDeadline | undefined => {
-    const ahead = times.filter((time): time is number => time !== undefined && time > now)
+    const ahead = compact(times).filter((time) => time > now)
     return ahead.length === 0 ? undefined : { kind, at: Math.min(...ahead) }
   }
   const roll = (elections: readonly ElectionRecord[]): number | undefined => {

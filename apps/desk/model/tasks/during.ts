@@ -19,10 +19,12 @@ import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits } from './return-codes.ts'
 import {
+  awaiting,
   done,
   hasOwnKey,
   isRegistrar,
   jointRecords,
+  optional,
   requestsIn,
   type TaskRule,
   todo,
@@ -65,23 +67,21 @@ const paper: TaskRule = (snapshot) => {
   const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
   if (hasCountBegun(slowest!.record)) {
     // The search for double votes stays possible, but it cannot change a declared result.
-    const search = { ...todo('paper'), isOptional: statusOf(slowest!.record) === 'declared' }
+    const search = optional(todo('paper'), statusOf(slowest!.record) === 'declared')
     if (step !== undefined) return search
     if (unsent + sent === 0) return undefined
     if (isChecked || (unsent === 0 && !mayLackStrikes(records, sent))) return done('paper')
     return unsent === 0 && records.every((record) => hasEndedWithoutResult(record) || isReconciled(record))
-      ? { ...search, isOptional: true }
+      ? optional(search)
       : search
   }
 
   if (step === undefined) {
     if (files.allowsPaper === false) return undefined
     // After the closing, the next step is the count, unless the clerk has further voters to tick off.
-    if (!files.allowsPaper || statusOf(slowest!.record) === 'closed')
-      return { ...todo('paper'), isOptional: true }
+    if (!files.allowsPaper || statusOf(slowest!.record) === 'closed') return optional(todo('paper'))
     // Paper voters can come until the end, so the task stays in sight, but it is not the next step.
-    const awaited = records.some(isOpenOrAwaitingCount) && { awaited: { names: [], needed: 0, until: 0 } }
-    return { id: 'paper', state: 'awaited', ...awaited }
+    return records.some(isOpenOrAwaitingCount) ? awaiting('paper', [], 0) : { id: 'paper', state: 'awaited' }
   }
 
   const [request] = requestsIn(snapshot, 'strikes')
@@ -99,8 +99,6 @@ function isReconciled(record: ElectionRecord): boolean {
 
 /** The task of helping voters with wrong check numbers. Voters can also call after the closing. */
 const calls: TaskRule = (snapshot) =>
-  hasDigits(snapshot) && snapshot.slowest!.record.board !== undefined
-    ? { ...todo('calls'), isOptional: true }
-    : undefined
+  hasDigits(snapshot) && snapshot.slowest!.record.board !== undefined ? optional(todo('calls')) : undefined
 
 export const DURING: readonly TaskRule[] = [hold, calls, paper]

@@ -31,6 +31,7 @@ import {
   type ElectionSnapshot,
   isRegistrar,
   jointRecords,
+  optional,
   passed,
   requestsIn,
   signing,
@@ -90,20 +91,19 @@ export const declare: TaskRule = (snapshot) => {
 }
 
 export const print: TaskRule = (snapshot) => {
-  const { files } = snapshot
   const records = toDeclare(snapshot)
-  if (records.length === 0 || (!files.hasDraft && !isRegistrar(snapshot))) return undefined
+  if (records.length === 0 || (!snapshot.files.hasDraft && !isRegistrar(snapshot))) return undefined
   const time = declaredAt(records)
   if (time === 0) return blocked('declaration', 'not-declared')
-  return (files.printedDeclaration ?? 0) >= time ? done('declaration') : todo('declaration')
+  return (snapshot.files.printedDeclaration ?? 0) >= time ? done('declaration') : todo('declaration')
 }
 
 /** Whether work waits for a seat. Only a later motion or a copy needs an administrator or a new trustee. */
 function isNeeded({ office, records }: VacantSeat): boolean {
-  return records.some((record) =>
-    office === 'registrar'
-      ? !hasEndedWithoutResult(record)
-      : !hasEndedWithoutResult(record) && (isRoster(record) || (isDraft(record) && office !== 'trustee')),
+  return records.some(
+    (record) =>
+      !hasEndedWithoutResult(record) &&
+      (office === 'registrar' || isRoster(record) || (isDraft(record) && office !== 'trustee')),
   )
 }
 
@@ -126,5 +126,5 @@ export const successor: TaskRule = (snapshot) => {
   const isDue =
     open.some(isNeeded) ||
     recordsOf(snapshot).every((record) => hasEndedWithoutResult(record) && !isRoster(record))
-  return { ...todo('successor'), isOptional: !isDue }
+  return optional(todo('successor'), !isDue)
 }

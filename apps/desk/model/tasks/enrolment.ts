@@ -4,7 +4,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn, isReserveOf } from '../../../../core/election/internal.ts'
 import {
   companionOf,
@@ -14,6 +14,7 @@ import {
   hasResult,
   isDraft,
 } from '../../../../core/ledger/index.ts'
+import { compact } from '../../../office/base/index.ts'
 import { requestsOf } from '../../../office/network/index.ts'
 import { recordsIn, recordsOf } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
@@ -76,7 +77,7 @@ export function heldExchanges({
       return terms !== undefined && isReserveOf(terms, stated)
     })
 
-    const group = reserve === undefined ? [first] : [first, reserve]
+    const group = compact([first, reserve])
     if (group.some(hasKey) && !group.some(hasVoters)) return []
     // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
     // the reserve but not for the first exchange.
@@ -115,6 +116,16 @@ export function acceptedRolls(snapshot: ElectionSnapshot): ReadonlyMap<string, s
   )
 }
 
+/** Whether an election or exchange can still accept a roll. */
+export function awaitsRoll(record: ElectionRecord): boolean {
+  return record.roll === undefined && !hasEndedWithoutResult(record)
+}
+
+/** Returns a function that names a registrar by its key in hexadecimal, as evidence files have it. */
+export function namerOf({ nameOf }: ElectionSnapshot): (key: string) => string {
+  return (key) => nameOf(fromHex(key)!)
+}
+
 /** Returns the task of signing the rolls of `elections`. */
 function signRolls(
   id: ClerkTask['id'],
@@ -129,9 +140,8 @@ function signRolls(
 /** The task of signing the rolls that list the voters who have logged in and enrolled. */
 const enrolment: TaskRule = (snapshot) => {
   if (!logsIn(snapshot) || !isRegistrar(snapshot)) return undefined
-  const { slowest, files } = snapshot
-  if (slowest === undefined) return blocked('enrolment', 'not-published')
-  if (files.voters === undefined) return blocked('enrolment', 'no-voters')
+  if (snapshot.slowest === undefined) return blocked('enrolment', 'not-published')
+  if (snapshot.files.voters === undefined) return blocked('enrolment', 'no-voters')
 
   // If registrars have signed different rolls, the clerks must compare their files.
   const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>

@@ -6,7 +6,9 @@
 
 import { hasEndedWithoutResult, isRoster } from '../../../../core/ledger/index.ts'
 import { awaitsAdministrator } from '../../../office/acts/index.ts'
+import { unique } from '../../../office/base/index.ts'
 import { isTooOld } from '../../../office/network/index.ts'
+import { sortBy } from '../../store/lists.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'
@@ -69,15 +71,18 @@ const meeting: TaskRule = (snapshot) => {
 
 /** Returns all tasks, in the order of an election's course. */
 export function tasksOf(snapshot: ElectionSnapshot): readonly ClerkTask[] {
-  const isMeeting = snapshot.slowest !== undefined && isRoster(snapshot.slowest.record)
+  const record = snapshot.slowest?.record
+  const isMeeting = record && isRoster(record)
   const parts = {
     before: [...BEFORE, saveCodes, mail],
     during: [successor, restore, requestTasks, ...(isMeeting ? [meeting] : DURING), passRegister],
     after: [...BEFORE_RESULT, cast, deleteCodes, ...AFTER],
   } as const
-  const isReadOnly = snapshot.slowest !== undefined && isTooOld(snapshot.slowest.record)
-  return (['before', 'during', 'after'] as const)
-    .flatMap((part) => parts[part].flatMap((rule) => rule(snapshot) ?? []).map((task) => ({ part, ...task })))
+  const isReadOnly = record && isTooOld(record)
+  return (Object.entries(parts) as [ClerkTask['part'], readonly TaskRule[]][])
+    .flatMap(([part, rules]) =>
+      rules.flatMap((rule) => rule(snapshot) ?? []).map((task) => ({ part, ...task })),
+    )
     .filter(({ id }) => !isReadOnly || READ_ONLY.includes(id))
 }
 
@@ -97,10 +102,10 @@ export function dueTasks(
   if (hasEndedWithoutResult(snapshot.slowest?.record))
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
 
-  const timeOf = (task: ClerkTask): number => deadlineOf(task, snapshot)?.at ?? 0
-  const urgent = open
-    .filter(({ id }) => URGENT.includes(id) || (id === 'paper' && snapshot.files.paper?.step))
-    .sort((a, b) => timeOf(a) - timeOf(b))
+  const urgent = sortBy(
+    open.filter(({ id }) => URGENT.includes(id) || (id === 'paper' && snapshot.files.paper?.step)),
+    (task) => deadlineOf(task, snapshot)?.at ?? 0,
+  )
   const aside = open.filter(({ id }) => SAFEKEEPING.includes(id))
   const others = open.filter((task) => ![...urgent, ...followUps, ...aside].includes(task))
   // The publisher of the roll has the letters. Other desks only keep its follow-ups in sight.
@@ -108,16 +113,14 @@ export function dueTasks(
   // The result is incomplete until the totals are signed, so no later step leads.
   const next = others.filter(({ id, state }) => state === 'todo' || id === 'totals').slice(0, 1)
 
-  return [
-    ...new Set([
-      ...urgent,
-      ...ownFollowUps,
-      ...next,
-      ...others.filter(({ request }) => request),
-      ...aside,
-      ...followUps,
-    ]),
-  ]
+  return unique([
+    ...urgent,
+    ...ownFollowUps,
+    ...next,
+    ...others.filter(({ request }) => request),
+    ...aside,
+    ...followUps,
+  ])
 }
 
 /** Returns the first task with this id; undefined if this desk has none. */

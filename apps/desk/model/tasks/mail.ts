@@ -17,7 +17,7 @@ import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/index.ts
 import { recordsOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
-import { blocked, done, type ElectionSnapshot, type TaskRule, todo } from './task.ts'
+import { blocked, done, type ElectionSnapshot, optional, type TaskRule, todo } from './task.ts'
 
 const isOver = ({ slowest }: ElectionSnapshot): boolean =>
   slowest !== undefined && !isBeforeClosing(slowest.record)
@@ -33,7 +33,7 @@ export const mail: TaskRule = (snapshot) => {
   if (letter.obstacle !== undefined) return { ...letter, id: 'mail', isOptional: true }
   if (unreached > 0 && !isOver(snapshot)) return todo('unreached')
   if (needsReminder(snapshot)) return todo('remind')
-  return { ...(isAnnounced ? done('mail') : todo('mail')), isOptional: true }
+  return optional(isAnnounced ? done('mail') : todo('mail'))
 }
 
 function needsReminder(snapshot: ElectionSnapshot): boolean {
@@ -64,6 +64,6 @@ export const cast: TaskRule = onlyWithCodes((snapshot) => {
     return undefined
 
   if (!areBallotsFinal(records))
-    return { ...blocked('cast', records.some(awaitsCount) ? 'held' : 'not-closed'), isOptional: true }
-  return { ...(files.mails?.isCastTold ? done('cast') : todo('cast')), isOptional: true }
+    return optional(blocked('cast', records.some(awaitsCount) ? 'held' : 'not-closed'))
+  return optional(files.mails?.isCastTold ? done('cast') : todo('cast'))
 })

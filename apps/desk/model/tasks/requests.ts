@@ -7,8 +7,9 @@ import {
   madeChanges,
 } from '../../../../core/ledger/index.ts'
 import { beginsCorrection, findHeldUpPapers } from '../../../office/acts/index.ts'
+import { compact } from '../../../office/base/index.ts'
 import { requestId, type SignatureRequest } from '../../../office/network/index.ts'
-import { recordsOf } from '../members.ts'
+import { recordsOf, uuidsOf } from '../members.ts'
 import {
   done,
   type ElectionSnapshot,
@@ -29,7 +30,7 @@ export function requestTasks(snapshot: ElectionSnapshot): readonly TaskStatus[] 
   }
 
   const lags = isRegistrar(snapshot) && snapshot.files.lagging?.[0] !== undefined
-  return [...tasks.values(), ...(lags ? [todo('finish-change')] : [])]
+  return compact([...tasks.values(), lags && todo('finish-change')])
 }
 
 /** Returns an id that the requests of one task share. One spare letter has a request on each ballot paper. */
@@ -62,7 +63,7 @@ export function leavesOutPapers(
   group: ElectionGroup | undefined,
 ): boolean {
   if (waiting === undefined || asked?.change.kind !== 'cancel' || beginsCorrection(asked)) return false
-  const short = findHeldUpPapers(group)?.short.map(({ draft }) => draft.uuid) ?? []
+  const short = uuidsOf(findHeldUpPapers(group)?.short ?? [])
   return short.includes(record.draft.uuid) && waiting.whole?.elections === short.length
 }
 

@@ -1,12 +1,15 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
+
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { isCorrectedElectionCopy, provisionsOf } from '../../../../core/ledger/index.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { awaitsReturnKey, isPrinter } from '../../../office/acts/index.ts'
+import type { GroupSelection } from '../members.ts'
+import { provisionsIn } from '../members.ts'
 import type { ElectionSnapshot } from './task.ts'
 
 /** Whether the published election has return codes. */
-export function hasDigits({ slowest }: ElectionSnapshot): boolean {
-  return slowest !== undefined && provisionsOf(slowest.record).returnCodes === true
+export function hasDigits(election: GroupSelection): boolean {
+  return provisionsIn(election).returnCodes === true
 }
 
 /** Whether this clerk is the one registrar who makes the codes of an election with return codes. */

@@ -4,7 +4,7 @@ import { isBeforeClosing } from '../../../../core/ledger/index.ts'
 import { recordsOf } from '../members.ts'
 import { hasCodesElsewhere } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
-import { done, isRegistrar, type TaskId, type TaskRule, todo } from './task.ts'
+import { done, isRegistrar, optional, type TaskId, type TaskRule, todo } from './task.ts'
 
 /** These tasks are due beside the clerk's next step, and hold up no other. */
 export const SAFEKEEPING: readonly TaskId[] = ['restore', 'save-codes', 'delete-codes']
@@ -16,9 +16,9 @@ export const restore: TaskRule = onlyWithCodes((snapshot) => {
   const isNeeded = recordsOf(snapshot).some(isBeforeClosing)
   // Another registrar's file has no codes, so the clerk's backup can still add them.
   if (register === 'held' && isNeeded && codes === 'none' && hasCodesElsewhere(snapshot))
-    return { ...todo('restore'), isOptional: true }
+    return optional(todo('restore'))
   if (register !== 'lost' && register !== 'absent') return undefined
-  return { ...todo('restore'), isOptional: register === 'absent' || !isNeeded }
+  return optional(todo('restore'), register === 'absent' || !isNeeded)
 })
 
 export const saveCodes: TaskRule = ({ files: { safekeeping } }) => {
@@ -27,12 +27,12 @@ export const saveCodes: TaskRule = ({ files: { safekeeping } }) => {
 }
 
 export const passRegister: TaskRule = ({ files }) =>
-  files.safekeeping?.register === 'held' ? { ...todo('register'), isOptional: true } : undefined
+  files.safekeeping?.register === 'held' ? optional(todo('register')) : undefined
 
 /** It is due only when the count begins, because a correction without the codes needs new letters. */
 export const deleteCodes: TaskRule = ({ files: { safekeeping, isPrinted, mails } }) => {
   if (safekeeping === undefined || safekeeping.codes === 'none') return undefined
   if (safekeeping.codes === 'deleted') return done('delete-codes')
   if (safekeeping.areCodesNeeded && !isPrinted && !mails?.hasReplacedLetters) return undefined
-  return { ...todo('delete-codes'), isOptional: safekeeping.areCodesNeeded }
+  return optional(todo('delete-codes'), safekeeping.areCodesNeeded)
 }

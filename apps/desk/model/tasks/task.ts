@@ -4,7 +4,6 @@
  */
 
 import { currentRecords, type ElectionGroup, type ElectionWithCeremony } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarSeatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { VacantSeat } from '../../../office/acts/index.ts'
@@ -14,6 +13,7 @@ import {
   type SignatureRequest,
   type SignatureRequestKind,
 } from '../../../office/network/index.ts'
+import { isSameKey } from '../../store/keys.ts'
 import type { MailsSent } from '../../store/mail.ts'
 import { type GroupSelection, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'
@@ -155,9 +155,16 @@ export const done = (id: TaskId): TaskStatus => ({ id, state: 'done' })
 export const passed = (id: TaskId): TaskStatus => ({ id, state: 'passed' })
 export const todo = (id: TaskId): TaskStatus => ({ id, state: 'todo' })
 
+export const optional = (task: TaskStatus, isOptional = true): TaskStatus => ({ ...task, isOptional })
+
+/** Returns a task that waits for `needed` of these people, or else only for the time `until`. */
+export function awaiting(id: TaskId, names: readonly string[], needed: number, until = 0): TaskStatus {
+  return { id, state: 'awaited', awaited: { names, needed, until } }
+}
+
 /** Whether `key` is the public key of this desk's registrar. */
-export function isOwnKey({ registrar }: ElectionSnapshot, key: Uint8Array): boolean {
-  return registrar !== undefined && equalBytes(key, registrar)
+export function isOwnKey({ registrar }: ElectionSnapshot, key: Uint8Array | undefined): boolean {
+  return isSameKey(key, registrar)
 }
 
 /** Whether this desk's registrar is among `keys`. */
@@ -170,8 +177,12 @@ export function hasOwnKey(snapshot: ElectionSnapshot, keys: readonly Uint8Array[
  * that the clerk has a registrar key.
  */
 export function isRegistrar({ slowest, registrar }: ElectionSnapshot): boolean {
-  if (registrar === undefined) return false
-  return slowest === undefined || registrarSeatOf(slowest.record, registrar) >= 0
+  return slowest ? holdsSeat(slowest.record, registrar) : registrar !== undefined
+}
+
+/** Whether this key is known, and is that of one of an election's registrars. */
+export function holdsSeat(record: ElectionRecord, key: Uint8Array | undefined): boolean {
+  return key !== undefined && registrarSeatOf(record, key) >= 0
 }
 
 /** Returns the elections that are released and declared together, as this desk has last read them. */
@@ -199,14 +210,13 @@ export function signing(
   requests: readonly SignatureRequest[],
   snapshot: ElectionSnapshot,
 ): TaskStatus {
-  const awaiting = requests.find((request) => !snapshot.isRemoved && awaits(request, snapshot.registrar))
-  if (awaiting !== undefined) return { ...todo(id), request: awaiting }
+  const request = requests.find((one) => !snapshot.isRemoved && awaits(one, snapshot.registrar))
+  if (request) return { ...todo(id), request }
   return requests[0] === undefined ? done(id) : waiting(id, requests[0], snapshot)
 }
 
 /** Returns the task of waiting for the other registrars to sign. */
 export function waiting(id: TaskId, request: SignatureRequest, snapshot: ElectionSnapshot): TaskStatus {
   const names = request.awaited.filter((key) => !isOwnKey(snapshot, key)).map(snapshot.nameOf)
-  const awaited = { names, needed: Math.min(names.length, request.missing), until: request.deadline ?? 0 }
-  return { id, state: 'awaited', request, awaited }
+  return { ...awaiting(id, names, Math.min(names.length, request.missing), request.deadline), request }
 }

@@ -1,5 +1,7 @@
 /** Joins the tasks of all papers and corrections of a vote into its one list. */
+
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import { unique } from '../../../office/base/index.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancellationsOf, correctionStage, correctionTask, type PendingCorrection } from './correction.ts'
 import { dueTasks, tasksOf } from './index.ts'
@@ -58,7 +60,7 @@ export function voteTasks(current: CurrentElection): VoteTasks {
     .filter((task) => isApart(task) && !(lacksPaper && task.id === 'delete-codes'))
   const restoring = steps.length > 0 ? due.filter(({ id }) => id === 'restore') : []
   return {
-    due: [...new Set([...restoring, ...steps, ...due])],
+    due: unique([...restoring, ...steps, ...due]),
     others: lists.flatMap(({ others }) => others).filter(isApart),
   }
 }

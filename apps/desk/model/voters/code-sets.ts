@@ -15,6 +15,7 @@ import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/e
 import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { rollHash } from '../../store/roll-hash.ts'
+import { ifExists } from '../../store/small-files.ts'
 import { inCodesTurn } from '../../store/turns.ts'
 import { loadVoters } from './list.ts'
 import { useAddresses, useMailAddresses } from './newer-addresses.ts'
@@ -35,9 +36,8 @@ export function useList(folder: ElectionFolder, voters: StoredList): Promise<voi
     const { voters: earlier } = await folder.progress.read()
     const hash = await hashInUse(folder)
     if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
-    const { codeSets = {} } = await folder.progress.read()
-    for (const set of Object.keys(codeSets))
-      await useMailAddresses(await locateSet(folder, set), tableOf(await loadVoters(folder, voters)))
+    for (const set of await listSets(folder))
+      await useMailAddresses(locateSet(folder, set), tableOf(await loadVoters(folder, voters)))
     await folder.progress.set({ voters, offered: undefined })
   })
 }
@@ -70,7 +70,7 @@ export function acceptedCodes(
   return inCodesTurn(folder, async () => {
     const set = await findSet(folder, acceptedHash)
     const progress = withAcceptedList(await folder.progress.read(), acceptedHash, set)
-    return { folder: set === undefined ? folder : folder.withCodes(await locateSet(folder, set)), progress }
+    return { folder: set === undefined ? folder : folder.withCodes(locateSet(folder, set)), progress }
   })
 }
 
@@ -87,11 +87,10 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
     if (set === undefined) return
 
     if (newerVoters !== undefined)
-      await useAddresses(await locateSet(folder, set), tableOf(await loadVoters(folder, newerVoters)))
+      await useAddresses(locateSet(folder, set), tableOf(await loadVoters(folder, newerVoters)))
     await switchTo(folder, set)
 
-    const { codeSets = {} } = await folder.progress.read()
-    for (const hash of Object.keys(codeSets))
+    for (const hash of await listSets(folder))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
     // Drop `comparedLists` too. The desk must use the list from which it made the codes, even if the clerk
     // has since compared the same roll with a different list.
@@ -115,15 +114,14 @@ function withAcceptedList(
 }
 
 /** Returns the directory of a set, which is either set aside or in use. */
-async function locateSet(folder: ElectionFolder, hash: string): Promise<string> {
-  return existsSync(directoryOf(folder, hash)) ? directoryOf(folder, hash) : folder.credentials
+function locateSet(folder: ElectionFolder, hash: string): string {
+  return ifExists(directoryOf(folder, hash)) ?? folder.credentials
 }
 
 /** Finds the set of codes for the accepted roll, whether or not that roll omits weights of 1. */
 async function findSet(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
-  for (const hash of Object.keys((await folder.progress.read()).codeSets ?? {})) {
-    const aside = join(directoryOf(folder, hash), 'roll.json')
-    const roll = existsSync(aside) ? aside : await folder.roll()
+  for (const hash of await listSets(folder)) {
+    const roll = ifExists(join(directoryOf(folder, hash), 'roll.json')) ?? folder.roll()
     const text = roll === undefined ? '' : await readText(roll, ROLL_BYTES_MAX)
     if (isRollOf(text, hash) && isRollOf(text, acceptedHash)) return hash
   }
@@ -153,7 +151,7 @@ async function setAside(folder: ElectionFolder, voters: StoredList): Promise<voi
 }
 
 async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
-  const roll = await folder.roll()
+  const roll = folder.roll()
   return roll && rollHash(roll)
 }
 
@@ -164,4 +162,9 @@ async function noteSet({ progress }: ElectionFolder, hash: string, voters: Store
 
 function directoryOf({ path }: ElectionFolder, hash: string): string {
   return fileIn(path, `credentials.roll-${hash.slice(0, NAME_DIGITS)}`)
+}
+
+/** Returns the hashes of the noted sets. */
+async function listSets({ progress }: ElectionFolder): Promise<readonly string[]> {
+  return Object.keys((await progress.read()).codeSets ?? {})
 }

@@ -9,7 +9,7 @@ import { isRoster, provisionsOf } from '../../../../core/ledger/index.ts'
 import { createDirectoryAtomically } from '../../../../node/system/index.ts'
 import type { ActPlan, ApprovedSession } from '../../../office/acts/index.ts'
 import { warn } from '../../../office/base/index.ts'
-import { personKey, requiredScale, rescaleList, type VotersFile } from '../../../office/importing/index.ts'
+import { personKey, requiredScale, rescaleList } from '../../../office/importing/index.ts'
 import { isFirstPaper, papersPlan, type SigningSession } from '../../../office/network/index.ts'
 import {
   copyCodes,
@@ -24,12 +24,12 @@ import {
   wantedSpares,
   withProblems,
 } from '../../../office/register/index.ts'
-import { ElectionFolder, type StoredList } from '../../store/election.ts'
+import type { StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { summariseMails } from '../../store/mail.ts'
 import { saveMotions } from '../../store/motions.ts'
 import { inLongTurn } from '../../store/turns.ts'
-import { type Desk, presentSettings } from '../desk.ts'
+import { type Desk, folderOf, presentSettings } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { noteRolls, originalsIn, ownRecord } from '../members.ts'
 import { areSeriesCodes, codesHomeOf, findOldFiles } from '../spares.ts'
@@ -98,7 +98,7 @@ async function publish(
   if (!hasCodesFor(election, voters)) {
     for (const name of await readdir(folder.path))
       if (name.startsWith('credentials.new-')) await rm(join(folder.path, name), { recursive: true })
-    const replaces = (await folder.roll()) !== undefined
+    const replaces = folder.roll() !== undefined
     const directory = replaces ? `${folder.credentials}.new-roll` : folder.credentials
     await createDirectoryAtomically(directory, 'file-exists', (out) =>
       generate(desk, election, voters, out, session),
@@ -136,8 +136,7 @@ async function generate(
 ): Promise<unknown> {
   const { uuid, papers, members, folder } = election
   const { page } = await presentSettings(desk)
-  const read = async (): Promise<VotersFile> =>
-    rescaleList(await loadVoters(folder, voters), requiredScale(members[0]!.record))
+  const list = rescaleList(await loadVoters(folder, voters), requiredScale(members[0]!.record))
   const options = {
     voters: voters.file,
     election: uuid,
@@ -150,20 +149,22 @@ async function generate(
   }
   // The clerk has seen the warnings about the list when importing it, or in the plan.
   const quiet = { ...reporter, warn: () => {} }
-  if (papers !== undefined) return generatePapers(papersPlan(papers), tableOf(await read()), options, quiet)
+  if (papers !== undefined) return generatePapers(papersPlan(papers), tableOf(list), options, quiet)
 
   const old = await findOldFiles(desk, election)
   const { record } = members[0]!
-  const { returnCodes = false } = provisionsOf(record)
-  const spares = wantedSpares(provisionsOf(record).spares)
+  const { returnCodes = false, spares } = provisionsOf(record)
   const originals = originalsIn(election, record)
-    .map((original) => new ElectionFolder(desk.folder, codesHomeOf(election, original)))
+    .map((original) => folderOf(desk, codesHomeOf(election, original)))
     .reverse()
   if (originals.length > 0) await folder.progress.set({ needsLetters: old?.oldCodes === undefined })
   if (old === undefined)
-    return generateCredentials(tableOf(await read()), { ...options, spares, returnCodes }, quiet)
+    return generateCredentials(
+      tableOf(list),
+      { ...options, spares: wantedSpares(spares), returnCodes },
+      quiet,
+    )
 
-  const list = await read()
   const { newLetters } = await copyCodes(client, list, { ...options, ...old }, quiet)
   await inheritAddresses(folder, out, list.voters, originals)
   if (old.oldCodes === undefined)
@@ -171,22 +172,18 @@ async function generate(
 
   const names = newLetters.join(', ')
   warn(reporter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
-  const codesFrom = await loadOrigin(originals.at(-1)!)
+  const original = originals.at(-1)!
   // The batches that were printed for the cancelled election serve the copy, too.
-  const before = await originals.at(-1)!.progress.read()
+  const before = await original.progress.read()
+  const codesFrom = before.codesFrom ?? original.uuid
   // The letters of a series are a task of the series.
   const isDelivered =
     areSeriesCodes(election, codesFrom) ||
     before.isDelivered ||
-    (await summariseMails(originals.at(-1)!)).hasReplacedLetters
+    (await summariseMails(original)).hasReplacedLetters
   return folder.progress.set({
     codesFrom,
     isDelivered: names === '' && isDelivered,
     printed: names === '' ? before.printed : [],
   })
-}
-
-/** Returns the election or series for which a folder's codes were first made. */
-async function loadOrigin({ progress, uuid }: ElectionFolder): Promise<string> {
-  return (await progress.read()).codesFrom ?? uuid
 }

@@ -37,19 +37,18 @@ export async function partsOf(desk: Desk, election: DeskElection): Promise<Hando
   const parts = { ...(await packRegisters(desk, election)) }
   if (election.snapshot.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
   const { record } = election.members[0]!
-  if (isRoster(record) && !(MOTIONS_FILE in parts) && (await holdsCodes(election)))
+  if (isRoster(record) && !(MOTIONS_FILE in parts) && holdsCodes(election))
     parts[MOTIONS_FILE] = utf8(await motionsText(record, election.folder.credentials))
   return parts
 }
 
 /** Says whether this registrar can `sign` another one's roll, or only `keep` the register of the accepted roll. */
 export async function comparingOf(election: DeskElection): Promise<'sign' | 'keep' | undefined> {
-  const { snapshot } = election
-  const task = findTask(snapshot, 'compare')
+  const task = findTask(election.snapshot, 'compare')
   if (task?.state === 'todo') return 'sign'
   if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!.record))
     return undefined
-  return (await findStoredRegister(election)) === undefined ? 'keep' : undefined
+  return findStoredRegister(election) === undefined ? 'keep' : undefined
 }
 
 /** Rolls that match this desk's list, and wait for the clerk's signature. */

@@ -1,16 +1,14 @@
 /** Carries the list of voters over from an earlier election. */
 
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
-import { readInput, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
+import { compact } from '../../../office/base/index.ts'
 import { ownVotes, readVoterList, type VoterOptions } from '../../../office/importing/index.ts'
 import { allot, tableOf } from '../../../office/register/index.ts'
 import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
 import { copyLetters } from '../../store/letters.ts'
 import { inCodesTurn } from '../../store/turns.ts'
-import { differencesOf, optionsInUse, storeList } from './list.ts'
+import { differencesOf, hasList, loadListBytes, optionsInUse, storeList } from './list.ts'
 
 type PaperPlace = Pick<Membership, 'series' | 'number'>
 
@@ -21,8 +19,8 @@ export async function inheritedVoters(
   paper?: PaperPlace,
 ): Promise<{ readonly voters: ListFile } | undefined> {
   // The clerk may have deleted the list.
-  if (stored === undefined || !existsSync(join(earlier.path, stored.file))) return undefined
-  const whole = { ...stored, bytes: await readInput(join(earlier.path, stored.file), VOTERS_BYTES_MAX) }
+  if (stored === undefined || !hasList(earlier, stored)) return undefined
+  const whole = { ...stored, bytes: await loadListBytes(earlier, stored) }
   const voters = paper === undefined ? whole : extractPaperList(whole, paper)
   return voters && { voters }
 }
@@ -54,7 +52,7 @@ function extractPaperList(whole: ListFile, { series, number }: PaperPlace): List
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)
   const allotted = allot(series, read.value).places[number]?.map((index) => voters[index]!) ?? []
   const head = ['name', headings.id, headings.email, isWeighted ? 'weight' : undefined, ...otherColumns]
-  const written = head.filter((heading) => heading !== undefined)
+  const written = compact(head)
   const ownRoles = ['name', 'id', 'email', 'weight'].filter((_, i) => head[i] !== undefined)
   const otherRoles = Object.entries({ ...read.value.address, papers: read.value.paperColumns })
   const columns = Object.fromEntries([

@@ -1,9 +1,9 @@
 /** Stores, reads and compares the lists of voters that the clerk imports into an election's folder. */
 
+import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { present, type Result, toHex } from '../../../../core/base/index.ts'
-import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { present, type Result } from '../../../../core/base/index.ts'
+import { sha256Hex } from '../../../../core/crypto/index.ts'
 import {
   ambiguousListError,
   createReadCache,
@@ -32,6 +32,8 @@ import {
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { ListKind } from '../../store/known-columns.ts'
+import { indexBy, listNames } from '../../store/lists.ts'
+import { valueIn } from '../failures.ts'
 
 export interface ListView {
   readonly list: Result<VoterList, VoterListRejection>
@@ -70,25 +72,40 @@ export const PASTED = '.pasted.csv'
 /** The last list of each kind, because a long one takes seconds to read. */
 const caches = { voters: createReadCache<ListView>(), paper: createReadCache<ListView>() }
 
-export async function viewList(
+/** Returns the content of a list, which an inherited one has in memory. */
+export async function loadListBytes(
   { path }: ElectionFolder,
+  { file, bytes }: Pick<StoredList, 'file' | 'bytes'>,
+): Promise<Uint8Array> {
+  return bytes ?? readInput(join(path, file), VOTERS_BYTES_MAX)
+}
+
+/** Like {@link viewList}, but undefined if there is no list, or the clerk has deleted its file. */
+export async function viewIfKept(
+  folder: ElectionFolder,
+  list: Omit<StoredList, 'voters'> | undefined,
+): Promise<ListView | undefined> {
+  return list && hasList(folder, list) ? viewList(folder, list) : undefined
+}
+
+export async function viewList(
+  folder: ElectionFolder,
   list: StoredList | Omit<StoredList, 'voters'>,
 ): Promise<ListView> {
-  const { file } = list
   // Only a list that the clerk has accepted has a number of voters.
   const options = { ...list.options, isInUse: 'voters' in list }
   if (list.bytes !== undefined) return viewOf(list.bytes, options)
-  const read = async (): Promise<ListView> =>
-    viewOf(await readInput(join(path, file), VOTERS_BYTES_MAX), options)
-  return caches[file.startsWith('paper') ? 'paper' : 'voters'].read([join(path, file)], read, options)
+  const read = async (): Promise<ListView> => viewOf(await loadListBytes(folder, list), options)
+  return caches[list.file.startsWith('paper') ? 'paper' : 'voters'].read(
+    [join(folder.path, list.file)],
+    read,
+    options,
+  )
 }
 
 /** Whether a list can be read. The clerk may have deleted its file. */
-export async function hasList(
-  { path }: ElectionFolder,
-  { file, bytes }: Omit<StoredList, 'voters'>,
-): Promise<boolean> {
-  return bytes !== undefined || pathExists(join(path, file))
+export function hasList({ path }: ElectionFolder, { file, bytes }: Omit<StoredList, 'voters'>): boolean {
+  return bytes !== undefined || existsSync(join(path, file))
 }
 
 function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
@@ -101,7 +118,7 @@ function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {
   const list = readVoterList(bytes, options.isInUse ? optionsInUse(bytes, options) : options)
   if (list.ok) return { list, layout: list.value.layout }
   const layout = mapVoters(bytes, options)
-  return { list, layout: layout.ok ? layout.value : undefined }
+  return { list, layout: valueIn(layout) }
 }
 
 function lacksEncoding(bytes: Uint8Array, { encoding, mapping }: VoterOptions): boolean {
@@ -116,12 +133,12 @@ export function optionsInUse(bytes: Uint8Array, options: VoterOptions): VoterOpt
 
 const lastChoices = createReadCache<FileChoices>()
 
-export function loadFileChoices({ path }: ElectionFolder, { file }: OfferedList): Promise<FileChoices> {
-  return lastChoices.read([join(path, file)], async () => {
-    const bytes = await readInput(join(path, file), VOTERS_BYTES_MAX)
+export function loadFileChoices(folder: ElectionFolder, list: OfferedList): Promise<FileChoices> {
+  return lastChoices.read([join(folder.path, list.file)], async () => {
+    const bytes = await loadListBytes(folder, list)
     const spellings = hasCodePage(bytes) ? listSpellings(bytes) : []
     const read = spellings.length > 0 ? undefined : readList(bytes)
-    const sheets = read?.ok ? read.value.sheets : []
+    const sheets = valueIn(read)?.sheets ?? []
     return {
       sheets: sheets.map(({ name, rows }) => ({
         name,
@@ -150,7 +167,7 @@ export function pairVoters(
   before: readonly ListedVoter[],
   after: readonly ListedVoter[],
 ): readonly (readonly [ListedVoter, ListedVoter])[] {
-  const old = new Map(before.map((voter) => [keyOf(voter), voter]))
+  const old = indexBy(before, keyOf)
   return after.flatMap((voter) => (old.has(keyOf(voter)) ? [[old.get(keyOf(voter))!, voter] as const] : []))
 }
 
@@ -159,29 +176,27 @@ export function differencesOf(
   before: readonly ListedVoter[],
   after: readonly ListedVoter[],
 ): ListDifferences {
-  const [old, now] = [before, after].map((list) => new Map(list.map((voter) => [keyOf(voter), voter])))
-  const names = (list: readonly ListedVoter[]): readonly string[] => list.map(({ name }) => name)
+  const old = indexBy(before, keyOf)
+  const now = indexBy(after, keyOf)
+
   return {
-    added: names(after.filter((voter) => !old!.has(keyOf(voter)))),
-    removed: names(before.filter((voter) => !now!.has(keyOf(voter)))),
-    changed: names(after.filter((voter) => !haveSameVotes(old!.get(keyOf(voter)) ?? voter, voter))),
+    added: listNames(after.filter((voter) => !old.has(keyOf(voter)))),
+    removed: listNames(before.filter((voter) => !now.has(keyOf(voter)))),
+    changed: listNames(after.filter((voter) => !haveSameVotes(old.get(keyOf(voter)) ?? voter, voter))),
   }
 }
 
 /** Reads a list that the clerk has accepted. */
-export async function loadVoters({ path }: ElectionFolder, list: StoredList): Promise<VotersFile> {
-  const file = join(path, list.file)
-  const bytes = list.bytes ?? (await readInput(file, VOTERS_BYTES_MAX))
+export async function loadVoters(folder: ElectionFolder, list: StoredList): Promise<VotersFile> {
+  const file = join(folder.path, list.file)
+  const bytes = await loadListBytes(folder, list)
   return { ...ofFile(file, readVoterList(bytes, optionsInUse(bytes, list.options))), path: file }
 }
 
 /** Identifies a list by its content and by the options for reading it. */
-export async function hashList(
-  { path }: ElectionFolder,
-  { file, options, bytes }: Omit<StoredList, 'voters'>,
-): Promise<string> {
-  const content = bytes ?? (await readInput(join(path, file), VOTERS_BYTES_MAX))
-  return sha256Hex(JSON.stringify([toHex(sha256(content)), Object.entries(options).sort()]))
+export async function hashList(folder: ElectionFolder, list: Omit<StoredList, 'voters'>): Promise<string> {
+  const content = await loadListBytes(folder, list)
+  return sha256Hex(JSON.stringify([sha256Hex(content), Object.entries(list.options).sort()]))
 }
 
 /** Reads the list that the clerk has accepted; undefined if there is none, or its file is deleted. */
@@ -189,7 +204,5 @@ export async function loadAcceptedList(
   folder: ElectionFolder,
   { voters }: ElectionProgress,
 ): Promise<VoterList | undefined> {
-  if (voters === undefined || !(await hasList(folder, voters))) return undefined
-  const { list } = await viewList(folder, voters)
-  return list.ok ? list.value : undefined
+  return valueIn((await viewIfKept(folder, voters))?.list)
 }

@@ -1,12 +1,14 @@
 /** Says which registrar makes an election's voting codes, so that all desks agree. */
+
 import { equalBytes } from '../../../../core/base/index.ts'
 import { buildDraftWithCurrentOfficers, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
-import type { SignedRoll } from '../members.ts'
+import type { GroupSelection, SignedRoll } from '../members.ts'
+import { provisionsIn } from '../members.ts'
 import { type ElectionSnapshot, isOwnKey } from '../tasks/task.ts'
 
 /** Whether the published draft names the maker, so that the ledger takes no other registrar's roll. */
-export function namesMaker({ slowest }: ElectionSnapshot): boolean {
-  return slowest !== undefined && provisionsOf(slowest.record).maker === true
+export function namesMaker(election: GroupSelection): boolean {
+  return provisionsIn(election).maker === true
 }
 
 /** Returns the only registrar that can make the codes; undefined if any registrar can. */

@@ -2,6 +2,7 @@
  * Turns a clerk's answers about a list into options for reading it. Until the list is imported, the office still
  * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
  */
+
 import { present } from '../../../../core/base/index.ts'
 import {
   listHeadings,
@@ -17,7 +18,7 @@ import type { DeskFolder } from '../../store/folder.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type KnownColumns, knownColumnsFile, type ListKind } from '../../store/known-columns.ts'
 import type { DeskElection } from '../load-election.ts'
-import { hasList, viewList } from './list.ts'
+import { viewIfKept, viewList } from './list.ts'
 
 /** Returns the options that say how a file becomes cells. */
 export function fileOptionsOf({ sheet, encoding, separator, hiddenRows }: VoterOptions): VoterOptions {
@@ -80,8 +81,7 @@ export async function proposeColumns(
   kind: ListKind,
   { file, options: stated }: OfferedList,
 ): Promise<OfferedList> {
-  const accepted =
-    voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).layout : undefined
+  const accepted = (await viewIfKept(folder, voters))?.layout
   const known = [...knownOf(kind, accepted), ...(await knownColumnsFile(desk).read()).lists]
   // A station's names must be read like those of the register, which may have been made without a mapping.
   const options = { ...stated, ...(kind === 'paper' && !voters?.options.mapping && { isByWords: true }) }

@@ -18,7 +18,7 @@ export async function moveVoters(from: ElectionFolder, to: ElectionFolder): Prom
 export async function deleteLists(folder: ElectionFolder): Promise<void> {
   await deleteUnsent(folder)
   const paths = await FILE_GROUPS.lists.find(folder.path)
-  if (paths.length === 0 || (await folder.roll()) !== undefined) return
+  if (paths.length === 0 || folder.roll() !== undefined) return
   await folder.progress.set({ voters: undefined, offered: undefined })
   await deletePrivate(paths)
 }

@@ -1,7 +1,14 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
+
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { CREDENTIALS_BYTES_MAX, changeFile, csvChunks, readBytesAs } from '../../../office/base/index.ts'
+import {
+  CREDENTIALS_BYTES_MAX,
+  changeFile,
+  csvChunks,
+  readBytesAs,
+  unique,
+} from '../../../office/base/index.ts'
 import { loadAddressColumns, saveAddress } from '../../../office/documents/index.ts'
 import {
   ADDRESS_ROLES,
@@ -18,7 +25,7 @@ import { readRecipients } from '../../../office/mail/index.ts'
 import { readHolders, readRegister, tableOf, type VoterTable } from '../../../office/register/index.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { mailLogOf } from '../../store/mail.ts'
-import { loadVoters } from './list.ts'
+import { hasList, loadVoters } from './list.ts'
 
 type Named = Pick<ListedVoter, 'name'>
 
@@ -71,7 +78,7 @@ export async function inheritAddresses(
   const moved = new Map<string, ListedVoter>()
   for (const original of originals) {
     const { voters, newerVoters } = await original.progress.read()
-    if (!voters || !newerVoters || !existsSync(join(original.path, newerVoters.file))) continue
+    if (!voters || !newerVoters || !hasList(original, newerVoters)) continue
     const newer = tableOf(await loadVoters(original, newerVoters))
     const matches = matchByName((await loadVoters(original, voters)).voters, newer.voters)
     const due = [...matches].flatMap(([before, after]) => (isDue(before, after) ? [after] : []))
@@ -117,7 +124,7 @@ async function readMerged(
   const dropped = keepsOld ? [before, after].flatMap(headingsOf) : []
   const newer = table.otherColumns.filter((column) => !dropped.includes(column))
   const { address, sources } = mergeAddress(before, keepsOld ? {} : after, newer)
-  const others = [...new Set([...newer, ...sources.keys()])].filter((column) => !unchanged.includes(column))
+  const others = unique([...newer, ...sources.keys()]).filter((column) => !unchanged.includes(column))
   const moved = new Set(sources.values())
   // A cell that moves to another heading must not be printed twice.
   const oldCell = (cells: CellsByHeading, heading: string): string | undefined =>

@@ -2,7 +2,7 @@
  * Plans and signs the rolls that this desk makes itself. They come into being only when the clerk signs, because
  * codes are random and exchanges take long to verify. So the clerk approves the source from which they follow.
  */
-import { equalBytes } from '../../../../core/base/index.ts'
+
 import {
   type ApprovedSession,
   coveredBy,
@@ -11,7 +11,7 @@ import {
   type RollInput,
   signRolls,
 } from '../../../office/acts/index.ts'
-import { OfficeError, warn } from '../../../office/base/index.ts'
+import { includesBytes, OfficeError, warn } from '../../../office/base/index.ts'
 import { keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 
@@ -31,10 +31,7 @@ export async function signOwnRolls(
   const signing = { registrar: key.publicKey, signer: { key: keyPath(folder, 'registrar'), signingKey: key } }
   const plan = await planRolls(client, id, file, { ...input, ...signing }, reporter)
   for (const { record, roll } of plan.rolls)
-    if (
-      known &&
-      record.rolls.some(({ hash }) => ![roll.hash, ...known].some((expected) => equalBytes(expected, hash)))
-    )
+    if (known && record.rolls.some(({ hash }) => !includesBytes([roll.hash, ...known], hash)))
       throw new OfficeError(
         'plan-changed',
         'nothing was signed, because another roll was published meanwhile',

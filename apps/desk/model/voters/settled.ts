@@ -3,12 +3,14 @@
  * corrected copy from its original. Reading derives both; before a form is handled, they are written down.
  */
 
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { isDraft, registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFirstPaper, memberOf } from '../../../office/network/index.ts'
-import { ElectionFolder, type ElectionProgress } from '../../store/election.ts'
+import type { ElectionFolder, ElectionProgress } from '../../store/election.ts'
+import { isSameKey } from '../../store/keys.ts'
 import { lettersForCopy } from '../../store/letters.ts'
 import type { Desk } from '../desk.ts'
+import { folderOf } from '../desk.ts'
 import { originalsIn, ownRecord, type PublishedElection } from '../members.ts'
 import { codesHomeOf } from '../spares.ts'
 import { acceptedCodes, settleCodes } from './code-sets.ts'
@@ -34,14 +36,12 @@ export async function settledFiles(
   const [original] = record && isDraft(record) ? originalsIn(election, record) : []
   if (original === undefined) return settled
 
-  const originalMaker = registrarsOf(record!).find(
-    (key) => original.roll && equalBytes(key, original.roll.registrar),
-  )
+  const originalMaker = registrarsOf(record!).find((key) => isSameKey(key, original.roll?.registrar))
   const { group } = election
   const member = group && isFirstPaper(original) ? memberOf(group, original) : undefined
   const paper = member && group?.series && { series: group.series, number: member.number }
   const earlier = await settleForRoll(
-    new ElectionFolder(desk.folder, codesHomeOf(election, original)),
+    folderOf(desk, codesHomeOf(election, original)),
     original.roll && toHex(original.roll.hash),
     writes,
   )

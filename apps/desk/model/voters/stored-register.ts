@@ -17,6 +17,7 @@ import {
   readRegister,
 } from '../../../office/register/index.ts'
 import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../store/election.ts'
+import { ifExists } from '../../store/small-files.ts'
 import type { PublishedElection } from '../members.ts'
 
 type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'credential'>
@@ -59,12 +60,8 @@ async function requireSame(path: string, voters: readonly KeptLine[]): Promise<v
 }
 
 /** Returns the path of the accepted roll's stored register, or undefined if there is none. */
-export async function findStoredRegister({
-  folder,
-  acceptedRoll,
-}: PublishedElection): Promise<string | undefined> {
-  const path = acceptedRoll && storedRegisterPath(folder, fromHex(acceptedRoll)!)
-  return path !== undefined && existsSync(path) ? path : undefined
+export function findStoredRegister({ folder, acceptedRoll }: PublishedElection): string | undefined {
+  return acceptedRoll && ifExists(storedRegisterPath(folder, fromHex(acceptedRoll)!))
 }
 
 /**
@@ -78,7 +75,7 @@ export async function adoptIfFitting(
   list: StoredList,
   voters: readonly ListedVoter[],
 ): Promise<void> {
-  const register = await findStoredRegister(election)
+  const register = findStoredRegister(election)
   if (register === undefined) return
 
   const find = finderOf(voters)

@@ -1,5 +1,7 @@
 /** Finds the columns of a list of voters that can say who gets which ballot paper. */
+import { memoize } from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
+import { unique } from '../../../office/base/index.ts'
 import { groupValues, headingsOf, type VoterList } from '../../../office/importing/index.ts'
 
 /** Maximum number of values that a draft offers from a column that the mapping names for ballot papers. */
@@ -11,19 +13,14 @@ export interface WardColumn {
   readonly values: readonly { readonly value: string; readonly voters: number | undefined }[]
 }
 
-const cache = new WeakMap<VoterList, readonly WardColumn[]>()
-
 /** Returns the columns whose values divide the voters, the most likely one first. */
-export function wardColumns(list: VoterList): readonly WardColumn[] {
-  if (!cache.has(list)) cache.set(list, findColumns(list))
-  return cache.get(list)!
-}
+export const wardColumns = memoize(findColumns)
 
 function findColumns({ voters, otherColumns, paperColumns, address }: VoterList): readonly WardColumn[] {
   const { city = [], region = [], postcode = [] } = address
   const free = otherColumns.filter((heading) => heading !== '' && !headingsOf(address).includes(heading))
   const { compare } = new Intl.Collator('en', { numeric: true })
-  return [...new Set([...paperColumns, ...free, ...city, ...region, ...postcode])].flatMap((heading) => {
+  return unique([...paperColumns, ...free, ...city, ...region, ...postcode]).flatMap((heading) => {
     const index = otherColumns.indexOf(heading)
     // A column such as the date of birth has another value for almost every voter.
     const max = paperColumns.includes(heading)

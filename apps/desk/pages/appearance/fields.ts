@@ -64,14 +64,16 @@ export function profileFields(
 /** Draws the fields for all pictures of question `i`, for its document and for its order. */
 export function presentationFields(texts: Texts, i: number, view: FilesView): Html {
   const t = texts.look
-  const { draft, errors } = view
   const name = `pictures-${i + 1}`
   const more = { ...PICTURE_FILE.more, multiple: true }
-  const pictures = field({ name, label: t.picturesLabel, hint: t.picturesHint, type: 'file', more }, errors)
+  const pictures = field(
+    { name, label: t.picturesLabel, hint: t.picturesHint, type: 'file', more },
+    view.errors,
+  )
   return stack([
     foldedFields(t.pictures, pictures),
     documentFields(texts, i, view),
-    checkbox(`random-${i + 1}`, t.randomOrder, draft.questions[i]!.randomOrder === true),
+    checkbox(`random-${i + 1}`, t.randomOrder, view.draft.questions[i]!.randomOrder === true),
   ])
 }
 

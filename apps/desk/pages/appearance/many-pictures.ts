@@ -2,6 +2,7 @@
  * Gives many pictures to the answers whose names their files have. A photograph takes seconds to prepare, so
  * this is background work.
  */
+
 import { parse } from 'node:path'
 import { nameKey } from '../../../office/importing/index.ts'
 import {
@@ -15,6 +16,7 @@ import {
   withAnswers,
 } from '../../store/draft.ts'
 import type { ElectionFolder } from '../../store/election.ts'
+import { flatMapAsync, listNames } from '../../store/lists.ts'
 import { numbersIn } from '../draft/order.ts'
 import type { SubmittedForm, UploadedFile } from '../forms.ts'
 import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
@@ -27,10 +29,9 @@ export type LoosePicture = UploadedFile & { readonly question: number }
 export const refusedPictures: Map<string, FieldErrors> = new Map()
 
 export async function collectPictures(form: SubmittedForm): Promise<readonly LoosePicture[]> {
-  const uploads = numbersIn(form, 'pictures').map(async (number) =>
+  return flatMapAsync(numbersIn(form, 'pictures'), async (number) =>
     (await form.files(`pictures-${number}`)).map((file) => ({ ...file, question: number - 1 })),
   )
-  return (await Promise.all(uploads)).flat()
 }
 
 /** Returns the answer for each file name; undefined unless one file and one answer have the same letters. */
@@ -59,7 +60,7 @@ export function addPictures(
     for (const [i, question] of (await folder.draft.read()).questions.entries()) {
       const answers = namesOf(profilesOf(question))
       const ofQuestion = pictures.filter((picture) => picture.question === i)
-      const names = ofQuestion.map(({ name }) => name)
+      const names = listNames(ofQuestion)
       const owners = matchPictures(names, answers)
       const files = names.filter((_, n) => owners[n] === undefined).join(', ')
       if (files !== '') errors[`pictures-${i + 1}`] = texts.look.unmatched({ files })

@@ -11,7 +11,7 @@ import type { DraftOrganiser } from '../../store/draft.ts'
 import { carryOrganiser, loadFormFiles } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { DeskSettings } from '../../store/folder.ts'
-import { organiserFile } from '../../store/profile.ts'
+import { loadOwnOrganiser, organiserFile } from '../../store/profile.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { drawTownFields } from '../draft/more-fields.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -28,8 +28,10 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { namedField } from '../parts.ts'
+import { errorsIn } from '../refusals.ts'
 import { storeUpload } from './fields.ts'
-import { organiserHtml, PICTURE_FILE, pictureIn, swatch, uploading } from './parts.ts'
+import { drawOrganiser, PICTURE_FILE, swatch, uploading } from './parts.ts'
 
 interface LookView {
   readonly organiser?: DraftOrganiser | undefined
@@ -45,10 +47,10 @@ export const appearancePage: DeskPage = {
   path: 'look',
   show: async (request) =>
     drawAppearance(request, {
-      ...(await organiserFile(request.folder).read()),
+      organiser: await loadOwnOrganiser(request.folder),
       town: await request.folder.settings.read(),
     }),
-  submit: (request, form) => submit(request, form),
+  submit,
 }
 
 export const draftAppearancePage: DeskPage = electionPage({
@@ -56,7 +58,7 @@ export const draftAppearancePage: DeskPage = electionPage({
   show: async (request, election) => {
     const content = await election.folder.draft.read()
     if (isSent(election, content, request.now)) return goToPage('draft', election.uuid)
-    const isForAll = (await organiserFile(request.folder).read()).organiser === undefined
+    const isForAll = (await loadOwnOrganiser(request.folder)) === undefined
     return drawAppearance(request, { organiser: content.organiser, draft: election.folder, isForAll })
   },
   submit: async (request, election, form) =>
@@ -80,11 +82,8 @@ async function drawAppearance(
   const darker = darkerShade(colour)
   const fields = [
     draft && hidden('election', draft.uuid),
-    field({ name: 'name', label: t.name, value: name }, errors),
-    field(
-      { name: 'colour', label: t.colour, hint: t.colourHint, value: colour, more: { class: 'amount' } },
-      errors,
-    ),
+    namedField(t, 'name', name, errors),
+    namedField(t, 'colour', colour, errors, { more: { class: 'amount' } }),
     html`<input type="color" data-picks="colour" aria-label="${t.pick}" hidden>`,
     hidden('logo', logo),
     field({ name: 'newLogo', label: t.logo, hint: t.pictureHint, ...PICTURE_FILE }, errors),
@@ -99,7 +98,7 @@ async function drawAppearance(
 
   const body = [
     paragraph(joinSentences([t.story, !draft && t.forNew])),
-    organiser && sheet(organiserHtml(organiser, pictureIn(files.get(`logo ${logo}`)))),
+    organiser && sheet(drawOrganiser(organiser, files)),
     postForm(draft ? 'draft-look' : 'look', fields, uploading(texts)),
   ]
   return { title: draft ? t.title : t.town, back, errors, body }
@@ -176,9 +175,10 @@ function darkerShade(colour: string): string | undefined {
 function findMistakes({ name, colour = '' }: DraftOrganiser, texts: Texts): FieldErrors {
   const t = texts.look
   const darker = darkerShade(colour)
-  return {
-    ...(name === '' && { name: t.noName }),
-    ...(colour !== '' && !COLOUR.test(colour) && { colour: `${t.colour}: ${t.colourHint}` }),
-    ...(darker !== undefined && { colour: t.pale({ colour: darker }) }),
-  }
+  return errorsIn({
+    name: name === '' && t.noName,
+    colour: darker
+      ? t.pale({ colour: darker })
+      : colour !== '' && !COLOUR.test(colour) && `${t.colour}: ${t.colourHint}`,
+  })
 }

@@ -1,9 +1,13 @@
 /** Draws pictures, an organiser's letterhead, and the fields for files. */
+
 import { accentsOf } from '../../../../client/drawing/index.ts'
 import { decodePicture, type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import type { ElectionOrganiser } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
+import type { DraftFiles } from '../../../office/importing/index.ts'
+import { valueIn } from '../../model/failures.ts'
+import type { DraftOrganiser } from '../../store/draft.ts'
 import { paragraph, type TagAttributes } from '../frame/components.ts'
 
 export const PICTURE_FILE = { type: 'file', more: { accept: 'image/jpeg,image/png,image/webp' } } as const
@@ -19,8 +23,7 @@ export function uploading({ look: t }: Texts): TagAttributes {
 }
 
 export function pictureIn(bytes: Uint8Array | undefined): Picture | undefined {
-  const picture = bytes && decodePicture(bytes)
-  return picture?.ok ? picture.value : undefined
+  return valueIn(bytes && decodePicture(bytes))
 }
 
 export function pictureHtml(picture: Picture | undefined, label = ''): Html | undefined {
@@ -42,4 +45,12 @@ export function organiserHtml(
   return paragraph([pictureHtml(logo), userText(name), colour && swatch(accentsOf(colour).light)], {
     class: 'organiser',
   })
+}
+
+/** Draws the organiser of a draft, whose logo is among `files`. */
+export function drawOrganiser(
+  organiser: DraftOrganiser | undefined,
+  files: DraftFiles | undefined,
+): Html | undefined {
+  return organiserHtml(organiser, pictureIn(files?.get(`logo ${organiser?.logo}`)))
 }

@@ -69,9 +69,8 @@ export async function fetchAppearance(
 }
 
 async function fetchLook(network: NetworkCache, record: ElectionRecord): Promise<DeskAppearance> {
-  const client = await network.client()
   // The documents are checked, but are too large to keep.
-  const { logo, booklet } = await fetchPublished(client, record)
+  const { logo, booklet } = await fetchPublished(await network.client(), record)
   return { logo, booklet }
 }
 

@@ -10,7 +10,7 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { isChangeable, viewWithdrawn } from '../../../office/acts/index.ts'
-import { type Html, say, userText } from '../../../office/base/index.ts'
+import { type Html, userText } from '../../../office/base/index.ts'
 import {
   copyOf,
   keptTermsOf,
@@ -21,6 +21,7 @@ import {
 import { isTooOld } from '../../../office/network/index.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
+import { folderOf } from '../../model/desk.ts'
 import { asIfCancelled, fetchDraftContext } from '../../model/draft-context.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
@@ -29,7 +30,7 @@ import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { type ElectionSnapshot, isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { type DraftContent, draftContent } from '../../store/draft.ts'
-import { ElectionFolder } from '../../store/election.ts'
+import { objectFrom } from '../../store/lists.ts'
 import { drawDraftLinks } from '../draft/links.ts'
 import { type CopySource, findPollDraft, loadCopySource, recordToDraft } from '../draft/source.ts'
 import { stepLink } from '../draft/steps.ts'
@@ -38,10 +39,11 @@ import { newId, OFFICERS } from '../elections/new.ts'
 import { actions, link, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
 import { buttonLine, goToPage, linkToPage, submitRow } from '../frame/patterns.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
+import { linkParagraph } from '../parts.ts'
+import { actName } from '../phrases.ts'
 
 const NETWORKS_TRUSTEES = { trustees: undefined, trusteeThreshold: undefined, mandatoryTrustees: undefined }
 /** The fields of a draft that are outdated once the registrars have moved the closing. */
@@ -54,8 +56,8 @@ export const copyPage: DeskPage = electionPage({
     const record = ownRecord(election)
     const copies = await loadOwnCopies(request, [record ? originalOf(record) : election.uuid])
     const begun = copies.find((candidate) => candidate.record === undefined)
-    const copy = new ElectionFolder(request.folder, begun?.uuid ?? form.text('copy'))
-    if (!(await copy.hasDraft())) {
+    const copy = folderOf(request, begun?.uuid ?? form.text('copy'))
+    if (!copy.hasDraft) {
       // A copy that has lapsed still has the clerk's edit.
       const latest = hasEndedWithoutResult(record) ? (copies[0]?.record ?? record) : record
       const copyInto = await (latest
@@ -65,11 +67,7 @@ export const copyPage: DeskPage = electionPage({
 
       const content = withReachableOpening(await copyInto(copy), request.now)
       const paper = latest && membershipOf(latest)
-      await copyVoters(
-        new ElectionFolder(request.folder, paper?.id ?? latest?.draft.uuid ?? election.uuid),
-        copy,
-        paper,
-      )
+      await copyVoters(folderOf(request, paper?.id ?? latest?.draft.uuid ?? election.uuid), copy, paper)
       const trustees = form.isYes('trustees') && NETWORKS_TRUSTEES
       await copy.draft.change(() => ({ ...content, ...trustees, uuid: copy.uuid }))
     }
@@ -117,7 +115,7 @@ async function prepareCorrection(
 
   const officers = await loadOfficers(request, record)
   const certified = closingOf(record) !== closesAt && recordToDraft(record)
-  const closing = certified && Object.fromEntries(CLOSING.map((key) => [key, certified[key]]))
+  const closing = certified && objectFrom(CLOSING, (key) => certified[key])
 
   const source = await loadCopySource(request, uuid)
   return (
@@ -141,7 +139,7 @@ async function loadOfficers(request: DeskPageRequest, record: ElectionRecord): P
   const copy = copyOf(record, (await fetchDraftContext(request)).genesis)
   // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
   const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
-  return { ...Object.fromEntries(OFFICERS.map((key) => [key, copy[key]])), ...maker }
+  return { ...objectFrom(OFFICERS, (key) => copy[key]), ...maker }
 }
 
 /** Draws a button that opens an election's ballot for editing. */
@@ -161,7 +159,7 @@ export function correctButton(
   paper?: ElectionRecord,
 ): PageContent {
   const { snapshot, kind } = election
-  const label = translate(say.request.acts.correct, texts.tag)
+  const label = actName(texts, 'correct')
   if (isRedrafted(election))
     return paper === undefined && editForm(election.uuid, button(label, undefined, 'plain'))
   const record = paper ?? ownRecord(election)
@@ -173,7 +171,7 @@ export function correctButton(
   const named = { 'aria-label': paper && `${label}: ${name}` }
   const text = paper ? userText(name) : label
   if (isAdministratorOf(record, snapshot)) return editForm(uuid, button(text, undefined, 'plain', named))
-  return isRegistrar(snapshot) && paragraph(link(linkTo('change', uuid, { act: 'correct' }), text, named))
+  return isRegistrar(snapshot) && linkParagraph(linkTo('change', uuid, { act: 'correct' }), text, named)
 }
 
 /** Offers a copy of an election or ballot paper that is cancelled, abandoned or failed. */

@@ -9,12 +9,11 @@ import {
   listDifferences,
   viewCorrection,
 } from '../../../office/acts/index.ts'
-import { say } from '../../../office/base/index.ts'
 import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { planCorrection, signCorrection, withReachableOpening } from '../../model/changes/correction.ts'
-import { draftProblems } from '../../model/draft.ts'
-import { fetchDraftContext } from '../../model/draft-context.ts'
+import { folderOf } from '../../model/desk.ts'
+import { fetchDraftProblems, plannedRecords } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { recordsOf, resolveElection } from '../../model/members.ts'
@@ -22,18 +21,17 @@ import { planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { isToDo } from '../../model/tasks/index.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { drawRejection, withDeskFacts } from '../draft/publish.ts'
 import { actPage } from '../elections/election-page.ts'
 import { rulesLink } from '../elections/rules.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { loadViewLocale } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { actName } from '../phrases.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { askAboutEarlierPaper } from '../voters/earlier-paper.ts'
 import { editLinks } from './copy.ts'
@@ -52,9 +50,9 @@ async function reviewCorrection(
   const corrects = await correctedBy(folder)
   if (corrects === undefined || edit.members.length > 0 || edit.poll) return leadOnward(request, edit)
 
-  const title = translate(say.request.acts.correct, texts.tag)
+  const title = actName(texts, 'correct')
   const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
-  const corrected = await resolveElection(network!, new ElectionFolder(request.folder, corrects))
+  const corrected = await resolveElection(network!, folderOf(request, corrects))
   const originals = recordsOf(corrected)
   if (originals.length === 0) return refusal(paragraph(texts.errors['no-peer']))
   if (!snapshot.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
@@ -64,8 +62,7 @@ async function reviewCorrection(
   const stored = await folder.draft.read()
   const timely = isSent(edit, stored, now) ? stored : withReachableOpening(stored, now, form?.text('opening'))
   const { draft, plan: publication } = await planDraft(request, edit, timely)
-  if (draftProblems(draft, now, (await fetchDraftContext(request)).genesis).length > 0)
-    return goToPage('draft', uuid, { check: 'yes' })
+  if ((await fetchDraftProblems(request, draft)).length > 0) return goToPage('draft', uuid, { check: 'yes' })
   if (!publication.ok) return refusal(drawRejection(texts, publication.error))
 
   const series = publication.value.papers?.series
@@ -73,8 +70,7 @@ async function reviewCorrection(
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, allotment))
 
-  const copies = publication.value.content.drafts.map((copy) => ({ ...copy, draft: copy }))
-  const rows = listDifferences(originals, copies, await loadViewLocale(texts))
+  const rows = listDifferences(originals, plannedRecords(publication.value), await loadViewLocale(texts))
   const reason = writeReason(texts, originals[0]!, rows)
   const plan = await planCorrection(request, edit, {
     draft,
@@ -115,7 +111,7 @@ async function leadOnward(request: DeskPageRequest, edit: DeskElection): Promise
   const hasCodes = !hasEndedWithoutResult(slowest?.record) && (hasFile || isToDo(snapshot, 'codes'))
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', uuid)
   if (work.at(linkTo(PATH, edit.uuid))?.state !== 'failed') return { goTo }
-  return messageScreen(translate(say.request.acts.correct, texts.tag), linkButton(goTo, texts.continue))
+  return messageScreen(actName(texts, 'correct'), linkButton(goTo, texts.continue))
 }
 
 /** The opening is left out, because it can still move before the copy is published. */
@@ -135,6 +131,5 @@ function countPaperVoters(
   lineage: readonly ElectionRecord[],
 ): number {
   if (content.list === undefined) return 0
-  const draft = publication.content.drafts[0]!
-  return earlierPaperVoters({ ...draft, draft }, lineage)
+  return earlierPaperVoters(plannedRecords(publication)[0]!, lineage)
 }

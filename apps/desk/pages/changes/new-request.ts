@@ -27,12 +27,11 @@ import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { actPage } from '../elections/election-page.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
-import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
+import { details, link, list, type PageContent } from '../frame/components.ts'
 import { drawMessage, errorText } from '../frame/errors.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields, PROPOSED } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
-import { submitRow } from '../frame/patterns.ts'
+import { messageScreen, submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import {
   type DeskPage,
@@ -42,6 +41,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { actName } from '../phrases.ts'
 import { lettersOfCopyHtml } from './copy.ts'
 import { changeSigningPage } from './signing.ts'
 
@@ -71,9 +71,9 @@ async function answerChange(
   const act = (form?.text('act') ?? query.act) as ChangeAct
   const group = await readGroupAt(request, election)
   const records = Object.hasOwn(ACTS, act) ? selectSubjects(act, group, snapshot) : []
-  if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
+  if (records.length === 0) return messageScreen({ title: t.title, back }, t.refused)
 
-  const frame = { title: translate(say.request.acts[act], texts.tag), back }
+  const frame = { title: actName(texts, act), back }
   const links = records.map(({ draft }) => link(linkTo('change', draft.uuid, { act }), userText(draft.name)))
   const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }

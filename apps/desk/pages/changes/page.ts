@@ -22,7 +22,7 @@ import {
   selectedRecords,
   takesVoterChanges,
 } from '../../../office/acts/index.ts'
-import { type Html, say, userText } from '../../../office/base/index.ts'
+import { type Html, say } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import { registrarNames, requestsOf } from '../../../office/network/index.ts'
 import { ACTS, chooseEnding, selectSubjects } from '../../model/changes/acts.ts'
@@ -47,6 +47,8 @@ import { drawMessage } from '../frame/errors.ts'
 import { translate } from '../frame/message.ts'
 import { linkToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { listBelow } from '../parts.ts'
+import { actName, recordName } from '../phrases.ts'
 import { copyHtml } from './copy.ts'
 import { courseHtml, loadChangeLocale } from './parts.ts'
 import { requestHtml, requestsIn } from './request.ts'
@@ -65,10 +67,10 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const selected = group.kind === 'meeting' ? records : selectedRecords(group)
   const words = await loadChangeLocale(texts, record)
   // A change of one voter has another id on each ballot paper.
-  const wholes = groupBy([...requestsIn(records, now)], ([id, [first]]) =>
+  const wholes = groupBy(requestsIn(records, now), ([id, [first]]) =>
     first!.whole ? toHex(first!.whole.id) : id,
   )
-  const requests = [...wholes.values()].map((parts) =>
+  const requests = Array.from(wholes.values(), (parts) =>
     requestHtml(
       request,
       election,
@@ -83,7 +85,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       (act) =>
         ![needless, 'correct', 'reopen'].includes(act) && selectSubjects(act, group, snapshot).length > 0,
     )
-    .map((act) => link(linkTo('change', uuid, { act }), translate(say.request.acts[act], texts.tag)))
+    .map((act) => link(linkTo('change', uuid, { act }), actName(texts, act)))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(linkToPage('spares', uuid, texts.spares.title))
   offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
@@ -100,18 +102,13 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
     earliest < record.draft.closesAt &&
     record.voted < leastVoters
   )
-    offers.push(
-      withDetailBelow(
-        translate(say.request.acts.close, texts.tag),
-        texts.meeting.tooFew({ count: leastVoters }),
-      ),
-    )
+    offers.push(withDetailBelow(actName(texts, 'close'), texts.meeting.tooFew({ count: leastVoters })))
 
   const offices = await request.network!.knownOffices()
   const history = records
     .filter((member) => madeChanges(member).length > 0)
     .map((member) => [
-      records.length > 1 && paragraph(userText(member.draft.name)),
+      records.length > 1 && paragraph(recordName(member)),
       historyHtml(request, offices, member, words),
     ])
   const outages = outageLines(record, words)
@@ -124,7 +121,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       records.some(lacksRequiredPaperTotals) &&
         reopeningProblems(records, now).map(({ message }) => drawMessage(texts, message)),
       requests.length > 0 && [heading(t.requests), requests],
-      offers.length > 0 && [heading(t.offers), list(offers, 'rows')],
+      listBelow(heading(t.offers), offers, 'rows'),
       hasEndedWithoutResult(record)
         ? await copyHtml(request, election, record)
         : offers.length === 0 && paragraph(t.nothing),

@@ -1,6 +1,7 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
 import { type ChangeLocale, changeText } from '../../../../client/changes/index.ts'
+import type { ElectionGroup } from '../../../../client/index.ts'
 import { currentRecords } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import {
@@ -8,15 +9,10 @@ import {
   isPlanChange,
   isSameRegistrarAct,
   isVoterChange,
+  registrarSeatOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import {
-  type AnyPlan,
-  narrowToRequest,
-  planCosigning,
-  planRetraction,
-  registrarIndex,
-} from '../../../office/acts/index.ts'
+import { type AnyPlan, narrowToRequest, planCosigning, planRetraction } from '../../../office/acts/index.ts'
 import { type Html, html, isFailure, listed, say } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import {
@@ -35,13 +31,13 @@ import { fetchVotersHome } from '../../model/spares.ts'
 import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, linkButton, list, paragraph, remark, sheet, subheading } from '../frame/components.ts'
+import { list, paragraph, remark, sheet, subheading } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
-import { readyText } from '../frame/fields.ts'
-import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { buttonParagraph, foldedText } from '../parts.ts'
+import { timeText } from '../phrases.ts'
 import { changeSigningPage } from './signing.ts'
 
 /** The acts whose figures only a page of their own can show. */
@@ -69,7 +65,7 @@ function selectOpen(
   { registrar }: ElectionSnapshot,
 ): readonly AnyStatus[] {
   return outcomes.filter((outcome) => {
-    const seat = registrar === undefined ? -1 : registrarIndex(outcome.record, { publicKey: registrar })
+    const seat = registrar ? registrarSeatOf(outcome.record, registrar) : -1
     return (does === 'sign' ? awaitedBy(outcome) : outcome.signers).includes(seat)
   })
 }
@@ -83,12 +79,13 @@ export function requestHtml(
 ): Html {
   const t = texts.plans
   const { askThem, awaits } = texts.elections
-  const { record, request: asked, signers, missing, outdatedBy } = outcomes[0]!
-  const id = idOf(outcomes[0]!)
+  const first = outcomes[0]!
+  const { record, request: asked, signers, missing, outdatedBy } = first
+  const id = idOf(first)
   const namesOf = (some: readonly number[]): string =>
     words.format.names(some.map((i) => snapshot.nameOf(registrarsOf(record)[i]!)))
-  const awaited = awaitedBy(outcomes[0]!)
-  const until = formatOf(texts).time(lapsesAt(outcomes[0]!))
+  const awaited = awaitedBy(first)
+  const until = timeText(texts, lapsesAt(first))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
   const to = (does: string): string => linkTo('request', uuid, { request: id, does })
 
@@ -100,11 +97,10 @@ export function requestHtml(
     outdatedBy
       ? [paragraph(words.changes.outdated), list(describeDecisions(outdatedBy, words).map(lineHtml))]
       : remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
-    selectOpen('sign', outcomes, snapshot).length > 0 && paragraph(linkButton(to('sign'), t.check)),
+    selectOpen('sign', outcomes, snapshot).length > 0 && buttonParagraph(to('sign'), t.check),
     selectOpen('retract', outcomes, snapshot).length > 0 && [
-      !outdatedBy &&
-        details(askThem, readyText(texts, `text-${id}`, askThem, t.message({ election: name, until }))),
-      paragraph(linkButton(to('retract'), t.retract, 'secondary')),
+      !outdatedBy && foldedText(texts, `text-${id}`, askThem, t.message({ election: name, until })),
+      buttonParagraph(to('retract'), t.retract, 'secondary'),
     ],
   ])
 }
@@ -127,26 +123,8 @@ async function answerRequest(
   if (signings.length === 0 && outcomes[0]?.outdatedBy) return goToPage('changes', uuid)
   if (signings.length === 0) return messageScreen(common, t.gone)
 
-  const { record, request: asked } = signings[0]!
-  const { change } = asked
-  const home = await fetchVotersHome(request, record)
-  if (does === 'sign' && change.kind === 'remove') {
-    // The page for spare codes would remove the voter from all ballot papers.
-    const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
-    if (missed.some((one) => isSameRegistrarAct(one.change, change))) return goToPage('release', home)
-  }
-  if (does === 'sign' && !isPlanChange(change))
-    return {
-      goTo:
-        change.kind === 'unstrike'
-          ? linkTo('unstrike', home, { request: id })
-          : linkTo(PAGE_OF_ACT[change.kind], change.kind === 'totals' ? record.draft.uuid : uuid),
-    }
-  // Only the page for spare codes can show which person a request is about.
-  if (does === 'sign' && isVoterChange(change)) return goToPage('spares', home, { request: id })
-  // Only the meeting's page checks that a motion's codes are still valid.
-  if (does === 'sign' && change.kind === 'open' && group.kind === 'meeting')
-    return goToPage('meeting', currentRecords(group)[0]!.draft.uuid)
+  const elsewhere = does === 'sign' && (await findSigningPage(request, uuid, group, signings[0]!))
+  if (elsewhere) return elsewhere
 
   let plan: AnyPlan
   try {
@@ -161,4 +139,34 @@ async function answerRequest(
   }
 
   return changeSigningPage(request, election, { plan, path: 'request', fields: { request: id, does } }, form)
+}
+
+/** Leads to the page that signs a request, if that is another one. */
+async function findSigningPage(
+  request: DeskPageRequest,
+  uuid: string,
+  group: ElectionGroup,
+  status: AnyStatus,
+): Promise<PageResponse | undefined> {
+  const {
+    record,
+    request: { change },
+  } = status
+  const home = await fetchVotersHome(request, record)
+  const query = { request: idOf(status) }
+
+  if (change.kind === 'remove') {
+    // The page for spare codes would remove the voter from all ballot papers.
+    const missed = await findMissedRevocations(request, (await loadElection(request, home))!)
+    if (missed.some((one) => isSameRegistrarAct(one.change, change))) return goToPage('release', home)
+  }
+  if (change.kind === 'unstrike') return goToPage('unstrike', home, query)
+  if (!isPlanChange(change))
+    return goToPage(PAGE_OF_ACT[change.kind], change.kind === 'totals' ? record.draft.uuid : uuid)
+  // Only the page for spare codes can show which person a request is about.
+  if (isVoterChange(change)) return goToPage('spares', home, query)
+  // Only the meeting's page checks that a motion's codes are still valid.
+  return change.kind === 'open' && group.kind === 'meeting'
+    ? goToPage('meeting', currentRecords(group)[0]!.draft.uuid)
+    : undefined
 }

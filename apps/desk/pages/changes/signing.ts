@@ -13,12 +13,11 @@ export async function changeSigningPage(
   signing: Pick<ActSigning<AnyPlan>, 'plan' | 'path' | 'fields' | 'more'>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
   const { plan, path, fields } = signing
   const page = path === 'spares' ? path : 'changes'
   const back = [
     linkTo(page, election.uuid),
-    page === 'spares' ? texts.spares.title : texts.plans.title,
+    page === 'spares' ? request.texts.spares.title : request.texts.plans.title,
   ] as const
 
   // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.

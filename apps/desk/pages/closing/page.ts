@@ -15,9 +15,8 @@ export const closePage: DeskPage = {
     body: postForm('close', button(request.texts.closing.close)),
   }),
   submit: async (request, form) => {
-    const { texts, work } = request
-    if (work.isRunning && form.does !== 'anyway') {
-      const t = texts.closing
+    if (request.work.isRunning && form.does !== 'anyway') {
+      const t = request.texts.closing
       return {
         title: t.busy,
         body: [

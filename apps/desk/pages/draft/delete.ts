@@ -7,10 +7,11 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
+import { actions, countedLines, facts, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { sideButton } from '../parts.ts'
 import { findPollDraft } from './source.ts'
 
 const QUESTIONS_SHOWN = 10
@@ -37,7 +38,7 @@ async function isDeletable(request: DeskPageRequest, election: DeskElection): Pr
   const wasSent =
     progress.isPublishing || (progress.publisher ?? (await findPollDraft(request, uuid))) !== undefined
   for (const id of [...(wasSent ? [uuid] : []), ...(await loadSentGroups(folder))]) {
-    if ((await new ElectionFolder(desk, id).roll()) !== undefined) return false
+    if (new ElectionFolder(desk, id).roll() !== undefined) return false
     const { value, problem } = await network!.group(id)
     // `isSent` has judged a record with the draft's own id, which another administrator may have taken.
     if (problem !== undefined || value?.selected.some(({ record }) => record.draft.uuid !== uuid))
@@ -63,9 +64,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
         progress.voters !== undefined && [texts.voters.count, progress.voters.voters],
       ]),
       paragraph(t.story),
-      electionForm('delete-draft', uuid, [
-        actions(button(t.confirm), linkButton(linkTo('election', uuid), t.keep, 'secondary')),
-      ]),
+      electionForm('delete-draft', uuid, [actions(button(t.confirm), sideButton('election', uuid, t.keep))]),
     ],
   }
 }

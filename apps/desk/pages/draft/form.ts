@@ -16,12 +16,14 @@ import {
   NO_HEAD,
   TEMPLATES,
 } from '../../store/draft.ts'
-import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
+import { oneOf } from '../../store/lists.ts'
+import { drawOrganiser, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, block, facts, type PageContent, paragraph } from '../frame/components.ts'
-import { button, electionForm, field, foldedFields, hidden, selectField } from '../frame/fields.ts'
+import { button, electionForm, foldedFields, hidden, selectField } from '../frame/fields.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
+import { namedField } from '../parts.ts'
 import { paperHeadFrom } from '../series/draft.ts'
 import { drawListFields } from '../voters/mapping/steps.ts'
 import {
@@ -122,16 +124,14 @@ export function applyDraftForm(form: SubmittedForm, before: DraftContent, contex
 function drawDetails(texts: Texts, { draft, errors, files }: DraftView): PageContent {
   const t = texts.draft
   return [
-    field({ name: 'name', label: t.name, value: draft.name }, errors),
-    field({ name: 'description', label: t.description, value: draft.description, lines: 4 }, errors),
+    namedField(t, 'name', draft.name, errors),
+    namedField(t, 'description', draft.description, errors, { lines: 4 }),
     (['opens', 'closes'] as const).map((name) =>
       timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, errors),
     ),
     drawTownFields(texts, draft, errors),
-    [
-      organiserHtml(draft.organiser, pictureIn(files?.get(`logo ${draft.organiser?.logo}`))),
-      paragraph(button(texts.look.title, 'look', 'plain')),
-    ],
+    drawOrganiser(draft.organiser, files),
+    paragraph(button(texts.look.title, 'look', 'plain')),
   ]
 }
 
@@ -172,7 +172,7 @@ function readBallot(form: SubmittedForm, _draft: DraftContent, { texts }: Contex
   const questions = papers
     .flatMap((paper) => paper.questions)
     .map((number) => takeQuestion(addAbstention(form, texts), number, texts.tag))
-  const template = TEMPLATES.find((name) => name === form.text('template')) ?? 'one'
+  const template = oneOf(TEMPLATES, form.text('template')) ?? 'one'
   if (form.does === 'add-question') questions.push(createQuestion(template, texts.draft))
 
   if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }

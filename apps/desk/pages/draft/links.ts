@@ -15,7 +15,8 @@ export function drawCopyLink(texts: Texts, id: string): Html {
 export function drawDraftLinks(texts: Texts, uuid: string, record?: ElectionRecord): Html {
   if (record && isRoster(record))
     return actions(link(linkTo('new-meeting', { from: uuid }), texts.editor.copy.title))
-  if (record !== undefined) return actions(drawCopyLink(texts, uuid))
-  const deletion = linkToPage('delete-draft', uuid, texts.editor.delete.title)
-  return actions(drawCopyLink(texts, uuid), deletion)
+  return actions(
+    drawCopyLink(texts, uuid),
+    !record && linkToPage('delete-draft', uuid, texts.editor.delete.title),
+  )
 }

@@ -2,7 +2,7 @@
 
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, machineTimeZone } from '../../../office/base/index.ts'
+import { type Html, machineTimeZone, unique } from '../../../office/base/index.ts'
 import {
   ACCESSES,
   accessOf,
@@ -18,6 +18,7 @@ import { block, details, paragraph, stack } from '../frame/components.ts'
 import { choices, field, foldedFields, hidden, labelFor, select } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { FieldErrors } from '../page.ts'
+import { namedField } from '../parts.ts'
 
 /**
  * Draws the field that asks whether there are several groups of voters. A second field, for the groups'
@@ -74,7 +75,7 @@ export function drawTownFields(
   errors: FieldErrors,
 ): Html {
   const t = texts.draft
-  const zones = [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', chosen])]
+  const zones = unique([...Intl.supportedValuesOf('timeZone'), 'UTC', chosen])
   const options = zones
     .map((zone) => ({ value: zone, text: formatZone(zone) }))
     .sort((a, b) => a.text.localeCompare(b.text))
@@ -88,7 +89,7 @@ export function drawTownFields(
       { id: 'clocks' },
     ),
     details(t.changeZone, [labelFor('zone', t.zone), select({ id: 'zone', name: 'zone', chosen, options })]),
-    field({ name: 'telephone', label: t.telephone, value: telephone, more: { inputmode: 'tel' } }, errors),
+    namedField(t, 'telephone', telephone, errors, { more: { inputmode: 'tel' } }),
   ])
 }
 

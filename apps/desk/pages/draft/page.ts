@@ -6,8 +6,7 @@
 import { LANGUAGES } from '../../../locales/index.ts'
 import { isChangeable } from '../../../office/acts/index.ts'
 import { userText } from '../../../office/base/index.ts'
-import { draftProblems } from '../../model/draft.ts'
-import { fetchDraftContext } from '../../model/draft-context.ts'
+import { fetchDraftProblems } from '../../model/draft-context.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadAcceptedList } from '../../model/voters/list.ts'
@@ -120,7 +119,7 @@ async function findFaultyStep(
   draft: DraftContent,
   steps: readonly DraftStep[] = STEPS,
 ): Promise<Pick<DraftView, 'step' | 'errors'> | undefined> {
-  const problems = draftProblems(draft, request.now, (await fetchDraftContext(request)).genesis)
+  const problems = await fetchDraftProblems(request, draft)
   for (const step of steps) {
     const ofStep = problems.filter((problem) => stepOf(problem) === step)
     if (ofStep.length > 0)
@@ -152,9 +151,8 @@ async function submit(
   const pressed = removed ? restoreItem(filled, removed) : filled
   const form = isHeldUp ? withFields(filled, { does: 'save' }) : pressed
 
-  const context = { texts, voters: election.progress.voters?.voters }
   const edit = (draft: DraftContent): DraftContent =>
-    markedDraft(request, applyDraftForm(form, draft, context))
+    markedDraft(request, applyDraftForm(form, draft, request))
   const open = Number(form.text('open')) || undefined
   const showAgain = (
     draft: DraftContent,

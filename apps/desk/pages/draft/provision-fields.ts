@@ -2,7 +2,7 @@
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import { isVacancy } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { CONTACT_LENGTH_MAX, type Html } from '../../../office/base/index.ts'
@@ -18,7 +18,8 @@ import {
 import { fetchDraftContext } from '../../model/draft-context.ts'
 import { usualLimitsOf } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
-import { heldKey } from '../../store/keys.ts'
+import { hasPublicKey, heldKey } from '../../store/keys.ts'
+import { objectFrom } from '../../store/lists.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { block, heading, list, type PageContent, paragraph, remark } from '../frame/components.ts'
 import {
@@ -175,7 +176,7 @@ export async function loadPrinters(
   const chosen =
     findParty(makerNameOf(draft) ?? textIn(draft.printer), registrars) ??
     (draft.registrars && registrars[0]) ??
-    registrars.find(({ publicKey }) => ownKey && equalBytes(publicKey, ownKey))
+    registrars.find(hasPublicKey(ownKey))
   return {
     chosen: chosen ? toHex(chosen.publicKey) : '',
     options: registrars.map(({ name, publicKey }) => ({ value: toHex(publicKey), text: name })),
@@ -201,7 +202,7 @@ export function takeProvisions(form: SubmittedForm, draft: DraftContent): Partia
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
     ...readMinimum(form, draft),
     spares: typedSpares ? storedNumber(typedSpares) : ofCodes('spares', DEFAULT_TERMS.spares, 0),
-    ...Object.fromEntries(SWITCH_NAMES.map((name) => [name, ifTicked(`has-${name}`, true)])),
+    ...objectFrom(SWITCH_NAMES, (name) => ifTicked(`has-${name}`, true)),
     maker: ofCodes('maker', true, form.isYes('skips-maker') ? undefined : false),
     returnCodes: ifTicked('returnCodes', true),
     paper,

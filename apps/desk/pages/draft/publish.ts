@@ -7,8 +7,8 @@ import { type Problem, userText } from '../../../office/base/index.ts'
 import type { ExchangePlanRejection } from '../../../office/importing/index.ts'
 import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
-import { draftProblems, lacksEligible } from '../../model/draft.ts'
-import { fetchDraftContext } from '../../model/draft-context.ts'
+import { lacksEligible } from '../../model/draft.ts'
+import { fetchDraftProblems, plannedRecords } from '../../model/draft-context.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
@@ -38,7 +38,7 @@ async function showReview(
   election: DeskElection,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, now } = request
+  const { texts } = request
   const { uuid, folder, progress, snapshot } = election
   if (election.poll !== undefined) return leadOnward((await loadElection(request, election.poll)) ?? election)
   if (election.members.length > 0) return leadOnward(election)
@@ -47,34 +47,29 @@ async function showReview(
   if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
-  const problems = draftProblems(draft, now, (await fetchDraftContext(request)).genesis)
+  const problems = await fetchDraftProblems(request, draft)
   if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !progress.isPublishing))
     return goToPage('draft', uuid, { check: 'yes' })
 
   const title = texts.draft.steps.review
   const steps = drawSteps(texts, uuid, 'review')
+  const refusal = (...body: PageContent[]): PageResponse => ({ title, body: [steps, body] })
   if (lacksEligible(draft) && !progress.isPublishing)
-    return { title, body: [steps, drawMessage(texts, (words) => words.draft['eligible-missing'])] }
-  if (!plan.ok) return { title, body: [steps, drawRejection(texts, plan.error)] }
+    return refusal(drawMessage(texts, (words) => words.draft['eligible-missing']))
+  if (!plan.ok) return refusal(drawRejection(texts, plan.error))
 
   const series = plan.value.papers?.series
   const voters = series && !progress.isPublishing ? await loadAcceptedList(folder, progress) : undefined
   const allotment = series && voters && allot(series, voters)
-  if (allotment?.faults.length)
-    return { title, body: [steps, allotmentHtml(texts, series!, { ...allotment, doubts: [] })] }
+  if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, { ...allotment, doubts: [] }))
   const shown = withDeskFacts(plan.value, uuid, draft)
   if (snapshot.administrator === undefined) {
-    const obstacle = paragraph(texts.elections.obstacles['not-administrator'])
-    return {
-      title,
-      body: [
-        steps,
-        await showPart(texts, viewDrafts(shown)),
-        drawProblems(request, shown),
-        obstacle,
-        rulesLink(texts, uuid),
-      ],
-    }
+    return refusal(
+      await showPart(texts, viewDrafts(shown)),
+      drawProblems(request, shown),
+      paragraph(texts.elections.obstacles['not-administrator']),
+      rulesLink(texts, uuid),
+    )
   }
 
   const shortList = checkMinimum(shown, progress.voters?.voters)
@@ -98,10 +93,10 @@ async function showReview(
 }
 
 /** Warns if the imported list has fewer voters than the count or an early end needs ballots. */
-function checkMinimum({ content }: PublicationPlan, voters = Infinity): readonly Problem[] {
-  const draft = content.drafts[0]!
-  const { leastBallots = 0, closing } = provisionsOf({ ...draft, draft })
-  const isEarly = voters >= leastBallots && closing !== undefined && closing.earliest < draft.closesAt
+function checkMinimum(plan: PublicationPlan, voters = Infinity): readonly Problem[] {
+  const record = plannedRecords(plan)[0]!
+  const { leastBallots = 0, closing } = provisionsOf(record)
+  const isEarly = voters >= leastBallots && closing !== undefined && closing.earliest < record.draft.closesAt
   const least = isEarly ? closing.leastVoters : leastBallots
   if (voters >= least) return []
   return [{ code: 'roll-too-short', message: (t) => t.ending.belowMinimum({ voters, least, isEarly }) }]

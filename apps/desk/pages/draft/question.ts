@@ -3,7 +3,7 @@
 import { present, unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, typed } from '../../../office/base/index.ts'
+import { type Html, html, typed, unique } from '../../../office/base/index.ts'
 import {
   answersOf,
   type BareQuestion,
@@ -18,6 +18,7 @@ import {
   methodFor,
   profileOf,
 } from '../../store/draft.ts'
+import { oneOf } from '../../store/lists.ts'
 import {
   answersFrom,
   type FilesView,
@@ -80,7 +81,7 @@ export function drawQuestions(texts: Texts, view: QuestionsView): PageContent {
     const { name = '', values = [] } =
       draft.paperHeads?.findLast((head, k) => k <= i && beginsPaper(head, k)) ?? {}
     const words = [name, ...values, draft.questions[i]!.question].filter(Boolean)
-    const text = html`<span class="excerpt" dir="auto">${typed([...new Set(words)].join(' · '))}</span>`
+    const text = html`<span class="excerpt" dir="auto">${typed(unique(words).join(' · '))}</span>`
     // A browser opens only one of the folds that share a name.
     const state = isWrong
       ? { open: hasMistake(fields) }
@@ -94,10 +95,11 @@ export function drawQuestions(texts: Texts, view: QuestionsView): PageContent {
 function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageContent {
   const { draft, errors } = view
   const t = texts.draft
-  const asked = bareOf(draft.questions[i]!)
+  const question = draft.questions[i]!
+  const asked = bareOf(question)
   const number = i + 1
   const count = draft.questions.length
-  const hasLists = 'lists' in draft.questions[i]!
+  const hasLists = 'lists' in question
   const ruled = !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
   const isYesOrNo = 'motion' in asked && asked.answers.length === 2
   const answers = [
@@ -135,17 +137,17 @@ function drawAnswers(
   view: QuestionsView,
   ruled: QuestionFormView | false,
 ): PageContent {
-  const { draft, errors } = view
   const number = i + 1
-  const hasLists = 'lists' in draft.questions[i]!
-  const answers = answersOf(draft.questions[i]!)
+  const question = view.draft.questions[i]!
+  const hasLists = 'lists' in question
+  const answers = answersOf(question)
   const add = hasLists ? texts.editor.parties.addList : texts.draft.addAnswer
   const isEmpty = answers.every((answer) => answer === '')
 
   return [
     answers.map((answer, k) =>
       block({ class: 'answer' }, [
-        drawAnswerRow(texts, [number, k + 1], answer, answers.length, errors),
+        drawAnswerRow(texts, [number, k + 1], answer, answers.length, view.errors),
         ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
         profileFields(texts, [number, k + 1], answer, view),
         drawCandidates(texts, [number, k + 1], answer, view),
@@ -264,7 +266,7 @@ export function takeQuestion(form: SubmittedForm, number: number, language: stri
     return { ...wording, blank: text('blank') === 'yes', min, max, ...takeDecision(form, number, rows) }
   }
 
-  const mistakes = MISTAKES.find((rule) => rule === text('mistakes'))
+  const mistakes = oneOf(MISTAKES, text('mistakes'))
   const counted = { ...wording, ...takeCountedTies(form, number), ...present({ mistakes }) }
 
   if (has('grades'))

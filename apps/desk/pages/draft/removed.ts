@@ -1,9 +1,9 @@
 /** Brings back removed questions and answers. Each is kept as its form fields, so later edits stay as they are. */
+
 import * as z from 'zod'
 import { REMOVED_MAX } from '../../limits.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { fileIn } from '../../store/files.ts'
-import { fileSchema, JsonFile, STRINGS_BY_NAME } from '../../store/json-file.ts'
+import { electionFile, fileSchema, OPTIONAL_STRING, STRINGS_BY_NAME } from '../../store/json-file.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { numbersIn, orderQuestions } from './order.ts'
 
@@ -13,18 +13,17 @@ const ITEM = z.object({
   text: z.string(),
   question: z.string(),
   /** The name of the ballot paper that the question has shared with others. */
-  paper: z.string().optional(),
+  paper: OPTIONAL_STRING,
   /** A `#` in a name stands for the position. */
   fields: STRINGS_BY_NAME,
   /** `for` or `against`, if the answer was that side of a motion. */
-  side: z.string().optional(),
+  side: OPTIONAL_STRING,
 })
 type RemovedItem = z.infer<typeof ITEM>
 
 const REMOVED = fileSchema({ items: z.array(ITEM).default([]) })
 
-const fileOf = ({ path }: ElectionFolder): JsonFile<z.infer<typeof REMOVED>> =>
-  new JsonFile(fileIn(path, 'removed.json'), REMOVED)
+const fileOf = electionFile('removed.json', REMOVED)
 
 /** Returns the item that was removed last. */
 export async function loadRemoved(folder: ElectionFolder): Promise<RemovedItem | undefined> {

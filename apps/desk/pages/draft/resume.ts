@@ -27,7 +27,6 @@ async function showResumption(
   election: DeskElection,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
   const fields = { election: election.uuid }
   if (!lacksFiles(election.snapshot)) return goToPage('election', fields)
 
@@ -35,7 +34,10 @@ async function showResumption(
   const input = request.work.at(next) === undefined && workReport(request, linkTo('publish', fields))
   const plan = election.snapshot.administrator && (await planAgain(request, election))
   if (plan === undefined)
-    return { title: texts.look.resume, body: [input, paragraph(texts.errors['files-missing'])] }
+    return {
+      title: request.texts.look.resume,
+      body: [input, paragraph(request.texts.errors['files-missing'])],
+    }
   return signAct(request, { act: RESUMPTION, plan, input, path: 'publish-files', fields }, form)
 }
 

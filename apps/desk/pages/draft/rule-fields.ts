@@ -178,7 +178,6 @@ function drawChoice<V extends string>(
 }
 
 function drawSides({ texts, question, number, errors }: QuestionFormView): PageContent {
-  const t = texts.decision
   const answers = question.answers.map((_, k) => ({
     value: `${k + 1}`,
     text: texts.draft.answer({ number: k + 1 }),
@@ -190,7 +189,10 @@ function drawSides({ texts, question, number, errors }: QuestionFormView): PageC
     const options = answer < 0 ? [{ value: '', text: '–' }, ...answers] : answers
     return block(
       {},
-      selectField({ name: `${name}-${number}`, label: t[name], chosen: `${answer + 1}`, options }, errors),
+      selectField(
+        { name: `${name}-${number}`, label: texts.decision[name], chosen: `${answer + 1}`, options },
+        errors,
+      ),
     )
   })
   return block({ class: 'sides' }, lists)

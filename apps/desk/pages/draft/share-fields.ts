@@ -16,6 +16,7 @@ import { block, type PageContent } from '../frame/components.ts'
 import { COUNT, checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
 import { toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
+import { namedField } from '../parts.ts'
 
 /** The options of a share's list, each with the words that it puts into the draft. */
 const OPTIONS = {
@@ -96,17 +97,14 @@ function findOption({ kind, written }: ShareField): { readonly option: Option; r
 
 /** Reads the fields of a share as the phrase for the draft. Returns undefined if the clerk wants none. */
 export function takeShare(form: SubmittedForm, name: string): string | undefined {
-  const [option, words] = Object.entries(OPTIONS).find(([option]) => option === form.text(name)) ?? [
-    'none',
-    '',
-  ]
-  if (option === 'none') return undefined
+  const option = form.text(name) as Option
+  if (option === 'none' || !Object.hasOwn(OPTIONS, option)) return undefined
 
   const amount = option.startsWith('typed') ? form.text(`${name}-amount`) : ''
   const base = form.text(`${name}-base`)
   const unit = QUORUM_WORDS.fixed[base === QUORUM_WORDS.share.weights ? 'weights' : 'people']
   const plus = BASE_PARTS.filter((part) => form.isYes(`${name}-${part}`)).map((part) => PART_WORDS[part])
-  return [words, amount, option === 'typedNumber' ? unit : base, ...plus].filter(Boolean).join(' ')
+  return [OPTIONS[option], amount, option === 'typedNumber' ? unit : base, ...plus].filter(Boolean).join(' ')
 }
 
 /** Draws the election's quorum. If it is missed, no question is decided. */
@@ -124,7 +122,7 @@ export function drawEligibleFields(
   const { people = eligible, weight } = fieldsIn(eligible)
   const more = { class: 'amount', inputmode: 'numeric' }
   return [
-    field({ name: 'eligible', label: t.eligible, hint: t.eligibleHint, value: textIn(people), more }, errors),
+    namedField(t, 'eligible', textIn(people), errors, { more }),
     field(
       { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), more },
       errors,

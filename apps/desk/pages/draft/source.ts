@@ -8,11 +8,12 @@ import { fieldTime } from '../../../office/base/index.ts'
 import { contentFields, copyWithFiles, selectTranslations } from '../../../office/importing/index.ts'
 import { isPaperGroup, type PaperGroup } from '../../../office/network/index.ts'
 import { audienceOf } from '../../../office/register/index.ts'
+import { folderOf } from '../../model/desk.ts'
 import { loadSentGroups } from '../../model/groups.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
 import { carryFiles, FILES } from '../../store/draft-files.ts'
-import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { type ElectionFolder, listFolders } from '../../store/election.ts'
 import { copyLetters, findPaperPlace } from '../../store/letters.ts'
 import type { DeskPageRequest } from '../page.ts'
 
@@ -29,13 +30,13 @@ const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 /** Finds an election, a poll or a series; undefined if it is unknown, or the form cannot show its questions. */
 export async function loadCopySource(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
-  const origin = new ElectionFolder(request.folder, (await findPollDraft(request, id)) ?? id)
-  const folder = new ElectionFolder(request.folder, id)
+  const origin = folderOf(request, (await findPollDraft(request, id)) ?? id)
+  const folder = folderOf(request, id)
   const source = await findContent(request, folder, origin)
   if (source === undefined) return undefined
 
   const copyInto = async (copy: ElectionFolder): Promise<DraftContent> => {
-    const groups = (await loadSentGroups(origin)).map((uuid) => new ElectionFolder(request.folder, uuid))
+    const groups = (await loadSentGroups(origin)).map((uuid) => folderOf(request, uuid))
     await copyLetters([folder, ...groups, origin], copy)
     // A correction stays at its polling place.
     const paperPlace = findPaperPlace(folder, await folder.progress.read(), await folder.draft.read())
@@ -52,9 +53,9 @@ async function findContent(
   const { value: group } = await request.network!.group(folder.uuid)
   // The draft of a series still has the mistakes of its corrected papers.
   const isOutdated = group?.kind === 'papers' && group.members.some(({ corrected }) => corrected.length > 0)
-  if (isOutdated || !(await origin.hasDraft())) return group && findPublishedSource(request.network!, group)
+  if (isOutdated || !origin.hasDraft) return group && findPublishedSource(request.network!, group)
 
-  const draft = await ((await folder.hasDraft()) ? folder : origin).draft.read()
+  const draft = await (folder.hasDraft ? folder : origin).draft.read()
   return {
     name: draft.name,
     isOwn: true,
@@ -70,11 +71,11 @@ function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopyS
 
   const copyInto = async ({ path }: ElectionFolder): Promise<DraftContent> => {
     const client = await network.client()
-    const whole: DraftContent[] = []
-    for (const [i, record] of (kind === 'papers' ? records : records.slice(0, 1)).entries())
-      whole.push(
+    const whole = await Array.fromAsync(
+      kind === 'papers' ? records : records.slice(0, 1),
+      async (record, i) =>
         draftContent.parse(await copyWithFiles(client, record, { ...drafts[i] }, path, `${FILES}/${i + 1}`)),
-      )
+    )
     if (isPaperGroup(group)) return joinPapers(group, whole)
     return kind === 'poll'
       ? { ...whole[0]!, name, electorates: members.map((member) => member.name) }
@@ -121,7 +122,7 @@ function joinPapers(group: PaperGroup, drafts: readonly DraftContent[]): DraftCo
 
 /** Returns the id of this desk's draft of a poll or a series. `id` can also be that of a group. */
 export async function findPollDraft({ folder }: DeskPageRequest, id: string): Promise<string | undefined> {
-  for (const uuid of await electionsIn(folder))
-    if ((await loadSentGroups(new ElectionFolder(folder, uuid))).includes(id)) return uuid
+  for (const draft of await listFolders(folder))
+    if ((await loadSentGroups(draft)).includes(id)) return draft.uuid
   return undefined
 }

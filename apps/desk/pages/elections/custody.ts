@@ -22,9 +22,8 @@ import type { DeskPageRequest } from '../page.ts'
  * the trustees are taken from the genesis file.
  */
 export async function custodySection(request: DeskPageRequest, election: CustodySubject): Promise<Html> {
-  const { network } = request
   const { tag } = request.texts
-  const offices = await network!.knownOffices()
+  const offices = await request.network!.knownOffices()
   const texts = await custodyTexts(tag)
   return stack([
     heading(texts.title),
@@ -57,7 +56,6 @@ async function countingHtml(
   return questions.flatMap((question) => {
     if (!isNumbers(question) || exchangeIn([question]) !== undefined) return []
     const lines = [methodText(question, words) ?? words.texts.noMethod, ...tieRules(question, words)]
-    const rules = isolatedParagraphs(lines)
-    return [stack([heading(userText(question.question)), rules])]
+    return stack([heading(userText(question.question)), isolatedParagraphs(lines)])
   })
 }

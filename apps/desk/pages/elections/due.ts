@@ -3,10 +3,11 @@
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { closingOf, hasCountBegun, isBeforeClosing, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
+import { compact, type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import type { SignatureRequest } from '../../../office/network/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
+import { folderOf } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { liveAmong, recordsIn } from '../../model/members.ts'
 import { correctionStage } from '../../model/tasks/correction.ts'
@@ -14,24 +15,16 @@ import type { ClerkTask } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import type { CurrentElection, VoteTask } from '../../model/tasks/vote.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { editForm, editLinks, trusteesField } from '../changes/copy.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
-import {
-  actions,
-  details,
-  lead,
-  link,
-  linkButton,
-  list,
-  type PageContent,
-  paragraph,
-} from '../frame/components.ts'
-import { button, electionForm, hidden, readyText } from '../frame/fields.ts'
+import { actions, lead, link, linkButton, list, type PageContent, paragraph } from '../frame/components.ts'
+import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
+import { buttonParagraph, foldedText, linkParagraph } from '../parts.ts'
+import { recordName } from '../phrases.ts'
 import { shortageChoices } from './standing.ts'
 import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes } from './task-parts.ts'
 
@@ -89,7 +82,7 @@ async function drawTask(
   const awaited = awaitedHtml(request, { ...election, name: vote.name }, task, named)
   const hasFile = id === 'paper' || (id === 'signatures' && address !== undefined)
   return hasFile
-    ? [lead(subject ?? name), stage, awaited, paragraph(linkButton(address!, t.sendFile, kind))]
+    ? [lead(subject ?? name), stage, awaited, buttonParagraph(address!, t.sendFile, kind)]
     : [title, stage, awaited]
 }
 
@@ -112,7 +105,7 @@ async function drawStart(
   if (id === 'letters' && !election.progress.letters)
     return electionForm('letters', election.uuid, submitRow(label, 'propose', kind))
 
-  if (!correction || address) return paragraph(linkButton(address!, label, kind))
+  if (!correction || address) return buttonParagraph(address!, label, kind)
   return editForm(correction.original.draft.uuid, [correction.hasLapsed && trusteesField(request), submit])
 }
 
@@ -139,7 +132,7 @@ function exitsHtml(
   if (stage === 'cancel')
     return (
       hasOwnKey(snapshot, request!.signed) &&
-      paragraph(link(linkTo('request', uuid, { request: request!.id }), texts.plans.retract))
+      linkParagraph(linkTo('request', uuid, { request: request!.id }), texts.plans.retract)
     )
   if (correction.edit !== undefined) return editLinks(texts, correction.edit)
   return (
@@ -158,7 +151,7 @@ export async function subjectOf(
   { id, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): Promise<HtmlPart> {
   const t = texts.elections
-  if (correction) return html`${texts.correction.title}: ${userText(correction.original.draft.name)}`
+  if (correction) return html`${texts.correction.title}: ${recordName(correction.original)}`
   if (id === 'paper')
     return files.paper?.atRisk ? texts.paper.atRisk({ count: files.paper.atRisk }) : undefined
   if (request === undefined || id === 'count-others') return undefined
@@ -171,7 +164,7 @@ export async function subjectOf(
   if (kind === 'unstrike') return html`${texts.plans.requests}: ${texts.unstrike.agreed}`
   if (asked === undefined)
     return record.draft.uuid !== uuid && (kind === 'motion' || request.follows)
-      ? html`${t.tasks[id]}: ${userText(record.draft.name)}`
+      ? html`${t.tasks[id]}: ${recordName(record)}`
       : undefined
   const change = lineHtml(changeText(asked.change, record, await loadChangeLocale(texts, record)))
   if (id === 'requests') return html`${texts.plans.requests}: ${change}`
@@ -185,13 +178,12 @@ async function followUpHtml(
   made: SignatureRequest,
   kind?: 'secondary',
 ): Promise<PageContent> {
-  const { texts } = request
   const { uuid, snapshot } = election
-  const t = texts.elections
+  const t = request.texts.elections
   const text = made.follows === 'tell-voters' && (await messageOf(request, election, made))
   return [
     paragraph(t.responsible({ name: snapshot.nameOf(made.record.roll!.registrar) })),
-    text && details(t.askThem, readyText(texts, `message-${made.id}`, t.askThem, text)),
+    text && foldedText(request.texts, `message-${made.id}`, t.askThem, text),
     electionForm('election', uuid, [
       hidden('done', groupOf(made, snapshot)),
       submitRow(t.isDone, undefined, kind),
@@ -211,16 +203,16 @@ async function messageOf(
   const words = { ...(await loadChangeLocale(own, record)), name: String }
   const kind = asked?.change.kind
   // A corrected ballot paper has a folder of its own.
-  const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).progress.read()
+  const { needsLetters } = await folderOf(request, record.draft.uuid).progress.read()
   const live = liveAmong(recordsIn(members))
   const changed = kind === 'move' ? live.filter((one) => closingOf(one) === closingOf(record)) : [record]
   const isForAll = live.length === 0 || (kind === 'move' && changed.length === live.length)
-  const lines = [
+  const lines = compact([
     ...(isForAll ? [name] : changed.map(({ draft }) => draft.name)),
     ...(kind === undefined ? [t.correctedText, t.from({ time: time(openingOf(record)) })] : []),
-    ...(kind === 'withdraw' ? withdrawalLines(record, words) : courseLines(record, words)),
-    ...(isBeforeClosing(record) ? [t.until({ time: time(closingOf(record)) })] : []),
-    ...(kind === undefined && needsLetters ? [own.publish.letters({ areKept: false })] : []),
-  ]
+    ...(kind === 'withdraw' ? withdrawalLines : courseLines)(record, words),
+    isBeforeClosing(record) && t.until({ time: time(closingOf(record)) }),
+    kind === undefined && needsLetters && own.publish.letters({ areKept: false }),
+  ])
   return publicText(request, own, lines.join('\n'))
 }

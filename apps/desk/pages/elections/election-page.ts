@@ -72,8 +72,7 @@ export function electionPage(page: ElectionPage): DeskPage {
 
   const submit: DeskPage['submit'] = async (request, form) => {
     const uuid = form.text('election')
-    const does = form.does
-    const action = Object.hasOwn(actions, does) ? actions[does] : page.submit
+    const action = Object.hasOwn(actions, form.does) ? actions[form.does] : page.submit
     if (readsAnew) request.network?.forgetAll()
     const answerPage: ElectionPage['show'] = async (local, election) =>
       (await action?.(local, election, form)) ?? goToPage(path, uuid)

@@ -1,15 +1,16 @@
 /** The page that starts a new draft, from a template question or as a copy of any election. */
 
-import { join } from 'node:path'
 import { createUuid } from '../../../../core/election/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { machineTimeZone, userText } from '../../../office/base/index.ts'
+import { folderOf } from '../../model/desk.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
+import { hasList } from '../../model/voters/list.ts'
 import { createQuestion, type DraftContent, NO_DRAFT, TEMPLATES } from '../../store/draft.ts'
 import { carryOrganiser } from '../../store/draft-files.ts'
-import { ElectionFolder } from '../../store/election.ts'
-import { organiserFile } from '../../store/profile.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { objectFrom, oneOf } from '../../store/lists.ts'
+import { loadOwnOrganiser } from '../../store/profile.ts'
 import { loadPrinters } from '../draft/provision-fields.ts'
 import { loadCopySource } from '../draft/source.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -72,9 +73,9 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
   const source = await loadCopySource(request, from)
   if (source === undefined) return messageScreen(frame, t.refused)
 
-  const folder = new ElectionFolder(request.folder, from)
+  const folder = folderOf(request, from)
   const { voters } = await folder.progress.read()
-  const hasList = voters !== undefined && (await pathExists(join(folder.path, voters.file)))
+  const isKept = voters !== undefined && hasList(folder, voters)
 
   return {
     ...frame,
@@ -84,15 +85,15 @@ async function drawCopyForm(request: DeskPageRequest, from: string): Promise<Des
       !source.isOwn && paragraph(t.fromNetwork),
       newId(),
       hidden('from', from),
-      hasList && checkbox('voters', t.voters({ count: voters.voters }), false),
+      isKept && checkbox('voters', t.voters({ count: voters.voters }), false),
       submitRow(t.make),
     ]),
   }
 }
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
-  const election = new ElectionFolder(request.folder, form.text('election'))
-  if (!(await election.hasDraft())) {
+  const election = folderOf(request, form.text('election'))
+  if (!election.hasDraft) {
     const from = form.text('from')
     const content = from === '' ? await beginDraft(request, form) : await copyDraft(request, form, election)
     if (content === undefined) return goToPage('new', { from })
@@ -108,12 +109,11 @@ async function copyOrganiser(
   request: DeskPageRequest,
   { path }: ElectionFolder,
 ): Promise<DraftContent['organiser']> {
-  const { organiser } = await organiserFile(request.folder).read()
-  return carryOrganiser(organiser, { from: request.folder.path, to: path })
+  return carryOrganiser(await loadOwnOrganiser(request.folder), { from: request.folder.path, to: path })
 }
 
 async function beginDraft(request: DeskPageRequest, form: SubmittedForm): Promise<DraftContent> {
-  const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'yes-no'
+  const template = oneOf(TEMPLATES, form.text('template')) ?? 'yes-no'
   const { telephone, timeZone = machineTimeZone() } = await request.folder.settings.read()
   const questions = [createQuestion(template, request.texts.draft)]
   return { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
@@ -124,15 +124,16 @@ async function copyDraft(
   form: SubmittedForm,
   copy: ElectionFolder,
 ): Promise<DraftContent | undefined> {
-  const source = await loadCopySource(request, form.text('from'))
+  const from = form.text('from')
+  const source = await loadCopySource(request, from)
   if (source === undefined) return undefined
 
   const draft = await source.copyInto(copy)
-  if (form.isYes('voters')) await copyVoters(new ElectionFolder(request.folder, form.text('from')), copy)
+  if (form.isYes('voters')) await copyVoters(folderOf(request, from), copy)
 
   // The form does not show the administrator's name, which can be that of another office.
   const unnamed = !source.isOwn && { administrator: undefined }
-  const officers = draft.corrects !== undefined && Object.fromEntries(OFFICERS.map((key) => [key, undefined]))
+  const officers = draft.corrects !== undefined && objectFrom(OFFICERS, () => undefined)
   return {
     ...draft,
     ...unnamed,

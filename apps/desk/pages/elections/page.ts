@@ -9,7 +9,7 @@ import {
   isUpcoming,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { compact, type Html, html, userText } from '../../../office/base/index.ts'
 import { nameOf, requestsOf } from '../../../office/network/index.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
@@ -25,6 +25,7 @@ import { loadVote } from '../../model/vote.ts'
 import { findDueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
+import { flatMapAsync, oneOf, sortBy } from '../../store/lists.ts'
 import {
   actions,
   details,
@@ -42,6 +43,7 @@ import {
 import { linkToPage, paragraphs } from '../frame/patterns.ts'
 import { inZone, loadZones } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
+import { linkParagraph } from '../parts.ts'
 import { subjectOf } from './due.ts'
 import { statusText } from './poll.ts'
 import { addressOf, staleHtml } from './task-parts.ts'
@@ -51,7 +53,7 @@ export const electionsPage: DeskPage = {
   show: async (request) => {
     const { texts, network, folder, now } = request
     const t = texts.elections
-    const newest = LIST_LENGTHS.find((length) => String(length) === request.query.newest) ?? 1
+    const newest = oneOf(LIST_LENGTHS, request.query.newest) ?? 1
     const reading = await network!.elections(newest)
     const more =
       reading.omitted > 0 && LIST_LENGTHS.find((length) => length > Math.max(newest, reading.value!.length))
@@ -102,7 +104,7 @@ export const electionsPage: DeskPage = {
       ),
     ]
 
-    const shown = groups.filter(([, rows]) => rows.some((one) => one !== undefined))
+    const shown = groups.filter(([, rows]) => rows.some(Boolean))
     return {
       title: t.title,
       notices: [
@@ -121,8 +123,8 @@ export const electionsPage: DeskPage = {
           link('look', texts.look.town),
         ),
         shown.length === 0 && reading.problem === undefined && paragraph(t.none),
-        shown.map(([title, rows]) => stack([heading(title), list(rows, 'tasks')])),
-        typeof more === 'number' && paragraph(link(linkTo('elections', { newest: more }), t.earlier)),
+        shown.map(([title, rows]) => [heading(title), list(rows, 'tasks')]),
+        typeof more === 'number' && linkParagraph(linkTo('elections', { newest: more }), t.earlier),
       ],
     }
   },
@@ -135,7 +137,7 @@ async function drawReminders(
   outlines: ReadonlyMap<string, GroupOutline>,
 ): Promise<readonly Html[]> {
   const t = request.texts.elections
-  const lines = (await loadBusyVotes(request, elections, outlines)).map(async (vote) => {
+  return flatMapAsync(await loadBusyVotes(request, elections, outlines), async (vote) => {
     const { name, snapshot } = vote
     const task = voteTasks(vote).due.find(
       (one) =>
@@ -151,9 +153,8 @@ async function drawReminders(
     const label = html`${userText(name)} (${t.states[task.state === 'todo' ? 'todo' : 'awaited']}):`
     // Without a list of voters, a registrar can do nothing else.
     const address = task.id === 'voters' && !task.correction && addressOf(task.election, task)
-    return withLink(label, address || linkTo('election', vote.voteId), subject)
+    return [withLink(label, address || linkTo('election', vote.voteId), subject)]
   })
-  return (await Promise.all(lines)).flat()
 }
 
 /** Loads this clerk's votes that can have requests. Those with files at this desk take precedence. */
@@ -167,7 +168,7 @@ async function loadBusyVotes(
     folders.has(uuid) || folders.has(outlines.get(uuid)?.id ?? '')
   const rank = (one: ElectionListEntry): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
-  const newest = elections.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
+  const newest = sortBy(elections, rank).slice(-REQUESTS_READ_MAX)
   const records = await desk.network!.records(newest.map(({ uuid }) => uuid))
   const busy = records.filter(
     (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
@@ -183,7 +184,7 @@ async function loadBusyVotes(
   for (const { draft } of busy) await load(draft.uuid).catch(() => undefined)
   const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
     isRegistrar(snapshot) || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
-  return [...loaded.values()].flatMap((one) => (one && isConcerned(one) ? [one] : []))
+  return compact([...loaded.values()]).filter(isConcerned)
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */
@@ -222,7 +223,7 @@ async function drawDraftRow(
   const election = new ElectionFolder(folder, uuid)
   // A registrar's desk can have files for an election that was drafted elsewhere. Such an election gets no
   // row here. Nor does a group's election, because it appears under its poll.
-  if (isGroupFolder(election) || !(await election.hasDraft())) return undefined
+  if (isGroupFolder(election) || !election.hasDraft) return undefined
   if ((await fetchPublishedPoll(election, network!)) !== undefined) return undefined
 
   const { name, corrects } = await election.draft.read()

@@ -6,7 +6,6 @@ import {
   hasEndedWithoutResult,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
-import { say, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'
@@ -21,8 +20,9 @@ import {
   subheading,
   withDetail,
 } from '../frame/components.ts'
-import { translate } from '../frame/message.ts'
 import type { DeskPageRequest } from '../page.ts'
+import { listBelow } from '../parts.ts'
+import { actName, recordName } from '../phrases.ts'
 import { statusText } from './poll.ts'
 
 export async function papersHtml(
@@ -33,14 +33,16 @@ export async function papersHtml(
   if (election.papers === undefined) return false
 
   const { texts } = request
-  const t = texts.correction
   const leading = election.slowest!.record
   const drawRow = async (record: ElectionRecord): Promise<PageContent> => {
     // A correction that is begun has its task.
     if (findCorrection(record, corrections)) return false
     const status = statusText(texts, record)
-    const note = status === statusText(texts, leading) ? isCorrectedElectionCopy(record) && t.isDone : status
-    const name = userText(record.draft.name)
+    const note =
+      status === statusText(texts, leading)
+        ? isCorrectedElectionCopy(record) && texts.correction.isDone
+        : status
+    const name = recordName(record)
     if (!hasEndedWithoutResult(record)) return note && paragraph(withDetail(name, note))
 
     const offer = await copyOffer(request, election, record)
@@ -53,7 +55,7 @@ export async function papersHtml(
   }
 
   const rows = (await Promise.all(recordsOf(election).map(drawRow))).filter(Boolean)
-  return rows.length > 0 && [heading(texts.papers.title), list(rows, 'rows')]
+  return listBelow(heading(texts.papers.title), rows, 'rows')
 }
 
 /** Offers to correct a mistake. Each ballot paper has its own button. */
@@ -68,11 +70,7 @@ export function correctionsHtml(
     .map((record) => correctButton(request, election, record))
     .filter(Boolean)
   if (buttons.length === 0) return correctButton(request, election)
-  return details(
-    translate(say.request.acts.correct, request.texts.tag),
-    list(buttons, 'rows', { id: 'papers' }),
-    true,
-  )
+  return details(actName(request.texts, 'correct'), list(buttons, 'rows', { id: 'papers' }), true)
 }
 
 function findCorrection(

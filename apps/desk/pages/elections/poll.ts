@@ -14,14 +14,16 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/base/index.ts'
+import { firstRecordOf } from '../../model/members.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { drawCopyLink } from '../draft/links.ts'
-import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
-import { formatOf } from '../frame/format.ts'
+import { list, paragraph, rowLink } from '../frame/components.ts'
 import { buttonLine } from '../frame/patterns.ts'
 import { about, fetchZone } from '../frame/subject.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
+import { timeText } from '../phrases.ts'
 import { drawWidgetLines } from './widget.ts'
 
 /**
@@ -33,18 +35,16 @@ const GROUPS_READ_MAX = 24
 /** Says when voting begins, ends or ended, or that the election was abandoned. */
 export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord): string {
   const election = 'draft' in known ? { ...known, ...known.draft } : known
-  const { opensAt, course } = election
-  const closesAt = closingOf(election)
+
   const t = texts.elections
   const status = statusOf(election)
 
   if (status === 'cancelled' || status === 'abandoned' || status === 'failed') return t[status]
   if (awaitsCount(election)) return t.obstacles.held
-  if (course?.awaitsOpening) return t.byHand
-  if (isUpcoming(election)) return t.from({ time: formatOf(texts).time(opensAt) })
-  return takesBallots(election)
-    ? t.until({ time: formatOf(texts).time(closesAt) })
-    : t.ended({ time: formatOf(texts).time(closesAt) })
+  if (election.course?.awaitsOpening) return t.byHand
+  if (isUpcoming(election)) return t.from({ time: timeText(texts, election.opensAt) })
+  const time = timeText(texts, closingOf(election))
+  return takesBallots(election) ? t.until({ time }) : t.ended({ time })
 }
 
 export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): Promise<DeskScreen> {
@@ -53,14 +53,14 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
   const leading =
     members.find(({ read }) => takesBallots(read.record)) ??
     members.find(({ read }) => isBeforeCount(read.record))
-  const firstId = firstIdOf(leading ?? members[0]!)
+  const firstId = firstRecordOf(leading ?? members[0]!).draft.uuid
   const { value: listed = [] } = await request.network!.elections()
   const isRead = members.length <= GROUPS_READ_MAX
 
   return about(request, { name, timeZone: await fetchZone(request, firstId) }, async (local) => {
     const { texts } = local
     const drawRow = async (member: GroupMember): Promise<Html> => {
-      const uuid = firstIdOf(member)
+      const uuid = firstRecordOf(member).draft.uuid
       const state =
         (isRead && (await describeNextTask(local, uuid))) ||
         statusText(texts, (member.looseCopy ?? member.read).record)
@@ -75,16 +75,12 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
         listed.some(({ hasSafeguards }) => hasSafeguards) &&
           buttonLine('changes', firstId, texts.plans.title, 'secondary'),
         members.some(({ read }) => hasResult(read.record)) &&
-          paragraph(linkButton(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll)),
+          buttonParagraph(linkTo('poll-result', { poll: id }), texts.afterwards.result.ofAll),
         await drawWidgetLines(local, id),
         paragraph(drawCopyLink(texts, id)),
       ],
     }
   })
-}
-
-function firstIdOf({ corrected, read }: GroupMember): string {
-  return (corrected[0] ?? read).record.draft.uuid
 }
 
 async function describeNextTask(request: DeskPageRequest, uuid: string): Promise<string | undefined> {

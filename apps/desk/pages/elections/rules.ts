@@ -6,6 +6,7 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import { companionOf, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
+import { plannedRecords } from '../../model/draft-context.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
@@ -32,7 +33,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   if (!plan.ok) return { goTo: review }
 
   const { administrator } = election.snapshot
-  const drafts = plan.value.content.drafts.map((draft) => ({ record: { ...draft, draft, administrator } }))
+  const drafts = plannedRecords(plan.value).map((record) => ({ record: { ...record, administrator } }))
   return { title, back: [review, texts.draft.steps.review], body: await rulesHtml(request, drafts) }
 }
 

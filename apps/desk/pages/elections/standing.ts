@@ -23,7 +23,7 @@ import {
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { findHeldUpPapers, hasTooFewBallots } from '../../../office/acts/index.ts'
-import { type Html, html, say, userText } from '../../../office/base/index.ts'
+import { type Html, html, say } from '../../../office/base/index.ts'
 import { isolated, lineHtml } from '../../../office/documents/index.ts'
 import { selectSubjects } from '../../model/changes/acts.ts'
 import { meetingStanding } from '../../model/listing.ts'
@@ -44,6 +44,7 @@ import {
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
+import { actName, namesText, recordName } from '../phrases.ts'
 import { formatTurnout } from '../polling/turnout.ts'
 import { statusText } from './poll.ts'
 
@@ -89,7 +90,7 @@ function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
     const figure = isBegun ? formatTurnout(texts, turnout) : texts.papers.voters({ count: turnout.voters })
     const quorum = quorumText(texts, election, record)
     const value = quorum === undefined ? figure : html`${figure}<br>${strong(quorum)}`
-    if (election.papers) return [userText(record.draft.name), value]
+    if (election.papers) return [recordName(record), value]
     return [isBegun ? texts.voting.voted : texts.elections.mayVote, value]
   })
 
@@ -162,12 +163,12 @@ export async function waitHtml(
           (line) => line !== words.changes.course.closed,
         )
 
-  if (shortages.length === 0) return lines.length > 0 && paragraph(lineHtml(joinSentences(lines)))
+  if (shortages.length === 0) return lines.length > 0 && paragraph(sentencesHtml(lines))
   // Every vote begins with too few ballots, so that is no warning yet.
   if (takesBallots(record) && !records.some((one) => lacksBallotsLate(one, now)))
-    return paragraph(lineHtml(joinSentences(shortages)))
-  const sentences = strong(lineHtml(joinSentences(shortages)))
-  return paragraph(html`${sentences} ${lineHtml(joinSentences(takesBallots(record) ? [t.why] : lines))}`, {
+    return paragraph(sentencesHtml(shortages))
+  const sentences = strong(sentencesHtml(shortages))
+  return paragraph(html`${sentences} ${sentencesHtml(takesBallots(record) ? [t.why] : lines)}`, {
     id: 'shortage',
   })
 }
@@ -187,7 +188,7 @@ export function shortageChoices(
 
   const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
   if (!isMoveAsked && selectSubjects('reopen', group, snapshot).length > 0)
-    choices.push([linkTo('change', uuid, { act: 'reopen' }), translate(say.request.acts.reopen, texts.tag)])
+    choices.push([linkTo('change', uuid, { act: 'reopen' }), actName(texts, 'reopen')])
   if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([
       linkTo('count-others', uuid),
@@ -198,5 +199,12 @@ export function shortageChoices(
 
 /** Lists the names of ballot papers, for a sentence that `lineHtml` draws. */
 export function namesOf(texts: LocalTexts, records: readonly ElectionRecord[]): string {
-  return formatOf(texts).names(records.map(({ draft }) => isolated(draft.name)))
+  return namesText(
+    texts,
+    records.map(({ draft }) => isolated(draft.name)),
+  )
+}
+
+function sentencesHtml(sentences: readonly string[]): Html {
+  return lineHtml(joinSentences(sentences))
 }

@@ -10,11 +10,12 @@ import { deadlineOf } from '../../model/tasks/deadlines.ts'
 import { type ClerkTask, type ElectionSnapshot, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import type { VoteTask } from '../../model/tasks/vote.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
-import { details, paragraph, remark, stack } from '../frame/components.ts'
-import { readyText } from '../frame/fields.ts'
+import { paragraph, remark, stack } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import { type DeskPageRequest, linkTo } from '../page.ts'
+import { foldedText } from '../parts.ts'
+import { namesText, timeText } from '../phrases.ts'
 
 /** The page of each task that has no page of its own name; undefined if the clerk can only wait. */
 const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
@@ -105,7 +106,7 @@ export function awaitedHtml(
   if (awaited === undefined) return undefined
   const t = texts.elections
   const { names, needed, mandatory = 0, until, mayHoldForWeights } = awaited
-  const time = until === 0 ? '' : formatOf(texts).time(until)
+  const time = until === 0 ? '' : timeText(texts, until)
   if (names.length === 0)
     return id === 'exchange' ? remark(texts.enrolment.exchangeUntil({ time })) : undefined
 
@@ -122,7 +123,7 @@ export function awaitedHtml(
 
   const sentence = (some: readonly string[], count: number): Html | undefined => {
     if (some.length === 0) return undefined
-    const who = { names: formatOf(texts).names(some), needed: count, isSome: count < some.length }
+    const who = { names: namesText(texts, some), needed: count, isSome: count < some.length }
     return paragraph(t.awaits({ ...who, until: time, hasUntil: time !== '' && noteTime(named, until) }))
   }
   const apart = needed < names.length ? mandatory : 0
@@ -131,10 +132,7 @@ export function awaitedHtml(
     sentence(names.slice(apart), needed - apart),
     mayHoldForWeights && remark(texts.disclosure.held),
     id === 'codes' && namesMaker(snapshot) && remark(texts.codes.withoutMaker),
-    details(
-      t.askThem,
-      readyText(texts, `text-${id}-${correction?.original.draft.uuid ?? request?.id ?? ''}`, t.askThem, text),
-    ),
+    foldedText(texts, `text-${id}-${correction?.original.draft.uuid ?? request?.id ?? ''}`, t.askThem, text),
   ])
 }
 

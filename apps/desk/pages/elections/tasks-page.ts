@@ -28,7 +28,7 @@ import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type CurrentElection, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
-import { followUpsFile } from '../../store/follow-ups.ts'
+import { markFollowUp } from '../../store/follow-ups.ts'
 import { copyHtml } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'
 import { drawDraftLinks } from '../draft/links.ts'
@@ -37,8 +37,6 @@ import {
   block,
   details,
   largePanel,
-  link,
-  linkButton,
   list,
   type PageContent,
   paragraph,
@@ -53,6 +51,7 @@ import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { meetingDetour } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { linkParagraph, listIfAny, sideButton } from '../parts.ts'
 import { drawSearchField } from '../polling/search.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { takesCalls } from '../voters/person.ts'
@@ -111,11 +110,7 @@ export const tasksPage: DeskPage = {
     const paper = recordsOf(election).find(
       (one) => hasEndedWithoutResult(one) && one.draft.uuid === form.text('cancelled'),
     )
-    if (paper !== undefined)
-      await followUpsFile(request.folder, paper.draft.uuid).change((file) => ({
-        ...file,
-        done: [...file.done, GIVEN_UP],
-      }))
+    if (paper !== undefined) await markFollowUp(request.folder, paper.draft.uuid, GIVEN_UP)
     return goToPage('election', election.uuid)
   },
 }
@@ -156,11 +151,10 @@ async function drawElection(request: DeskPageRequest, election: CurrentElection)
       obstacles.map((obstacle) => paragraph(t.obstacles[obstacle])),
       drawOutdatedList(texts, election),
       papers,
-      open.length > 0 &&
-        list(
-          open.map((task) => drawOpenTask(request, election, task, named)),
-          'tasks',
-        ),
+      listIfAny(
+        open.map((task) => drawOpenTask(request, election, task, named)),
+        'tasks',
+      ),
       drawWays(request, election, [...due, ...others]),
       drawOtherTasks(
         request,
@@ -185,7 +179,7 @@ function drawWays(
 ): PageContent {
   const { uuid, slowest, snapshot } = election
   const record = slowest?.record
-  const wayTo = (path: string, text: string): Html => linkButton(linkTo(path, uuid), text, 'secondary')
+
   const hasVoters = snapshot.files.voters !== undefined || record?.roll !== undefined
   const canChange =
     record !== undefined && !isTooOld(record) && (isChangeable(record, now) || madeChanges(record).length > 0)
@@ -194,9 +188,9 @@ function drawWays(
     button(texts.voting.find, undefined, 'secondary'),
   ])
   const ways = actions(
-    hasVoters && wayTo('all-voters', texts.table.open),
-    canChange && wayTo('changes', texts.plans.title),
-    tasks.some(isResult) && wayTo('result', texts.afterwards.result.title),
+    hasVoters && sideButton('all-voters', uuid, texts.table.open),
+    canChange && sideButton('changes', uuid, texts.plans.title),
+    tasks.some(isResult) && sideButton('result', uuid, texts.afterwards.result.title),
   )
   return [isRegistrar(snapshot) && takesCalls(election) && electionForm('all-voters', uuid, search), ways]
 }
@@ -208,10 +202,9 @@ async function drawDue(
   due: readonly VoteTask[],
   named: NamedTimes,
 ): Promise<Html> {
-  const { texts, now } = request
   const { slowest, snapshot } = vote
   const canCopy = (record: ElectionRecord): boolean =>
-    hasEndedWithoutResult(record) && now < closingOf(record) && isAdministratorOf(record, snapshot)
+    hasEndedWithoutResult(record) && request.now < closingOf(record) && isAdministratorOf(record, snapshot)
   const lacksQuorum = (record: ElectionRecord): boolean => {
     const quorum = findQuorum(vote, record)
     return quorum !== undefined && quorum.reached < quorum.needed
@@ -229,7 +222,9 @@ async function drawDue(
   }
   return block(
     turn,
-    due.length > 0 ? await dueHtml(request, vote, due, named) : isIdle && paragraph(texts.elections.nothing),
+    due.length > 0
+      ? await dueHtml(request, vote, due, named)
+      : isIdle && paragraph(request.texts.elections.nothing),
   )
 }
 
@@ -270,7 +265,7 @@ function drawOtherTasks({ texts }: DeskPageRequest, vote: CurrentElection, tasks
     mayLogIn(snapshot) && paragraph(evidence),
     slowest &&
       isRegistrar(snapshot) &&
-      paragraph(link(linkTo('register', uuid, { view: 'plain' }), texts.plainFiles)),
+      linkParagraph(linkTo('register', uuid, { view: 'plain' }), texts.plainFiles),
     drawDraftLinks(texts, uuid, slowest?.record),
   ]
   return block({ id: 'others' }, details(t.others, content))
@@ -285,11 +280,10 @@ async function drawEnded(
   const { uuid, snapshot } = election
   const stored = storedCause(record)
   const reason = storedCauseText(stored, { causes: await loadCauses(texts.tag), name: isolated })
-  const t = texts.elections
   // If roll and election key were ready, only the key of the return codes can have been missing.
   const key = hasDigits(snapshot) && snapshot.slowest!.ceremony.step === 'done' ? 'returnKey' : 'key'
   const why = [
-    paragraph(t.wasAbandoned),
+    paragraph(texts.elections.wasAbandoned),
     stored.cause?.code === 'notReady' && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : key]),
     stored.cause?.code === 'notOpened' && paragraph(texts.lapsed.opening),
     details(texts.details, paragraph(lineHtml(reason))),

@@ -1,20 +1,19 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
 
 import { fetchDeclarationPage as declarationFile } from '../../../office/documents/index.ts'
-import { declaredAt, folderIdsOf } from '../../model/ending.ts'
+import { declaredAt, noteForWholeVote } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { downloadName } from '../../model/public-files.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
 import { isToDo } from '../../model/tasks/index.ts'
 import { jointRecords } from '../../model/tasks/task.ts'
-import { afterwardsFile } from '../../store/afterwards.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
+import { lead, NEW_TAB } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { electionForm } from '../frame/fields.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
 import { beginRecount } from '../results/result.ts'
 
 export const declarationPage: DeskPage = electionPage({ path: 'declaration', show, submit })
@@ -22,10 +21,9 @@ export const declarationPage: DeskPage = electionPage({ path: 'declaration', sho
 export const declarationFilePage: DeskPage = electionPage({
   path: 'declaration-file',
   show: async (request, election) => {
-    const { texts, network } = request
     if (declaredAt(jointRecords(election.snapshot)) === 0) return unknownElection(request)
     const vote = wholeVoteOf(request, election)
-    const page = await declarationFile(vote.id, await network!.connection(), texts.tag)
+    const page = await declarationFile(vote.id, await request.network!.connection(), request.texts.tag)
     return { ...printable(page), saveAs: downloadName(vote, '-declaration.html') }
   },
 })
@@ -40,7 +38,7 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
     title,
     body: [
       lead(t.isDeclared),
-      paragraph(linkButton(file, t.print.open, 'primary', NEW_TAB)),
+      buttonParagraph(file, t.print.open, 'primary', NEW_TAB),
       electionForm('declaration', uuid, submitRow(t.print.done, undefined, 'secondary')),
     ],
   }
@@ -48,10 +46,9 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
 
 /** Marks the declaration as printed, for all electorates of a poll, brings the report up to date, and leads to it. */
 async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
-  const { folder } = request
   const { uuid, snapshot } = election
   const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
-  for (const id of folderIdsOf(election)) await afterwardsFile(new ElectionFolder(folder, id)).set(printed)
+  await noteForWholeVote(request, election, printed)
   if (!isToDo(snapshot, 'put-away')) return goToPage('election', uuid)
   const { isUpToDate } = await loadRecountStanding(wholeVoteOf(request, election))
   return isUpToDate ? goToPage('put-away', uuid) : beginRecount(request, election, 'put-away')

@@ -1,32 +1,35 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { lacksRequiredPaperTotals, registrarSeatOf, statusOf } from '../../../../core/ledger/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { lacksRequiredPaperTotals, statusOf } from '../../../../core/ledger/index.ts'
 import {
   contestsOf,
-  type DeclaredContest,
   listContests,
   narrowGroup,
   planDeclaration,
   planSignature,
   reasonError,
 } from '../../../office/acts/index.ts'
-import { isFailure, type Problem } from '../../../office/base/index.ts'
+import { compact, isFailure, type Problem } from '../../../office/base/index.ts'
 import { idOf, requestsOf } from '../../../office/network/index.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
+import { holdsSeat } from '../../model/tasks/task.ts'
+import { objectFrom } from '../../store/lists.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { lead, link, paragraph } from '../frame/components.ts'
+import { lead, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { refuseStalePlan, signAct } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { linkParagraph } from '../parts.ts'
 import { drawAcceptance } from './difference.ts'
 import {
   drawLotForm,
@@ -41,10 +44,6 @@ import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const declarePage: DeskPage = actPage('declare', answerDeclaration)
 
-function titleOf({ texts }: DeskPageRequest, { kind }: DeskElection): string {
-  return texts.elections.tasks[kind === 'meeting' ? 'declare-all' : 'declare']
-}
-
 async function answerDeclaration(
   request: DeskPageRequest,
   election: DeskElection,
@@ -53,7 +52,7 @@ async function answerDeclaration(
   const { texts, query, now } = request
   const { uuid, slowest, snapshot } = election
   const t = texts.ending
-  const title = titleOf(request, election)
+  const title = texts.elections.tasks[election.kind === 'meeting' ? 'declare-all' : 'declare']
   if (slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
@@ -64,7 +63,7 @@ async function answerDeclaration(
   const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
   if (due.length === 0 || (group.kind === 'poll' && obstacle))
     return messageScreen(title, texts.elections.obstacles[obstacle ?? 'no-result'])
-  if (publicKey === undefined || !due.some(({ record }) => registrarSeatOf(record, publicKey) >= 0))
+  if (publicKey === undefined || !due.some(({ record }) => holdsSeat(record, publicKey)))
     return messageScreen(title, t.ofRegistrars)
 
   const { isNotSound, isNotSoundStory } = texts.afterwards.result
@@ -77,7 +76,7 @@ async function answerDeclaration(
 
   const asked = pendingRequestsFor('declare', records, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
-  const otherWay = paragraph(link(linkTo('declare', uuid, { own: 'yes' }), t.other))
+  const otherWay = linkParagraph(linkTo('declare', uuid, { own: 'yes' }), t.other)
   if (isOwn || asked.open.length + asked.signed.length === 0)
     return askAcceptance(request, election, group, form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
@@ -103,14 +102,13 @@ async function askAcceptance(
   group: ElectionGroup,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
   const { acceptance: earlier = '', ...drawn } = takeLotEntries(form)
   const contests = contestsOf(selectDue(group, drawn))
   const uncertain = contests.filter(({ isUncertain }) => isUncertain)
   if (uncertain.length === 0) return askLots(request, election, group, drawn, form)
 
   const isAnswer = form?.names.includes('acceptance')
-  const canWait = uncertain.length < contests.filter(isReady).length
+  const canWait = uncertain.length < contests.filter(({ records }) => records.every(isReady)).length
   if (isAnswer && canWait && form!.does === 'later') {
     const later = uncertain.map((one) => one.election)
     return askLots(request, election, group, { ...drawn, later }, form)
@@ -120,21 +118,19 @@ async function askAcceptance(
   const fault = reasonError(acceptance)
   if (fault === undefined) return askLots(request, election, group, { ...drawn, acceptance }, form)
 
-  const errors = isAnswer ? { acceptance: texts.plans[fault] } : refuseStalePlan(request, form)
-  const overview = await showPart(texts, listContests(group, contests))
+  const errors = isAnswer ? { acceptance: request.texts.plans[fault] } : refuseStalePlan(request, form)
+  const overview = await showPart(request.texts, listContests(group, contests))
   return drawAcceptance(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
 
-function isReady({ records }: Pick<DeclaredContest, 'records'>): boolean {
-  return records.every((one) => statusOf(one) === 'tallied' && !lacksRequiredPaperTotals(one))
+function isReady(record: ElectionRecord): boolean {
+  return statusOf(record) === 'tallied' && !lacksRequiredPaperTotals(record)
 }
 
 /** Leaves out the papers that the clerk has put off, unless no other one can be declared. */
 function selectDue(group: ElectionGroup, { later }: Pick<LotEntries, 'later'>): ElectionGroup {
   const due = currentRecords(group).filter(({ draft }) => !later.includes(draft.uuid))
-  return group.kind !== 'poll' && due.some((one) => isReady({ records: [one] }))
-    ? narrowGroup(group, due)
-    : group
+  return group.kind !== 'poll' && due.some(isReady) ? narrowGroup(group, due) : group
 }
 
 /** Asks for the lots of all ties, and then shows the plan. */
@@ -183,7 +179,7 @@ async function askLots(
   const answered = unansweredTies(planWith(drawn).contests, drawn)
   if (isAbout(answered, form)) {
     const next = withLotEntries(drawn, answered, form)
-    errors = Object.fromEntries(next.wrong.map((name) => [name, t.lot.wrong]))
+    errors = objectFrom(next.wrong, () => t.lot.wrong)
     if (selectDue(group, next.drawn) === group && next.drawn.later.length > 0)
       errors = { 'place-1': t.lot.wrong }
     else drawn = next.drawn
@@ -208,7 +204,7 @@ async function askLots(
     submitRow(texts.save, undefined, 'secondary'),
   ])
   const hasAnswers = drawn.left.length + drawn.later.length + Object.keys(drawn.lots).length > 0
-  const again = hasAnswers && paragraph(link(linkTo('declare', uuid, { own: 'yes' }), t.lot.again))
+  const again = hasAnswers && linkParagraph(linkTo('declare', uuid, { own: 'yes' }), t.lot.again)
 
   const more = [!acceptsDifference && foldedFields(t.addRemark, remark), again]
   const page = await signAct(request, { ...signingAt('declare', election, plan, fields), more }, form)
@@ -219,10 +215,8 @@ async function askLots(
  * Returns the warning about the mailing `cast`, if there is one. A poll has a mailing for each electorate.
  */
 async function loadCastMail(request: DeskPageRequest, election: DeskElection): Promise<Problem | undefined> {
-  const elections: DeskElection[] = []
-  for (const uuid of folderIdsOf(election)) {
-    const one = uuid === election.uuid ? election : await loadElection(request, uuid)
-    if (one !== undefined) elections.push(one)
-  }
-  return castMailWarning(request, elections)
+  const elections = await Array.fromAsync(folderIdsOf(election), async (uuid) =>
+    uuid === election.uuid ? election : loadElection(request, uuid),
+  )
+  return castMailWarning(request, compact(elections))
 }

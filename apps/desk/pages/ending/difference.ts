@@ -6,6 +6,8 @@ import { actions, heading, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { listBelow } from '../parts.ts'
+import { recordName } from '../phrases.ts'
 import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
@@ -16,7 +18,7 @@ export async function drawAcceptance(
   typed: string,
 ): Promise<DeskScreen> {
   const t = texts.ending.difference
-  const nameOf = ({ records }: DeclaredContest) => userText(records[0]!.draft.name)
+  const nameOf = ({ records }: DeclaredContest) => recordName(records[0]!)
   const isSingle = contests.length === 1 && !canWait
 
   const links = contests
@@ -38,7 +40,7 @@ export async function drawAcceptance(
   const body = [
     overview,
     await showPart(texts, listFigures(contests, !isSingle)),
-    counting.length > 0 && [paragraph(t.missing), list(counting)],
+    listBelow(paragraph(t.missing), counting),
     paragraph(t.story),
     form,
     voiding,

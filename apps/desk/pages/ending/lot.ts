@@ -3,8 +3,8 @@
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import type { DeclaredContest, DrawnLots } from '../../../office/acts/index.ts'
-import { html, listed, userText } from '../../../office/base/index.ts'
-import { STRINGS } from '../../store/json-file.ts'
+import { html, listed, unique, userText } from '../../../office/base/index.ts'
+import { OPTIONAL_STRING, STRINGS, STRINGS_OR_NONE } from '../../store/json-file.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm, fieldGroup, hidden, selectField } from '../frame/fields.ts'
@@ -15,8 +15,8 @@ const NUMBER = z.int().min(0)
 const DRAWN = z.object({
   lots: z.record(z.string(), z.array(z.object({ question: NUMBER, order: z.array(NUMBER) }))),
   left: STRINGS,
-  later: STRINGS.default([]),
-  acceptance: z.string().optional(),
+  later: STRINGS_OR_NONE,
+  acceptance: OPTIONAL_STRING,
 })
 
 /** The clerk's answers so far. They travel in the form, so a second window cannot change them. */
@@ -96,7 +96,7 @@ export function withLotEntries(
     } = tie
     const places = nameFields(tie, index)
     const chosen = new Set(places.flatMap((name) => answers.filter((one) => `${one}` === form.text(name))))
-    const order = [...new Set([...chosen, ...answers])]
+    const order = unique([...chosen, ...answers])
     if (chosen.size === places.length) lots[election] = withLot(lots[election] ?? [], { question, order })
     else if (chosen.size === 0 && form.does === 'leave') left.push(tie.key)
     else if (chosen.size === 0 && form.does === 'later') later.push(election)

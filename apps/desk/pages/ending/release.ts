@@ -8,7 +8,6 @@ import {
   type ElectionRecord,
   hasCountBegun,
   hasEndedWithoutResult,
-  registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
 import {
   type AnyPlan,
@@ -40,20 +39,13 @@ import { needsOwnSignature } from '../../model/paper/status.ts'
 import { fetchVotersHome } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { leavesOutPapers } from '../../model/tasks/requests.ts'
-import { isRegistrar } from '../../model/tasks/task.ts'
+import { holdsSeat, isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { actPage } from '../elections/election-page.ts'
+import { taskLink } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import {
-  details,
-  heading,
-  linkButton,
-  list,
-  type PageContent,
-  paragraph,
-  subheading,
-} from '../frame/components.ts'
+import { details, heading, list, type PageContent, paragraph, subheading } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionForm, hidden } from '../frame/fields.ts'
 import {
@@ -68,6 +60,8 @@ import {
 import { addConsequences, refuseStalePlan, signAct } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { listIfAny } from '../parts.ts'
+import { recordName } from '../phrases.ts'
 import { drawLapsed } from '../polling/retract.ts'
 import { drawCheckedName } from '../polling/search.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
@@ -82,19 +76,15 @@ async function answerRelease(
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, now } = request
-  const { slowest, snapshot } = election
   const title = texts.elections.tasks.release
-  if (slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
+  if (election.slowest === undefined) return messageScreen(title, whyNoRecord(request, election))
 
   const group = await readGroupAt(request, election)
   const all = currentRecords(group)
-  const { registrar: publicKey } = snapshot
+  const { registrar: publicKey } = election.snapshot
   const uncounted = all.filter(awaitsTotals)
   const due = requestsOf(all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
-  if (
-    publicKey === undefined ||
-    ![...due, ...uncounted].some((record) => registrarSeatOf(record, publicKey) >= 0)
-  )
+  if (publicKey === undefined || ![...due, ...uncounted].some((record) => holdsSeat(record, publicKey)))
     return hasReleased(request, election)
       ? goToPage('election', election.uuid)
       : { title, body: await standingHtml(request, election, all) }
@@ -174,7 +164,7 @@ export async function planPlainRelease(
   const signer = { publicKey: election.snapshot.registrar! }
   const all = currentRecords(group).map(prior.expect)
   const isDue = requestsOf(all, now).some(
-    ({ kind, record }) => kind === 'release' && registrarSeatOf(record, signer.publicKey) >= 0,
+    ({ kind, record }) => kind === 'release' && holdsSeat(record, signer.publicKey),
   )
   if (!isDue || findPriorCancellation(group, signer, now)) return undefined
 
@@ -240,10 +230,10 @@ async function showSigning(
     const body = [
       await showPart(texts, listChecks(records, all)),
       mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),
-      uncarried.length > 0 && list(uncarried.map((voter) => drawCheckedName(texts, voter, false))),
+      listIfAny(uncarried.map((voter) => drawCheckedName(texts, voter, false))),
       heading(t.canMend),
       [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, members]) => [
-        new Set(homes).size > 1 && subheading(userText(members[0]!.draft.name)),
+        new Set(homes).size > 1 && subheading(recordName(members[0]!)),
         mendsHtml(request, home, members),
       ]),
       lacksCopy && linkLine('election', election.uuid, texts.draft.toTasks),
@@ -271,10 +261,9 @@ function mendsHtml(
   records: readonly ElectionRecord[],
 ): PageContent {
   return list([
-    linkToPage('paper', election, texts.elections.tasks.paper),
+    taskLink(texts, 'paper', election),
     records.some(takesUnstrikes) && linkToPage('unstrike', election, texts.unstrike.agreed),
-    records.some(({ ending }) => ending?.totals !== undefined) &&
-      linkToPage('totals', election, texts.elections.tasks.totals),
+    records.some(({ ending }) => ending?.totals !== undefined) && taskLink(texts, 'totals', election),
   ])
 }
 
@@ -285,9 +274,12 @@ async function strikesHtml(
   signsTicks: boolean,
 ): Promise<PageContent> {
   const { texts } = request
-  const toPaper = linkButton(linkTo('paper', home.uuid), texts.elections.tasks.paper)
+
   if (!signsTicks && needsOwnSignature(home.snapshot.files.paper))
-    return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
+    return [
+      paragraph(texts.elections.obstacles['not-struck']),
+      buttonLine('paper', home.uuid, texts.elections.tasks.paper),
+    ]
   return (await fetchLapsed(request, home)).length > 0 ? drawLapsed(texts, home.uuid) : undefined
 }
 
@@ -310,11 +302,9 @@ async function showRevocation(
   { record, isSigned }: NonNullable<ReleasePlan['revocation']>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
-  const title = texts.elections.tasks.release
   if (isSigned)
     return {
-      title,
+      title: request.texts.elections.tasks.release,
       body: await signedHtml(request, election, pendingRequestsFor('remove', [record], election)),
     }
   return signAct(request, signingAt(path, election, plan), form)

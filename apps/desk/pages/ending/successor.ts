@@ -5,20 +5,22 @@
 import { changeText } from '../../../../client/changes/index.ts'
 import { currentRecords } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { registrarSeatOf, type SuccessionAct } from '../../../../core/ledger/index.ts'
+import type { SuccessionAct } from '../../../../core/ledger/index.ts'
 import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../office/acts/index.ts'
 import { html, userText } from '../../../office/base/index.ts'
 import { nameOf } from '../../../office/network/index.ts'
 import { fetchDecisions, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
+import { holdsSeat } from '../../model/tasks/task.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { link, paragraph } from '../frame/components.ts'
+import { paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { linkParagraph } from '../parts.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const successorPage: DeskPage = actPage('successor', answerSuccession)
@@ -50,7 +52,7 @@ async function answerSuccession(
   const toTasks = buttonLine('election', uuid, texts.continue)
   if (vacancies.length === 0)
     return { title, body: [paragraph(vacant.length > 0 ? t.standIn : t.none), toTasks] }
-  if (!publicKey || !(standsIn || all.some((one) => registrarSeatOf(one, publicKey) >= 0)))
+  if (!publicKey || !(standsIn || all.some((one) => holdsSeat(one, publicKey))))
     return messageScreen(title, texts.ending.ofRegistrars)
 
   const offices = await network!.knownOffices()
@@ -68,7 +70,7 @@ async function answerSuccession(
   const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
   const isPlain = !form && !isChoosing && offers.length === 1 && asked.signed.length === 0
   const offer = isPlain ? offers[0] : offers.find(({ key }) => key === wanted)
-  const otherWay = offers.length > 1 && paragraph(link(linkTo('successor', uuid, { own: 'yes' }), t.other))
+  const otherWay = offers.length > 1 && linkParagraph(linkTo('successor', uuid, { own: 'yes' }), t.other)
   if (!offer && !form && !isChoosing && asked.signed.length > 0)
     return { title, body: [await signedHtml(request, election, asked), otherWay] }
 

@@ -3,11 +3,11 @@
  * same evidence files.
  */
 
-import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, hasEndedWithoutResult, registrarsOf } from '../../../../core/ledger/index.ts'
-import { ENROLMENTS_BYTES_MAX, type Html, readInput, userText } from '../../../office/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
+import { ENROLMENTS_BYTES_MAX, type Html, readInput, unique, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
+import { acceptedRolls, awaitsRoll, enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
 import {
   type CountedEvidence,
@@ -18,19 +18,21 @@ import {
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { details, heading, link, list, paragraph, stack, strong, verbatim } from '../frame/components.ts'
+import type { PageContent } from '../frame/components.ts'
+import { details, heading, link, paragraph, stack, strong, verbatim } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
+import { linkParagraph, listBelow } from '../parts.ts'
 
 /** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
 export const evidencePage: DeskPage = electionPage({
   path: 'evidence',
   show: async (request, election) => {
     const counted = await loadCounted(election.folder)
-    const file = counted?.files?.find(({ fingerprint }) => fingerprint === request.query.file)
+    const file = counted?.files.find(({ fingerprint }) => fingerprint === request.query.file)
     if (file === undefined) return unknownElection(request)
 
     const content = await readInput(evidencePath(election.folder, file.name), ENROLMENTS_BYTES_MAX)
@@ -64,8 +66,9 @@ export async function compareRolls(
       .flatMap(({ signers }) => signers)
 
   const records = enrolledIn(snapshot)
-  const open = records.filter((record) => record.roll === undefined && !hasEndedWithoutResult(record))
+  const open = records.filter(awaitsRoll)
   const lacking = records.filter((record) => !hasOwnKey(snapshot, signersIn(record, true)))
+  const unsigned = open.filter((record) => lacking.includes(record))
   const otherSigners = open
     .flatMap((record) => signersIn(record, false))
     .filter((key) => !isOwnKey(snapshot, key))
@@ -74,13 +77,10 @@ export async function compareRolls(
   const isListNew = open.length > 0 && counted.list !== versionOf(progress.voters)
 
   return {
-    isToSign: isListNew || open.some((record) => lacking.includes(record)),
+    isToSign: isListNew || unsigned.length > 0,
     isSigned: !isListNew && lacking.length === 0,
-    signers: open
-      .filter((record) => lacking.includes(record))
-      .slice(0, 1)
-      .flatMap((record) => signersIn(record, true)),
-    differing: [...new Set(otherSigners.map(snapshot.nameOf))],
+    signers: unsigned[0] ? signersIn(unsigned[0], true) : [],
+    differing: unique(otherSigners.map(snapshot.nameOf)),
   }
 }
 
@@ -97,7 +97,7 @@ export async function drawOtherRoll(
   const t = texts.enrolment
   return stack([
     paragraph(t.otherAccepted),
-    paragraph(link(`${linkTo('enrolment', election.uuid)}#bring`, t.bringTitle)),
+    linkParagraph(`${linkTo('enrolment', election.uuid)}#bring`, t.bringTitle),
   ])
 }
 
@@ -106,18 +106,16 @@ export function drawEvidenceFiles(
   { texts }: DeskPageRequest,
   { uuid, snapshot }: DeskElection,
   { files }: CountedEvidence,
-): Html {
+): PageContent {
   const t = texts.enrolment
-  const nameOf = (key: string): string => snapshot.nameOf(fromHex(key)!)
-  const rows = files.map(({ registrar, fingerprint, isUsed }) =>
-    stack([
-      userText(nameOf(registrar)),
-      verbatim(fingerprint.replace(/.{4}(?!$)/g, '$& ')),
-      !isUsed && strong(t.unused),
-      link(linkTo('evidence', uuid, { file: fingerprint }), t.saveFile),
-    ]),
-  )
-  return stack(rows.length > 0 && [heading(t.filesTitle), paragraph(t.filesStory), list(rows)])
+  const nameOf = namerOf(snapshot)
+  const rows = files.map(({ registrar, fingerprint, isUsed }) => [
+    userText(nameOf(registrar)),
+    verbatim(fingerprint.replace(/.{4}(?!$)/g, '$& ')),
+    !isUsed && strong(t.unused),
+    link(linkTo('evidence', uuid, { file: fingerprint }), t.saveFile),
+  ])
+  return listBelow([heading(t.filesTitle), paragraph(t.filesStory)], rows)
 }
 
 /** Draws the form that removes one registrar's evidence files. */

@@ -17,6 +17,7 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { translate } from '../frame/message.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
+import { describeObstacle } from '../phrases.ts'
 import { drawOutcome, showRollSigning } from '../voters/signing.ts'
 
 export const exchangedPage: DeskPage = electionPage({ path: 'exchanged', show, submit: show })
@@ -30,7 +31,7 @@ async function show(
   const { snapshot, progress, members } = election
   const task = findTask(snapshot, 'exchanged')
   if (task?.state !== 'todo') {
-    const text = task?.obstacle === undefined ? texts.compare.done : texts.elections.obstacles[task.obstacle]
+    const text = describeObstacle(texts, task) ?? texts.compare.done
     return {
       title: translate(say.roll.exchangedTitle, texts.tag),
       body: drawOutcome(request, election, text),

@@ -4,7 +4,6 @@
  */
 
 import { join } from 'node:path'
-import { fromHex } from '../../../../core/base/index.ts'
 import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
@@ -17,15 +16,16 @@ import {
   listProblems,
   OfficeError,
   type Reporter,
+  readInput,
   requireUnlocked,
   say,
   userText,
   VOTERS_BYTES_MAX,
 } from '../../../office/base/index.ts'
+import type { EvidenceInputs } from '../../model/enrolment/evidence.ts'
 import {
   confirmCount,
   countAgain,
-  type EvidenceInputs,
   expectedOf,
   importEvidence,
   isStale,
@@ -34,14 +34,14 @@ import {
 import { findOverlaps, type RollOverlap } from '../../model/enrolment/other-groups.ts'
 import { loadExchangeGaps, signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { enrolledIn } from '../../model/tasks/enrolment.ts'
+import { enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { type CountedEvidence, loadCounted, loadRollHashes, missingPath } from '../../store/enrolment.ts'
+import type { FormAction } from '../elections/election-page.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  details,
   heading,
   IN_ENGLISH,
   lead,
@@ -52,27 +52,23 @@ import {
   stack,
 } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { button, choices, electionFileForm, electionForm, field, readyText } from '../frame/fields.ts'
+import { button, choices, electionFileForm, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { buttonLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  linkTo,
-  type PageResponse,
-} from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
+import { foldedText } from '../parts.ts'
+import { namesText, timeText } from '../phrases.ts'
+import { redrawing, refuseForm, requireFile } from '../refusals.ts'
 import { showRollSigning } from '../voters/signing.ts'
 import { compareRolls, drawEvidenceFiles, drawOtherRoll, drawRemoval } from './agreement.ts'
 
 export const enrolmentPage: DeskPage = electionPage({
   path: 'enrolment',
   show: drawEnrolment,
-  actions: { remove, sign, twice: sign },
-  submit: bring,
+  actions: { remove: withInputs(remove), sign: withInputs(sign), twice: withInputs(sign) },
+  submit: withInputs(bring),
   // Counting the evidence requires the rolls that are accepted right now, so the election must not come from
   // the cache.
   readsAnew: true,
@@ -84,7 +80,7 @@ export const missingPage: DeskPage = electionPage({
   show: async (request, election) => {
     const counted = await loadCounted(election.folder)
     if (counted?.hasMissing !== true) return unknownElection(request)
-    const content = await request.folder.read(VOTERS_BYTES_MAX, ...missingPath(election.folder, counted))
+    const content = await readInput(missingPath(election.folder, counted), VOTERS_BYTES_MAX)
     return savedFile('missing.csv', content, 'csv')
   },
 })
@@ -113,13 +109,13 @@ async function drawEnrolment(
       (values: { names: string }) => translate(say.roll.problems['in-two-groups'](values), texts.tag),
       overlap?.twice,
     ],
-    [t.leftOut, counted?.leftOut?.map((key) => election.snapshot.nameOf(fromHex(key)!))],
+    [t.leftOut, counted?.leftOut.map(namerOf(election.snapshot))],
     [t.otherSigned, agreement?.differing],
   ] as const
   const content = stack([
     await drawOtherRoll(request, election),
     warnings.map(
-      ([text, names = []]) => names.length > 0 && paragraph(text({ names: formatOf(texts).names(names) })),
+      ([text, names = []]) => names.length > 0 && paragraph(text({ names: namesText(texts, names) })),
     ),
   ])
 
@@ -168,10 +164,10 @@ function drawTurnout(
   if (counted.standing === 'few' && desks.length === 0) return html``
   if (counted.standing === 'differing') return paragraph(texts.errors['terms-differ'])
 
-  const until = formatOf(texts).time(closesAt)
+  const until = timeText(texts, closesAt)
   const isOpen = now < closesAt
   const asOf = t.asOf({
-    desks: formatOf(texts).names(desks),
+    desks: namesText(texts, desks),
     hasDesks: desks.length > 0,
     time: formatOf(texts).recentTime(at, now),
   })
@@ -182,14 +178,11 @@ function drawTurnout(
     hasMissing && buttonLine('missing', uuid, t.saveMissing, 'secondary'),
     hasMissing &&
       isOpen &&
-      details(
+      foldedText(
+        texts,
+        'reminder',
         t.remind,
-        readyText(
-          texts,
-          'reminder',
-          t.remind,
-          texts.elections.message({ body: t.reminder({ election: name, until }) }),
-        ),
+        texts.elections.message({ body: t.reminder({ election: name, until }) }),
       ),
     faults.length > 0 && stack([heading(t.faults), drawFaults(texts, counted)]),
   ])
@@ -216,7 +209,7 @@ function isSignable({ standing, at, closesAt, rolls }: CountedEvidence, now: num
 
 /** Names the registrars from whom an up-to-date evidence file is still needed. */
 function drawAwaited(texts: Texts, { snapshot }: DeskElection, { awaited }: CountedEvidence): PageContent {
-  const names = formatOf(texts).names(awaited.map((key) => snapshot.nameOf(fromHex(key)!)))
+  const names = namesText(texts, awaited.map(namerOf(snapshot)))
   return awaited.length > 0 && paragraph(texts.enrolment.awaited({ names }))
 }
 
@@ -228,7 +221,6 @@ function drawNextStep(
   { isUnknown, twice }: RollOverlap,
   errors: FieldErrors,
 ): PageContent {
-  const { uuid } = election
   const { closesAt, at, rolls, standing } = counted
   const t = texts.enrolment
   const missing = drawAwaited(texts, election, counted)
@@ -249,36 +241,46 @@ function drawNextStep(
   // stored count is up to date, because counting the evidence again might remove the duplicates.
   const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.progress.voters!))
 
-  return electionForm('enrolment', uuid, [
+  return electionForm('enrolment', election.uuid, [
     isUnknown && paragraph(t.groupUnknown),
     missing,
     (isUnknown || counted.standing === 'doubtful') && choices(question, errors),
-    actions(button(t.review, 'sign'), isLastResort ? button(t.signTwice, 'twice', 'secondary') : undefined),
+    actions(button(t.review, 'sign'), isLastResort && button(t.signTwice, 'twice', 'secondary')),
   ])
 }
 
-/** Returns the inputs for counting the evidence; undefined if evidence cannot be imported now. */
-function expectedNow(election: DeskElection): EvidenceInputs | undefined {
-  const { voters } = election.progress
-  return voters !== undefined && takesFiles(election) ? expectedOf(election, voters) : undefined
+/** Gives an action the inputs for counting. Ignores its form if evidence cannot be imported now. */
+function withInputs(
+  action: (...args: [...Parameters<FormAction>, EvidenceInputs]) => FormOutcome,
+): FormAction {
+  return redrawing(async (request, election, form) => {
+    const { voters } = election.progress
+    return voters && takesFiles(election)
+      ? action(request, election, form, expectedOf(election, voters))
+      : undefined
+  }, drawEnrolment)
 }
 
-async function remove(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const expected = expectedNow(election)
-  if (expected === undefined) return undefined
-  const key = form.text('registrar')
-  if (key === '') return drawEnrolment(request, election, { registrar: request.texts.enrolment.noRegistrar })
+async function remove(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+  expected: EvidenceInputs,
+): FormOutcome {
+  const key = form.text('registrar') || refuseForm({ registrar: request.texts.enrolment.noRegistrar })
 
   return beginCount(request, election, expected, (reporter) =>
     removeEvidence(election.folder, key, expected, reporter),
   )
 }
 
-async function bring(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const expected = expectedNow(election)
-  if (expected === undefined) return undefined
-  const file = await form.file('evidence')
-  if (file === undefined) return drawEnrolment(request, election, { evidence: request.texts.noFile })
+async function bring(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+  expected: EvidenceInputs,
+): FormOutcome {
+  const file = await requireFile(request, form, 'evidence')
 
   return beginCount(request, election, expected, (reporter) =>
     importEvidence(election.folder, file.bytes, expected, reporter),
@@ -300,29 +302,26 @@ async function sign(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
-): Promise<PageResponse> {
+  expected: EvidenceInputs,
+): FormOutcome {
   const { texts, now } = request
-  const { uuid, folder } = election
-  const pageUrl = linkTo('enrolment', uuid)
-  const expected = expectedNow(election)
-  if (expected === undefined) return { goTo: pageUrl }
+  const { folder } = election
 
   const allowsTwice = form.does === 'twice'
   const seen = await loadCounted(folder)
-  if (seen === undefined || !isSignable(seen, now)) return { goTo: pageUrl }
+  if (seen === undefined || !isSignable(seen, now)) return undefined
   const agreement = await compareRolls(election, seen)
-  if (!agreement.isToSign) return { goTo: pageUrl }
+  if (!agreement.isToSign) return undefined
 
   const approved = await summariseCount(folder, seen)
   const { isUnknown, twice } = await findOverlaps(election, seen)
   const isComplete = form.isYes('complete')
   if (!isComplete && (seen.standing === 'doubtful' || isUnknown))
-    return drawEnrolment(request, election, { complete: texts.enrolment.incomplete })
+    refuseForm({ complete: texts.enrolment.incomplete })
 
   const problems = [
     ...listProblems({
-      'in-two-groups':
-        allowsTwice && say.roll.problems['in-two-groups']({ names: formatOf(texts).names(twice) }),
+      'in-two-groups': allowsTwice && say.roll.problems['in-two-groups']({ names: namesText(texts, twice) }),
     }),
     ...(await loadExchangeGaps(election, seen.rolls)),
   ]

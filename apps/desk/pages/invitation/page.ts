@@ -3,7 +3,7 @@
 import { asResult, listValidatorPageUrls, type TrustRoot } from '../../../../client/index.ts'
 import { normaliseWebAddress } from '../../../../network/index.ts'
 import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
-import { SITE_TIMEOUT_MS } from '../../../office/base/index.ts'
+import { SITE_TIMEOUT_MS, unique } from '../../../office/base/index.ts'
 import {
   decodeInvitation,
   fetchDictatedTrust,
@@ -11,12 +11,14 @@ import {
   invitationPeers,
 } from '../../../office/founding/index.ts'
 import { genesisPeers, readSite, withClient } from '../../../office/network/index.ts'
+import { valueIn } from '../../model/failures.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { errorDetails } from '../frame/errors.ts'
 import { DICTATED, field, fileForm } from '../frame/fields.ts'
 import { submitRow, withContentAbove } from '../frame/patterns.ts'
+import { describeMismatch } from '../network/checkpoint.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -25,15 +27,20 @@ import {
   hasErrors,
   type PageResponse,
 } from '../page.ts'
+import { redrawing, refuseForm, requireFile } from '../refusals.ts'
 
 export const invitationPage: DeskPage = {
   path: 'invitation',
   needsNoNetwork: true,
   show: async (request) => (request.network === undefined ? drawInvitation(request) : { goTo: 'network' }),
-  submit,
+  submit: redrawing(submit, drawInvitation),
 }
 
-function drawInvitation({ texts }: DeskPageRequest, errors: FieldErrors = {}, id = ''): DeskScreen {
+function drawInvitation(
+  { texts }: DeskPageRequest,
+  errors: FieldErrors = {},
+  form?: SubmittedForm,
+): DeskScreen {
   const t = texts.invitation
   const again = hasErrors(errors) && { hint: t.fileAgain }
   return {
@@ -44,7 +51,10 @@ function drawInvitation({ texts }: DeskPageRequest, errors: FieldErrors = {}, id
       paragraph(t.story),
       fileForm('invitation', [
         field({ name: 'invitation', label: t.file, type: 'file', ...again }, errors),
-        field({ name: 'id', label: texts.network.id, hint: t.idHint, value: id, ...DICTATED }, errors),
+        field(
+          { name: 'id', label: texts.network.id, hint: t.idHint, value: form?.text('id') ?? '', ...DICTATED },
+          errors,
+        ),
         submitRow(texts.network.find),
       ]),
     ],
@@ -56,28 +66,23 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 
   const { texts, folder } = request
   const t = texts.invitation
-  const wrong = (errors: FieldErrors): DeskScreen => drawInvitation(request, errors, form.text('id'))
 
-  const file = await form.file('invitation')
-  if (file === undefined) return wrong({ invitation: texts.noFile })
-  const invitation = decodeInvitation(file.bytes)
-  if (!invitation.ok) return wrong({ invitation: t.badFile })
-  const founding = parseGenesisOrThrow(invitation.value.genesis)
-  if (founding.genesis.practice) return wrong({ invitation: texts.practice.notReal })
+  const file = await requireFile(request, form, 'invitation')
+  const invitation = valueIn(decodeInvitation(file.bytes)) ?? refuseForm({ invitation: t.badFile })
+  const founding = parseGenesisOrThrow(invitation.genesis)
+  if (founding.genesis.practice) refuseForm({ invitation: texts.practice.notReal })
 
-  const dictated = await fetchDictatedTrust(founding, invitationPeers(invitation.value), form.text('id'))
-  if ('mismatch' in dictated) {
-    const { mismatch } = dictated
-    return wrong({ id: 'count' in mismatch ? texts.network.idLength(mismatch) : t.otherNetwork(mismatch) })
-  }
+  const dictated = await fetchDictatedTrust(founding, invitationPeers(invitation), form.text('id'))
+  if ('mismatch' in dictated) refuseForm({ id: describeMismatch(texts, dictated, t.otherNetwork) })
 
-  const settings = await fetchSettings(dictated.trust, invitation.value)
-  if ('error' in settings) {
-    const screen = wrong({ '': t.silent })
-    return withContentAbove(screen, errorDetails(texts, settings.error))
-  }
+  const settings = await fetchSettings(dictated.trust, invitation)
+  if ('error' in settings)
+    return withContentAbove(
+      drawInvitation(request, { '': t.silent }, form),
+      errorDetails(texts, settings.error),
+    )
 
-  await folder.setNetwork(invitation.value.genesis, settings, dictated.trust)
+  await folder.setNetwork(invitation.genesis, settings, dictated.trust)
   return { goTo: 'reply' }
 }
 
@@ -103,5 +108,5 @@ async function fetchSettings(
   const site = await readSite(named, quiet.signal()).catch(() => undefined)
   if (site === undefined) return { peers, page: [named] }
   const contact = Object.values(site.office ?? {}).join(', ')
-  return { peers: [...new Set([named, ...pages])], page: [named], contact }
+  return { peers: unique([named, ...pages]), page: [named], contact }
 }

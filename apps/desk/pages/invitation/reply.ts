@@ -9,22 +9,17 @@ import { html, readBytesAs } from '../../../office/base/index.ts'
 import { cardFileOf, encodeReply, fingerprintOfCards } from '../../../office/founding/index.ts'
 import { type HeldOffice, heldOffices, keyPath, nameInNetwork, OFFICES } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { link, linkButton, type PageContent, paragraph } from '../frame/components.ts'
+import { type PageContent, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { choices, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { newKeyFields, takeNew } from '../keys/page.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  hasErrors,
-  type PageResponse,
-} from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { buttonParagraph, linkParagraph } from '../parts.ts'
+import { redrawing } from '../refusals.ts'
 
-export const replyPage: DeskPage = { path: 'reply', show, submit }
+export const replyPage: DeskPage = { path: 'reply', show, submit: redrawing(submit, drawNewKeys) }
 
 export const replyFilePage: DeskPage = {
   path: 'reply-file',
@@ -67,7 +62,7 @@ function drawNewKeys({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?
         newKeyFields(texts, errors, form),
         submitRow(texts.continue),
       ]),
-      paragraph(link('keys', texts.keys.bring)),
+      linkParagraph('keys', texts.keys.bring),
     ],
   }
 }
@@ -79,7 +74,7 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
     network!.offices(),
     network!.governance(),
   ])
-  const again = paragraph(linkButton('reply', texts.lookAgain, 'secondary'))
+  const again = buttonParagraph('reply', texts.lookAgain, 'secondary')
 
   if (offices !== undefined) {
     const isAdmittedAt = (height: number): boolean =>
@@ -88,8 +83,8 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
       const next = held.every(({ isBackedUp }) => isBackedUp) ? 'elections' : 'backup'
       return [
         paragraph(t.admitted),
-        hasVacancy(offices.next) && [paragraph(t.otherRole), paragraph(link('keys', texts.keys.title))],
-        paragraph(linkButton(next, texts.continue)),
+        hasVacancy(offices.next) && [paragraph(t.otherRole), linkParagraph('keys', texts.keys.title)],
+        buttonParagraph(next, texts.continue),
       ]
     }
 
@@ -103,7 +98,7 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
 
   return [
     paragraph(t.send),
-    paragraph(linkButton('reply-file', t.save)),
+    buttonParagraph('reply-file', t.save),
     paragraph(t.readAloud),
     paragraph(html`<span class="exact id" dir="ltr">${fingerprintOfCards(await loadCards(request))}</span>`),
     paragraph(t.waiting),
@@ -114,9 +109,7 @@ async function drawAdmission(request: DeskPageRequest, held: readonly HeldOffice
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   if ((await heldOffices(request.folder)).length > 0) return { goTo: 'reply' }
 
-  for (const office of OFFICES.filter((choice) => [choice, 'both'].includes(form.text('offices')))) {
-    const errors = await takeNew(request, office, form)
-    if (hasErrors(errors)) return drawNewKeys(request, errors, form)
-  }
+  for (const office of OFFICES.filter((choice) => [choice, 'both'].includes(form.text('offices'))))
+    await takeNew(request, office, form)
   return { goTo: 'reply' }
 }

@@ -3,11 +3,10 @@
  * verifies the copy.
  */
 
-import { join } from 'node:path'
 import { MAX_KEY_FILE_BYTES } from '../../../../node/home/index.ts'
-import { heldOffices, verifyKeyBackup } from '../../store/keys.ts'
+import { heldOffices, loadKeyFile, verifyKeyBackup } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'
+import { link, list, paragraph, withDetail } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { fileField, fileForm } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
@@ -19,16 +18,22 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
+import { redrawing, refuseForm, requireFile } from '../refusals.ts'
 import { officeOf } from './page.ts'
 
-export const backupPage: DeskPage = { path: 'backup', show: (request) => drawKeyBackup(request), submit }
+export const backupPage: DeskPage = {
+  path: 'backup',
+  show: drawKeyBackup,
+  submit: redrawing(submit, drawKeyBackup),
+}
 
 /** Serves an office's encrypted key file for download. */
 export const keyFilePage: DeskPage = {
   path: 'key-file',
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
-    const content = await folder.read(MAX_KEY_FILE_BYTES, join('keys', office, `${office}.key`))
+    const content = await loadKeyFile(folder, office)
     return savedFile(`${office}.key`, content)
   },
 }
@@ -57,7 +62,7 @@ async function drawKeyBackup(
         'rows',
       ),
       missing.length === 0
-        ? paragraph(linkButton('elections', texts.continue))
+        ? buttonParagraph('elections', texts.continue)
         : fileForm('backup', [fileField('copy', t.copyFile, errors), submitRow(t.check)]),
     ],
   }
@@ -65,10 +70,9 @@ async function drawKeyBackup(
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder } = request
-  const copy = await form.file('copy')
-  if (copy === undefined) return drawKeyBackup(request, { copy: texts.noFile })
+  const copy = await requireFile(request, form, 'copy')
 
   const isCopy =
     copy.bytes.length <= MAX_KEY_FILE_BYTES && (await verifyKeyBackup(folder, copy.bytes)) !== undefined
-  return isCopy ? { goTo: 'backup' } : drawKeyBackup(request, { copy: texts.keys.badCopy })
+  return isCopy ? { goTo: 'backup' } : refuseForm({ copy: texts.keys.badCopy })
 }

@@ -1,6 +1,5 @@
 /** The pages that list the clerk's administrator and registrar keys, and that create or import a key. */
 
-import { join } from 'node:path'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import {
   decodeOrDecryptKeyFile,
@@ -11,7 +10,9 @@ import {
   normalisePassphrase,
 } from '../../../../node/home/index.ts'
 import type { Html } from '../../../office/base/index.ts'
+import { readInput } from '../../../office/base/index.ts'
 import { cardFileOf } from '../../../office/founding/index.ts'
+import type { SigningKey } from '../../../office/network/index.ts'
 import {
   createKey,
   type DeskOffice,
@@ -19,22 +20,14 @@ import {
   heldKey,
   heldOffices,
   isRemoved,
+  keyPath,
   nameInNetwork,
   OFFICES,
   openKey,
   storeKey,
 } from '../../store/keys.ts'
-import type { SubmittedForm } from '../forms.ts'
-import {
-  heading,
-  link,
-  linkButton,
-  paragraph,
-  remark,
-  section,
-  stack,
-  withLink,
-} from '../frame/components.ts'
+import type { SubmittedForm, UploadedFile } from '../forms.ts'
+import { heading, paragraph, remark, section, stack, withLink } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { codeOf } from '../frame/errors.ts'
 import { field, fileField, fileForm, hidden, OTHER_PASSPHRASE, postForm } from '../frame/fields.ts'
@@ -45,24 +38,27 @@ import {
   type DeskPageRequest,
   type DeskScreen,
   type FieldErrors,
-  hasErrors,
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { buttonParagraph, linkParagraph, namedField } from '../parts.ts'
+import { checkForm, redrawing, refuseForm } from '../refusals.ts'
 import { findOldKeys } from './replace.ts'
 
 export const keysPage: DeskPage = { path: 'keys', show: showKeys }
 export const keyPage: DeskPage = {
   path: 'key',
   show: async (request) => drawKeyForms(request, officeOf(request.query.office)),
-  submit,
+  submit: redrawing(submit, (request, errors, form) =>
+    drawKeyForms(request, officeOf(form.text('office')), errors, form),
+  ),
 }
 export const cardPage: DeskPage = {
   path: 'card',
   show: async ({ folder, query }) => {
     const office = officeOf(query.office)
-    const card = cardFileOf(join('keys', office, `${office}.key`))
-    return savedFile(`${office}.card.json`, await folder.read(MAX_CARD_BYTES, card), 'json')
+    const card = cardFileOf(keyPath(folder, office))
+    return savedFile(`${office}.card.json`, await readInput(card, MAX_CARD_BYTES), 'json')
   },
 }
 
@@ -82,7 +78,7 @@ async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
       key === undefined
         ? [
             paragraph(texts.keys.none),
-            paragraph(linkButton(linkTo('key', { office }), texts.keys.getFor[office], 'secondary')),
+            buttonParagraph(linkTo('key', { office }), texts.keys.getFor[office], 'secondary'),
           ]
         : await drawKeyStatus(request, key),
     ])
@@ -91,7 +87,7 @@ async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
   const t = texts.replaceKey
   const links = [
     held.length > 0 && paragraph(withLink(t.forgotten, 'replace-key', t.title)),
-    (await findOldKeys(request)).length > 0 && paragraph(link(linkTo('replace-key', { found: 1 }), t.found)),
+    (await findOldKeys(request)).length > 0 && linkParagraph(linkTo('replace-key', { found: 1 }), t.found),
   ]
 
   return {
@@ -113,13 +109,13 @@ async function drawKeyStatus(
   if (isRemoved(reading.value, office, publicKey))
     return stack([
       paragraph(texts.successor.removed),
-      paragraph(linkButton(linkTo('replace-key', { office }), texts.replaceKey.title)),
+      buttonParagraph(linkTo('replace-key', { office }), texts.replaceKey.title),
     ])
 
   return stack([
-    paragraph(linkButton('reply', texts.invitation.reply)),
+    buttonParagraph('reply', texts.invitation.reply),
     paragraph(t.notInOffice({ name })),
-    paragraph(linkButton(linkTo('card', { office }), t.card, 'secondary')),
+    buttonParagraph(linkTo('card', { office }), t.card, 'secondary'),
     remark(t.cardStory),
   ])
 }
@@ -127,15 +123,9 @@ async function drawKeyStatus(
 /** Draws the fields that {@link takeNew} reads. */
 export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: SubmittedForm): Html {
   return stack([
-    field(
-      {
-        name: 'name',
-        label: t.name,
-        value: form?.text('name') ?? '',
-        more: { maxlength: MAX_NAME_LENGTH, autocomplete: 'organization' },
-      },
-      errors,
-    ),
+    namedField(t, 'name', form?.text('name') ?? '', errors, {
+      more: { maxlength: MAX_NAME_LENGTH, autocomplete: 'organization' },
+    }),
     field(
       { name: 'passphrase', label: t.newPassphrase, hint: t.newPassphraseHint, ...OTHER_PASSPHRASE },
       errors,
@@ -192,8 +182,8 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     return { goTo: isRepeated ? 'backup' : linkTo('replace-key', { office }) }
   }
 
-  const errors = await (form.does === 'take' ? takeFile : takeNew)(request, office, form)
-  return hasErrors(errors) ? drawKeyForms(request, office, errors, form) : { goTo: 'backup' }
+  await (form.does === 'take' ? takeFile : takeNew)(request, office, form)
+  return { goTo: 'backup' }
 }
 
 /** Creates a key, unless the form has mistakes. */
@@ -201,18 +191,16 @@ export async function takeNew(
   { texts, folder }: DeskPageRequest,
   office: DeskOffice,
   form: SubmittedForm,
-): Promise<FieldErrors> {
+): Promise<void> {
   const t = texts.keys
   const name = form.text('name')
   const passphrase = normalisePassphrase(form.exact('passphrase'))
-  const errors = {
-    ...(!isValidPartyName(name) && { name: t.noName }),
-    ...(findPassphraseError(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
-    ...(form.exact('passphrase') !== form.exact('again') && { again: t.differ }),
-  }
-
-  if (!hasErrors(errors)) await createKey(folder, { office, name }, { passphrase })
-  return errors
+  checkForm({
+    name: !isValidPartyName(name) && t.noName,
+    passphrase: findPassphraseError(passphrase) !== undefined && t.shortPassphrase,
+    again: form.exact('passphrase') !== form.exact('again') && t.differ,
+  })
+  await createKey(folder, { office, name }, { passphrase })
 }
 
 /**
@@ -223,27 +211,30 @@ async function takeFile(
   { texts, folder, network }: DeskPageRequest,
   office: DeskOffice,
   form: SubmittedForm,
-): Promise<FieldErrors> {
+): Promise<void> {
   const t = texts.keys
-  const file = await form.file('file')
-  if (file === undefined) return { file: texts.noFile }
+  const file = (await form.file('file')) ?? refuseForm({ file: texts.noFile })
   const passphrase = normalisePassphrase(form.exact('file-passphrase'))
-  if (findPassphraseError(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
+  if (findPassphraseError(passphrase) !== undefined) refuseForm({ 'file-passphrase': t.shortPassphrase })
 
-  let key: Uint8Array
-  try {
-    key = await decodeOrDecryptKeyFile(file.name, file.bytes, office, async () => passphrase)
-  } catch (error) {
-    return codeOf(error) === 'passphrase-wrong'
-      ? { 'file-passphrase': t.wrongPassphrase }
-      : { file: t.badFile }
-  }
+  const key = await unlockKeyFile(file, office, passphrase).catch((error: unknown) =>
+    refuseForm(
+      codeOf(error) === 'passphrase-wrong' ? { 'file-passphrase': t.wrongPassphrase } : { file: t.badFile },
+    ),
+  )
 
-  const offices = await network!.offices()
-  if (offices.value === undefined) return { '': texts.errors['no-peer'] }
-  const name = nameInNetwork(offices.value, office, publicKeyOf(key))
-  if (name === undefined) return { file: t.strangeKey }
+  const offices = (await network!.offices()).value ?? refuseForm({ '': texts.errors['no-peer'] })
+  const name = nameInNetwork(offices, office, key.publicKey) ?? refuseForm({ file: t.strangeKey })
 
-  await storeKey(folder, { office, name }, key, { passphrase })
-  return {}
+  await storeKey(folder, { office, name }, key.privateKey, { passphrase })
+}
+
+/** Decrypts a chosen key file. Throws `passphrase-wrong`, or another error for a wrong file. */
+export async function unlockKeyFile(
+  { name, bytes }: UploadedFile,
+  office: DeskOffice,
+  passphrase: string,
+): Promise<SigningKey> {
+  const privateKey = await decodeOrDecryptKeyFile(name, bytes, office, async () => passphrase)
+  return { privateKey, publicKey: publicKeyOf(privateKey) }
 }

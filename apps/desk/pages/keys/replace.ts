@@ -3,12 +3,13 @@
  * one, and takes the old key or its files back if the passphrase turns up.
  */
 
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { html, inTurn } from '../../../office/base/index.ts'
 import type { SigningKey } from '../../../office/network/index.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import {
   type DeskOffice,
+  hasPublicKey,
   heldKey,
   heldOffices,
   isRemoved,
@@ -21,15 +22,7 @@ import {
 import { bringFilesBack, hasFilesAside } from '../../store/old-files.ts'
 import { listOldKeys, putKeyAside, useKeyAgain } from '../../store/old-keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import {
-  details,
-  heading,
-  linkButton,
-  list,
-  type PageContent,
-  paragraph,
-  withLink,
-} from '../frame/components.ts'
+import { details, heading, list, type PageContent, paragraph, withLink } from '../frame/components.ts'
 import { checkbox, field, fieldGroup, hidden, OTHER_PASSPHRASE, postForm } from '../frame/fields.ts'
 import { goToPage, submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
@@ -42,17 +35,19 @@ import {
   type PageResponse,
   type ScreenNotice,
 } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
+import { orRefuse, redrawing, refuseForm } from '../refusals.ts'
 
 const PATH = 'replace-key'
 
 export const replaceKeyPage: DeskPage = {
   path: PATH,
   show: async (request) => (request.network?.isPractice ? { goTo: 'keys' } : drawReplacement(request)),
-  submit: async (request, form) => {
+  submit: redrawing(async (request, form) => {
     if (request.network?.isPractice) return { goTo: 'keys' }
-    if (request.work.isRunning) return drawReplacement(request, { '': request.texts.replaceKey.busy })
+    if (request.work.isRunning) refuseForm({ '': request.texts.replaceKey.busy })
     return inTurn(request.folder.path, () => (form.does === 'reopen' ? reopen : putAside)(request, form))
-  },
+  }, drawReplacement),
 }
 
 /** Leads here from any page that has refused a passphrase, and from all pages while a key is removed. */
@@ -83,7 +78,7 @@ async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {
   const t = texts.replaceKey
   const frame = { title: t.title, back: ['keys', texts.keys.title] as const, errors }
   if (query.done !== undefined)
-    return { ...frame, body: [paragraph(t.reopened), paragraph(linkButton('elections', texts.continue))] }
+    return { ...frame, body: [paragraph(t.reopened), buttonParagraph('elections', texts.continue)] }
 
   const held = await heldOffices(folder)
   const isRegistrar = held.some(({ office }) => office === 'registrar')
@@ -107,7 +102,7 @@ async function drawReplacement(request: DeskPageRequest, errors: FieldErrors = {
     ...frame,
     body: [
       old.length > 0 && details(t.found, await drawReopening(request, errors), isOpen),
-      held.length > 0 ? replacing : paragraph(linkButton('keys', texts.keys.title, 'secondary')),
+      held.length > 0 ? replacing : buttonParagraph('keys', texts.keys.title, 'secondary'),
     ],
   }
 }
@@ -152,8 +147,7 @@ async function hasFilesToOpen(folder: DeskFolder, { office, publicKey }: StoredK
 
 async function putAside(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder, keyring } = request
-  if (!OFFICES.some((office) => form.isYes(office)))
-    return drawReplacement(request, { '': texts.replaceKey.noneChosen })
+  if (!OFFICES.some((office) => form.isYes(office))) refuseForm({ '': texts.replaceKey.noneChosen })
 
   keyring.lock()
   // The form names its keys, so that a second click or an old window leaves a new key alone.
@@ -165,16 +159,14 @@ async function putAside(request: DeskPageRequest, form: SubmittedForm): Promise<
 
 async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, folder, keyring, network } = request
-  const t = texts.replaceKey
   const opened: (StoredKey & SigningKey)[] = []
   for (const key of await findOldKeys(request)) {
     const privateKey = await unlockKey(key, form.exact('old'))
     if (privateKey !== undefined) opened.push({ ...key, privateKey })
   }
-  if (opened.length === 0) return drawReplacement(request, { old: texts.errors['passphrase-wrong'] })
+  if (opened.length === 0) refuseForm({ old: texts.errors['passphrase-wrong'] })
 
-  const offices = (await network?.offices())?.value
-  if (offices === undefined) return drawReplacement(request, { '': texts.errors['no-peer'] })
+  const offices = (await network?.offices())?.value ?? refuseForm({ '': texts.errors['no-peer'] })
   for (const key of opened) {
     const currentKey = await heldKey(folder, key.office)
     if (
@@ -193,12 +185,11 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     needsKey ||= currentKey === undefined
     if (currentKey === undefined) continue
 
-    const same = opened.find(({ publicKey }) => equalBytes(currentKey, publicKey))
-    const present = same ? { key: same } : await unlocked(request, key.office, form)
-    if ('errors' in present) return drawReplacement(request, present.errors)
-    const bringBack = (): Promise<void> => bringFilesBack(folder, key, present.key)
-    await (key.office === 'registrar' ? keyring.holding(present.key, bringBack) : bringBack())
+    const same = opened.find(hasPublicKey(currentKey))
+    const present = same ?? orRefuse(await unlocked(request, key.office, form)).key
+    const bringBack = (): Promise<void> => bringFilesBack(folder, key, present)
+    await (key.office === 'registrar' ? keyring.holding(present, bringBack) : bringBack())
   }
-  if (needsKey) return drawReplacement(request, { '': t.needsKey })
+  if (needsKey) refuseForm({ '': texts.replaceKey.needsKey })
   return goToPage(PATH, { done: 1 })
 }

@@ -3,8 +3,6 @@
  * generated on each request, so that no second copy of the codes is stored on the disk.
  */
 
-import { join } from 'node:path'
-import { pathExists } from '../../../../node/home/index.ts'
 import { type Html, isFailure, LETTERS_IN_FILE_MAX, LockedError } from '../../../office/base/index.ts'
 import { streamLetters } from '../../../office/documents/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
@@ -15,28 +13,20 @@ import { areSeriesCodes, loadChangedRegister } from '../../model/spares.ts'
 import { findTask, isToDo } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
+import { hasLetters } from '../../store/letters.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import { taskLink } from '../elections/task-parts.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
-import {
-  details,
-  link,
-  linkButton,
-  list,
-  NEW_TAB,
-  paragraph,
-  quiet,
-  stack,
-  withLink,
-} from '../frame/components.ts'
+import { details, linkButton, list, NEW_TAB, paragraph, quiet, stack, withLink } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
-import { buttonLine, goToPage, linkLine, messageScreen } from '../frame/patterns.ts'
+import { buttonLine, goToPage, linkLine, messageScreen, paragraphs } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
+import { linkParagraph } from '../parts.ts'
+import { describeObstacle, translateAll } from '../phrases.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
-import { ELECTION_FILE, lettersIfAny, loadLetters, textKey } from './ready.ts'
+import { lettersIfAny, loadLetters, textKey } from './ready.ts'
 import { loadSettings, proposeSettings, settingsForm, takeSettings } from './settings.ts'
 import { drawSample } from './text.ts'
 
@@ -93,23 +83,20 @@ async function drawLetters(
   const task = findTask(snapshot, 'letters')
   const common = { title: texts.elections.tasks.letters, errors }
   if (task === undefined || task.obstacle !== undefined)
-    return messageScreen(
-      common,
-      task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle],
-    )
-  if (progress.codesFrom && areSeriesCodes(election, progress.codesFrom) && !(await holdsCodes(election)))
+    return messageScreen(common, describeObstacle(texts, task) ?? t.ofOthers)
+  if (progress.codesFrom && areSeriesCodes(election, progress.codesFrom) && !holdsCodes(election))
     return { ...common, body: linkLine('letters', progress.codesFrom, t.again) }
   if ((await FILE_GROUPS.codes.find(folder.path)).length === 0) return messageScreen(common, t.deleted)
 
   const stored = await loadSettings(election)
-  const isReady = progress.letters !== undefined && (await pathExists(join(folder.path, ELECTION_FILE)))
+  const isReady = progress.letters !== undefined && hasLetters(folder)
   const preset = isReady && stored ? stored : await proposeSettings(request, election)
   const editing = settingsForm(request, election, { stored, preset }, errors, sent)
   const outdated = drawOutdatedList(texts, election)
   if (!isReady) return { ...common, body: [outdated, editing] }
 
   const ready = await lettersIfAny(request, election)
-  const doubts = ready?.doubts.map((doubt) => paragraph(translate(doubt, texts.tag))) ?? []
+  const doubts = paragraphs(translateAll(texts, ready?.doubts ?? []))
   const lacksKey = withoutReturnKey(snapshot).length > 0
   const toKey = linkTo('return-key', uuid)
 
@@ -130,7 +117,7 @@ async function drawLetters(
       (await loadChangedRegister(election)) && paragraph(texts.spares.leftOut),
       (ready?.roll.spareLetters ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
-        paragraph(link(linkTo('letters-file', uuid, { spares: 1 }), texts.spares.print, NEW_TAB)),
+        linkParagraph(linkTo('letters-file', uuid, { spares: 1 }), texts.spares.print, NEW_TAB),
       ],
       drawBatches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
       task.state === 'done' &&
@@ -207,7 +194,7 @@ async function saveSettings(
   form: SubmittedForm,
 ): FormOutcome {
   const { uuid, folder } = election
-  const isFirst = !(await pathExists(join(folder.path, ELECTION_FILE)))
+  const isFirst = !hasLetters(folder)
   const errors = await takeSettings(request, election, form)
   if (errors) return drawLetters(request, election, errors, form)
 

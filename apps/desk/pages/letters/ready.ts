@@ -27,14 +27,13 @@ export async function loadLetters(
   if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
 
   const record = election.slowest?.record
-  const { timeZone } = election
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'
-  const hasBack = hasDigits(election.snapshot)
+  const hasBack = hasDigits(election)
   const ready = await cachedLetters(folder.credentials, {
     draft: join(folder.path, ELECTION_FILE),
     language,
-    timeZone,
+    timeZone: election.timeZone,
     closesAt: record && provisionsOf(record).closing && closingOf(record),
     papers: listPapers(election),
     paperPlace: findPaperPlace(folder, progress, await folder.draft.read()),

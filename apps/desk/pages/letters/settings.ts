@@ -12,29 +12,22 @@ import {
   sheetsField,
 } from '../../../office/documents/index.ts'
 import { papersJson } from '../../../office/network/index.ts'
-import { presentSettings } from '../../model/desk.ts'
+import { folderOf, presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { originalsIn, recordsOf } from '../../model/members.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import { codesHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import { ElectionFolder, type LetterSettings } from '../../store/election.ts'
+import type { LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { findContact, findPaperPlace, saveLetterSettings } from '../../store/letters.ts'
 import { contactOf } from '../../store/profile.ts'
 import { drawPaperLocation } from '../draft/provision-fields.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
-import {
-  checkbox,
-  choices,
-  electionForm,
-  type FormField,
-  field,
-  foldedFields,
-  hidden,
-} from '../frame/fields.ts'
+import { checkbox, choices, electionForm, type FormField, foldedFields, hidden } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import { namedField } from '../parts.ts'
 
 /** Returns the stored settings, with the polling place. */
 export async function loadSettings({
@@ -53,7 +46,7 @@ export async function proposeSettings(
   const { folder, progress, slowest } = election
   const draft = await folder.draft.read()
   const [corrected] = slowest ? originalsIn(election, slowest.record) : []
-  const home = corrected && new ElectionFolder(request.folder, codesHomeOf(election, corrected))
+  const home = corrected && folderOf(request, codesHomeOf(election, corrected))
   const original = home && (await loadSettings({ folder: home, progress: await home.progress.read() }))
 
   const published = { ...draft, ...splitTelephone(slowest?.record.draft.description ?? '') }
@@ -82,7 +75,7 @@ export function settingsForm(
   const drawField = (
     name: 'page' | 'contact' | 'sender' | 'date',
     kind?: Pick<FormField, 'type' | 'more'>,
-  ): Html => field({ name, label: t[name], hint: t[`${name}Hint`], value: shownValue(name), ...kind }, errors)
+  ): Html => namedField(t, name, shownValue(name), errors, kind)
 
   return electionForm('letters', election.uuid, [
     hidden('before', versionOf(stored ?? null)),
@@ -132,7 +125,7 @@ export async function takeSettings(
   const isLink = parsePageAddress(page).ok
   if (!isLink && (/^http/i.test(page) || isBareAddress(page)))
     return { page: texts.network.siteErrors['page-invalid']! }
-  if (hasDigits(election.snapshot) && !hasTelephone(letters.contact))
+  if (hasDigits(election) && !hasTelephone(letters.contact))
     return { contact: texts.digits.letters.telephone }
   if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
   if (date !== '' && !isDay(date)) return { date: t.noDate }

@@ -18,6 +18,7 @@ import { OWN_COLUMNS } from '../../../office/importing/index.ts'
 import { TRIAL_CODE } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { objectFrom } from '../../store/lists.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
 import {
@@ -33,7 +34,6 @@ import {
 } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
-import { translate } from '../frame/message.ts'
 import { goToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -44,6 +44,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { translateAll } from '../phrases.ts'
 import { letterKind, lettersIfAny, textKey } from './ready.ts'
 
 const PATH = 'letter-text'
@@ -141,7 +142,7 @@ function drawEditor(
   const sample = linkTo('letters-file', uuid, { sample: 1 })
   const back = linkTo('letters', uuid)
   const fields = Object.entries({
-    ...Object.fromEntries(columnsOf(ready).map((column) => [column, t.column])),
+    ...objectFrom(columnsOf(ready), () => t.column),
     ...t.fields,
     voter: texts.voting.name,
     election: texts.draft.name,
@@ -174,7 +175,7 @@ function drawEditor(
       ),
       text === stored && [
         heading(t.sample, { id: 'sample' }),
-        panelOf(ready.doubts.map((doubt) => translate(doubt, texts.tag))),
+        panelOf(translateAll(texts, ready.doubts)),
         html`<iframe class="letter" title="${t.sample}" src="${sample}"></iframe>`,
         remark(ready.content.back ? texts.digits.letters.test : t.test),
         actions(

@@ -4,7 +4,7 @@
  */
 
 import { wordParts } from '../../../office/acts/index.ts'
-import { type Html, say } from '../../../office/base/index.ts'
+import { type Html, say, unique } from '../../../office/base/index.ts'
 import {
   loadMailText,
   type Mailing,
@@ -54,6 +54,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { namedField } from '../parts.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
 import { type MailingView, mailingForm, serverFirst } from './parts.ts'
@@ -80,11 +81,10 @@ async function drawMailing(
   form?: SubmittedForm,
 ): Promise<DeskScreen> {
   const { texts } = request
-  const { election } = mails
   const t = texts.mail
   const common = {
     title: t.mailings[mailing],
-    back: [linkTo('mail', election.uuid), texts.elections.tasks.mail] as const,
+    back: [linkTo('mail', mails.election.uuid), texts.elections.tasks.mail] as const,
     errors,
   }
   if (mails.obstacle === undefined && needsWarning(mails, mailing))
@@ -102,7 +102,7 @@ async function drawMailing(
     ...common,
     body: [
       workReport(request, mailingUrl(mails, mailing)),
-      drawOutdatedList(texts, election),
+      drawOutdatedList(texts, mails.election),
       mailing === 'cast' && paragraph(t.cast.complaints),
       drawOutcomes(request, { mails, mailing, errors, form }),
       mailing === 'codes' && drawLetterless(request, mails),
@@ -154,7 +154,7 @@ async function drawEditor(
     isSilent && panel(withLink(t.noPage, linkTo('letters', election.uuid), t.toLetters)),
     mailingForm(mails, mailing, [
       hidden('before', versionOf(settings.texts[mailing] ?? null)),
-      field({ name: 'subject', label: t.subject, value: typed('subject'), ...PROPOSED }, errors),
+      namedField(t, 'subject', typed('subject'), errors, PROPOSED),
       field(
         {
           name: 'text',
@@ -188,7 +188,6 @@ async function drawExample(
 ): Promise<Html> {
   const { texts } = request
   const { server } = mails
-  const t = texts.mail
   const specimen = { ...first, papers: mails.election.members.map(({ record }) => record.draft.name) }
   const content = await loadContent(request, mails, mailing)
   const view = await viewMailing({ content, server, specimen, count, isCountExact: !isForSome(mailing) })
@@ -198,7 +197,7 @@ async function drawExample(
   return stack([
     drawParts([title]),
     sheet(drawParts(example)),
-    details(t.changeText, [
+    details(texts.mail.changeText, [
       await drawEditor(request, { mails, mailing, errors }),
       mailingForm(mails, mailing, [button(texts.resetText, 'reset', 'plain')]),
     ]),
@@ -221,7 +220,7 @@ async function submit(
   if (mailing === undefined) return unknownElection(request)
 
   const mails = await loadMail(request, election)
-  const file = mailFile(mails.election.folder)
+  const file = mailFile(election.folder)
   const pageUrl = mailingUrl(mails, mailing)
   const goOn = { goTo: pageUrl }
   const does = form.does
@@ -231,7 +230,7 @@ async function submit(
 
   switch (does) {
     case 'agree':
-      await file.change((before) => ({ ...before, agreed: [...new Set([...before.agreed, mailing])] }))
+      await file.change((before) => ({ ...before, agreed: unique([...before.agreed, mailing]) }))
       return goOn
     case 'reset':
       await file.change(({ texts: { [mailing]: _, ...texts }, ...before }) => ({ ...before, texts }))
@@ -274,15 +273,14 @@ async function send(
   mailing: Mailing,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, folder } = request
   if (!isReady(mails, mailing)) return { goTo: mailingUrl(mails, mailing) }
   if (form.text('seen') !== (await loadSeenVersion(request, mails, mailing)))
-    return drawMailing(request, mails, mailing, { '': texts.mail.changedElsewhere })
+    return drawMailing(request, mails, mailing, { '': request.texts.mail.changedElsewhere })
 
   const password = await secretFrom(request, mails.server, form)
   if (password === undefined)
     return drawMailing(request, mails, mailing, missingSecret(request, mails.server))
-  rememberSecret(folder, mails.server, password)
+  rememberSecret(request.folder, mails.server, password)
   await startSending(request, mails, { mailing, password })
   return { goTo: mailingUrl(mails, mailing) }
 }

@@ -169,7 +169,6 @@ export async function takeOutcome(
   mailing: Mailing,
   form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
-  const t = texts.mail
   const book = mailLogOf(mails.election.folder)
   const noteAll = async (from: MailState['what'], what: 'handed' | 'waiting'): Promise<undefined> => {
     for (const { voter } of votersWith(mails, mailing, from)) await book.note({ what, mailing, voter })
@@ -186,7 +185,7 @@ export async function takeOutcome(
       await book.note({ what: 'anew', mailing, round: Number(form.text('round')) })
       return undefined
     case 'returned':
-      return noteReturned(t, mails, mailing, form.exact('returned'))
+      return noteReturned(texts.mail, mails, mailing, form.exact('returned'))
     default:
       return undefined
   }

@@ -25,6 +25,7 @@ import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hiddenFields, rowButton } from '../frame/fields.ts'
 import { goToPage, messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { listBelow } from '../parts.ts'
 import { drawOutdatedList } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
 import { mailingUrl } from './sending.ts'
@@ -62,7 +63,7 @@ function drawOverview(request: DeskPageRequest, mails: ElectionMail): DeskScreen
       drawUnreached(request, mails),
       checksMaker(election)
         ? paragraph(t.cast.story)
-        : hasDigits(election.snapshot) && drawMessage(texts, (all) => all.returnCodes.onlyLetters),
+        : hasDigits(election) && drawMessage(texts, (all) => all.returnCodes.onlyLetters),
       server.isTested &&
         paragraph(
           withLink(
@@ -115,7 +116,6 @@ function drawUnreached(
   { election, recipients, record }: ElectionMail,
 ): PageContent {
   const t = texts.mail
-  const { uuid } = election
 
   const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {
     const failure = record.failures.get(voter)
@@ -127,7 +127,7 @@ function drawUnreached(
     return [
       stack([
         html`<span>${withDetail(userText(name), about)}</span>`,
-        electionForm('mail', uuid, [
+        electionForm('mail', election.uuid, [
           hiddenFields({ voter, mailing }),
           button(t.otherAddress, undefined, 'plain', again),
           rowButton(t.reached, t.reachedName({ name })),
@@ -135,5 +135,5 @@ function drawUnreached(
       ]),
     ]
   })
-  return rows.length > 0 && [heading(t.unreached), paragraph(t.unreachedStory), list(rows, 'batches')]
+  return listBelow([heading(t.unreached), paragraph(t.unreachedStory)], rows, 'batches')
 }

@@ -1,6 +1,7 @@
 /** Sends mailings in the background, and shows their progress. */
 
 import { isDeepStrictEqual } from 'node:util'
+import { memoize } from '../../../../core/base/index.ts'
 import { html, type Reporter, warn } from '../../../office/base/index.ts'
 import {
   createMailWriter,
@@ -38,15 +39,15 @@ interface Controls {
 }
 
 /** The outer map has one entry for each desk. The inner map is keyed by the URL of the mailing's page. */
-const running = new WeakMap<BackgroundWork, Map<string, Controls>>()
+const running = memoize((_: BackgroundWork) => new Map<string, Controls>())
 
 export function pause(work: BackgroundWork, pageUrl: string): void {
-  running.get(work)?.get(pageUrl)?.pause.abort()
+  running(work).get(pageUrl)?.pause.abort()
 }
 
 /** Ends a mailing's wait for a busy mail server. */
 export function tryNow(work: BackgroundWork, pageUrl: string): void {
-  running.get(work)?.get(pageUrl)?.retry?.abort()
+  running(work).get(pageUrl)?.retry?.abort()
 }
 
 export interface SendRequest {
@@ -68,7 +69,7 @@ export async function startSending(
   if (work.isRunningAt(pageUrl)) return
 
   const controls: Controls = { pause: new AbortController() }
-  running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(pageUrl, controls))
+  running(work).set(pageUrl, controls)
   const content = await loadContent(request, mails, mailing)
   // The key can lock long before a mailing ends, so the codes are read now.
   const codes = mailing === 'codes' ? await RecipientCodes.open(content.id, content.directory) : undefined
@@ -144,7 +145,7 @@ export function drawProgress(
 
   const t = texts.mail
   const { settled, voters } = mails.record.progressOf(mailing)
-  const isBusy = running.get(work)?.get(pageUrl)?.retry !== undefined
+  const isBusy = running(work).get(pageUrl)?.retry !== undefined
   return {
     title: t.sending,
     isWaiting: true,

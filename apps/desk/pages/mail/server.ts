@@ -15,7 +15,7 @@ import {
   type MailServer,
 } from '../../../office/mail/index.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { type ServerSettings, serverFile } from '../../store/mail.ts'
+import { serverFile } from '../../store/mail.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -38,6 +38,8 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { namedField } from '../parts.ts'
+import { errorsIn } from '../refusals.ts'
 import {
   missingSecret,
   rememberSecret,
@@ -109,18 +111,14 @@ export function serverForm(
   to = '',
   errors: FieldErrors = {},
 ): Html {
-  const { texts } = request
-  const t = texts.mailServer
+  const t = request.texts.mailServer
   return stack([
     paragraph(t.story),
     electionFileForm('mail-server', election, [
       hidden('before', versionOf(valuesOf(stored))),
-      drawFields(texts, settings, errors),
+      drawFields(request.texts, settings, errors),
       signInFields(request, settings, errors),
-      field(
-        { name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS },
-        errors,
-      ),
+      namedField(t, 'to', to || settings.replyTo || settings.from, errors, { more: ADDRESS }),
       submitRow(t.test, 'test'),
     ]),
   ])
@@ -133,8 +131,7 @@ function drawFields(texts: Texts, settings: MailServer, errors: FieldErrors): Pa
   const drawField = (
     name: Exclude<keyof MailServer, 'encryption' | 'oauth'>,
     kind?: Pick<FormField, 'type' | 'more'>,
-  ): Html =>
-    field({ name, label: t[name], hint: t[`${name}Hint`], value: `${settings[name]}`, ...kind }, errors)
+  ): Html => namedField(t, name, `${settings[name]}`, errors, kind)
   const number = { type: 'number', more: { class: 'short', min: 1 } } as const
   const options = [
     { value: 'starttls', text: 'STARTTLS' },
@@ -201,14 +198,13 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (password === undefined || hasErrors(wrong))
     return drawSettings(request, election, to, { settings: server, stored }, wrong)
 
-  const change = (isTested: boolean): Promise<ServerSettings> => file.set({ ...server, isTested })
-  await change(false)
+  await file.set({ ...server, isTested: false })
   rememberSecret(folder, server, password)
 
   const pageUrl = pageUrlOf(election, to)
   await work.begin(pageUrl, async () => {
     await sendTestMail(request, server, password, to)
-    await change(true)
+    await file.set({ ...server, isTested: true })
   })
   return { goTo: pageUrl }
 }
@@ -244,22 +240,21 @@ function settingsFrom(form: SubmittedForm): MailServer {
 function findMistakes(texts: Texts, server: MailServer, to: string): FieldErrors {
   const t = texts.mailServer.faults
   const { host, port, from, replyTo, pace, oauth } = server
-  const isNumber = (value: number, max: number): boolean =>
-    Number.isInteger(value) && value >= 1 && value <= max
-  const isAddress = (text: string): boolean => extractAddress(text) === text
-  return {
-    ...(!/^[\p{L}\p{N}.:-]+$/u.test(host) && { host: t.host }),
-    ...(!isNumber(port, 65_535) && { port: texts.numberRange({ min: 1, max: 65_535 }) }),
-    ...(!isAddress(from) && { from: texts.badAddress }),
-    ...(replyTo !== '' && !isAddress(replyTo) && { replyTo: texts.badAddress }),
-    ...(!isNumber(pace, MAILS_PER_MINUTE_MAX) && {
-      pace: texts.numberRange({ min: 1, max: MAILS_PER_MINUTE_MAX }),
-    }),
-    ...(exposesToken(server) && { encryption: t.encryption }),
-    ...(oauth?.kind === 'microsoft' && !isTenant(oauth.tenant) && { tenant: t.id }),
-    ...(oauth?.kind === 'microsoft' && oauth.clientId === '' && { clientId: t.id }),
-    ...(!isAddress(to) && { to: texts.badAddress }),
-  }
+  const checkNumber = (value: number, max: number): string | false =>
+    !(Number.isInteger(value) && value >= 1 && value <= max) && texts.numberRange({ min: 1, max })
+  const checkAddress = (text: string): string | false => extractAddress(text) !== text && texts.badAddress
+  const microsoft = oauth?.kind === 'microsoft' && oauth
+  return errorsIn({
+    host: !/^[\p{L}\p{N}.:-]+$/u.test(host) && t.host,
+    port: checkNumber(port, 65_535),
+    from: checkAddress(from),
+    replyTo: replyTo !== '' && checkAddress(replyTo),
+    pace: checkNumber(pace, MAILS_PER_MINUTE_MAX),
+    encryption: exposesToken(server) && t.encryption,
+    tenant: microsoft && !isTenant(microsoft.tenant) && t.id,
+    clientId: microsoft && microsoft.clientId === '' && t.id,
+    to: checkAddress(to),
+  })
 }
 
 async function sendTestMail(

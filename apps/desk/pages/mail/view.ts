@@ -7,8 +7,7 @@ import type { DeskPageRequest } from '../page.ts'
 
 /** Explains why nothing can be sent; undefined if sending is possible. */
 export function obstacleText({ texts }: DeskPageRequest, { obstacle }: ElectionMail): string | undefined {
-  if (obstacle === undefined) return undefined
-  return obstacle === 'others' ? texts.mail.ofOthers : texts.elections.obstacles[obstacle]
+  return obstacle === 'others' ? texts.mail.ofOthers : obstacle && texts.elections.obstacles[obstacle]
 }
 
 /** Says what a mailing still waits for; undefined if its time has come or is over. */

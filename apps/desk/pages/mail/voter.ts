@@ -3,7 +3,7 @@
  * new address. It answers only forms, so that no address names a voter.
  */
 
-import { say, userText } from '../../../office/base/index.ts'
+import { userText } from '../../../office/base/index.ts'
 import { extractAddress } from '../../../office/importing/index.ts'
 import type { Mailing, MailRecipient } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -12,10 +12,10 @@ import { mailLogOf } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, paragraph } from '../frame/components.ts'
-import { electionFileForm, field, hidden } from '../frame/fields.ts'
-import { translate } from '../frame/message.ts'
+import { electionFileForm, hidden } from '../frame/fields.ts'
 import { goToPage, submitRow } from '../frame/patterns.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { drawFinality, namedField } from '../parts.ts'
 import { serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
 import { mailingUrl, startSending } from './sending.ts'
@@ -77,9 +77,9 @@ function drawForm(
           : electionFileForm('mail-voter', mails.election.uuid, [
               hidden('mailing', mailing),
               hidden('voter', voter),
-              field({ name: 'address', label: t.address, hint: t.addressHint, value: typed, more }, errors),
+              namedField(t, 'address', typed, errors, { more }),
               secretPrompt(request, server, errors),
-              paragraph(translate(say.signing.final, texts.tag), { class: 'effect' }),
+              drawFinality(texts),
               submitRow(t.sendTo({ name })),
             ]),
     ],
@@ -96,7 +96,6 @@ async function submit(
   if (resend === undefined) return unknownElection(request)
 
   const { mails, mailing, recipient } = resend
-  const { voter } = recipient
   const pageUrl = mailingUrl(mails, mailing)
   if (!form.names.includes('address')) return drawForm(request, resend)
   if (!isReady(mails, mailing) || work.isRunningAt(pageUrl)) return { goTo: pageUrl }
@@ -112,7 +111,7 @@ async function submit(
 
   rememberSecret(folder, mails.server, password)
   const book = mailLogOf(mails.election.folder)
-  if (address !== recipient.address) await book.note({ what: 'address', voter, address })
+  if (address !== recipient.address) await book.note({ what: 'address', voter: recipient.voter, address })
   await startSending(request, mails, { mailing, password, only: { ...recipient, address } })
   return { goTo: pageUrl }
 }

@@ -35,6 +35,7 @@ import {
 } from '../../../office/acts/index.ts'
 import { html, say, userText } from '../../../office/base/index.ts'
 import type { RollFile } from '../../../office/register/index.ts'
+import { rosterIdOf } from '../../model/meeting.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { quorumText } from '../elections/standing.ts'
 import {
@@ -55,6 +56,7 @@ import { isolatedParagraphs, submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
 import { linkTo } from '../page.ts'
+import { sideButton } from '../parts.ts'
 import { resultHtml } from '../results/tables.ts'
 
 /** Marks a button that works only after a moment, so that the chair cannot swap a motion under a click. */
@@ -84,7 +86,7 @@ async function drawWait(texts: Texts, record: ElectionRecord): Promise<PageConte
         translate(say.motion.cancel, texts.tag),
         'secondary',
       )
-    : linkButton(linkTo('release', election), texts.elections.tasks.release, 'secondary')
+    : sideButton('release', election, texts.elections.tasks.release)
   return [
     isolatedParagraphs([...waitLines(record, words), ...failureLines(record, words)]),
     statusOf(record) === 'closed' && paragraph(remedy),
@@ -120,7 +122,6 @@ export function drawMotionButtons(floor: MotionFloor): PageContent {
   const { texts, motion, registrar } = floor
   if (!isOnFloor(motion)) return undefined
 
-  const t = texts.meeting
   const cancel = translate(say.motion.cancel, texts.tag)
   const cancelling = (reason: string): PageContent => [
     drawEffect(floor, 'cancel'),
@@ -134,7 +135,7 @@ export function drawMotionButtons(floor: MotionFloor): PageContent {
   return [
     drawNextStep(floor),
     asked === undefined
-      ? signed.length === 0 && details(cancel, cancelling(t.reasons.cancelled))
+      ? signed.length === 0 && details(cancel, cancelling(texts.meeting.reasons.cancelled))
       : cancelling(asked.reason),
   ]
 }
@@ -151,7 +152,7 @@ function drawActForm(
   content: PageContent,
   reason: string = texts.meeting.reasons.usual,
 ): PageContent {
-  return electionForm('meeting', meeting.roster.record.draft.uuid, [
+  return electionForm('meeting', rosterIdOf(meeting), [
     hidden('number', `${motion.number}`),
     hidden('reason', reason),
     hidden(PLAN_FIELD, hashOfPlan(planMotion(meeting, motion, act, reason, roll))),

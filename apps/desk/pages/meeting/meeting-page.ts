@@ -13,23 +13,23 @@ import {
   wordView,
 } from '../../../office/acts/index.ts'
 import { isFailure } from '../../../office/base/index.ts'
-import { openSession } from '../../../office/network/index.ts'
-import { FINALITY_TIMEOUT_S } from '../../limits.ts'
+import { beginSigning } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
-import { meetingKeys, readMeetingId } from '../../model/meeting.ts'
-import { type DeskOffice, keyPath } from '../../store/keys.ts'
+import { meetingKeys, readMeetingId, rosterIdOf } from '../../model/meeting.ts'
+import type { DeskOffice } from '../../store/keys.ts'
+import { objectFrom } from '../../store/lists.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts } from '../frame/components.ts'
 import { DISCLOSURE_FIELD, drawDisclosure, takeDisclosure } from '../frame/disclosure.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { hiddenFields, postForm } from '../frame/fields.ts'
-import { formatOf } from '../frame/format.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { addConsequences, drawProblems } from '../frame/signing.ts'
 import { about } from '../frame/subject.ts'
 import { loadViewLocale } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { timeText } from '../phrases.ts'
 
 /** The name of the field with the hash of a plan whose consequences the clerk has seen. */
 const SEEN_FIELD = 'seen'
@@ -73,18 +73,18 @@ async function withMeeting(
   return about(request, subject, async (local) => {
     const answer = await use(local, value)
     if (!('body' in answer)) return answer
-    const end = facts([[local.texts.meeting.closes.label, formatOf(local.texts).time(closingOf(record))]])
+    const end = facts([[local.texts.meeting.closes.label, timeText(local.texts, closingOf(record))]])
     return { ...answer, body: [answer.body, end] }
   })
 }
 
 /** Returns the address of a page about the meeting or its roster. */
 export function linkIn(
-  { roster }: MeetingProceedings,
+  meeting: MeetingProceedings,
   path: string,
   more: Readonly<Record<string, string | number>> = {},
 ): string {
-  return linkTo(path, roster.record.draft.uuid, more)
+  return linkTo(path, rosterIdOf(meeting), more)
 }
 
 interface MeetingAct<P extends ActPlan> {
@@ -116,11 +116,7 @@ export async function signMeetingAct<P extends ActPlan>(
   if ('screen' in preview) return preview.screen
 
   await work.begin(goTo, async (reporter) => {
-    const signer = { ...key, office, path: keyPath(folder, office) }
-    const session = await openSession(await network!.connection(), signer, {
-      timeoutS: FINALITY_TIMEOUT_S,
-      reporter,
-    })
+    const session = await beginSigning(folder, await network!.connection(), office, key, reporter)
     const meeting = await followMeeting(session.client, known.id, known)
     try {
       const plan = acceptDisclosure(
@@ -158,7 +154,7 @@ async function previewConsequences<P extends ActPlan>(
   if (!('errors' in taken)) return taken
 
   const kept = form.names.filter((name) => name !== DISCLOSURE_FIELD)
-  const fields = Object.fromEntries(kept.map((name) => [name, form.exact(name)]))
+  const fields = objectFrom(kept, form.exact)
   const viewer = { genesis: await request.network!.knownOffices(), publicKey: undefined, now: request.now }
   const title = wordView(act.view(plan, viewer), viewer, await loadViewLocale(request.texts)).action
   const screen: PageResponse = {

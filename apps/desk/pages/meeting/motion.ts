@@ -23,7 +23,7 @@ import {
 import { say } from '../../../office/base/index.ts'
 import { nameKey, readRuled, wholeIn } from '../../../office/importing/index.ts'
 import type { SigningSession } from '../../../office/network/index.ts'
-import { loadMotionRoll, meetingKeys, seatIn } from '../../model/meeting.ts'
+import { loadMotionRoll, meetingKeys, rosterIdOf, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { drawShareFields, takeShare } from '../draft/share-fields.ts'
@@ -104,7 +104,7 @@ async function drawWording(
     title: (await loadResults(texts.tag)).hall.motion({ number }),
     back: [linkIn(meeting, 'meeting'), texts.back],
     errors,
-    body: electionForm('motion', meeting.roster.record.draft.uuid, [
+    body: electionForm('motion', rosterIdOf(meeting), [
       await showPart(texts, viewReplaced(meeting)),
       hidden('number', `${number}`),
       field({ name: 'question', label: draft.questionText, value: question, lines: 2 }, errors),
@@ -121,7 +121,6 @@ async function drawWording(
 }
 
 function wordingFrom(form: SubmittedForm, request: DeskPageRequest): MotionWording {
-  const { texts } = request
   const common = {
     question: markedName(request, linesOf(form.text('question')).join(' ')),
     description: form.text('description'),
@@ -130,7 +129,7 @@ function wordingFrom(form: SubmittedForm, request: DeskPageRequest): MotionWordi
   if (!form.names.includes(SEATS))
     return {
       ...common,
-      answers: [...texts.draft.yesNo, texts.meeting.abstain],
+      answers: [...request.texts.draft.yesNo, request.texts.meeting.abstain],
       majority: takeShare(form, MAJORITY),
     }
 

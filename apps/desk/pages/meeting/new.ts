@@ -14,6 +14,7 @@ import { companionOf, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { PUBLICATION, planMeeting, USUAL_MOTIONS } from '../../../office/acts/index.ts'
 import { machineTimeZone } from '../../../office/base/index.ts'
 import { DEFAULT_TERMS, findFinerScale, wholeIn } from '../../../office/importing/index.ts'
+import { folderOf } from '../../model/desk.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { planContext } from '../../model/draft-context.ts'
 import { deleteDraft } from '../../model/draft-editing.ts'
@@ -25,8 +26,8 @@ import { loadFormFiles } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { heldKey } from '../../store/keys.ts'
 import { copyLetters } from '../../store/letters.ts'
-import { organiserFile } from '../../store/profile.ts'
-import { organiserHtml, pictureIn } from '../appearance/parts.ts'
+import { loadOwnOrganiser, organiserFile } from '../../store/profile.ts'
+import { drawOrganiser } from '../appearance/parts.ts'
 import { toFieldErrors } from '../draft/field-errors.ts'
 import { loadPrinters } from '../draft/provision-fields.ts'
 import { drawScaleField } from '../draft/share-fields.ts'
@@ -49,6 +50,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { namedField } from '../parts.ts'
 import { markedName } from '../practice/mark.ts'
 import { drawListFields, storeUploadedList } from '../voters/mapping/steps.ts'
 
@@ -58,7 +60,7 @@ export const newMeetingPage: DeskPage = {
     const { from, sent, draft = '' } = request.query
     if (sent !== undefined) return drawOutcome(request, sent)
 
-    const stored = isUuid(draft) && (await new ElectionFolder(request.folder, draft).draft.read()).meeting
+    const stored = isUuid(draft) && (await folderOf(request, draft).draft.read()).meeting
     if (stored) {
       const form = formWith({ ...stored, election: draft })
       return request.query.review ? checkMeeting(request, form) : drawMeetingForm(request, form)
@@ -134,17 +136,19 @@ async function drawMeetingForm(
     motions: t.motions,
     leastVoters: { label: t.leastVoters, hint: texts.provisions.leastVotersHint },
   }
-  const { organiser } = await organiserFile(request.folder).read()
+  const organiser = await loadOwnOrganiser(request.folder)
   const files = await loadFormFiles({ organiser }, request.folder.path)
-  const { voters } = isUuid(form.text('election')) ? await draftFolder(request, form).progress.read() : {}
+  const uuid = form.text('election')
+  const from = form.text('from')
+  const { voters } = isUuid(uuid) ? await draftFolder(request, form).progress.read() : {}
   const spares = { name: 'spares', label: texts.provisions.spares.label, hint: t.sparesHint, ...COUNT }
   const scale = form.text('weightScale')
 
   const fields = [
-    organiserHtml(organiser, pictureIn(files.get(`logo ${organiser?.logo}`))),
-    isUuid(form.text('election')) ? hidden('election', form.text('election')) : newId(),
-    isUuid(form.text('from')) && hidden('from', form.text('from')),
-    field({ name: 'name', label: t.name, value: form.text('name') }, errors),
+    drawOrganiser(organiser, files),
+    isUuid(uuid) ? hidden('election', uuid) : newId(),
+    isUuid(from) && hidden('from', from),
+    namedField(t, 'name', form.text('name'), errors),
     (['opens', 'closes'] as const).map((name) =>
       timeFields(texts, { name, ...t[name], value: timeFrom(form, name) }, errors),
     ),
@@ -166,7 +170,7 @@ async function drawMeetingForm(
   ]
 
   // The id of a new meeting differs at each visit.
-  const id = { 'data-form': `meeting-${form.text('election') || form.text('from')}` }
+  const id = { 'data-form': `meeting-${uuid || from}` }
   return { ...frame, body: [paragraph(t.story), fileForm('new-meeting', fields, id)] }
 }
 
@@ -177,7 +181,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (offered) await offerList(election, offered)
 
   // A signature changes no field, and deletes the draft.
-  if (offered || (form.text(PLAN_FIELD) === '' && (await folder.hasDraft())))
+  if (offered || (form.text(PLAN_FIELD) === '' && folder.hasDraft))
     await folder.draft.set({ name: markedName(request, form.text('name')), meeting: typedIn(form) })
 
   return checkMeeting(request, form)
@@ -196,15 +200,14 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
     closesAt: timeFrom(form, 'closes'),
     timeZone: machineTimeZone(),
   }
-  const ofDraft = Object.entries(
-    toFieldErrors(texts, draftProblems({ ...NO_DRAFT, uuid: '', paper: false, ...basics }, now), basics),
-  )
+  const draft = { ...NO_DRAFT, uuid: '', paper: false, ...basics }
+  const ofDraft = Object.entries(toFieldErrors(texts, draftProblems(draft, now), basics))
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
 
   const look = await organiserFile(request.folder).read()
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.isYes('oneBallot') }
   // As in an election, this desk's registrar makes the codes.
-  const registrars = await loadPrinters(request, { ...NO_DRAFT, uuid: '', ...basics })
+  const registrars = await loadPrinters(request, draft)
   if (registrars.options.length > 1 && registrars.chosen !== '') file.maker = registrars.chosen
   for (const { name, min, max } of NUMBERS) {
     const number = wholeIn(form.text(name) || USUAL[name]) ?? -1
@@ -219,8 +222,7 @@ async function checkMeeting(request: DeskPageRequest, form: SubmittedForm): Prom
   try {
     return await review(request, file, form, voters.length)
   } catch (error) {
-    const screen = await drawMeetingForm(request, form)
-    return withContentAbove(screen, largePanel(errorHtml(texts, error)))
+    return withContentAbove(await drawMeetingForm(request, form), largePanel(errorHtml(texts, error)))
   }
 }
 
@@ -231,7 +233,6 @@ async function review(
   form: SubmittedForm,
   voters: number,
 ): Promise<PageResponse> {
-  const { texts } = request
   const now = Math.min(Number(form.text('at')) || request.now, request.now)
   const context = await planContext(request, file, request.folder.path)
   const plan = planMeeting(file, { ...context, now, newUuid: () => form.text('election') })
@@ -250,7 +251,10 @@ async function review(
     await PUBLICATION.sign(approved, session)
     await finishDraft(request, form, draft.uuid)
   }
-  const more = postForm('new-meeting', [hiddenFields(fields), button(texts.back, 'back', 'secondary')])
+  const more = postForm('new-meeting', [
+    hiddenFields(fields),
+    button(request.texts.back, 'back', 'secondary'),
+  ])
   return signAct(
     request,
     {
@@ -267,9 +271,9 @@ async function review(
 
 /** Gives the published roster the draft's list and a copied meeting's wording of the letters. Deletes the draft. */
 async function finishDraft(request: DeskPageRequest, form: SubmittedForm, roster: string): Promise<void> {
-  const published = new ElectionFolder(request.folder, roster)
+  const published = folderOf(request, roster)
   const from = form.text('from')
-  if (isUuid(from)) await copyLetters([new ElectionFolder(request.folder, from)], published)
+  if (isUuid(from)) await copyLetters([folderOf(request, from)], published)
 
   const folder = draftFolder(request, form)
   if ((await folder.draft.read()).meeting === undefined) return

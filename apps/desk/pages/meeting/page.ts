@@ -16,7 +16,7 @@ import {
   planMotion,
   viewMotionRequests,
 } from '../../../office/acts/index.ts'
-import { html, say, userText } from '../../../office/base/index.ts'
+import { html, userText } from '../../../office/base/index.ts'
 import { requestsOf } from '../../../office/network/index.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/register/index.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
@@ -29,6 +29,7 @@ import {
   meetingKeys,
   officesIn,
   rosterFolder,
+  rosterIdOf,
   seatIn,
 } from '../../model/meeting.ts'
 import { recordsIn } from '../../model/members.ts'
@@ -53,10 +54,10 @@ import {
   stack,
   withDetail,
 } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
 import { button, electionFileForm, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
-import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
@@ -69,16 +70,17 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { buttonParagraph, linkParagraph, listIfAny } from '../parts.ts'
+import { actName } from '../phrases.ts'
+import { orRefuse, redrawing, refuseForm } from '../refusals.ts'
 import { drawMotion, drawMotionButtons, drawMotionTurnout } from './floor.ts'
 import { linkIn, meetingPage, signMeetingAct } from './meeting-page.ts'
 
-export const chairPage: DeskPage = meetingPage('meeting', show, submit)
+export const chairPage: DeskPage = meetingPage('meeting', show, redrawing(submit, drawMeeting))
 
 async function show(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageResponse> {
   const motions = request.query.file && (await loadMotions(request, meeting))
-  return motions
-    ? { content: motions.text, type: 'application/json', saveAs: MOTIONS_FILE }
-    : drawMeeting(request, meeting)
+  return motions ? savedFile(MOTIONS_FILE, motions.text, 'json') : drawMeeting(request, meeting)
 }
 
 async function drawMeeting(
@@ -137,7 +139,7 @@ function drawEndRequest({ texts, now }: DeskPageRequest, meeting: MeetingProceed
   const { record } = meeting.roster
   const requests = requestsOf([record], now, [record, ...recordsIn(meeting.motions)])
   if (!requests.some(({ asked, missing }) => asked?.change.kind === 'cancel' && missing > 0)) return undefined
-  const end = link(linkIn(meeting, 'changes'), translate(say.request.acts.end, texts.tag))
+  const end = link(linkIn(meeting, 'changes'), actName(texts, 'end'))
   return panel(html`${texts.plans.requests}: ${end}`)
 }
 
@@ -149,7 +151,7 @@ async function drawPreparation(
 ): Promise<PageContent> {
   const { texts } = request
   const t = texts.meeting
-  const { uuid } = meeting.roster.record.draft
+  const uuid = rosterIdOf(meeting)
   const offices = await officesIn(request, meeting)
   const keys = await meetingKeys(request, meeting)
 
@@ -175,11 +177,11 @@ async function drawControls(
   meeting: MeetingProceedings,
   motion: MeetingMotion | undefined,
 ): Promise<PageContent> {
-  const { texts } = request
   const { administrator, registrar } = await meetingKeys(request, meeting)
   const roll = registrar && motion && (await loadMotionRoll(request, meeting, motion))
   return [
-    roll && drawMotionButtons({ texts, meeting, motion, roll, registrar: registrar.publicKey }),
+    roll &&
+      drawMotionButtons({ texts: request.texts, meeting, motion, roll, registrar: registrar.publicKey }),
     administrator && wordingLinks(request, meeting, motion),
   ]
 }
@@ -207,14 +209,13 @@ function drawMotionList(
   { motions, uuids }: MeetingProceedings,
   stages: Readonly<Record<MeetingMotion['stage'], string>>,
 ): PageContent {
-  const t = texts.meeting
   const rows = motions.map(({ record: { draft }, stage }) => {
     const page = stage === 'decided' ? 'result' : 'changes'
     return rowLink(linkTo(page, draft.uuid), userText(draft.name), stages[stage])
   })
   return [
-    heading(t.used({ count: motions.length, most: uuids.length })),
-    rows.length > 0 && list(rows, 'tasks'),
+    heading(texts.meeting.used({ count: motions.length, most: uuids.length })),
+    listIfAny(rows, 'tasks'),
   ]
 }
 
@@ -228,10 +229,8 @@ function endingLinks(
   const records = recordsIn(meeting.motions)
   const isDue = requestsOf(records, now).some(({ kind }) => kind === 'declare')
   const kind = isOver ? 'primary' : 'secondary'
-  if (isDue) return paragraph(linkButton(linkIn(meeting, 'declare'), tasks['declare-all'], kind))
-  return (
-    declaredAt(records) > 0 && paragraph(linkButton(linkIn(meeting, 'declaration'), tasks.declaration, kind))
-  )
+  if (isDue) return buttonParagraph(linkIn(meeting, 'declare'), tasks['declare-all'], kind)
+  return declaredAt(records) > 0 && buttonParagraph(linkIn(meeting, 'declaration'), tasks.declaration, kind)
 }
 
 async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings): Promise<PageContent> {
@@ -254,13 +253,13 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
         link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away']),
       !isOver &&
         (await officesIn(request, meeting)).includes('registrar') &&
-        link(linkIn(meeting, 'change', { act: 'end' }), translate(say.request.acts.end, texts.tag)),
+        link(linkIn(meeting, 'change', { act: 'end' }), actName(texts, 'end')),
       link(linkIn(meeting, 'meeting'), texts.lookAgain),
     ]),
     await drawMotionsFile(request, meeting),
     await drawWidgetLines(request, meeting.id),
     keyring.until !== undefined &&
-      electionForm('meeting', meeting.roster.record.draft.uuid, button(t.lock, 'lock', 'secondary')),
+      electionForm('meeting', rosterIdOf(meeting), button(t.lock, 'lock', 'secondary')),
   ]
 }
 
@@ -275,7 +274,7 @@ async function drawMotionsFile(request: DeskPageRequest, meeting: MeetingProceed
   const roster = registrars.length > 1 && { uuid, slowest: meeting.roster }
   const content = [
     roster && (await handoverForm({ ...request, keyring }, roster, 'meeting')),
-    paragraph(link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile)),
+    linkParagraph(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile),
   ]
   return details(t.file.label, content)
 }
@@ -314,19 +313,20 @@ async function submit(
     const before = Object.keys(await meetingKeys(request, meeting)).length
     const after = Object.keys(await meetingKeys(request, meeting, form.exact('passphrase'))).length
     if (after === before && after < (await officesIn(request, meeting)).length)
-      return drawMeeting(request, meeting, { passphrase: request.texts.errors['passphrase-wrong'] })
+      refuseForm({ passphrase: request.texts.errors['passphrase-wrong'] })
   }
 
   if (does === 'handover' && motions !== undefined) {
-    const roster = (await loadElection(request, meeting.roster.record.draft.uuid))!
-    const file = await handoverDownload({ ...request, keyring }, roster, form, 'motions', {
-      [MOTIONS_FILE]: utf8(motions.text),
-    })
-    return 'content' in file ? file : drawMeeting(request, meeting, file.errors)
+    const roster = (await loadElection(request, rosterIdOf(meeting)))!
+    return orRefuse(
+      await handoverDownload({ ...request, keyring }, roster, form, 'motions', {
+        [MOTIONS_FILE]: utf8(motions.text),
+      }),
+    )
   }
 
-  const errors = does === 'bring' && !motions && (await bring({ ...request, keyring }, meeting, form))
-  return errors ? drawMeeting(request, meeting, errors) : { goTo: linkIn(meeting, 'meeting') }
+  if (does === 'bring' && !motions) await bring({ ...request, keyring }, meeting, form)
+  return { goTo: linkIn(meeting, 'meeting') }
 }
 
 /** Stores another registrar's file, encrypted or plain, if it fits. */
@@ -334,22 +334,19 @@ async function bring(
   request: DeskPageRequest,
   meeting: MeetingProceedings,
   form: SubmittedForm,
-): Promise<FieldErrors | undefined> {
+): Promise<void> {
   let bytes = (await form.file('motions'))?.bytes
   if (bytes && isHandover(bytes)) {
-    const roster = (await loadElection(request, meeting.roster.record.draft.uuid))!
-    const opened = await handoverParts(request, roster, form, 'motions', bytes)
-    if ('errors' in opened) return opened.errors
-    bytes = opened.parts[MOTIONS_FILE]
+    const roster = (await loadElection(request, rosterIdOf(meeting)))!
+    bytes = orRefuse(await handoverParts(request, roster, form, 'motions', bytes)).parts[MOTIONS_FILE]
   }
 
   const text = new TextDecoder().decode(bytes)
   try {
     motionRollsIn(text, meeting.roster.record)
   } catch {
-    return { motions: request.texts.errors['motions-unfit'] }
+    refuseForm({ motions: request.texts.errors['motions-unfit'] })
   }
 
   await saveMotions(rosterFolder(request, meeting), text)
-  return undefined
 }

@@ -3,12 +3,14 @@
  * deceived or stopped, because the desk by itself only extends its checkpoint.
  */
 
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { fetchDictatedTrust } from '../../../office/founding/index.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent, paragraph } from '../frame/components.ts'
 import { DICTATED, field, postForm } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
+import { refuseForm } from '../refusals.ts'
 
 export function checkpointForm(
   { texts }: DeskPageRequest,
@@ -34,21 +36,28 @@ export function checkpointForm(
   )
 }
 
-/** Takes the checkpoint whose id the clerk has typed. Returns the errors if no peer shows one. */
+/** Takes the checkpoint whose id the clerk has typed. Refuses the form if no peer shows one. */
 export async function renewCheckpoint(
   { texts, network, folder }: DeskPageRequest,
   form: SubmittedForm,
-): Promise<FieldErrors | undefined> {
+): Promise<void> {
   const t = texts.network
   const dictated = await fetchDictatedTrust(network!.trust, network!.peers, form.text('present'))
-  if ('mismatch' in dictated)
-    return {
-      present: 'count' in dictated.mismatch ? t.idLength(dictated.mismatch) : t.unknownId(dictated.mismatch),
-    }
+  if ('mismatch' in dictated) refuseForm({ present: describeMismatch(texts, dictated, t.unknownId) })
   // The network id says nothing about changes, so it must not take a checkpoint away.
-  if (dictated.trust.checkpoint === undefined) return { present: t.needsPresentId }
+  if (dictated.trust.checkpoint === undefined) refuseForm({ present: t.needsPresentId })
 
   await network!.replaceCheckpoint(dictated.trust.checkpoint)
   await folder.saveCheckpoint(dictated.trust)
-  return undefined
+}
+
+type Mismatched = Extract<Awaited<ReturnType<typeof fetchDictatedTrust>>, { mismatch: unknown }>
+
+/** Says why a dictated id is wrong. `differs` words that for an id of the right length. */
+export function describeMismatch(
+  { network: t }: Texts,
+  { mismatch }: Mismatched,
+  differs = t.otherNetwork,
+): string {
+  return 'count' in mismatch ? t.idLength(mismatch) : differs(mismatch)
 }

@@ -5,9 +5,11 @@
 
 import { lastCheckpointChangeOf, parsePageAddress, presentId } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import { type Html, html, idText } from '../../../office/base/index.ts'
+import { compact, type Html, html, idText } from '../../../office/base/index.ts'
 import { fetchDictatedTrust, hasOtherValidators } from '../../../office/founding/index.ts'
 import { knownPeers, readSite } from '../../../office/network/index.ts'
+import { valueIn } from '../../model/failures.ts'
+import { listNames } from '../../store/lists.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -19,27 +21,27 @@ import {
   linkButton,
   paragraph,
   remark,
-  type TagAttributes,
 } from '../frame/components.ts'
 import { codeOf, errorDetails } from '../frame/errors.ts'
-import { field, fileForm, VERBATIM } from '../frame/fields.ts'
+import { DICTATED, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { submitRow, withContentAbove } from '../frame/patterns.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  hasErrors,
-  type PageResponse,
-} from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { linkParagraph, namedField } from '../parts.ts'
+import { namesText } from '../phrases.ts'
 import { entranceForm } from '../practice/entrance.ts'
-import { checkpointForm, renewCheckpoint } from './checkpoint.ts'
+import { checkForm, redrawing, refuseForm } from '../refusals.ts'
+import { checkpointForm, describeMismatch, renewCheckpoint } from './checkpoint.ts'
 
-export const networkPage: DeskPage = { path: 'network', needsNoNetwork: true, show, submit }
+export const networkPage: DeskPage = {
+  path: 'network',
+  needsNoNetwork: true,
+  show,
+  submit: redrawing(submit, show),
+}
 
-async function show(request: DeskPageRequest): Promise<DeskScreen> {
-  return request.network === undefined ? drawChoice(request, {}) : drawNetwork(request)
+function show(request: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): Promise<DeskScreen> {
+  return (request.network ? drawNetwork : drawChoice)(request, errors, form)
 }
 
 async function drawChoice(
@@ -49,20 +51,17 @@ async function drawChoice(
 ): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.network
-  const typed = (name: 'address' | 'id', lines: number, attributes: TagAttributes): Html => {
-    const value = form?.text(name) ?? ''
-    const more = { ...VERBATIM, ...attributes }
-    return field({ name, label: t[name], hint: t[`${name}Hint`], value, lines, more }, errors)
-  }
 
   const connecting = fileForm('network', [
-    typed('address', 1, { inputmode: 'url' }),
+    namedField(t, 'address', form?.text('address') ?? '', errors, {
+      more: { ...VERBATIM, inputmode: 'url' },
+    }),
     details(
       t.orFile,
       field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, errors),
       errors.genesis !== undefined,
     ),
-    typed('id', 2, { class: 'id' }),
+    namedField(t, 'id', form?.text('id') ?? '', errors, DICTATED),
     submitRow(t.find, undefined, 'secondary'),
   ])
 
@@ -80,7 +79,7 @@ async function drawChoice(
       ),
       details(
         texts.practice.uninvited,
-        [paragraph(link('operator', texts.practice.operator.title)), connecting],
+        [linkParagraph('operator', texts.practice.operator.title), connecting],
         form !== undefined,
       ),
     ],
@@ -89,7 +88,7 @@ async function drawChoice(
 
 async function drawNetwork(
   request: DeskPageRequest,
-  errors: FieldErrors = {},
+  errors: FieldErrors,
   form?: SubmittedForm,
 ): Promise<DeskScreen> {
   const { texts, network, folder, now } = request
@@ -100,7 +99,7 @@ async function drawNetwork(
   const parties = reading.value?.next ?? trust.genesis
 
   const names = (members: readonly { readonly name: string }[]): string =>
-    formatOf(texts).names(members.map(({ name }) => name))
+    namesText(texts, listNames(members))
   const hasChanged = lastCheckpointChangeOf(trust) !== undefined
   const isInDoubt = ['fork', 'untrusted-answer'].includes(reading.problem?.code ?? '')
   const id = (bytes: Uint8Array): Html => html`<span class="exact id">${idText(bytes)}</span>`
@@ -120,7 +119,7 @@ async function drawNetwork(
         [t.registrars, names(parties.registrars)],
         [t.peers, peers.length === 0 ? t.peersOfGenesis : html`<bdi dir="ltr">${peers.join(', ')}</bdi>`],
         [t.idName, id(trust.networkId)],
-        ...(hasChanged ? [[t.presentId, id(presentId(trust))] as const] : []),
+        hasChanged && [t.presentId, id(presentId(trust))],
       ]),
       hasChanged && paragraph(t.presentIdSource),
       (hasChanged ||
@@ -147,44 +146,40 @@ async function drawNetwork(
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   if (request.network !== undefined) {
     // An old tab may send the form that chooses a network again.
-    const errors = form.text('present') === '' ? undefined : await renewCheckpoint(request, form)
-    return errors === undefined ? { goTo: 'network' } : drawNetwork(request, errors, form)
+    if (form.text('present') !== '') await renewCheckpoint(request, form)
+    return { goTo: 'network' }
   }
 
   const { texts, folder } = request
   const t = texts.network
-  const wrong = (errors: FieldErrors): Promise<DeskScreen> => drawChoice(request, errors, form)
+
   const file = await form.file('genesis')
   const address = form.text('address')
   const typed = form.text('id')
-  const empty = {
-    ...(file === undefined && address === '' && { address: t.nothingChosen }),
-    ...(typed === '' && { id: t.noId }),
-  }
-  if (hasErrors(empty)) return wrong(empty)
+  checkForm({ address: !file && address === '' && t.nothingChosen, id: typed === '' && t.noId })
 
   const found = await fetchNetwork(file?.bytes, address)
   const siteErrors: Readonly<Record<string, string>> = t.siteErrors
   if ('error' in found) {
-    const screen = await wrong({ address: siteErrors[codeOf(found.error) ?? ''] ?? texts.errors.unknown })
+    const screen = await drawChoice(
+      request,
+      { address: siteErrors[codeOf(found.error) ?? ''] ?? texts.errors.unknown },
+      form,
+    )
     return withContentAbove(screen, errorDetails(texts, found.error))
   }
 
   const fieldName = file === undefined ? 'address' : 'genesis'
-  const parsed = parseGenesis(found.genesis)
-  if (!parsed.ok) return wrong({ [fieldName]: t.genesisInvalid })
-  if (parsed.value.practice) return wrong({ [fieldName]: texts.practice.notReal })
+  const parsed = valueIn(parseGenesis(found.genesis)) ?? refuseForm({ [fieldName]: t.genesisInvalid })
+  if (parsed.practice) refuseForm({ [fieldName]: texts.practice.notReal })
 
-  const founding = { genesis: parsed.value, networkId: networkIdOf(found.genesis) }
+  const founding = { genesis: parsed, networkId: networkIdOf(found.genesis) }
   const dictated = await fetchDictatedTrust(
     founding,
     found.peers.length > 0 ? found.peers : knownPeers(founding),
     typed,
   )
-  if ('mismatch' in dictated) {
-    const { mismatch } = dictated
-    return wrong({ id: 'count' in mismatch ? t.idLength(mismatch) : t.otherNetwork(mismatch) })
-  }
+  if ('mismatch' in dictated) refuseForm({ id: describeMismatch(texts, dictated) })
 
   const { genesis, ...settings } = found
   await folder.setNetwork(genesis, settings, dictated.trust)
@@ -210,7 +205,7 @@ async function fetchNetwork(
 
   try {
     const { genesis, peers, address: page, office } = await readSite(address, new AbortController().signal)
-    const contact = [office?.name, office?.telephone, office?.email].filter((detail) => detail !== undefined)
+    const contact = compact([office?.name, office?.telephone, office?.email])
     return {
       genesis: file ?? genesis,
       peers: [...peers],

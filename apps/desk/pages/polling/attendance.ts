@@ -5,7 +5,7 @@
  */
 
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
-import { type Html, say, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
+import { type Html, readInput, userText, VOTERS_BYTES_MAX } from '../../../office/base/index.ts'
 import { readList } from '../../../office/importing/index.ts'
 import { attendanceWorkbook } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -15,6 +15,7 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import { contestDay } from '../../store/afterwards.ts'
 import {
   attendanceFile,
+  attendancePath,
   deleteAttendance,
   isDue,
   loadDeletionDay,
@@ -36,24 +37,19 @@ import {
 import { savedFile } from '../frame/downloads.ts'
 import { electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
 import { messageScreen, submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  type DeskScreen,
-  type FieldErrors,
-  hasErrors,
-  linkTo,
-} from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
+import { drawFinality, sideButton } from '../parts.ts'
+import { timeText } from '../phrases.ts'
+import { checkForm, redrawing } from '../refusals.ts'
 import { showPrintout } from './paper-forms.ts'
 
 export const attendancePage: DeskPage = electionPage({
   path: 'attendance',
   show: showAttendance,
   actions: { destroy },
-  submit: makeList,
+  submit: redrawing(makeList, showAttendance),
 })
 
 /**
@@ -63,10 +59,9 @@ export const attendancePage: DeskPage = electionPage({
 export const attendanceFilePage: DeskPage = electionPage({
   path: 'attendance-file',
   show: async (request, election) => {
-    const { query, folder: desk } = request
     if ((await loadDeletionDay(election.folder)) === undefined) return unknownElection(request)
-    const content = await desk.read(VOTERS_BYTES_MAX, 'elections', election.uuid, 'who-voted.xlsx')
-    if (query.print === undefined) return savedFile('who-voted.xlsx', content, 'xlsx')
+    const content = await readInput(attendancePath(election.folder), VOTERS_BYTES_MAX)
+    if (request.query.print === undefined) return savedFile('who-voted.xlsx', content, 'xlsx')
     return showPrintout(request.texts.attendance.print, await drawPrintout(request, election, content))
   },
 })
@@ -122,8 +117,7 @@ async function showAttendance(
     return messageScreen(common, texts.elections.obstacles['not-closed'])
 
   const { deletedAt } = await attendanceFile(folder).read()
-  const gone =
-    deletedAt !== undefined && paragraph(texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+  const gone = deletedAt !== undefined && paragraph(texts.deletedOn({ time: timeText(texts, deletedAt) }))
   if (!isRegistrar(snapshot) || (await registerOf(election)) === undefined)
     return { ...common, body: [gone, paragraph(t.noRegister)] }
 
@@ -163,11 +157,11 @@ async function drawMadeList(
     ]),
     actions(
       linkButton(linkTo('attendance-file', uuid, { print: 1 }), t.print, 'secondary'),
-      linkButton(linkTo('attendance-file', uuid), result.saveTable, 'secondary'),
+      sideButton('attendance-file', uuid, result.saveTable),
     ),
     paragraph(t.copies),
     electionForm('attendance', uuid, [
-      paragraph(translate(say.signing.final, texts.tag), { class: 'effect' }),
+      drawFinality(texts),
       submitRow(places.attendance.destroy, 'destroy', isDue(until, now) ? undefined : 'secondary'),
     ]),
   ]
@@ -188,12 +182,11 @@ async function makeList(request: DeskPageRequest, election: DeskElection, form: 
   const reason = form.text('reason')
   const until = form.text('until')
   const opened = await unlocked(request, 'registrar', form)
-  const errors = {
-    ...(reason === '' && { reason: t.noReason }),
-    ...((!/^\d{4}-\d\d-\d\d$/.test(until) || !(Date.parse(until) > now)) && { until: t.noDay }),
+  checkForm({
+    reason: reason === '' && t.noReason,
+    until: !(/^\d{4}-\d\d-\d\d$/.test(until) && Date.parse(until) > now) && t.noDay,
     ...('errors' in opened && opened.errors),
-  } as FieldErrors
-  if (hasErrors(errors)) return showAttendance(request, election, errors, form)
+  })
 
   const client = await network!.client()
   const { voters, voting } = texts

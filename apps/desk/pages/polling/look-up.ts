@@ -9,7 +9,7 @@
 import type { CertifiedVoter } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/index.ts'
 import {
   credentialIn,
   currentCodeIn,
@@ -21,9 +21,10 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, loadPaperFile } from '../../store/paper.ts'
 import { lead, list, panel, paragraph, stack, subheading } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
+import { recordName } from '../phrases.ts'
 import { callsLink } from '../return-codes/calls.ts'
 
 /** Asks the network about one voter, and draws what the clerk can say, for each of the voter's ballot papers. */
@@ -32,10 +33,10 @@ export async function lookUpVoter(
   election: DeskElection,
   voter: KnownVoter,
 ): Promise<Html> {
-  const parts: Html[] = []
-  for (const box of await loadRegisterElections(election))
-    if (credentialIn(box, fromHex(voter.credential)!))
-      parts.push(await drawStanding(box, request, election, voter))
+  const boxes = (await loadRegisterElections(election)).filter((box) =>
+    credentialIn(box, fromHex(voter.credential)!),
+  )
+  const parts = await Array.fromAsync(boxes, (box) => drawStanding(box, request, election, voter))
   return stack([parts, callsLink(request.texts, election)])
 }
 
@@ -53,11 +54,10 @@ async function drawStanding(
   voter: KnownVoter,
 ): Promise<Html> {
   const { texts, network } = request
-  const { folder } = election
-  const t = texts.voting
+
   const { record } = box.read
   const current = currentCodeIn(box, fromHex(voter.credential)!)
-  const paperName = election.papers && subheading(userText(record.draft.name))
+  const paperName = election.papers && subheading(recordName(record))
   if (current === undefined) return stack([paperName, lead(texts.spares.removed)])
 
   const reading = await network!.voter(record.draft.uuid, current)
@@ -66,11 +66,11 @@ async function drawStanding(
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([paperName, panel(texts.errors['no-peer'])])
 
-  const isTicked = tickedIn(await paperFileOf(folder).read(), [record.draft.uuid])(voter)
+  const isTicked = tickedIn(await loadPaperFile(election), [record.draft.uuid])(voter)
   const standing = findCase(reading.value, isTicked)
   return stack([
     paperName,
-    lead(t.cases[standing]),
+    lead(texts.voting.cases[standing]),
     standing === 'voted' && provisionsOf(record).returnCodes && paragraph(texts.digits.lookUp.unknown),
     hasSpare && paragraph(texts.spares.hasSpare),
     drawAdvice(request, chooseAdvice(request, standing, record, hasSpare)),

@@ -10,7 +10,7 @@ import { isHandover } from '../../../office/acts/index.ts'
 import { type Html, html, listed, userText } from '../../../office/base/index.ts'
 import { COPIES_MARK, CREDENTIAL_BYTES, copiesIn, readHolders } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf, uuidsOf } from '../../model/members.ts'
+import { recordsIn, recordsOf, uuidsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
 import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
@@ -18,24 +18,26 @@ import type { DeskElectorate } from '../../model/paper/people.ts'
 import { takesCodes } from '../../model/paper/strike.ts'
 import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
 import { heldExchanges } from '../../model/tasks/enrolment.ts'
-import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { listNames } from '../../store/lists.ts'
+import { changePaperFile, type KnownVoter, loadPaperFile, type PaperFile } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, list, strong, withDetailBelow } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionFileForm, electionForm, fileField, hidden } from '../frame/fields.ts'
-import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverParts } from '../frame/handover.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { unlockField } from '../frame/unlock.ts'
-import type { DeskPage, DeskPageRequest, FieldErrors } from '../page.ts'
+import type { DeskPage, DeskPageRequest, DownloadResponse, FieldErrors } from '../page.ts'
+import { namesText } from '../phrases.ts'
+import { orRefuse, refuseForm, requireFile } from '../refusals.ts'
 
 export const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
 
 /** Lists all voters that this registrar has struck off, so that a later file replaces each earlier one. */
 async function formatSentVoters(election: DeskElection): Promise<Uint8Array> {
-  const { sent } = await paperFileOf(election.folder).read()
+  const { sent } = await loadPaperFile(election)
   const more = election.papers ? ['copies'] : []
   const rows = sent.map(({ name, about, credential, code = '', copies }) => {
     const answers = Object.entries(copies ?? {}).map((entry) => entry.join('='))
@@ -59,8 +61,10 @@ export async function saveFile(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
-): ReturnType<typeof handoverDownload> {
-  return handoverDownload(request, election, form, STEP, { [PLAIN_NAME]: await formatSentVoters(election) })
+): Promise<DownloadResponse> {
+  return orRefuse(
+    await handoverDownload(request, election, form, STEP, { [PLAIN_NAME]: await formatSentVoters(election) }),
+  )
 }
 
 /** Draws the form that imports another registrar's file. */
@@ -69,11 +73,10 @@ export async function drawTakeOver(
   uuid: string,
   errors: FieldErrors,
 ): Promise<Html> {
-  const t = request.texts.paper
   return electionFileForm('paper', uuid, [
     fileField('file', request.texts.registrarFile, errors),
     await unlockField(request, 'registrar', errors),
-    submitRow(t.takeOverButton, 'take-over'),
+    submitRow(request.texts.paper.takeOverButton, 'take-over'),
   ])
 }
 
@@ -88,7 +91,7 @@ export function drawSources({ texts }: DeskPageRequest, uuid: string, file: Pape
   const t = texts.paper
   const untick = button(t.untickFile, 'untick-file', 'plain')
   const rows = sources.map((source) => {
-    const names = file.waiting.filter((line) => line.source === source).map(({ name }) => name)
+    const names = listNames(file.waiting.filter((line) => line.source === source))
     const first = listed(names.length > NAMES_SHOWN ? [...names.slice(0, NAMES_SHOWN), '…'] : names)
     return [
       html`${strong(drawSource(texts, sources, source))}<br>`,
@@ -109,47 +112,45 @@ export function drawSource({ paper }: Texts, sources: readonly string[], source:
 }
 
 /**
- * Imports another registrar's file of people who voted on paper. Returns the form's errors if it fails.
- * Rejects the whole file if it has a credential that is not on any roll, or if a line contradicts this desk's
- * register (`people`). With return codes, also rejects a file that has a code from a phone.
+ * Imports another registrar's file of people who voted on paper. Refuses the whole file if it has a
+ * credential that is not on any roll, or if a line contradicts this desk's register (`people`). With return
+ * codes, also refuses a file that has a code from a phone.
  */
 export async function takeOver(
   request: DeskPageRequest,
   election: DeskElection,
   { people, absent }: DeskElectorate,
   form: SubmittedForm,
-): Promise<FieldErrors | undefined> {
+): Promise<void> {
   const { texts, network } = request
   const t = texts.paper
-  const { uuid, folder } = election
-  const file = await form.file('file')
-  if (file === undefined) return { file: texts.noFile }
-  if (election.papers && people.length === 0) return { file: texts.noRegister }
+  const file = await requireFile(request, form, 'file')
+  if (election.papers && people.length === 0) refuseForm({ file: texts.noRegister })
 
   const opened = isHandover(file.bytes)
-    ? await handoverParts(request, election, form, STEP, file.bytes)
+    ? orRefuse(await handoverParts(request, election, form, STEP, file.bytes))
     : undefined
-  if (opened && 'errors' in opened) return opened.errors
   const voters = parseVoters(opened?.parts[PLAIN_NAME] ?? file.bytes)
-  if (voters === undefined || voters.length === 0) return { file: t.badFile }
-  if (!takesCodes(election) && voters.some(({ code }) => code !== undefined)) return { file: t.onlyNames }
+  if (voters === undefined || voters.length === 0) refuseForm({ file: t.badFile })
+  if (!takesCodes(election) && voters.some(({ code }) => code !== undefined))
+    refuseForm({ file: t.onlyNames })
 
   const kinds = new Map<string, Kind>(
     people.map(({ credential, isTicket }) => [credential, isTicket ? 'ticket' : 'credential']),
   )
   for (const { credential } of voters) {
     const kind = kinds.get(credential) ?? (await fetchKind(network!, election, fromHex(credential)!))
-    if (kind === undefined) return { file: texts.errors['no-peer'] }
-    if (kind === 'unknown') return { file: t.otherElection }
+    if (kind === undefined) refuseForm({ file: texts.errors['no-peer'] })
+    if (kind === 'unknown') refuseForm({ file: t.otherElection })
     kinds.set(credential, kind)
   }
 
-  const { voters: checked, contradicting } = checkLines(texts, uuid, voters, people, absent)
+  const { voters: checked, contradicting } = checkLines(texts, election.uuid, voters, people, absent)
   if (contradicting.length > 0)
-    return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
+    refuseForm({ file: t.contradicts({ names: namesText(texts, contradicting) }) })
 
   const source = identifyFile(file.name, voters)
-  const refused = refusedIn(await paperFileOf(folder).read())
+  const refused = refusedIn(await loadPaperFile(election))
   const uuids = uuidsOf(election.lineage)
   const copyAnswers = new Map(
     voters.map((voter) => [voter.credential, voter.copies && Object.entries(voter.copies)]),
@@ -160,8 +161,7 @@ export async function takeOver(
     return { ...voter, source, isTicket, copies: answers && Object.fromEntries([...refused, ...answers]) }
   })
 
-  await paperFileOf(folder).change((before) => ticked(before, imported))
-  return undefined
+  await changePaperFile(election, (before) => ticked(before, imported))
 }
 
 /**
@@ -188,8 +188,8 @@ async function fetchKind(
   // For several ballot papers, only a register knows the voters.
   if (snapshot.kind === 'papers') return 'unknown'
 
-  const held = heldExchanges(snapshot).filter(({ record }) => hasResult(record))
-  for (const id of [...held.map(({ record }) => record.draft.uuid), uuid]) {
+  const held = recordsIn(heldExchanges(snapshot)).filter(hasResult)
+  for (const id of [...uuidsOf(held), uuid]) {
     const { value } = await network.voter(id, credential)
     if (value === undefined) return undefined
     if (value.isOnRoll) return id === uuid ? 'credential' : 'ticket'
@@ -212,7 +212,7 @@ function parseVoters(bytes: Uint8Array): readonly KnownVoter[] | undefined {
     name,
     about: (columns.about ?? '').replace(/\s+/g, ' '),
     credential: credential.toLowerCase(),
-    ...(columns.code ? { code: columns.code.replace(/\s+/g, '') } : {}),
-    ...(columns.copies ? { copies: copiesIn(columns.copies) } : {}),
+    ...(columns.code && { code: columns.code.replace(/\s+/g, '') }),
+    ...(columns.copies && { copies: copiesIn(columns.copies) }),
   }))
 }

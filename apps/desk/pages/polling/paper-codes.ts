@@ -30,6 +30,7 @@ import { panel, paragraph } from '../frame/components.ts'
 import { choices, electionForm, field, VERBATIM } from '../frame/fields.ts'
 import { goToPage, submitRow, toOptions } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { namedField } from '../parts.ts'
 
 export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: showScanner, submit })
 
@@ -73,7 +74,7 @@ async function showScanner(
       paragraph(t.oneDesk),
       electionForm('paper-codes', uuid, [
         choices({ name: 'only', legend: t.onlyQuestion, value: only, options }, errors),
-        field({ name: 'station', label: t.station, hint: t.stationHint, value: station }, errors),
+        namedField(t, 'station', station, errors),
         field({ name: 'code', label: t.code, more: VERBATIM }, errors),
         submitRow(t.take),
       ]),

@@ -18,6 +18,7 @@ import { isolatedParagraphs } from '../frame/patterns.ts'
 import { drawBallot } from '../frame/sheet.ts'
 import { loadViewLocale, numbersTable } from '../frame/view.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
+import { recordName } from '../phrases.ts'
 import type { LabelledNumbers } from '../results/totals-tables.ts'
 
 /** The number of empty lines for different rankings on a counting sheet. */
@@ -31,7 +32,7 @@ export const paperFormsPage: DeskPage = electionPage({
     const records = liveAmong(recordsOf(election))
     const forms = records.map(async (record) => {
       const form = isSheet ? drawSheet(texts, record) : await drawPaperBallot(texts, record)
-      const content = stack([heading(userText(record.draft.name)), form])
+      const content = stack([heading(recordName(record)), form])
       return html`<div class="sheet printout"${languageOf(texts)}>${content}</div>`
     })
 

@@ -22,6 +22,7 @@ import { tickedIn } from '../../model/paper/ticks.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import type { OfferedList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { oneOf } from '../../store/lists.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { countedLines, details, facts, heading, type PageContent, paragraph } from '../frame/components.ts'
@@ -29,6 +30,8 @@ import { electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { answerButtons, paragraphs, submitRow } from '../frame/patterns.ts'
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
+import { timeText } from '../phrases.ts'
+import { refuseForm } from '../refusals.ts'
 import { describeRows } from '../voters/mapping/rows.ts'
 import {
   drawListFields,
@@ -110,7 +113,7 @@ export function drawImportForm({ texts }: DeskPageRequest, uuid: string, errors:
 /** Asks from which of the `periods` a list is. */
 function askForPeriod(texts: LocalTexts, periods: readonly number[]): PageContent {
   const t = texts.paper
-  const times = periods.map((start) => formatOf(texts).time(start))
+  const times = periods.map((start) => timeText(texts, start))
   const earlier = periods.slice(0, -1).map((start, i) => {
     const time = times[i + 1]!
     return [start === 0 ? t.allBefore({ time }) : t.allBetween({ from: times[i]!, time }), start] as const
@@ -135,13 +138,11 @@ export async function showPreview(
   paper: PaperFile,
 ): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid, snapshot } = election
-  const { offered } = paper
   const t = texts.paper
-  const current = await readStationList(request, election, electorate, offered!)
+  const current = await readStationList(request, election, electorate, paper.offered!)
   if (current.ready === undefined) return showMapping(current)
 
-  const isTicked = tickedIn(paper, copiesAmong(recordsOf(snapshot)))
+  const isTicked = tickedIn(paper, copiesAmong(recordsOf(election.snapshot)))
   const starts = await loadStartTimes(request, election, paper)
   const periods = periodsOf(election, starts)
   const { voters, unclear } = matchLines(electorate, current.ready)
@@ -162,8 +163,8 @@ export async function showPreview(
     ]),
     paragraphs(describeRows(texts, current.ready.layout)),
     unclear.length > 0 && paragraph(t.unclearStory),
-    electionForm('paper', uuid, [
-      hidden('seen', versionOf([offered, starts])),
+    electionForm('paper', election.uuid, [
+      hidden('seen', versionOf([paper.offered, starts])),
       periods.at(-1) === 0
         ? submitRow(added.length === 0 ? texts.continue : t.take({ count: added.length }), 'take')
         : askForPeriod(texts, periods),
@@ -174,15 +175,15 @@ export async function showPreview(
 }
 
 /**
- * Handles the forms that upload, map, discard or accept a list. Returns the screen of an unsaved answer, or the
- * error for the list's field. Returns undefined otherwise.
+ * Handles the forms that upload, map, discard or accept a list. Returns the screen of an unsaved answer,
+ * or else undefined.
  */
 export async function submitList(
   request: DeskPageRequest,
   election: DeskElection,
   electorate: DeskElectorate,
   form: SubmittedForm,
-): Promise<DeskScreen | string | undefined> {
+): Promise<DeskScreen | undefined> {
   const { texts } = request
   const does = form.does
   const paper = paperFileOf(election.folder)
@@ -194,7 +195,7 @@ export async function submitList(
   }
   if (does === 'bring') {
     const uploaded = await storeUploadedList(request, election, 'paper', form)
-    return uploaded ? offer(uploaded) : texts.voters.nothing
+    return offer(uploaded ?? refuseForm({ list: texts.voters.nothing }))
   }
 
   const file = await paper.read()
@@ -211,9 +212,11 @@ export async function submitList(
   const periods = periodsOf(election, starts)
   if (form.text('since') === 'mixed') {
     await offer()
-    return texts.paper[periods.length > 1 ? 'splitList' : 'laterList']({ time: time(periods.at(-1)!) })
+    refuseForm({
+      list: texts.paper[periods.length > 1 ? 'splitList' : 'laterList']({ time: time(periods.at(-1)!) }),
+    })
   }
-  const since = periods.at(-1) === 0 ? 0 : periods.find((start) => `${start}` === form.text('since'))
+  const since = periods.at(-1) === 0 ? 0 : oneOf(periods, form.text('since'))
   const list = current.ready
   if (list === undefined || since === undefined) return undefined
 

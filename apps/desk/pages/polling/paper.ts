@@ -7,7 +7,6 @@
  * 3. The registrar signs that plan there. If the totals can follow at once, their page signs both.
  */
 
-import { equalBytes } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   canStrikeVotersOff,
@@ -20,11 +19,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { takesUnstrikes } from '../../../office/acts/index.ts'
-import { type Html, html, listed, say, userText } from '../../../office/base/index.ts'
+import { type Html, html, listed, say } from '../../../office/base/index.ts'
 import { nameKey } from '../../../office/importing/index.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
+import { liveAmong, recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copies.ts'
 import { carryOver } from '../../model/paper/earlier-paper.ts'
@@ -36,8 +35,9 @@ import { countersOf, loadPaperStatus, type PaperStatus, type PaperStep } from '.
 import { hasNoPaper, pollingRecord, takesCodes } from '../../model/paper/strike.ts'
 import { sourcesIn, ticked, tickOf, unticked, waitingIn, withoutSource } from '../../model/paper/ticks.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
-import { isRegistrar } from '../../model/tasks/task.ts'
-import { type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { isOwnKey, isRegistrar } from '../../model/tasks/task.ts'
+import { oneOf } from '../../store/lists.ts'
+import { loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { drawOtherRoll } from '../enrolment/agreement.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -65,6 +65,7 @@ import { handoverForm } from '../frame/handover.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, linkLine, linkToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { leftText } from '../frame/time-left.ts'
+import type { FieldErrors } from '../page.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -73,6 +74,9 @@ import {
   type PageResponse,
   type ScreenNotice,
 } from '../page.ts'
+import { listIfAny } from '../parts.ts'
+import { recordName } from '../phrases.ts'
+import { redrawing, refuseForm } from '../refusals.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { drawSource, drawSources, drawTakeOver, saveFile, takeOver } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
@@ -101,7 +105,11 @@ const COUNTDOWN_MS = 48 * 3_600_000
 /** Maximum number of recently ticked voters that the page shows. */
 const LATEST = 5
 
-export const paperPage: DeskPage = electionPage({ path: 'paper', show: showPaper, submit })
+export const paperPage: DeskPage = electionPage({
+  path: 'paper',
+  show: showPaper,
+  submit: redrawing(submit, showMistakes),
+})
 
 /** The page shows one task: ticking off, opening a registrar's file, or saving the own one. */
 type View = 'tick' | 'take-over' | 'handover'
@@ -125,15 +133,18 @@ async function showPaper(
   const obstacle = findObstacle(texts, election)
   if (obstacle !== undefined) return messageScreen(common, obstacle)
 
-  const file = await paperFileOf(election.folder).read()
+  const file = await loadPaperFile(election)
   const status = await fetchStatus(request, election)
   const notices = listNotices(request, election, status)
   if (status.step === 'uncopied')
     return { ...common, notices, body: await askAboutCopy(request, election, file) }
   if (hasCountBegun(pollingRecord(election)!)) {
-    const { uuid } = election
     const late = status.step
-      ? [drawUnclearNames(request, uuid, file), drawSearchForm(texts, 'paper', uuid, errors), outcome.found]
+      ? [
+          drawUnclearNames(request, election.uuid, file),
+          drawSearchForm(texts, 'paper', election.uuid, errors),
+          outcome.found,
+        ]
       : await drawLateVoters(request, election, file)
     return { ...common, body: [heading(texts.paper.lateTitle), late] }
   }
@@ -142,8 +153,7 @@ async function showPaper(
   if (electorate && file.offered) return showPreview(request, election, electorate, file)
 
   const views = listViews(texts, election, status, electorate !== undefined)
-  const view =
-    [...views.keys()].find((key) => key === wanted) ?? (status.step && VIEW_OF_STEP[status.step]) ?? 'tick'
+  const view = oneOf([...views.keys()], wanted) ?? (status.step && VIEW_OF_STEP[status.step]) ?? 'tick'
   views.delete(view)
   const body = [
     status.step === 'lapsed'
@@ -155,6 +165,16 @@ async function showPaper(
     drawOtherWays(texts, election, status, views),
   ]
   return { ...common, notices, body }
+}
+
+/** Shows the view that has sent a refused form. */
+function showMistakes(
+  request: DeskPageRequest,
+  election: DeskElection,
+  errors: FieldErrors,
+  { does }: SubmittedForm,
+): Promise<DeskScreen> {
+  return showPaper(request, election, { errors }, does === 'handover' || does === 'take-over' ? does : 'tick')
 }
 
 /** Says why this desk can tick off nobody; undefined if it can. */
@@ -197,13 +217,13 @@ async function askAboutCopy(
   const isCarried = file.carried?.[copy.draft.uuid] !== undefined
 
   return [
-    election.papers && heading(userText(copy.draft.name)),
+    election.papers && heading(recordName(copy)),
     electionForm('paper', uuid, [
       hidden('copy', copy.draft.uuid),
       paragraph(isCarried ? texts.ending.carries({ isCarried }) : t.uncopied),
       actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary')),
     ]),
-    voters.length > 0 && list(voters.map((voter) => drawCheckedName(texts, voter, false))),
+    listIfAny(voters.map((voter) => drawCheckedName(texts, voter, false))),
   ]
 }
 
@@ -270,10 +290,10 @@ function warnOfRisk(
 ): ScreenNotice {
   const { record } = snapshot.slowest!
   const format = formatOf(texts)
-  const others = registrarsOf(record).filter((key) => !equalBytes(key, snapshot.registrar!))
+  const others = registrarsOf(record).filter((key) => !isOwnKey(snapshot, key))
   const isFirst =
     record.draft.registrarThreshold > 1 &&
-    !recordsOf(snapshot).some((copy) => !hasEndedWithoutResult(copy) && undecidedStrikes(copy) > 0)
+    !liveAmong(recordsOf(snapshot)).some((copy) => undecidedStrikes(copy) > 0)
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
   const names = format.names(others.map(snapshot.nameOf))
 
@@ -401,13 +421,11 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
     case 'carry':
     case 'no-carry':
       return void (await carryOver(request, election, does === 'carry', form.text('copy')))
-    case 'handover': {
-      const saved = await saveFile(request, election, form)
-      return 'errors' in saved ? showPaper(request, election, saved, does) : saved
-    }
+    case 'handover':
+      return saveFile(request, election, form)
+
     case 'take-over': {
-      const errors = await takeOver(request, election, electorate, form)
-      if (errors) return showPaper(request, election, { errors }, does)
+      await takeOver(request, election, electorate, form)
       const joins = canJoinActs(election) && typeof (await planJoinedStrikes(request, election)) === 'object'
       return goToPage(joins ? 'totals' : 'strike', uuid)
     }
@@ -415,10 +433,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
 
   if (does === 'find' || does === 'tick' || form.text('voter') !== '')
     return tickVoter(request, election, electorate, form)
-  const outcome = await submitList(request, election, electorate, form)
-  return typeof outcome === 'string'
-    ? showPaper(request, election, { errors: { list: outcome } }, 'tick')
-    : outcome
+  return submitList(request, election, electorate, form)
 }
 
 /** Adds the chosen voter to the waiting ones. If the form names no single voter, shows the search's matches. */
@@ -428,17 +443,15 @@ async function tickVoter(
   electorate: DeskElectorate,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
   const { uuid, folder } = election
-  const { people } = electorate
   const does = form.does
   const unclear = form.text('unclear')
   const paper = paperFileOf(folder)
   // Once the desk has accepted a scanned code whose owner it does not know, the clerk can no longer tick
   // voters off by name. Unclear names from an imported list are an exception, because those voters have
   // already received a paper ballot and must be struck off.
-  const isBarred = (file: PaperFile): boolean => unclear === '' && hasNamelessCodes(file, people)
-  const barred = { errors: { name: texts.paperCodes.afterCodes } }
+  const isBarred = (file: PaperFile): boolean => unclear === '' && hasNamelessCodes(file, electorate.people)
+  const barred = { errors: { name: request.texts.paperCodes.afterCodes } }
 
   const named = does === 'tick' ? await findByWholeName(election, electorate, form.text('name')) : undefined
   if (does === 'find' || (does === 'tick' && named === undefined)) {
@@ -447,11 +460,11 @@ async function tickVoter(
       : await searchVoters(request, election, electorate, form)
     return unclear === ''
       ? showPaper(request, election, result, 'tick')
-      : showUnclearSearch(texts, uuid, unclear, result)
+      : showUnclearSearch(request.texts, uuid, unclear, result)
   }
 
   const credential = named?.credential ?? form.text('voter')
-  const chosen = people.filter((voter) => voter.credential === credential)
+  const chosen = electorate.people.filter((voter) => voter.credential === credential)
   const after = await paper.change((file) => {
     if (isBarred(file) || chosen.length === 0) return file
     const ticks =
@@ -459,9 +472,7 @@ async function tickVoter(
     return ticked(file, ticks, [unclear])
   })
   // Focus the search field for the next voter.
-  return isBarred(after)
-    ? showPaper(request, election, barred, 'tick')
-    : { goTo: `${linkTo('paper', uuid)}#name` }
+  return isBarred(after) ? refuseForm(barred.errors) : { goTo: `${linkTo('paper', uuid)}#name` }
 }
 
 /** Returns the voter with exactly this name, if the search finds nobody else and the voter can be ticked off. */
@@ -492,7 +503,7 @@ async function searchVoters(
   const errors = checkSearch(texts, name, matches.length + unregistered.length, t.nobody)
   if (errors) return { errors }
 
-  const file = await paperFileOf(election.folder).read()
+  const file = await loadPaperFile(election)
   const isTicked = await loadTicks(election)
   const findSource = (voter: RegisteredVoter): string | undefined =>
     waitingIn(file).find((tick) => tickOf(tick) === tickOf(voter))?.source

@@ -10,15 +10,16 @@ import { loadRegisterElections } from '../../model/paper/boxes.ts'
 import { fetchUnfinished } from '../../model/paper/late.ts'
 import { paperVoterOf } from '../../model/paper/strike.ts'
 import { tickOf, unsigned } from '../../model/paper/ticks.ts'
-import { paperFileOf } from '../../store/paper.ts'
+import { changePaperFile } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
+import { type PageContent, paragraph } from '../frame/components.ts'
 import { choices, electionForm } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { linkLine, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type ActSigning, signAct } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
 import { drawCheckedName } from './search.ts'
 
 const PATH = 'retract-strike'
@@ -34,7 +35,7 @@ export function canRetract(election: DeskElection): boolean {
 export function drawLapsed({ unstrike: t, tag }: Texts, uuid: string): PageContent {
   return [
     paragraph(t.lapsed),
-    paragraph(linkButton(linkTo('strike', uuid, { again: 'yes' }), t.again)),
+    buttonParagraph(linkTo('strike', uuid, { again: 'yes' }), t.again),
     paragraph(t.byOthers),
     linkLine(PATH, uuid, translate(say.strike.retraction.title, tag)),
   ]
@@ -71,7 +72,7 @@ async function showRetraction(
   )
   const sign: ActSigning<StrikePlan>['act']['sign'] = async (approved, session) => {
     await STRIKE_RETRACTION.sign(approved, session)
-    await paperFileOf(election.folder).change((before) => unsigned(before, [voter]))
+    await changePaperFile(election, (before) => unsigned(before, [voter]))
   }
   const fields = { election: uuid, voter: tickOf(voter) }
   return signAct(

@@ -7,7 +7,7 @@ import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import { looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, loadPaperFile } from '../../store/paper.ts'
 import { list, type PageContent, paragraph, quiet, strong, withDetail } from '../frame/components.ts'
 import { button, electionForm, type FormField, field } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
@@ -70,8 +70,8 @@ export function drawMatches<T>(
 }
 
 /** Returns a function that says whether this desk has ticked a voter off for all current ballot papers. */
-export async function loadTicks({ folder, snapshot }: DeskElection): Promise<(voter: KnownVoter) => boolean> {
-  return tickedIn(await paperFileOf(folder).read(), copiesAmong(recordsOf(snapshot)))
+export async function loadTicks(election: DeskElection): Promise<(voter: KnownVoter) => boolean> {
+  return tickedIn(await loadPaperFile(election), copiesAmong(recordsOf(election)))
 }
 
 export function drawName({ name, about }: Pick<KnownVoter, 'name' | 'about'>): Html {

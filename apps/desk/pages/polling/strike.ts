@@ -8,7 +8,7 @@ import { say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { WaitingStrikes } from '../../model/paper/strike.ts'
 import { planWaitingStrikes, removeUnchecked, signWaitingStrikes } from '../../model/paper/strike.ts'
-import { paperFileOf } from '../../store/paper.ts'
+import { loadPaperFile } from '../../store/paper.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { heading, paragraph } from '../frame/components.ts'
@@ -52,7 +52,7 @@ async function showStrikes(
     return { title: translate(say.strike.title, texts.tag), back, body: [names, question] }
   }
 
-  const { unclear } = await paperFileOf(election.folder).read()
+  const { unclear } = await loadPaperFile(election)
   return signAct<WaitingStrikes>(
     request,
     {

@@ -3,9 +3,10 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/base/index.ts'
 import type { PaperFile } from '../../store/paper.ts'
-import { heading, list, type PageContent } from '../frame/components.ts'
+import { heading, type PageContent } from '../frame/components.ts'
 import { electionForm, hidden, hiddenFields, rowButton } from '../frame/fields.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { listBelow } from '../parts.ts'
 import { drawSearchForm, type SearchResult } from './search.ts'
 
 /** Lists the unclear names. A search leaves out the details, so that it finds all people with the name. */
@@ -23,7 +24,7 @@ export function drawUnclearNames(
       rowButton(t.dropShort, t.drop({ name }), 'drop'),
     ]),
   ])
-  return rows.length > 0 && [heading(t.stillUnclear), list(rows, 'batches')]
+  return listBelow(heading(t.stillUnclear), rows, 'batches')
 }
 
 /** Shows the search for one unclear name. A search with another spelling is still about that name. */

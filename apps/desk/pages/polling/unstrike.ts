@@ -119,13 +119,12 @@ async function showCosigning(
   id: string,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
   const asked = listOpenRequests(election).find((status) => idOf(status) === id)
   const voters = asked && (await votersOfRequest(election, asked))
   if (asked === undefined || voters === undefined)
     return {
-      title: texts.unstrike.agreed,
-      body: asked ? noRegisterHtml(request, election) : paragraph(texts.plans.gone),
+      title: request.texts.unstrike.agreed,
+      body: asked ? noRegisterHtml(request, election) : paragraph(request.texts.plans.gone),
     }
 
   const others = (await findRequests(election, voters)).filter(({ record }) => record !== asked.record)

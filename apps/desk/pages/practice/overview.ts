@@ -35,6 +35,7 @@ import { button, electionForm, postForm } from '../frame/fields.ts'
 import { buttonLine, linkToPage, submitRow } from '../frame/patterns.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { buttonParagraph, sideButton } from '../parts.ts'
 import { beginRecount } from '../results/result.ts'
 
 export const OVERVIEW = 'overview'
@@ -84,7 +85,7 @@ async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
       ),
       heading(t.real),
       paragraph(t.realStory),
-      paragraph(linkButton('../operator', t.operator.title, 'secondary')),
+      buttonParagraph('../operator', t.operator.title, 'secondary'),
       heading(t.more),
       list([
         link('new', t.own),
@@ -104,16 +105,15 @@ export async function electionSection(
   hasVoted = false,
 ): Promise<Html> {
   const t = request.texts.practice
-  const { draft } = record
   const { electronic, paper } = summariseTurnout(record)
-  const election = draft.uuid
+  const election = record.draft.uuid
   const [page = ''] = (await request.folder.settings.read()).page
   const steps = takesBallots(record)
     ? [await votingStep(request, record, page, hasVoted), closingStep(request, record, hasVoted)]
     : []
 
   return section({}, [
-    heading(userText(draft.name)),
+    heading(userText(record.draft.name)),
     // Only the motions of a meeting take ballots.
     !isRoster(record) &&
       paragraph(t.voted({ count: electronic + paper }), { id: `voted-${election}`, 'data-live': true }),
@@ -156,13 +156,12 @@ async function votingStep(
 
 /** Leads to the result, and once that is declared, to its declaration. */
 function resultStep({ texts }: DeskPageRequest, { draft, ending }: ElectionRecord): Html {
-  const stepTo = (path: string, label: string, kind?: 'secondary'): Html =>
-    linkButton(linkTo(path, draft.uuid), label, kind)
+  const { uuid } = draft
   const { result } = texts.practice
   const { declare, declaration } = texts.elections.tasks
   if (ending?.declaration)
-    return actions(stepTo('declaration', declaration), stepTo('result', result, 'secondary'))
-  return actions(stepTo('result', result), ending && stepTo('declare', declare, 'secondary'))
+    return actions(linkButton(linkTo('declaration', uuid), declaration), sideButton('result', uuid, result))
+  return actions(linkButton(linkTo('result', uuid), result), ending && sideButton('declare', uuid, declare))
 }
 
 function closingStep(

@@ -11,19 +11,27 @@ import {
   hasEndedWithoutResult,
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
-import { type Html, say } from '../../../office/base/index.ts'
-import { declaredAt, folderIdsOf } from '../../model/ending.ts'
+import type { Html } from '../../../office/base/index.ts'
+import { declaredAt, noteForWholeVote } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
-import { findFoldersToClear, findGroupsLeft } from '../../model/safekeeping/deletion.ts'
+import { findFoldersToClear } from '../../model/safekeeping/deletion.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { findTask, isToDo } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
-import { afterwardsFile, type ClosingSteps, contestDay, destroyFileGroup } from '../../store/afterwards.ts'
-import { ElectionFolder } from '../../store/election.ts'
-import { FILE_GROUPS } from '../../store/file-groups.ts'
+import {
+  afterwardsFile,
+  type ClosingSteps,
+  contestDay,
+  destroyFileGroup,
+  findFileGroups,
+  loadAfterwards,
+} from '../../store/afterwards.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { FILE_GROUP_IDS, FILE_GROUPS } from '../../store/file-groups.ts'
 import type { FileGroupId } from '../../store/files.ts'
+import { flatMapAsync, oneOf } from '../../store/lists.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -39,7 +47,6 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -49,6 +56,8 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { drawFinality, linkParagraph } from '../parts.ts'
+import { timeText } from '../phrases.ts'
 
 import { partiesHtml } from './parties.ts'
 import { beginRecount, drawRecount } from './result.ts'
@@ -57,8 +66,8 @@ export const archivingPage: DeskPage = electionPage({
   path: 'put-away',
   show: drawArchiving,
   actions: {
-    archived: (request, election) => markStored(request, election, request.now),
-    undo: (request, election) => markStored(request, election, undefined),
+    archived: (request, election) => noteForWholeVote(request, election, { archivedAt: request.now }),
+    undo: (request, election) => noteForWholeVote(request, election, { archivedAt: undefined }),
     until: setContestDay,
   },
   readsAnew: true,
@@ -72,15 +81,11 @@ export const archivingPage: DeskPage = electionPage({
 export const destroyPage: DeskPage = electionPage({
   path: 'destroy',
   show: async (request, election) => {
-    const id = findFileGroup(request.query.what)
+    const id = oneOf(FILE_GROUP_IDS, request.query.what)
     return id === undefined ? unknownElection(request) : confirmDeletion(request, election, id)
   },
   submit: destroy,
 })
-
-function findFileGroup(text: string | undefined): FileGroupId | undefined {
-  return (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).find((id) => id === text)
-}
 
 /** Whether voting is over. From then on, the voting codes and the lists of voters may be deleted. */
 function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
@@ -108,9 +113,9 @@ async function loadDeletionDay(
   record: ElectionRecord,
 ): Promise<string> {
   const until = await FILE_GROUPS[id].until?.(folder)
-  if (until !== undefined && until !== '') return until
+  if (until) return until
   if (mayBeContested(record) && FILE_GROUPS[id].isEvidence)
-    return contestDay(await afterwardsFile(folder).read(), record)
+    return contestDay(await loadAfterwards(folder), record)
   const end = hasEndedWithoutResult(record)
     ? (record.course?.cancelledAt ?? record.draft.opensAt)
     : closingOf(record)
@@ -122,12 +127,10 @@ async function drawArchiving(
   election: DeskElection,
   errors: FieldErrors = {},
 ): Promise<DeskScreen> {
-  const { texts } = request
-  const { slowest, folder } = election
-  const t = texts.afterwards.putAway
-  const record = slowest?.record
-  const common = { title: texts.elections.tasks['put-away'], errors }
-  const after = await afterwardsFile(folder).read()
+  const t = request.texts.afterwards.putAway
+  const record = election.slowest?.record
+  const common = { title: request.texts.elections.tasks['put-away'], errors }
+  const after = await loadAfterwards(election.folder)
   const keeping = await drawKeeping(request, election, after)
   if (!isOver(record)) return { ...common, body: [keeping, paragraph(stillNeeded(request, election))] }
 
@@ -143,11 +146,10 @@ async function drawArchiving(
 }
 
 function stillNeeded(request: DeskPageRequest, election: DeskElection): string {
-  const { texts } = request
   const record = election.slowest?.record
   return record === undefined
     ? whyNoRecord(request, election)
-    : texts.afterwards.putAway.stillNeeded({ until: formatOf(texts).time(closingOf(record)) })
+    : request.texts.afterwards.putAway.stillNeeded({ until: timeText(request.texts, closingOf(record)) })
 }
 
 async function drawKeeping(
@@ -161,19 +163,18 @@ async function drawKeeping(
   const vote = wholeVoteOf(request, election)
   if (vote.counted.length === 0) return undefined
 
-  const { archivedAt } = after
   const mark =
-    archivedAt === undefined
+    after.archivedAt === undefined
       ? button(t.archived, 'archived', 'secondary')
       : [
-          paragraph(t.archivedOn({ time: formatOf(texts).time(archivedAt) })),
+          paragraph(t.archivedOn({ time: timeText(texts, after.archivedAt) })),
           button(t.notArchived, 'undo', 'plain'),
         ]
   return [
     election.kind !== 'meeting' &&
-      paragraph(link(`${linkTo('result', uuid)}#notice`, texts.afterwards.result.announce)),
+      linkParagraph(`${linkTo('result', uuid)}#notice`, texts.afterwards.result.announce),
     declaredAt(recordsIn(vote.counted)) > 0 &&
-      paragraph(link(linkTo('declaration-file', uuid), texts.ending.print.open, NEW_TAB)),
+      linkParagraph(linkTo('declaration-file', uuid), texts.ending.print.open, NEW_TAB),
     heading(t.keep),
     await drawRecount(request, election, 'put-away', paragraph(t.keepStory)),
     (await loadRecountStanding(vote)).isUpToDate && electionForm('put-away', uuid, mark),
@@ -190,8 +191,8 @@ async function drawDeletions(
   const { texts } = request
   const t = texts.afterwards.putAway
   const { uuid, folder } = election
-  const left = await findGroupsLeft(await findFoldersToClear(request, election))
-  const rows = (Object.keys(FILE_GROUPS) as readonly FileGroupId[]).map(async (id) => {
+  const left = await flatMapAsync(await findFoldersToClear(request, election), findFileGroups)
+  const rows = FILE_GROUP_IDS.map(async (id) => {
     const name = texts.afterwards.places[id].name
     const deletedAt = after.destroyed[id]
     if (left.includes(id))
@@ -201,7 +202,7 @@ async function drawDeletions(
       )
     return deletedAt === undefined
       ? undefined
-      : withDetailBelow(name, texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
+      : withDetailBelow(name, texts.deletedOn({ time: timeText(texts, deletedAt) }))
   })
 
   return stack([
@@ -228,16 +229,6 @@ async function drawDeletions(
   ])
 }
 
-/** Notes when the clerk stored the dossier. The electorates of a poll have one dossier. */
-async function markStored(
-  { folder }: DeskPageRequest,
-  election: DeskElection,
-  archivedAt: number | undefined,
-): Promise<undefined> {
-  for (const id of folderIdsOf(election))
-    await afterwardsFile(new ElectionFolder(folder, id)).set({ archivedAt })
-}
-
 async function setContestDay(
   request: DeskPageRequest,
   election: DeskElection,
@@ -257,7 +248,6 @@ async function confirmDeletion(
 ): Promise<DeskScreen> {
   const { uuid, folder, slowest } = election
   const { texts, now } = request
-  const t = texts.afterwards.putAway
   const group = texts.afterwards.places[id]
   const record = slowest?.record
   const back = [linkTo('put-away', uuid), texts.elections.tasks['put-away']] as const
@@ -269,15 +259,17 @@ async function confirmDeletion(
   }
 
   const day = await loadDeletionDay(id, folder, record!)
-  const warning = isOver(record) ? t.early({ day: formatOf(texts).day(day) }) : texts.letters.beforeDeleting
+  const warning = isOver(record)
+    ? texts.afterwards.putAway.early({ day: formatOf(texts).day(day) })
+    : texts.letters.beforeDeleting
   return {
     ...common,
     notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
     body: [
       paragraph(group.loss),
-      id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
+      id === 'codes' && hasDigits(election) && paragraph(texts.digits.deletion),
       id === 'codes' && paragraph(texts.safekeeping.backup.remains),
-      paragraph(translate(say.signing.final, texts.tag), { class: 'effect' }),
+      drawFinality(texts),
       electionForm('destroy', uuid, [hidden('what', id), submitRow(group.destroy)]),
     ],
   }
@@ -288,7 +280,7 @@ async function destroy(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const id = findFileGroup(form.text('what'))
+  const id = oneOf(FILE_GROUP_IDS, form.text('what'))
   if (id === undefined) return unknownElection(request)
   if (!mayDelete(election, id)) return confirmDeletion(request, election, id)
 

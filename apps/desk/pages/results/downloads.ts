@@ -27,9 +27,9 @@ import { fileIn } from '../../store/files.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, link, linkButton, list, NEW_TAB, type PageContent, paragraph } from '../frame/components.ts'
 import { printable, savedFile } from '../frame/downloads.ts'
-import { formatOf } from '../frame/format.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
+import { timeText } from '../phrases.ts'
 import { writeRecountFiles } from './recount-files.ts'
 import { describeGaps, resultTable } from './tables.ts'
 
@@ -47,7 +47,7 @@ export const publicFilePage: DeskPage = electionPage({
     const files = await collectFiles(request, vote)
     if (query.file === 'all') {
       const { result, putAway } = texts.afterwards
-      const ended = formatOf(texts).time(Math.max(...vote.counted.map(({ record }) => closingOf(record))))
+      const ended = timeText(texts, Math.max(...vote.counted.map(({ record }) => closingOf(record))))
       const saveAs = downloadName(vote, '.zip')
       const story = problem
         ? [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
@@ -90,10 +90,9 @@ export async function drawDownloads(
 
 /** Collects the public files. Each election of a poll or series has a numbered folder, and a motion keeps its number. */
 async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<readonly PublicFile[]> {
-  const { texts } = request
   const { group, counted } = vote
   const tablesOf = async (figures: ElectionFigures, gaps?: readonly string[]): Promise<PublicFile[]> => [
-    fileOf('result.xlsx', await resultTable(texts, figures, gaps)),
+    fileOf('result.xlsx', await resultTable(request.texts, figures, gaps)),
     ...writeRecountFiles(figures),
   ]
 
@@ -110,7 +109,9 @@ async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<
   if (group?.kind !== 'poll') return files
 
   const sum = await loadPollFigures(request, group)
-  return sum ? [...files, ...(await tablesOf(sum, describeGaps(texts, await countGroup(group))))] : files
+  return sum
+    ? [...files, ...(await tablesOf(sum, describeGaps(request.texts, await countGroup(group))))]
+    : files
 }
 
 /** Adds up the electorates of a poll; undefined if none has a result. */

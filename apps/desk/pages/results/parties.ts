@@ -13,7 +13,7 @@ const PARTIES = ['registrars', 'printer', 'administrator', 'trustees', 'network'
 
 export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection): Html {
   const t = texts.afterwards.putAway.parties
-  const rows = PARTIES.filter((id) => id !== 'printer' || hasDigits(election.snapshot)).map((id) => {
+  const rows = PARTIES.filter((id) => id !== 'printer' || hasDigits(election)).map((id) => {
     const { name, keeps, destroys } = t[id]
     return [name, keeps, destroys]
   })

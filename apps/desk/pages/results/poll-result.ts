@@ -9,13 +9,14 @@ import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { unknownElection } from '../elections/election-page.ts'
-import { linkButton, panelOf, paragraph } from '../frame/components.ts'
+import { panelOf } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
-import { formatOf } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { messageScreen } from '../frame/patterns.ts'
 import { about } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
+import { timeText } from '../phrases.ts'
 import { loadPollFigures } from './downloads.ts'
 import { announcementHtml } from './result.ts'
 import { describeGaps, noticeText, summaryHtml } from './tables.ts'
@@ -41,7 +42,6 @@ async function show(request: DeskPageRequest): Promise<PageResponse> {
 }
 
 async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<PageResponse> {
-  const { id } = poll
   const records = currentRecords(poll)
   const { texts } = request
   const t = texts.afterwards.result
@@ -59,7 +59,7 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
   const notice = await noticeText(
     voterTexts,
     figures,
-    formatOf(voterTexts).time(Math.max(...records.map(closingOf))),
+    timeText(voterTexts, Math.max(...records.map(closingOf))),
     page[0],
   )
   const warnings = [
@@ -74,8 +74,8 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
     body: [
       panelOf(describeGaps(texts, poll)),
       await summaryHtml(texts, figures),
-      paragraph(linkButton(table, t.saveTable, 'secondary')),
-      announcementHtml(request, voterTexts, { parts, page: 'poll-result', query: { poll: id } }),
+      buttonParagraph(table, t.saveTable, 'secondary'),
+      announcementHtml(request, voterTexts, { parts, page: 'poll-result', query: { poll: poll.id } }),
     ],
   }
 }

@@ -19,9 +19,9 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { overviewPaper } from '../../../office/acts/index.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { compact, type Html, html, userText } from '../../../office/base/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
-import { presentSettings } from '../../model/desk.ts'
+import { folderOf, presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord, recordsIn } from '../../model/members.ts'
@@ -30,7 +30,6 @@ import { areTotalsDue } from '../../model/tasks/after.ts'
 import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import { printsDigits } from '../../model/tasks/return-codes.ts'
 import { loadFigures } from '../../store/afterwards.ts'
-import { ElectionFolder } from '../../store/election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -47,11 +46,11 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { button, electionForm, readyText } from '../frame/fields.ts'
-import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, messageScreen, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { describeObstacle, timeText } from '../phrases.ts'
 import { drawDownloads } from './downloads.ts'
 import { loadTableLocale, noticeText, oneLine, resultHtml, resultsTableHtml, summaryHtml } from './tables.ts'
 
@@ -70,21 +69,18 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   if (!papers && !record) return messageScreen(t.title, whyNoRecord(request, election))
   if (record && !record.result) {
     const task = findTask(snapshot, 'result')
-    const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
+    const why = describeObstacle(texts, task) ?? t.notYet
     return { title: t.title, body: [paragraph(why), task && awaitedHtml(request, election, task)] }
   }
 
   const records = papers ? currentRecords(papers) : [record!]
   const figures = await Promise.all(
-    records.map(
-      (paper) => paper.result && loadFigures(new ElectionFolder(request.folder, paper.draft.uuid), paper),
-    ),
+    records.map((paper) => paper.result && loadFigures(folderOf(request, paper.draft.uuid), paper)),
   )
   const voterTexts = await votersTexts(request, election.progress.letters)
   const { page } = await presentSettings(request)
   const notices = records.map((paper, i) => {
-    if (figures[i])
-      return noticeText(voterTexts, figures[i], formatOf(voterTexts).time(closingOf(paper)), page[0])
+    if (figures[i]) return noticeText(voterTexts, figures[i], timeText(voterTexts, closingOf(paper)), page[0])
     const why = hasEndedWithoutResult(paper)
       ? statusText(voterTexts, paper)
       : voterTexts.afterwards.result.notYet
@@ -132,7 +128,7 @@ async function drawPapers(
 ): Promise<PageContent> {
   const words = await loadTableLocale(texts)
   const changes = await loadChangeLocale(texts, records[0]!)
-  const counted = figures.filter((paper) => paper !== undefined)
+  const counted = compact(figures)
   const parts = counted.map(async (paper) => details(userText(paper.name), await resultHtml(texts, paper)))
   return [
     counted.some(lacksPaperTotals) &&

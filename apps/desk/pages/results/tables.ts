@@ -16,7 +16,6 @@ import {
   decide,
   finalityLines,
   type OverviewPaper,
-  type ResultView,
   resultView,
   turnoutShare,
   type VotesTable,
@@ -25,7 +24,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { drawDecision } from '../../../office/acts/index.ts'
-import { encodeWorkbook, type Html, say } from '../../../office/base/index.ts'
+import { compact, encodeWorkbook, type Html, say } from '../../../office/base/index.ts'
 import {
   drawingHtml,
   isolated,
@@ -33,10 +32,12 @@ import {
   overviewHtml,
   resultSheet,
 } from '../../../office/documents/index.ts'
+import { listNames } from '../../store/lists.ts'
 import { details, paragraph, stack, strong } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { translate } from '../frame/message.ts'
 import { loadDeskVerdictLocale, loadViewLocale } from '../frame/view.ts'
+import { namesText } from '../phrases.ts'
 
 /** Loads the words of the table of a vote. */
 export async function loadTableLocale(texts: LocalTexts): Promise<OverviewLocale> {
@@ -59,14 +60,6 @@ export function resultsTableHtml(papers: readonly OverviewPaper[], words: Overvi
 
 function isProvisional({ finality }: DecidedElection): boolean {
   return finality?.status === 'provisional'
-}
-
-async function viewOf(
-  texts: LocalTexts,
-  decision: DecidedElection,
-  name: (name: string) => string,
-): Promise<ResultView> {
-  return resultView(decision, await loadDeskVerdictLocale(texts, name))
 }
 
 /** Draws each question's verdict and figures, and then the turnout. */
@@ -111,7 +104,7 @@ export async function resultTable(
   const t = texts.afterwards.result
   const decision = decide(figures)
   const { turnout } = decision
-  const view = await viewOf(texts, decision, oneLine)
+  const view = resultView(decision, await loadDeskVerdictLocale(texts, oneLine))
 
   const cells = ({ electronic, paper, sum }: VoteAmounts, scale = 1): readonly (string | number)[] =>
     [electronic, paper, sum].map((one) => (one === undefined ? '' : Number(one) / scale))
@@ -159,7 +152,7 @@ export async function noticeText(
 ): Promise<string> {
   const t = texts.afterwards.result
   const decision = decide(figures)
-  const view = await viewOf(texts, decision, oneLine)
+  const view = resultView(decision, await loadDeskVerdictLocale(texts, oneLine))
   const questions = view.questions.map(({ question, headline, reasons, table, details }, i) => {
     const isCounted = decision.questions[i]!.verdict.kind === 'count'
     const count = isCounted ? details.flatMap(countLines) : []
@@ -167,16 +160,16 @@ export async function noticeText(
     return [question, ...headline, ...reasons, ...votes, ...count].map(oneLine).join('\n')
   })
 
-  return [
-    ...(figures.organiser === undefined ? [] : [oneLine(figures.organiser.name)]),
+  return compact([
+    figures.organiser && oneLine(figures.organiser.name),
     t.noticeBegin({ election: oneLine(figures.name), ended }),
     ...view.finality.map(oneLine),
     ...paperNotes(texts, figures),
     ...questions,
     view.turnout.join('\n'),
     t.noticeEnd,
-    ...(page === undefined ? [] : [t.noticeRecount({ address: new URL('results.html', page).href })]),
-  ].join('\n\n')
+    page !== undefined && t.noticeRecount({ address: new URL('results.html', page).href }),
+  ]).join('\n\n')
 }
 
 /** Writes a part of the count of rankings or grades as lines. A picture only repeats a table. */
@@ -196,7 +189,7 @@ function noticeLines(texts: Texts, { columns, rows, notes }: VotesTable, sum: nu
     if (mark !== undefined) more.push(mark)
     const margin = kind === 'candidate' ? '    ' : '  '
     const line = `${margin}${name}: ${cells[sum]}`
-    return more.length === 0 ? line : `${line} (${formatOf(texts).names(more)})`
+    return more.length === 0 ? line : `${line} (${namesText(texts, more)})`
   })
   return [...lines, ...notes]
 }
@@ -212,12 +205,10 @@ export function describeGaps(
   const t = texts.afterwards.result
   const silent = electorates.filter((one) => gapOf(one) === 'result')
   const unfinished = electorates.filter((one) => gapOf(one) === 'paper')
-  const names = (some: typeof electorates): string => formatOf(texts).names(some.map(({ name }) => name))
-  return [
-    ...(silent.length === 0 ? [] : [t.withoutGroups({ groups: names(silent) })]),
-    ...(unfinished.length === 0 ? [] : [`${names(unfinished)}: ${t.noticeWithoutPaper}`]),
-    ...(otherDescriptions === undefined
-      ? []
-      : [t.otherDescriptions({ names: formatOf(texts).names(otherDescriptions) })]),
-  ].map(oneLine)
+  const names = (some: typeof electorates): string => namesText(texts, listNames(some))
+  return compact([
+    silent.length > 0 && t.withoutGroups({ groups: names(silent) }),
+    unfinished.length > 0 && `${names(unfinished)}: ${t.noticeWithoutPaper}`,
+    otherDescriptions && t.otherDescriptions({ names: namesText(texts, otherDescriptions) }),
+  ]).map(oneLine)
 }

@@ -58,6 +58,7 @@ import { button, electionForm, field, fieldGroup, fileField, foldedFields, hidde
 import { translate } from '../frame/message.ts'
 import { drawSavingStatus, submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type FieldErrors, hasErrors } from '../page.ts'
+import { listBelow } from '../parts.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
 import { differencesTable, type LabelledNumbers, rowLabel } from './totals-tables.ts'
 
@@ -95,10 +96,7 @@ export function drawTypingForm(
     isCorrecting ? heading(t[`${person}Person`]) : paragraph(isOnce ? t.onceStory : t[`${person}Story`]),
     papers.length > 1 && person === 'first' && paragraph(t.leaveEmpty),
     papers.some(({ sheet }) => sheet.isWeighted) && paragraph(t.byWeight),
-    electionForm('totals', uuid, form, {
-      autocomplete: 'off',
-      enctype: 'multipart/form-data',
-    }),
+    electionForm('totals', uuid, form, { autocomplete: 'off', enctype: 'multipart/form-data' }),
   ])
 }
 
@@ -139,6 +137,7 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
   const example = question.answers.map((_, i) => start[i] ?? 0)
   const labels = labelsOf(question)
   const boxes = boxesOf(example, labels)
+  const blank = translate(say.totals.rows.blank, texts.tag)
 
   const shown = (line: string, meaning: Html | string): LabelledValue => [verbatim(line), meaning]
   const grades = (statedMethod(question)?.grades ?? []).map((grade, i) =>
@@ -150,14 +149,12 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
     paragraph(t.linesStory({ kind })),
     list(question.answers.map(userText)),
     grades.length > 0 && paragraph(listed(grades)),
-    facts([
-      shown(boxes, listed(ballotParts(question, example, translate(say.totals.rows.blank, texts.tag)))),
-    ]),
+    facts([shown(boxes, listed(ballotParts(question, example, blank)))]),
     details(t.otherLines, [
       facts([
         hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
         shown(`12 x ${boxes}`, t.twelveBallots),
-        shown('-', translate(say.totals.rows.blank, texts.tag)),
+        shown('-', blank),
       ]),
       remark(t.asWritten),
     ]),
@@ -208,10 +205,7 @@ function drawDisagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageC
     return differencesTable(texts, [userText(question.question), t.firstPerson, t.secondPerson], rows)
   })
 
-  return [
-    places.length > 0 && [paragraph(t.differ), list(places)],
-    tables.length > 0 && [paragraph(t.linesDiffer), tables],
-  ]
+  return [listBelow(paragraph(t.differ), places), tables.length > 0 && [paragraph(t.linesDiffer), tables]]
 }
 
 /** Returns error messages for what one person has typed, if it is unreadable or impossible. */

@@ -34,10 +34,11 @@ import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { drawParts, loadViewLocale } from '../frame/view.ts'
 import type { DeskPageRequest } from '../page.ts'
+import { recordName } from '../phrases.ts'
 
 /** Names a ballot paper, if the vote has several. */
 export function paperHeading({ record, prefix }: TotalsProgress): PageContent {
-  return prefix !== '' && heading(userText(record.draft.name))
+  return prefix !== '' && heading(recordName(record))
 }
 
 /** Says how each ballot file was read. */
@@ -61,7 +62,7 @@ export function restartForm(
   { uuid }: DeskElection,
   { record, prefix, isOnce }: TotalsProgress,
 ): Html {
-  const text = [isOnce ? t.correct : t.restart, prefix && html` (${userText(record.draft.name)})`]
+  const text = [isOnce ? t.correct : t.restart, prefix && html` (${recordName(record)})`]
   return electionForm('totals', uuid, [hidden('paper', prefix), button(text, 'restart', 'plain')])
 }
 

@@ -32,10 +32,11 @@ import { signWaitingStrikes, type WaitingStrikes } from '../../model/paper/strik
 import { jointRecords } from '../../model/tasks/task.ts'
 import { planPlainRelease } from '../ending/release.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, link, paragraph } from '../frame/components.ts'
+import { details, paragraph } from '../frame/components.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { linkParagraph } from '../parts.ts'
 import { broughtHtml, restartForm } from './totals-parts.ts'
 
 /** The acts of one click, in the order in which the desk signs them. The content has that of each act. */
@@ -81,7 +82,7 @@ export async function answerSigning(
       ],
       more: [
         papers.map((paper) => restartForm(texts, election, paper)),
-        release && paragraph(link(linkTo('totals', { ...fields, release: 'no' }), t.noRelease)),
+        release && linkParagraph(linkTo('totals', { ...fields, release: 'no' }), t.noRelease),
         hasFiles &&
           details(
             texts.details,
@@ -104,7 +105,6 @@ async function planPaperActs(
   papers: readonly TotalsProgress[],
   mayRelease: boolean,
 ): Promise<PaperPlan | undefined> {
-  const { snapshot } = election
   const byId = new Map(papers.map(({ record, sheet, typed }) => [record.draft.uuid, totalsOf(sheet, typed)!]))
   const canJoin = canJoinActs(election)
   const strikes = canJoin ? await planJoinedStrikes(request, election) : undefined
@@ -112,7 +112,7 @@ async function planPaperActs(
 
   const parts = papers.map(({ record, registrar }) => {
     const [expected, typed] = [expectStrikes(record, strikes), byId.get(record.draft.uuid)!]
-    return planTotals(expected, registrar, typed, snapshot.now, jointRecords(snapshot))
+    return planTotals(expected, registrar, typed, election.snapshot.now, jointRecords(election.snapshot))
   })
   const totals = joinTotals(parts)
 

@@ -47,6 +47,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { describeObstacle } from '../phrases.ts'
 import { drawTypingForm, fileKey, typingErrors } from './totals-form.ts'
 import { restartForm, totalsStatusHtml } from './totals-parts.ts'
 import { answerSigning } from './totals-signing.ts'
@@ -68,12 +69,11 @@ async function showTotals(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { texts } = request
-  const { snapshot } = election
   const t = texts.paperTotals
-  const papers = await loadCountings(request.folder, snapshot)
+  const papers = await loadCountings(request.folder, election.snapshot)
   if (papers.length === 0) {
-    const task = findTask(snapshot, 'totals')
-    const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
+    const task = findTask(election.snapshot, 'totals')
+    const other = describeObstacle(texts, task) ?? t.ofOthers
     const record = election.slowest?.record
     const final = record && statusOf(record) === 'declared' && texts.ending.isDeclared
     const why =

@@ -14,13 +14,16 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import { afterwardsFile } from '../../store/afterwards.ts'
+import { afterwardsFile, loadAfterwards } from '../../store/afterwards.ts'
 import { electionPage, type FormAction } from '../elections/election-page.ts'
-import { actions, heading, lead, linkButton, list, paragraph, stack } from '../frame/components.ts'
+import type { PageContent } from '../frame/components.ts'
+import { actions, heading, lead, list, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { buttonLine, goToPage, submitRow } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { sideButton } from '../parts.ts'
+import { timeText } from '../phrases.ts'
 
 const PATH = 'calls'
 
@@ -30,10 +33,9 @@ export const callsPage: DeskPage = electionPage({
   actions: { count: createCounter(1), undo: createCounter(-1) },
 })
 
-/** Links to this page; undefined if the election has no return codes. */
-export function callsLink({ digits }: Texts, { uuid, snapshot }: DeskElection): Html | undefined {
-  if (!hasDigits(snapshot)) return undefined
-  return buttonLine(PATH, uuid, digits.calls.title, 'secondary')
+/** Links to this page, if the election has return codes. */
+export function callsLink({ digits }: Texts, { uuid, snapshot }: DeskElection): PageContent {
+  return hasDigits(snapshot) && buttonLine(PATH, uuid, digits.calls.title, 'secondary')
 }
 
 async function show({ texts }: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
@@ -41,9 +43,9 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
   if (!hasDigits(snapshot)) return goToPage('election', uuid)
 
   const t = texts.digits.calls
-  const { calls = 0 } = await afterwardsFile(folder).read()
+  const { calls = 0 } = await loadAfterwards(folder)
   const running = recordsOf(election).filter(isBeforeClosing)
-  const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
+  const until = running.length > 0 && timeText(texts, Math.min(...running.map(closingOf)))
   const canTest = findTask(snapshot, 'return-key')?.state === 'done'
 
   return {
@@ -71,11 +73,14 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
 function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecord[]): Html {
   const t = texts.digits.calls
   const hasSpares = records.some(hasLettersLeft)
-  const to = (path: string, text: string): Html => linkButton(linkTo(path, uuid), text, 'secondary')
+
   return stack([
     heading(t.counter),
     list([t.identity, hasSpares ? t.spare : t.noSpare, t.paper]),
-    actions(hasSpares && to('all-voters', texts.spares.change), to('paper', texts.paper.title)),
+    actions(
+      hasSpares && sideButton('all-voters', uuid, texts.spares.change),
+      sideButton('paper', uuid, texts.paper.title),
+    ),
   ])
 }
 

@@ -11,7 +11,7 @@ import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { linkButton, paragraph } from '../frame/components.ts'
+import { paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -19,6 +19,7 @@ import { submitRow } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { letterKind } from '../letters/ready.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
 
 const PATH = 'return-key'
 
@@ -68,7 +69,7 @@ async function show(
       ],
       task.obstacle && paragraph(texts.elections.obstacles[task.obstacle]),
       awaitedHtml(request, election, task),
-      paragraph(linkButton(tasks, texts.continue)),
+      buttonParagraph(tasks, texts.continue),
     ],
   }
 }
@@ -80,13 +81,12 @@ function pagesOf({ progress: { letters } }: DeskElection): readonly string[] {
 
 /** Asks each trustee to prove that it has its part of the key. */
 async function test({ network, work }: DeskPageRequest, election: DeskElection): Promise<undefined> {
-  const { uuid, members } = election
   if (findTask(election.snapshot, PATH)?.state !== 'done') return
 
-  const keyed = members.filter(
+  const keyed = election.members.filter(
     ({ record }) => record.returnKey !== undefined && !hasEndedWithoutResult(record),
   )
-  await work.begin(linkTo(PATH, uuid), async (reporter) => {
+  await work.begin(linkTo(PATH, election.uuid), async (reporter) => {
     const client = await network!.client()
     await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), reporter)
   })

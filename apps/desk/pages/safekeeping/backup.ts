@@ -4,26 +4,24 @@ import { isoTime } from '../../../../core/base/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { makeBackup } from '../../model/safekeeping/backup.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, linkButton, type PageContent, paragraph } from '../frame/components.ts'
+import { actions, type PageContent, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
+import { sideButton } from '../parts.ts'
+import { orRefuse, redrawing } from '../refusals.ts'
 
 export const saveCodesPage: DeskPage = electionPage({
   path: 'save-codes',
   show: drawBackup,
-  submit: async (request, election, form) => {
-    const opened = await unlocked(request, 'registrar', form)
-    if ('errors' in opened) return drawBackup(request, election, opened.errors)
+  submit: redrawing(async (request, election, form) => {
+    const { key } = orRefuse(await unlocked(request, 'registrar', form))
 
     const day = isoTime(request.now).slice(0, 10)
-    return savedFile(
-      `backup-${election.voteId}-${day}.psephos`,
-      await makeBackup(request, election, opened.key),
-    )
-  },
+    return savedFile(`backup-${election.voteId}-${day}.psephos`, await makeBackup(request, election, key))
+  }, drawBackup),
 })
 
 async function drawBackup(
@@ -33,7 +31,7 @@ async function drawBackup(
 ): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.safekeeping.backup
-  const onward = linkButton(linkTo('election', uuid), texts.continue, 'secondary')
+  const onward = sideButton('election', uuid, texts.continue)
   return {
     title: texts.elections.tasks['save-codes'],
     errors,

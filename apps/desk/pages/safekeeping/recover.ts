@@ -4,12 +4,7 @@
  */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import {
-  decodeOrDecryptKeyFile,
-  findPassphraseError,
-  normalisePassphrase,
-} from '../../../../node/home/index.ts'
+import { findPassphraseError, normalisePassphrase } from '../../../../node/home/index.ts'
 import { claimsOf, openHandover } from '../../../office/acts/index.ts'
 import { isFailure } from '../../../office/base/index.ts'
 import { fetchDictatedTrust } from '../../../office/founding/index.ts'
@@ -22,6 +17,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import {
   type DeskOffice,
   heldKey,
+  isSameKey,
   nameInNetwork,
   noteKeyBackup,
   OFFICES,
@@ -32,26 +28,24 @@ import { paragraph } from '../frame/components.ts'
 import { codeOf, errorText } from '../frame/errors.ts'
 import { DICTATED, field, fileField, fileForm } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
+import { unlockKeyFile } from '../keys/page.ts'
+import { describeMismatch } from '../network/checkpoint.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, RedirectResponse } from '../page.ts'
+import { redrawing, refuseForm, requireFile } from '../refusals.ts'
 import { awaitRestore } from './restore.ts'
 
 export const recoverPage: DeskPage = {
   path: 'recover',
   needsNoNetwork: true,
   show: async (request) => (request.network ? { goTo: 'elections' } : drawForm(request)),
-  submit: async (request, form) => {
+  submit: redrawing(async (request, form) => {
     if (request.network) return { goTo: 'elections' }
-    try {
-      const answer = await recover(request, form)
-      return 'goTo' in answer ? answer : drawForm(request, answer.errors, form)
-    } catch (error) {
+    return recover(request, form).catch((error: unknown) => {
       if (!isFailure(error)) throw error
-      return drawForm(request, { '': errorText(request.texts, error) }, form)
-    }
-  },
+      refuseForm({ '': errorText(request.texts, error) })
+    })
+  }, drawForm),
 }
-
-type Refused = { readonly errors: FieldErrors }
 
 function drawForm({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
   const { recover: t, restore } = texts.safekeeping
@@ -79,18 +73,15 @@ function drawForm({ texts }: DeskPageRequest, errors: FieldErrors = {}, form?: S
   }
 }
 
-async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<RedirectResponse | Refused> {
+async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<RedirectResponse> {
   const { texts, folder, keyring } = request
-  const file = await form.file('file')
-  if (file === undefined) return { errors: { file: texts.noFile } }
+  const file = await requireFile(request, form, 'file')
 
   const passphrase = normalisePassphrase(form.exact('passphrase'))
   const keys = await openKeys(request, form, passphrase)
-  if ('errors' in keys) return keys
 
   const key = keys.get('registrar')!
   const carried = await trustNetwork(request, file.bytes, key, form.text('id'))
-  if ('errors' in carried) return carried
 
   const network = new NetworkCache(carried.trust, carried.settings)
   try {
@@ -100,15 +91,14 @@ async function recover(request: DeskPageRequest, form: SubmittedForm): Promise<R
       own: key,
       name: nameInNetwork(offices, office, key.publicKey),
     }))
-    if (holders.some(({ name }) => name === undefined)) return { errors: { keys: texts.keys.strangeKey } }
+    if (holders.some(({ name }) => name === undefined)) refuseForm({ keys: texts.keys.strangeKey })
 
     const { election } = claimsOf(file.bytes)
     const vote = await resolveElection(network, new ElectionFolder(folder, election))
-    if (vote.members.length === 0) return { errors: { '': texts.errors['no-peer'] } }
+    if (vote.members.length === 0) refuseForm({ '': texts.errors['no-peer'] })
 
     for (const { office, own: key, name = '' } of holders) {
-      const held = await heldKey(folder, office)
-      if (!held || !equalBytes(held, key.publicKey))
+      if (!isSameKey(await heldKey(folder, office), key.publicKey))
         await storeKey(folder, { office, name }, key.privateKey, { passphrase })
       await noteKeyBackup(folder, office)
     }
@@ -128,28 +118,26 @@ async function openKeys(
   { texts }: DeskPageRequest,
   form: SubmittedForm,
   passphrase: string,
-): Promise<ReadonlyMap<DeskOffice, SigningKey> | Refused> {
-  if (findPassphraseError(passphrase) !== undefined)
-    return { errors: { passphrase: texts.keys.shortPassphrase } }
+): Promise<ReadonlyMap<DeskOffice, SigningKey>> {
+  if (findPassphraseError(passphrase) !== undefined) refuseForm({ passphrase: texts.keys.shortPassphrase })
 
   const files = await form.files('keys')
   const keys = new Map<DeskOffice, SigningKey>()
-  for (const { name, bytes } of files.slice(0, OFFICES.length)) {
+  for (const file of files.slice(0, OFFICES.length)) {
     // A key file does not say which office it is for. With another one, its passphrase seems wrong.
-    const [likely, other] = name.includes(OFFICES[0]) ? OFFICES : [OFFICES[1], OFFICES[0]]
+    const [likely, other] = file.name.includes(OFFICES[0]) ? OFFICES : [OFFICES[1], OFFICES[0]]
     const openAs = async (office: DeskOffice): Promise<void> => {
-      const privateKey = await decodeOrDecryptKeyFile(name, bytes, office, async () => passphrase)
-      keys.set(office, { privateKey, publicKey: publicKeyOf(privateKey) })
+      keys.set(office, await unlockKeyFile(file, office, passphrase))
     }
     const code = await openAs(likely)
       .catch(() => openAs(other))
       .catch(codeOf)
-    if (code === 'passphrase-wrong') return { errors: { passphrase: texts.keys.wrongPassphrase } }
+    if (code === 'passphrase-wrong') refuseForm({ passphrase: texts.keys.wrongPassphrase })
   }
 
   return keys.has('registrar') && keys.size === files.length
     ? keys
-    : { errors: { keys: texts.safekeeping.recover.keysHint } }
+    : refuseForm({ keys: texts.safekeeping.recover.keysHint })
 }
 
 async function trustNetwork(
@@ -157,15 +145,14 @@ async function trustNetwork(
   file: Uint8Array,
   key: SigningKey,
   id: string,
-): Promise<CarriedNetwork | Refused> {
-  const t = texts.network
+): Promise<CarriedNetwork> {
   const { sender, ...claims } = claimsOf(file)
   const carried = networkIn(openHandover(file, { ...claims, registrars: [sender] }, key))
-  if (carried === undefined) return { errors: { file: texts.safekeeping.recover.noNetwork } }
-  if (carried.trust.genesis.practice) return { errors: { file: texts.practice.notReal } }
+  if (carried === undefined) refuseForm({ file: texts.safekeeping.recover.noNetwork })
+  if (carried.trust.genesis.practice) refuseForm({ file: texts.practice.notReal })
   if (equalBytes(sender, key.publicKey)) return carried
 
-  if (id === '') return { errors: { id: t.noId } }
+  if (id === '') refuseForm({ id: texts.network.noId })
   const { peers } = carried.settings
   const dictated = await fetchDictatedTrust(
     carried.trust,
@@ -174,6 +161,5 @@ async function trustNetwork(
   )
   // Peers' answers are verified, but a voters' page would go into letters unchecked.
   if ('trust' in dictated) return { ...carried, ...dictated, settings: { peers, page: [], contact: '' } }
-  const { mismatch } = dictated
-  return { errors: { id: 'count' in mismatch ? t.idLength(mismatch) : t.otherNetwork(mismatch) } }
+  refuseForm({ id: describeMismatch(texts, dictated) })
 }

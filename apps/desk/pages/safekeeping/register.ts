@@ -1,6 +1,6 @@
 /** The page on which a registrar saves the vote's registers for another desk, or for the commands. */
 
-import { type Html, html } from '../../../office/base/index.ts'
+import { compact, type Html, html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { holdsCodes, loadEditions } from '../../model/safekeeping/editions.ts'
 import { plainZip } from '../../model/safekeeping/plain-files.ts'
@@ -8,11 +8,15 @@ import { findMakersFiles, partNames } from '../../model/safekeeping/registers.ts
 import { partsOf } from '../../model/voters/comparison.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { taskLink } from '../elections/task-parts.ts'
+import type { SubmittedForm } from '../forms.ts'
 import { heading, link, list, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
+import { messageScreen } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { listBelow } from '../parts.ts'
 import { PLAIN_NAME } from '../polling/others.ts'
+import { orRefuse, redrawing } from '../refusals.ts'
 import { backupForm } from './backup.ts'
 
 export const registerPage: DeskPage = electionPage({
@@ -26,10 +30,7 @@ export const registerPage: DeskPage = electionPage({
     return savedFile(`${withCodes ? 'codes' : 'registers'}-${election.voteId}.zip`, zip, 'zip')
   },
   actions: {
-    handover: async (request, election, form) => {
-      const answer = await handoverDownload(request, election, form, 'roll', await partsOf(request, election))
-      return 'errors' in answer ? drawRegister(request, election, answer.errors) : answer
-    },
+    handover: redrawing(handOverRoll, drawRegister),
   },
 })
 
@@ -39,11 +40,10 @@ async function drawRegister(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, slowest } = election
   const t = texts.safekeeping.register
   const title = texts.elections.tasks.register
-  if (isDeleted(election)) return { title, body: paragraph(texts.voters.deleted) }
-  const toRestore = taskLink(texts, 'restore', uuid)
+  if (isDeleted(election)) return messageScreen(title, texts.voters.deleted)
+  const toRestore = taskLink(texts, 'restore', election.uuid)
   if (!(await holdsRegister(request, election)))
     return {
       title,
@@ -54,7 +54,7 @@ async function drawRegister(
     title,
     errors,
     body: [
-      slowest!.record.draft.registrars.length > 1 && [
+      election.slowest!.record.draft.registrars.length > 1 && [
         paragraph(t.story),
         await handoverForm(request, election, 'register', errors),
       ],
@@ -68,20 +68,19 @@ async function drawRegister(
 /** Lists every way to save or open a file without encryption, for the commands. */
 async function drawPlainFiles(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, snapshot } = election
-  const { files } = snapshot
+  const { files } = election.snapshot
   const t = texts.safekeeping.register
   const linkOf = (path: string, text: string, query = {}): Html =>
-    link(linkTo(path, uuid, { ...query }), text)
+    link(linkTo(path, election.uuid, query), text)
 
   const editions = await loadEditions(request, election)
   const hasRegister = await holdsRegister(request, election)
-  const hasCodes = (await Promise.all(editions.map(holdsCodes))).includes(true)
+  const hasCodes = editions.some(holdsCodes)
   const parts = files.roll === undefined || isDeleted(election) ? [] : partNames(election)
-  const registers = [
+  const registers = compact([
     ...parts.map((name, i) => linkOf('roll', name, i > 0 ? { register: 1 } : {})),
-    ...(hasRegister ? [linkOf('register', t.registers, { plain: 'registers' })] : []),
-  ]
+    hasRegister && linkOf('register', t.registers, { plain: 'registers' }),
+  ])
   const openings = (['compare', 'restore'] as const).map((path) =>
     linkOf(path, texts.elections.tasks[path], { view: 'plain' }),
   )
@@ -90,7 +89,7 @@ async function drawPlainFiles(request: DeskPageRequest, election: DeskElection):
     title: texts.plainFiles,
     body: [
       isDeleted(election) ? paragraph(texts.voters.deleted) : list(openings),
-      registers.length > 0 && [paragraph(texts.codes.registerStory), list(registers)],
+      listBelow(paragraph(texts.codes.registerStory), registers),
       hasCodes && [paragraph(t.codesStory), list([linkOf('register', t.codes, { plain: 'codes' })])],
       (files.paper?.sent ?? 0) > 0 && [
         paragraph(texts.paper.fileStory),
@@ -107,4 +106,13 @@ function isDeleted({ snapshot }: DeskElection): boolean {
 async function holdsRegister(request: DeskPageRequest, election: DeskElection): Promise<boolean> {
   const editions = await loadEditions(request, election)
   return (await Promise.all(editions.map(findMakersFiles))).some(({ size }) => size > 0)
+}
+
+/** Answers a `handoverForm` with the roll and its registers. */
+export async function handOverRoll(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
+  return orRefuse(await handoverDownload(request, election, form, 'roll', await partsOf(request, election)))
 }

@@ -1,8 +1,7 @@
 /** The page on which a desk takes a vote's files back, from a backup or from another registrar. */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { decodeOrDecryptKeyFile, normalisePassphrase } from '../../../../node/home/index.ts'
+import { normalisePassphrase } from '../../../../node/home/index.ts'
 import { type Html, html } from '../../../office/base/index.ts'
 import type { SigningKey } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
@@ -19,6 +18,7 @@ import { codeOf } from '../frame/errors.ts'
 import { checkbox, electionFileForm, field, fileField, OTHER_PASSPHRASE } from '../frame/fields.ts'
 import { submitRow } from '../frame/patterns.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
+import { unlockKeyFile } from '../keys/page.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
@@ -27,12 +27,13 @@ import {
   type PageResponse,
   type RedirectResponse,
 } from '../page.ts'
+import { orRefuse, redrawing, refuseForm } from '../refusals.ts'
 import { collectPlainParts, drawPlainFields } from '../voters/plain-parts.ts'
 
 export const restorePage: DeskPage = electionPage({
   path: 'restore',
   show: drawForm,
-  submit,
+  submit: redrawing(submit, drawForm),
   readsAnew: true,
 })
 
@@ -87,23 +88,18 @@ async function submit(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse> {
-  const { uuid } = election
   const upload = (await form.file('file')) ?? (await collectPlainParts(request, election, form))
-  if ('errors' in upload) return drawForm(request, election, upload.errors)
 
-  const opened = await unlocked(request, 'registrar', form)
-  if ('errors' in opened) return drawForm(request, election, opened.errors)
-  const old = 'bytes' in upload ? await openOldKey(request, upload.bytes, opened.key, form) : {}
-  if ('errors' in old) return drawForm(request, election, old.errors)
+  const { key } = orRefuse(await unlocked(request, 'registrar', form))
+  const oldKey = 'bytes' in upload ? await openOldKey(request, upload.bytes, key, form) : undefined
 
   const isTrusted = form.isYes('trust')
-  return awaitRestore(request, uuid, async () => {
-    if ('bytes' in upload)
-      return restoreVote(request, election, upload.bytes, opened.key, { isTrusted, ...old })
+  return awaitRestore(request, election.uuid, async () => {
+    if ('bytes' in upload) return restoreVote(request, election, upload.bytes, key, { isTrusted, oldKey })
     await takeRegisters(request, election, {
       ...upload,
-      named: uuid,
-      registrar: opened.key.publicKey,
+      named: election.uuid,
+      registrar: key.publicKey,
       isTrusted,
     })
     await recoverTicks(request, election.voteId)
@@ -116,30 +112,22 @@ async function openOldKey(
   backup: Uint8Array,
   ownKey: SigningKey,
   form: SubmittedForm,
-): Promise<{ readonly oldKey?: SigningKey } | { readonly errors: FieldErrors }> {
+): Promise<SigningKey | undefined> {
   const publicKey = findBackupKey(backup)
-  if (publicKey === undefined || equalBytes(publicKey, ownKey.publicKey)) return {}
+  if (publicKey === undefined || equalBytes(publicKey, ownKey.publicKey)) return undefined
   const offices = (await network?.offices())?.value
-  if (offices === undefined || !isRemoved(offices, 'registrar', publicKey)) return {}
+  if (offices === undefined || !isRemoved(offices, 'registrar', publicKey)) return undefined
 
-  const lacksKey = { errors: { 'old-key': texts.safekeeping.restore.oldKey } }
-  const file = await form.file('old-key')
-  if (file === undefined) return lacksKey
-  const passphrase = normalisePassphrase(form.exact('old'))
-  try {
-    const privateKey = await decodeOrDecryptKeyFile(
-      file.name,
-      file.bytes,
-      'registrar',
-      async () => passphrase,
-    )
-    return equalBytes(publicKeyOf(privateKey), publicKey) ? { oldKey: { privateKey, publicKey } } : lacksKey
-  } catch (error) {
-    const t = texts.keys
-    return {
-      errors: codeOf(error) === 'passphrase-wrong' ? { old: t.wrongPassphrase } : { 'old-key': t.badFile },
-    }
-  }
+  const t = texts.keys
+  const lacksKey = { 'old-key': texts.safekeeping.restore.oldKey }
+  const file = (await form.file('old-key')) ?? refuseForm(lacksKey)
+  const oldKey = await unlockKeyFile(file, 'registrar', normalisePassphrase(form.exact('old'))).catch(
+    (error: unknown) =>
+      refuseForm(
+        codeOf(error) === 'passphrase-wrong' ? { old: t.wrongPassphrase } : { 'old-key': t.badFile },
+      ),
+  )
+  return equalBytes(oldKey.publicKey, publicKey) ? oldKey : refuseForm(lacksKey)
 }
 
 /** Waits for `restore`, and leads to the vote's tasks, or to this page with the error. */

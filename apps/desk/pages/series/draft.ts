@@ -4,7 +4,7 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { FEW_VALUES_MAX, type Html, html, typed, userText } from '../../../office/base/index.ts'
+import { FEW_VALUES_MAX, type Html, html, typed, unique, userText } from '../../../office/base/index.ts'
 import { nameKey, valueKey } from '../../../office/importing/index.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
@@ -91,7 +91,7 @@ function withChosen(wards: readonly WardColumn[], { column, values }: PaperHead)
 export function paperHeadFrom(form: SubmittedForm, number: number): PaperHead {
   const name = form.text(`paper-${number}`)
   const ticks = form.names.filter((one) => one.startsWith(`ward-${number}-`) && form.text(one) !== '')
-  const headings = [...new Set(ticks.map((one) => form.text(`heading-${number}-${one.split('-')[2]}`)))]
+  const headings = unique(ticks.map((one) => form.text(`heading-${number}-${one.split('-')[2]}`)))
   const audience =
     ticks.length > 0
       ? { column: headings.length === 1 ? headings[0]! : '', values: ticks.map(form.text) }

@@ -2,14 +2,16 @@
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
-import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
 import { type Allotment, audienceOf } from '../../../office/register/index.ts'
 import { type GroupSelection, ownRecord } from '../../model/members.ts'
-import { heading, list, panelOf, rowLink, stack, table } from '../frame/components.ts'
-import { translate } from '../frame/message.ts'
+import type { PageContent } from '../frame/components.ts'
+import { heading, panelOf, rowLink, stack, table } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
+import { listBelow } from '../parts.ts'
+import { recordName, translateAll } from '../phrases.ts'
 
 /** Whether an election is one ballot paper of a series, and no copy. */
 export function isSinglePaper(election: GroupSelection): boolean {
@@ -39,19 +41,14 @@ export function allotmentHtml(
   ])
   return stack([
     rows.length > 0 && table({ caption: t.title, columns: [t.name, t.audience, texts.voters.count], rows }),
-    panelOf([...faults, ...doubts].map((message) => translate(message, texts.tag))),
+    panelOf(translateAll(texts, [...faults, ...doubts])),
   ])
 }
 
-/** Links to the page `path` of each paper. */
-export function paperLinks(
-  texts: Texts,
-  papers: ElectionGroup,
-  path: string,
-  about: (record: ElectionRecord) => HtmlPart,
-): Html {
+/** Links to each paper's list of the people who have voted. */
+export function attendanceLinks(texts: Texts, papers: ElectionGroup): PageContent {
   const rows = currentRecords(papers).map((record) =>
-    rowLink(linkTo(path, record.draft.uuid), userText(record.draft.name), about(record)),
+    rowLink(linkTo('attendance', record.draft.uuid), recordName(record), texts.attendance.title),
   )
-  return stack([heading(texts.papers.title), list(rows, 'tasks')])
+  return listBelow(heading(texts.papers.title), rows, 'tasks')
 }

@@ -7,6 +7,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { maxVoterRemovals } from '../../../../core/ledger/index.ts'
 import { entryText, unseenProblems } from '../../../office/acts/index.ts'
 import type { Html } from '../../../office/base/index.ts'
+import { compact } from '../../../office/base/index.ts'
 import { givesCodes, type VoterChangeRow, type VoterRegister } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -15,7 +16,7 @@ import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { nextTaskOn, type OfferedTask } from '../elections/next-task.ts'
 import { formWith, type SubmittedForm } from '../forms.ts'
-import { details, lead, list, paragraph, withLink } from '../frame/components.ts'
+import { details, lead, paragraph, withLink } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { checkbox, electionForm, field, hidden } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
@@ -28,14 +29,17 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { listIfAny } from '../parts.ts'
+import { redrawing } from '../refusals.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { loadSignersRegister, takeDecision } from './sign.ts'
+
+const submit = redrawing(takeDecision, drawChanges)
 
 export const sparesPage: DeskPage = electionPage({
   path: 'spares',
   show,
-  submit: (request, election, form) =>
-    takeDecision(request, election, form, (errors) => drawChanges(request, election, errors, form)),
+  submit,
   readsAnew: true,
 })
 
@@ -52,8 +56,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   if (!voter) return drawChanges(request, election, {}, undefined, await nextTaskOn(request, 'spares'))
 
   const fields = { voter: toHex(voter.credentialOf()), cause: row.kind === 'replace' ? 'lost' : row.kind }
-  const form = formWith(fields)
-  return takeDecision(request, election, form, (errors) => drawChanges(request, election, errors))
+  return submit(request, election, formWith(fields))
 }
 
 function isJoinable({ state, kind, person }: VoterChangeRow): boolean {
@@ -68,7 +71,6 @@ async function drawChanges(
   next?: OfferedTask,
 ): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid } = election
   const { title, ...t } = texts.spares
   if (!recordsOf(election).some((record) => record.roll && maxVoterRemovals(record) > 0))
     return { title, body: drawMessage(texts, (all) => all.spares.fixed) }
@@ -82,14 +84,12 @@ async function drawChanges(
   const rows = register.changes.toReversed().map((row) => {
     if (isDue(row)) return undefined
     const text = translate(entryText(row), texts.tag)
-    const signing = linkTo('spares', uuid, { request: row.requests[0]! })
+    const signing = linkTo('spares', election.uuid, { request: row.requests[0]! })
     return isJoinable(row) ? withLink(text, signing, t.review) : text
   })
   // The waiting changes and the latest made one stand first.
   const current = register.changes.filter(({ state }) => state === 'waiting').length + 1
-  const [latest, earlier] = [rows.slice(0, current), rows.slice(current)].map((some) =>
-    some.filter((row) => row !== undefined),
-  )
+  const [latest, earlier] = [rows.slice(0, current), rows.slice(current)].map(compact)
 
   const hasSpares = recordsOf(election).some(givesCodes)
   const isAdding =
@@ -107,8 +107,8 @@ async function drawChanges(
     body: [
       due,
       latest!.map(lead),
-      rows.length > 0 && hasDigits(election.snapshot) && drawMessage(texts, (all) => all.returnCodes.handOut),
-      buttonLine('all-voters', uuid, t.change, 'secondary'),
+      rows.length > 0 && hasDigits(election) && drawMessage(texts, (all) => all.returnCodes.handOut),
+      buttonLine('all-voters', election.uuid, t.change, 'secondary'),
       hasSpares &&
         details(
           t.add,
@@ -116,7 +116,7 @@ async function drawChanges(
           isAdding,
         ),
       hasSpares && paragraph(t.unused({ count: register.lettersLeft })),
-      earlier!.length > 0 && list(earlier!, 'rows'),
+      listIfAny(earlier!, 'rows'),
     ],
   }
 }

@@ -14,6 +14,7 @@ import {
 } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadMotions } from '../../model/meeting.ts'
+import { recordsIn, uuidsOf } from '../../model/members.ts'
 import { loadPapersRegisters } from '../../model/paper/boxes.ts'
 import { findRegister } from '../../model/paper/people.ts'
 import { knownRegisters } from '../../model/spares.ts'
@@ -23,7 +24,8 @@ import { changeSigningPage } from '../changes/signing.ts'
 import { pickFields, type SubmittedForm } from '../forms.ts'
 import { errorText } from '../frame/errors.ts'
 import { goToPage } from '../frame/patterns.ts'
-import type { DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
+import type { DeskPageRequest, PageResponse } from '../page.ts'
+import { refuseForm } from '../refusals.ts'
 
 /**
  * The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. Wrong
@@ -49,24 +51,20 @@ async function loadMotionRolls(
   return meeting && (await loadMotions(request, meeting))?.rolls
 }
 
-/** Handles the form of a change. `refuse` draws the page with errors. */
+/** Handles the form of a change.  */
 export async function takeDecision(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
-  refuse: (errors: FieldErrors) => Promise<PageResponse>,
 ): Promise<PageResponse> {
-  const { texts } = request
-  const { uuid, snapshot } = election
   const cause = form.text('cause') as VoterChangeCause
   let register = await loadSignersRegister(election)
-  if (register === undefined || !Object.hasOwn(KINDS, cause)) return refuse({})
+  if (register === undefined || !Object.hasOwn(KINDS, cause)) refuseForm({})
 
   const decision =
     cause === 'add'
       ? takeAddition(request, election, register, form)
       : await takeChoice(request, election, register, form, cause)
-  if ('errors' in decision) return refuse(decision.errors)
 
   if (cause === 'add') {
     await notePerson(register.registers, decision.person)
@@ -75,14 +73,14 @@ export async function takeDecision(
 
   try {
     const client = await request.network!.client()
-    const newReason = texts.spares.causes[cause]
+    const newReason = request.texts.spares.causes[cause]
     const plan = await planVoterChange(
       client,
       register,
       { ...decision, newReason, loadMotions: (roster) => loadMotionRolls(request, roster) },
-      { publicKey: snapshot.registrar! },
+      { publicKey: election.snapshot.registrar! },
     )
-    if (plan.requests.length === 0) return goToPage('spares', uuid)
+    if (plan.requests.length === 0) return goToPage('spares', election.uuid)
 
     const names = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]
     return await changeSigningPage(
@@ -92,30 +90,27 @@ export async function takeDecision(
       form,
     )
   } catch (error) {
-    if (error instanceof Refusal) return refuse({ '': errorText(texts, error) })
+    if (error instanceof Refusal) refuseForm({ '': errorText(request.texts, error) })
     throw error
   }
 }
-
-type Typed = VoterDecision | { readonly errors: FieldErrors }
 
 function takeAddition(
   { texts: { spares: t } }: DeskPageRequest,
   election: DeskElection,
   { elections, weightScale }: VoterRegister,
   form: SubmittedForm,
-): Typed {
+): VoterDecision {
   const name = cleanName(form.text('person'))
   const id = cleanName(form.text('number'))
-  if (voterNameError(name) !== undefined) return { errors: { person: t.wrong } }
-  if (id !== '' && voterNameError(id) !== undefined) return { errors: { number: t.wrong } }
-  const weight = weightIn(form.text('weight') || '1', weightScale)
-  if (!weight) return { errors: { weight: t.wrong } }
+  if (voterNameError(name) !== undefined) refuseForm({ person: t.wrong })
+  if (id !== '' && voterNameError(id) !== undefined) refuseForm({ number: t.wrong })
+  const weight = weightIn(form.text('weight') || '1', weightScale) || refuseForm({ weight: t.wrong })
 
-  const papers = elections
-    .map(({ record }) => record.draft.uuid)
-    .filter((uuid) => election.papers === undefined || form.isYes(uuid))
-  if (papers.length === 0) return { errors: { '': t.noPaper } }
+  const papers = uuidsOf(recordsIn(elections)).filter(
+    (uuid) => election.papers === undefined || form.isYes(uuid),
+  )
+  if (papers.length === 0) refuseForm({ '': t.noPaper })
   return { kind: 'add', person: { name, id }, weight: BigInt(weight), papers }
 }
 
@@ -125,16 +120,15 @@ async function takeChoice(
   { people, elections }: VoterRegister,
   form: SubmittedForm,
   cause: VoterChangeCause,
-): Promise<Typed> {
+): Promise<VoterDecision> {
   const chosen = form.text('voter')
-  const person = people.find((one) => toHex(one.credentialOf()) === chosen)
-  if (person === undefined) return { errors: { '': texts.voting.nobody } }
+  const person =
+    people.find((one) => toHex(one.credentialOf()) === chosen) ?? refuseForm({ '': texts.voting.nobody })
 
   const file = await paperFileOf(folder).read()
   const isTicked = ticksIn(file).some(({ credential }) => credential === chosen)
   // If no new code could vote, a stolen one can still be revoked.
   const isRevoked = cause === 'stolen' && !elections.some(({ record }) => givesCodes(record))
-  return isTicked
-    ? { errors: { '': texts.voting.cases.ticked } }
-    : { kind: isRevoked ? 'remove' : KINDS[cause], person }
+  if (isTicked) refuseForm({ '': texts.voting.cases.ticked })
+  return { kind: isRevoked ? 'remove' : KINDS[cause], person }
 }

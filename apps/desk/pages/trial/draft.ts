@@ -2,12 +2,14 @@
  * Converts a draft into the election that the voters' page shows in a trial run. Missing parts get
  * placeholders.
  */
+
 import { methodOf, toApiQuestion } from '../../../../client/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import { returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isYes, type RuledQuestions, readTime, splitRule } from '../../../office/importing/index.ts'
 import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
+import { valueIn } from '../../model/failures.ts'
 import {
   accessOf,
   answersOf,
@@ -28,10 +30,10 @@ export function trialElection(draft: DraftContent, now: number, texts: Texts): T
   const [group] = groupNames(draft)
   const title = name || texts.elections.unnamed
   const timeOf = (text: string): number => {
-    const time = readTime(text, now, timeZone)
+    const time = valueIn(readTime(text, now, timeZone))
     // Replace a missing date with midnight a week from now. Without rounding to midnight, the date would
     // differ on each request, and the preview would treat the draft as changed.
-    return time.ok ? time.value : (Math.floor(now / DAY_MS) + 7) * DAY_MS
+    return time ?? (Math.floor(now / DAY_MS) + 7) * DAY_MS
   }
 
   const read = questions.map((question, i) => readUnfinished(question, i, texts))

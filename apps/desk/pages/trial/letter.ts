@@ -67,7 +67,6 @@ async function composeLetter(
   { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
   draft: DraftContent,
 ): Promise<LetterContent> {
-  const { timeZone } = draft
   const language = readLanguage(texts.tag, provisions)
   const contact = letters?.contact || (await contactOf(folder, draft))
 
@@ -79,7 +78,7 @@ async function composeLetter(
     paperLocationOf(draft),
   )
 
-  const writeTime = createTimeWriter(language, timeZone)
+  const writeTime = createTimeWriter(language, draft.timeZone)
   return {
     language,
     uuid,
@@ -89,7 +88,7 @@ async function composeLetter(
     where: '',
     template: contact === '' ? dropLinesOf(template, 'contact') : template,
     opens: writeTime(opensAt),
-    closes: writeTime(announcedEnd(closesAt, timeZone)),
+    closes: writeTime(announcedEnd(closesAt, draft.timeZone)),
     pages: readPages([`${address}${VOTERS_PAGE}`]),
     ...(contact !== '' && { contact }),
     ...(provisions?.returnCodes && {

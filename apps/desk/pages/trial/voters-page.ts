@@ -12,9 +12,10 @@ import { drawBarePage, HTML_TYPE } from '../../bare-page.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
 import { documentDownload, loadDraftAppearance } from '../appearance/shown.ts'
-import { heading, linkButton, paragraph, section } from '../frame/components.ts'
+import { heading, paragraph, section } from '../frame/components.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DownloadResponse, linkTo } from '../page.ts'
+import { buttonParagraph } from '../parts.ts'
 import { trialElection } from './draft.ts'
 
 /** The folder of the page, relative to the other pages of the desk. */
@@ -49,7 +50,7 @@ export const trialResultsPage: DeskPage = {
   show: async ({ texts, query: { election } }) => {
     const { noResults, noResultsStory } = texts.trial
     const back = linkTo('./', election === undefined ? {} : { election })
-    const content = [paragraph(noResultsStory), paragraph(linkButton(back, texts.back))]
+    const content = [paragraph(noResultsStory), buttonParagraph(back, texts.back)]
     return drawTrialPage(texts, html`<main><h1>${noResults}</h1>${content}</main>`)
   },
 }
@@ -89,7 +90,7 @@ async function readDraft(
   const election = new ElectionFolder(folder, uuid)
   // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
   // created when the poll is published.
-  if (isGroupFolder(election) || !(await election.hasDraft())) return []
+  if (isGroupFolder(election) || !election.hasDraft) return []
   if ((await election.progress.read()).isPublishing) return []
 
   const draft = await election.draft.read()

@@ -12,7 +12,7 @@ import { partNames } from '../../model/safekeeping/registers.ts'
 import { findTask, hasCodesElsewhere, isToDo, mayMakeCodes, othersRolls } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
-import { partsOf, readPart } from '../../model/voters/comparison.ts'
+import { readPart } from '../../model/voters/comparison.ts'
 import { hashList } from '../../model/voters/list.ts'
 import { makerOf } from '../../model/voters/maker.ts'
 import type { StoredList } from '../../store/election.ts'
@@ -22,16 +22,18 @@ import { details, type PageContent } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { handoverDownload, handoverForm } from '../frame/handover.ts'
+import { handoverForm } from '../frame/handover.ts'
 import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
+import { redrawing } from '../refusals.ts'
 import { backupForm } from '../safekeeping/backup.ts'
+import { handOverRoll } from '../safekeeping/register.ts'
 import { drawOutcome, showRollSigning } from './signing.ts'
 import { drawTableLinks } from './table.ts'
 
 export const codesPage: DeskPage = electionPage({
   path: 'codes',
   show,
-  actions: { handover },
+  actions: { handover: redrawing(handover, show) },
   submit: async (request, election, form) =>
     isToDo(election.snapshot, 'codes') || mayMakeCodes(election.snapshot)
       ? showCodesSigning(request, election, form)
@@ -100,9 +102,7 @@ async function handover(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse | undefined> {
-  if (election.snapshot.files.roll === undefined) return undefined
-  const answer = await handoverDownload(request, election, form, 'roll', await partsOf(request, election))
-  return 'errors' in answer ? show(request, election, answer.errors) : answer
+  return election.snapshot.files.roll === undefined ? undefined : handOverRoll(request, election, form)
 }
 
 /** The signing page for the codes of the list in use, or of an `offered` list that replaces it. */
@@ -112,18 +112,16 @@ export async function showCodesSigning(
   form?: SubmittedForm,
   offered?: StoredList,
 ): Promise<PageResponse> {
-  const { texts } = request
   const { uuid, folder, progress, snapshot } = election
   const voters = offered ?? progress.voters!
   const { problems: doubts, ...codes } = await planCodes(request, election, voters)
-  const { keepsCodes } = codes
   const record = ownRecord(election)
-  const needsLetters = !keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
+  const needsLetters = !codes.keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
 
   const [rival] = othersRolls(snapshot)
   const isElsewhere = hasCodesElsewhere(snapshot)
   const isResumed = hasCodesFor(election, voters)
-  const replaces = offered !== undefined || (isElsewhere && !keepsCodes)
+  const replaces = offered !== undefined || (isElsewhere && !codes.keepsCodes)
   const digests = { list: await hashList(folder, voters), published: publishedRolls(election) }
   const t = say.roll.problems
   const problems = listProblems({
@@ -134,7 +132,7 @@ export async function showCodesSigning(
   const signing = {
     source: { kind: 'codes', ...codes, ...digests, replaces, isResumed, needsLetters } as const,
     problems: [...problems, ...(isResumed ? [] : replacementProblems(election.members)), ...doubts],
-    more: !offered && details(texts.voters.title, drawTableLinks(texts, uuid)),
+    more: !offered && details(request.texts.voters.title, drawTableLinks(request.texts, uuid)),
     path: offered ? 'voters' : 'codes',
     fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
     next: linkTo('codes', uuid),

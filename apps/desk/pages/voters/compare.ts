@@ -31,11 +31,16 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { orRefuse, redrawing } from '../refusals.ts'
 import { drawTakeover } from './codes.ts'
 import { collectPlainParts, drawPlainFields } from './plain-parts.ts'
 import { drawOutcome, showRollSigning } from './signing.ts'
 
-export const comparePage: DeskPage = electionPage({ path: 'compare', show, submit })
+export const comparePage: DeskPage = electionPage({
+  path: 'compare',
+  show,
+  submit: redrawing(submit, askForFile),
+})
 
 /** Maximum number of names that the page shows for each kind of difference. */
 const NAMES_SHOWN = 20
@@ -166,26 +171,17 @@ async function submit(
   if (form.names.includes(PLAN_FIELD) || form.names.includes('carry')) return show(request, election, form)
   if ((await comparingOf(election)) === undefined || election.progress.voters === undefined) return undefined
 
-  const opened = await unlocked(request, 'registrar', form)
-  if ('errors' in opened) return askForFile(request, election, opened.errors)
-  const files = await openParts(request, election, form)
-  if ('errors' in files) return askForFile(request, election, files.errors)
+  const { key } = orRefuse(await unlocked(request, 'registrar', form))
+  const file = await form.file('file')
+  const { parts } = orRefuse(
+    await (file
+      ? handoverParts(request, election, form, 'roll', file.bytes)
+      : collectPlainParts(request, election, form)),
+  )
 
   const unproven = form.isYes('trust') ? 'trust' : 'refuse'
   await request.work.begin(linkTo('compare', election.uuid), (reporter) =>
-    compareParts(request, election, { ...files, ...opened, unproven }, reporter),
+    compareParts(request, election, { parts, key, unproven }, reporter),
   )
   return undefined
-}
-
-/** Returns the parts of the form's encrypted file, or else its plain files. */
-async function openParts(
-  request: DeskPageRequest,
-  election: DeskElection,
-  form: SubmittedForm,
-): ReturnType<typeof handoverParts> {
-  const file = await form.file('file')
-  return file
-    ? handoverParts(request, election, form, 'roll', file.bytes)
-    : collectPlainParts(request, election, form)
 }

@@ -3,6 +3,7 @@
  * and what to do.
  */
 
+import { addTo } from '../../../../core/base/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
@@ -17,8 +18,8 @@ import type { DeskElection } from '../../model/load-election.ts'
 import { loadAcceptedList, pairVoters } from '../../model/voters/list.ts'
 import { keepsOldAddresses, matchByName } from '../../model/voters/newer-addresses.ts'
 import { block, facts, type LabelledValue, largePanel, paragraph } from '../frame/components.ts'
-import { formatOf } from '../frame/format.ts'
 import { linkLine, paragraphs } from '../frame/patterns.ts'
+import { namesText } from '../phrases.ts'
 
 /** Maximum number of names shown for each kind of difference. */
 const NAMES_SHOWN = 100
@@ -96,7 +97,7 @@ export function drawNameCounts(
     label,
     [
       names.length,
-      names.length > 0 ? [': ', formatOf(texts).names(names.slice(0, max))] : '',
+      names.length > 0 ? [': ', namesText(texts, names.slice(0, max))] : '',
       names.length > max ? ', …' : '',
     ],
   ])
@@ -108,7 +109,7 @@ export function drawNameCounts(
  */
 function findExtraNames(list: readonly ListedVoter[], otherList: readonly ListedVoter[]): readonly string[] {
   const left = new Map<string, number>()
-  for (const { name } of otherList) left.set(nameKey(name), (left.get(nameKey(name)) ?? 0) + 1)
+  for (const { name } of otherList) addTo(left, nameKey(name))
 
   const names: string[] = []
   for (const { name } of list) {

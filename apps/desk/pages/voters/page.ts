@@ -4,9 +4,10 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
+import { sumBigInts } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
+import { compact, type Html, html, unique, userText } from '../../../office/base/index.ts'
 import {
   checkPostalAddresses,
   findFinerScale,
@@ -34,6 +35,7 @@ import { rememberColumns } from '../../model/voters/mapping.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
+import { listNames, objectFrom } from '../../store/lists.ts'
 import { stepLink } from '../draft/steps.ts'
 import { electionPage, type FormAction, type FormOutcome } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -50,7 +52,6 @@ import {
 } from '../frame/components.ts'
 import { electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { translate } from '../frame/message.ts'
 import { buttonLine, submitRow } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -60,6 +61,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { translateAll } from '../phrases.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { showCodesSigning } from './codes.ts'
 import { drawMeanings, shortenCell } from './mapping/columns.ts'
@@ -113,12 +115,13 @@ async function showVoters(
     return { title: t.isRight, errors, body: [await drawPreview(current, ready), drawWaysBack(current)] }
   }
 
+  const screen = (body: PageContent): DeskScreen => ({ title: t.title, errors, body })
   const upload = drawListForm('voters', uuid, [
     drawListFields(texts, errors),
     submitRow(texts.continue, 'bring'),
   ])
-  if (voters === undefined) return { title: t.title, errors, body: upload }
-  if (!(await hasList(folder, voters))) return { title: t.title, errors, body: paragraph(t.deleted) }
+  if (voters === undefined) return screen(upload)
+  if (!hasList(folder, voters)) return screen(paragraph(t.deleted))
 
   // A registrar that has made no codes may change its list of voters even after a roll is accepted. Until
   // voting opens, it can compare the new list with that roll's register.
@@ -127,24 +130,20 @@ async function showVoters(
     return { title: t.replace, back: [linkTo('voters', uuid), texts.back], errors, body: upload }
 
   const list = await loadAcceptedList(folder, progress)
-  return {
-    title: t.title,
-    errors,
-    body: [
-      lead(t.taken({ count: voters.voters })),
-      list && [
-        await drawOutdatedPeople(texts, election, list),
-        drawSample(texts, list),
-        drawTableLinks(texts, uuid, list),
-      ],
-      areMade
-        ? paragraph(t.isFixed)
-        : actions(
-            linkButton(findDraftStep(election) ?? linkTo('election', uuid), texts.continue),
-            linkButton(linkTo('voters', uuid, { newer: 'yes' }), t.replace, 'secondary'),
-          ),
+  return screen([
+    lead(t.taken({ count: voters.voters })),
+    list && [
+      await drawOutdatedPeople(texts, election, list),
+      drawSample(texts, list),
+      drawTableLinks(texts, uuid, list),
     ],
-  }
+    areMade
+      ? paragraph(t.isFixed)
+      : actions(
+          linkButton(findDraftStep(election) ?? linkTo('election', uuid), texts.continue),
+          linkButton(linkTo('voters', uuid, { newer: 'yes' }), t.replace, 'secondary'),
+        ),
+  ])
 }
 
 /** Whether this desk has made voting codes that can no longer be replaced. */
@@ -204,13 +203,11 @@ async function drawPreview(
   const { uuid, folder, progress, papers } = election
   const { voters, leftOut, layout, isWeighted, weightScale } = list
   const format = formatOf(texts)
-  const votes = voters.reduce((sum, { weight }) => sum + weight, 0n)
-  const foreignNames = [
-    ...new Set(voters.map(({ name }) => name).filter((name) => /[^\0-\x7f]/.test(name))),
-  ].slice(0, 3)
+  const votes = sumBigInts(voters, ({ weight }) => weight)
+  const foreignNames = unique(listNames(voters).filter((name) => /[^\0-\x7f]/.test(name))).slice(0, 3)
 
   const first = voters[0]!
-  const cells = Object.fromEntries(list.otherColumns.map((heading, i) => [heading, first.others?.[i] ?? '']))
+  const cells = objectFrom(list.otherColumns, (_, i) => first.others?.[i] ?? '')
   const addressLines = formatAddressLines(
     first.name,
     list.address,
@@ -260,7 +257,7 @@ async function drawPreview(
       heading(texts.columns.understood),
       drawMeanings(texts, layout, papers || wards.length === 1 ? wards : []),
     ],
-    panelOf([...new Set(warnings)]),
+    panelOf(unique(warnings)),
     allotment && allotmentHtml(texts, papers.series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', uuid, [
@@ -275,11 +272,10 @@ function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: Vot
   const { voters, isWeighted, weightScale } = list
   const weights = voters.map(({ weight }) => weight)
   const warning = isWeighted && weightWarning(weights, { scale: weightScale, election: slowest?.record })
-  const doubts = [
-    ...listWarnings(list),
-    ...checkPostalAddresses(list, true),
-    ...(warning ? [warning] : []),
-  ].map((doubt) => translate(doubt, texts.tag))
+  const doubts = translateAll(
+    texts,
+    compact([...listWarnings(list), ...checkPostalAddresses(list, true), warning]),
+  )
 
   const exchanges = (snapshot.exchanges ?? []).flatMap(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],

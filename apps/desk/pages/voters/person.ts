@@ -19,7 +19,6 @@ import { mailLogOf } from '../../store/mail.ts'
 import {
   actions,
   heading,
-  list,
   NEW_TAB,
   type PageContent,
   paragraph,
@@ -30,6 +29,7 @@ import {
 import { button, choices, electionForm, hidden, hiddenFields } from '../frame/fields.ts'
 import { submitRow, toOptions } from '../frame/patterns.ts'
 import type { DeskPageRequest } from '../page.ts'
+import { listIfAny } from '../parts.ts'
 import { lookUpVoter } from '../polling/look-up.ts'
 import { drawName, loadTicks } from '../polling/search.ts'
 import { isSinglePaper } from '../series/parts.ts'
@@ -56,8 +56,8 @@ export async function drawPerson(
     canHelp && asksNetwork && [paragraph(t.helpStory), await lookUpVoter(request, election, person)],
     actions(help, reprint, strike),
     help && remark(t.reveals),
-    reprint && [remark(letters.againStory), hasDigits(election.snapshot) && remark(digits.letters.lost)],
-    mails.length > 0 && list(mails),
+    reprint && [remark(letters.againStory), hasDigits(election) && remark(digits.letters.lost)],
+    listIfAny(mails),
     drawChange(request, election, person),
   ])
 }

@@ -5,7 +5,8 @@ import { partNames } from '../../model/safekeeping/registers.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, type PageContent } from '../frame/components.ts'
 import { fileField } from '../frame/fields.ts'
-import { type DeskPageRequest, type FieldErrors, hasErrors, linkTo } from '../page.ts'
+import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
+import { checkForm, refuseForm } from '../refusals.ts'
 
 function fieldOf(part: string): string {
   return part === 'roll.json' ? 'roll' : 'register'
@@ -31,7 +32,7 @@ export async function collectPlainParts(
   request: DeskPageRequest,
   election: DeskElection,
   form: SubmittedForm,
-): Promise<{ readonly parts: HandoverFiles } | { readonly errors: FieldErrors }> {
+): Promise<{ readonly parts: HandoverFiles }> {
   const parts: Record<string, Uint8Array> = {}
   const errors: Record<string, string> = {}
   for (const name of partNames(election)) {
@@ -40,6 +41,7 @@ export async function collectPlainParts(
     else parts[name] = plain.bytes
   }
 
-  if (Object.keys(parts).length === 0) return { errors: { file: request.texts.noFile } }
-  return hasErrors(errors) ? { errors } : { parts }
+  if (Object.keys(parts).length === 0) refuseForm({ file: request.texts.noFile })
+  checkForm(errors)
+  return { parts }
 }

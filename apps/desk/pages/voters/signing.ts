@@ -39,10 +39,9 @@ export async function showRollSigning(
   { source, problems, signers, records, sign, ...place }: RollSigning,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts } = request
   const { uuid, members, snapshot, progress, lineage } = election
   const { files, exchanges = [] } = snapshot
-  const title = translate(viewSource(source).title, texts.tag)
+  const title = translate(viewSource(source).title, request.texts.tag)
   const subject = await fetchSubject(request, election)
   if (!subject.isShownWhole) return { title, body: await drawSubject(request, election) }
 
@@ -75,7 +74,7 @@ export async function showRollSigning(
       act: { view: viewRoll, sign: signAll },
       plan,
       fields: onPaper > 0 ? { ...fields, carry } : fields,
-      more: [rulesLink(texts, uuid), place.more],
+      more: [rulesLink(request.texts, uuid), place.more],
     },
     form,
   )

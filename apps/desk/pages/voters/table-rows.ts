@@ -4,7 +4,8 @@
  * No state shows who has voted electronically: that list needs a stated reason (`polling/attendance.ts`).
  * Reminders are left out too, because one of them goes only to people who have not voted.
  */
-import { memoize } from '../../../../core/base/index.ts'
+
+import { addTo, memoize } from '../../../../core/base/index.ts'
 import { createReadCache, LETTERS_IN_FILE_MAX } from '../../../office/base/index.ts'
 import {
   type ListedVoter,
@@ -19,8 +20,9 @@ import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
+import { indexBy } from '../../store/lists.ts'
 import { mailLogOf } from '../../store/mail.ts'
-import { paperFileOf } from '../../store/paper.ts'
+import { loadPaperFile } from '../../store/paper.ts'
 
 export type VoterRowState =
   | 'noCode'
@@ -117,13 +119,10 @@ const matched = new WeakMap<readonly RegisteredVoter[], Matches>()
 
 /** Finds each voter of the list in the register. The desk reads `people` anew when the list changes. */
 function matchPeople(people: readonly RegisteredVoter[], { voters }: VoterList): Matches {
-  const known = matched.get(people)
-  if (known) return known
-
-  const byVoter = new Map(people.map((person) => [person.listed && identityOf(person.listed), person]))
-  const matches = voters.map((voter) => byVoter.get(identityOf(voter)))
-  matched.set(people, matches)
-  return matches
+  return matched.getOrInsertComputed(people, () => {
+    const byVoter = indexBy(people, (person) => person.listed && identityOf(person.listed))
+    return voters.map((voter) => byVoter.get(identityOf(voter)))
+  })
 }
 
 function identityOf({ name, id, email }: VoterRow['voter']): string {
@@ -154,7 +153,7 @@ async function loadStateFinder(
   election: DeskElection,
   mails: MailRecord,
 ): Promise<(person: RegisteredVoter, index?: number) => readonly VoterRowState[]> {
-  const paper = await paperFileOf(election.folder).read()
+  const paper = await loadPaperFile(election)
   const isTicked = tickedIn(paper)
   const isStruck = tickedIn({ ...paper, waiting: [] })
   const hasLetters = (await registerOf(election)) !== undefined
@@ -185,6 +184,6 @@ export function marksOf({ doubts, states }: VoterRow): readonly VoterMark[] {
 /** Counts the voters with each mark that occurs. */
 export const countMarks: (rows: readonly VoterRow[]) => ReadonlyMap<VoterMark, number> = memoize((rows) => {
   const counts = new Map<VoterMark, number>()
-  for (const row of rows) for (const mark of marksOf(row)) counts.set(mark, (counts.get(mark) ?? 0) + 1)
+  for (const row of rows) for (const mark of marksOf(row)) addTo(counts, mark)
   return counts
 })

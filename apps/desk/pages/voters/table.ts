@@ -12,18 +12,17 @@ import { type Html, type HtmlPart, listed, userText } from '../../../office/base
 import type { VoterList } from '../../../office/importing/index.ts'
 import { givesCodes } from '../../../office/register/index.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
+import { valueIn } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { hasList, viewList } from '../../model/voters/list.ts'
+import { viewIfKept } from '../../model/voters/list.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {
   block,
   details,
   link,
-  linkButton,
-  list,
   type PageContent,
   paragraph,
   quiet,
@@ -36,11 +35,12 @@ import { button, electionForm, hidden, hiddenFields, selectField } from '../fram
 import { formatOf } from '../frame/format.ts'
 import { answerButtons, linkLine } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
+import { buttonParagraph, linkParagraph, listIfAny } from '../parts.ts'
 import { drawUnlistedAdvice } from '../polling/look-up.ts'
 import { drawNameButton, drawSearchField } from '../polling/search.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
-import { paperLinks } from '../series/parts.ts'
+import { attendanceLinks } from '../series/parts.ts'
 import { drawNews } from './news.ts'
 import { drawOutdatedList } from './outdated-list.ts'
 import { drawPerson, takesCalls } from './person.ts'
@@ -70,9 +70,8 @@ export function drawTableLinks(
   const query = { election: uuid, ...(isOffered && { offered: 'yes' }) }
   const doubts = listFilters(texts, voters ? listRows(voters) : [])
   return [
-    doubts.length > 0 &&
-      list(doubts.map(({ value, text }) => link(linkTo(PATH, { ...query, only: value }), text))),
-    paragraph(linkButton(linkTo(PATH, query), texts.table.title, 'secondary')),
+    listIfAny(doubts.map(({ value, text }) => link(linkTo(PATH, { ...query, only: value }), text))),
+    buttonParagraph(linkTo(PATH, query), texts.table.title, 'secondary'),
   ]
 }
 
@@ -86,8 +85,7 @@ async function drawVoters(
   const t = texts.table
   const offered = wanted('offered') === '' ? undefined : progress.offered
   const stored = offered ?? progress.voters
-  const view = stored && (await hasList(folder, stored)) ? await viewList(folder, stored) : undefined
-  const voters = view?.list.ok ? view.list.value : undefined
+  const voters = valueIn((await viewIfKept(folder, stored))?.list)
   const rows = offered && voters ? listRows(voters) : await loadRows(election, voters)
 
   const frame = {
@@ -199,10 +197,10 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
     hasOwnRegister && files.safekeeping?.register !== 'deleted' && hasCountBegun(snapshot.slowest?.record)
 
   return [
-    canAdd && paragraph(link(`${linkTo('spares', uuid)}#person`, texts.spares.add)),
+    canAdd && linkParagraph(`${linkTo('spares', uuid)}#person`, texts.spares.add),
     callsLink(texts, election),
     (mayList || files.attendance !== undefined) && linkLine('attendance', uuid, texts.attendance.title),
-    mayList && papers && paperLinks(texts, papers, 'attendance', () => texts.attendance.title),
+    mayList && papers && attendanceLinks(texts, papers),
   ]
 }
 

@@ -2,10 +2,11 @@
 
 import { present } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { listed, userText } from '../../../../office/base/index.ts'
+import { compact, listed, userText } from '../../../../office/base/index.ts'
 import { SEPARATORS, takeEndRows, type VoterOptions } from '../../../../office/importing/index.ts'
 import type { FileChoices, ListView } from '../../../model/voters/list.ts'
 import { fileOptionsOf } from '../../../model/voters/mapping.ts'
+import { oneOf } from '../../../store/lists.ts'
 import type { SubmittedForm } from '../../forms.ts'
 import type { RadioGroup } from '../../frame/fields.ts'
 import { toOptions } from '../../frame/patterns.ts'
@@ -28,7 +29,7 @@ export function listFileQuestions(
   ): RadioGroup => ({ name, legend: t.questions[name], ...present({ value }), options: answers })
   const hasHiddenRows = sheets.some(({ name, hasHiddenRows }) => hasHiddenRows && name === (sheet ?? name))
 
-  return [
+  return compact([
     sheets.length > 1 &&
       question(
         'sheet',
@@ -52,7 +53,7 @@ export function listFileQuestions(
         toOptions(Object.values(SEPARATOR_NAMES), t.separators),
       ),
     hasHiddenRows && question('hiddenRows', hiddenRows, toOptions(HIDDEN_ROWS, t.hiddenRows)),
-  ].filter((group) => group !== false)
+  ])
 }
 
 function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
@@ -72,7 +73,7 @@ export function takeFileOptions(form: SubmittedForm, before: VoterOptions): Vote
       sheet: form.exact('sheet') || undefined,
       encoding: form.text('encoding') || undefined,
       separator: SEPARATORS.find((sign) => SEPARATOR_NAMES[sign] === form.text('separator')),
-      hiddenRows: HIDDEN_ROWS.find((value) => value === form.text('hiddenRows')),
+      hiddenRows: oneOf(HIDDEN_ROWS, form.text('hiddenRows')),
     }),
   }
 }

@@ -1,5 +1,7 @@
 /** The meanings that a clerk can choose above a column. A meaning is a role, or a place within a role. */
+
 import type { Texts } from '../../../../locales/compiled/desk.ts'
+import { unique } from '../../../../office/base/index.ts'
 import { ADDRESS_PARTS, type RoleColumns, type VoterRole } from '../../../../office/importing/index.ts'
 
 type Label = keyof Texts['columns']['meanings']
@@ -40,7 +42,7 @@ const NAMES = [['name'], ['given', 'family'], ['given', 'middle', 'family', 'suf
 
 /** Returns the meanings of one column. The number of votes is none, because another screen asks for it. */
 export function meaningsOf(roles: RoleColumns<VoterRole>, column: number): readonly string[] {
-  return [...new Set(MEANINGS.map(({ role }) => role))].flatMap((role) => {
+  return unique(MEANINGS.map(({ role }) => role)).flatMap((role) => {
     const columns = roles[role] ?? []
     if (!columns.includes(column)) return []
     const values =
@@ -61,9 +63,7 @@ export function assignRoles(
     const chosen = [...meanings.keys()].filter((column) => meanings[column]!.includes(value))
     const earlier = (before[role] ?? []).filter((column) => chosen.includes(column))
     if (chosen.length > 0)
-      roles[role] = [
-        ...new Set([...(roles[role] ?? []), ...(earlier.length === chosen.length ? earlier : chosen)]),
-      ]
+      roles[role] = unique([...(roles[role] ?? []), ...(earlier.length === chosen.length ? earlier : chosen)])
   }
   return roles
 }

@@ -1,7 +1,7 @@
 /** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
 
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/base/index.ts'
+import { compact, userText } from '../../../../office/base/index.ts'
 import {
   columnsText,
   findValueColumns,
@@ -67,10 +67,10 @@ export function describeRows(
   used: readonly string[] = [],
 ): readonly string[] {
   const { selection, headings } = layout
-  return [
-    ...(selection ? [selectionMessage(selection, headings)] : []),
+  return compact([
+    selection && selectionMessage(selection, headings),
     ...openColumns(layout, used)
       .filter(({ column }) => column !== selection?.column)
       .map((open) => openColumnWarning(open, layout).message),
-  ].map((message) => texts.columns.sentence({ text: translate(message, texts.tag) }))
+  ]).map((message) => texts.columns.sentence({ text: translate(message, texts.tag) }))
 }

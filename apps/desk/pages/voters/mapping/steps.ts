@@ -16,6 +16,7 @@ import {
   type VoterList,
   type VoterListLayout,
 } from '../../../../office/importing/index.ts'
+import { valueIn } from '../../../model/failures.ts'
 import type { DeskElection } from '../../../model/load-election.ts'
 import { keepEdits } from '../../../model/unsent.ts'
 import {
@@ -82,7 +83,7 @@ export async function loadImport(
   const step = asksRows ? 'rows' : reached
   // A station's list makes no voters, because its lines are matched with the register.
   const isInDoubt = kind === 'voters' && view.layout !== undefined && linesToConfirm(view.layout).length > 0
-  const ready = step === 'preview' && !isInDoubt && view.list.ok ? view.list.value : undefined
+  const ready = step === 'preview' && !isInDoubt ? valueIn(view.list) : undefined
 
   return {
     request,

@@ -14,7 +14,7 @@ import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
 import { listOptions } from './mapping-options.ts'
 
 /** The function that runs a command. It takes the arguments in order, then the options, then the context. */
-type Body = (...args: never[]) => unknown
+type Body = (...args: never[]) => void | Promise<void>
 
 /** A command with its parsed arguments and options. */
 export interface Invocation {
@@ -26,7 +26,8 @@ export interface Invocation {
 export type Invoke = (invocation: Invocation) => Promise<void>
 
 interface Range {
-  readonly min: number
+  /** Default: 1. */
+  readonly min?: number
   readonly max: number
   readonly preset?: number
 }
@@ -45,6 +46,11 @@ export class Command extends Base {
 
   override createCommand(name?: string): Command {
     return new Command(name, this.#invoke)
+  }
+
+  /** Adds a command below this one, and returns it. */
+  subcommand(name: string, description: string): Command {
+    return this.command(name).description(description)
   }
 
   get subcommands(): readonly Command[] {
@@ -74,9 +80,7 @@ export class Command extends Base {
     return this.action(async (...args) => {
       const body = await load()
       const values = args.slice(0, -1) as never[]
-      const run = async (context: CommandContext): Promise<void> =>
-        void (await body(...values, context as never))
-      await this.#invoke({ command: this, run })
+      await this.#invoke({ command: this, run: async (context) => body(...values, context as never) })
     })
   }
 
@@ -121,14 +125,18 @@ export class Command extends Base {
     )
   }
 
-  #peers(): this {
-    return this.option('--home <dir>', "a node's home, for its genesis file and the addresses of nodes")
+  /** Adds the options that name a network's genesis file. `home` says what the command takes from a home. */
+  genesis(home: string): this {
+    return this.option('--home <dir>', home)
       .option('--genesis <file>', 'the genesis file, if there is no home')
       .checkpoint()
-      .option(
-        '--peer <address...>',
-        'web addresses or multiaddrs of peers to ask, instead of those of the home or the genesis file',
-      )
+  }
+
+  #peers(): this {
+    return this.genesis("a node's home, for its genesis file and the addresses of nodes").option(
+      '--peer <address...>',
+      'web addresses or multiaddrs of peers to ask, instead of those of the home or the genesis file',
+    )
   }
 
   /**
@@ -163,21 +171,22 @@ export class Command extends Base {
   }
 
   question(text: string): this {
-    return this.number('--question <n>', text, { min: 1, max: 64 })
+    return this.number('--question <n>', text, { max: 64 })
   }
 
   timeout(): this {
-    const range = { min: 1, max: TIMEOUT_S_MAX, preset: FINALITY_TIMEOUT_S }
-    return this.number('--timeout <seconds>', 'how long to wait until it is final', range)
+    return this.number('--timeout <seconds>', 'how long to wait until it is final', {
+      max: TIMEOUT_S_MAX,
+      preset: FINALITY_TIMEOUT_S,
+    })
   }
 
-  number(flags: string, text: string, { min, max, preset }: Range): this {
-    const option = new Option(flags, text).argParser(wholeNumber(min, max))
-    return this.addOption(preset === undefined ? option : option.default(preset))
+  number(flags: string, text: string, { min = 1, max, preset }: Range): this {
+    return this.addOption(new Option(flags, text).argParser(wholeNumber(min, max)).default(preset))
   }
 
   /** Like {@link number}, for an option that must be given. */
-  requiredNumber(flags: string, text: string, { min, max }: Range): this {
+  requiredNumber(flags: string, text: string, { min = 1, max }: Range): this {
     return this.addOption(new Option(flags, text).argParser(wholeNumber(min, max)).makeOptionMandatory())
   }
 

@@ -17,10 +17,11 @@ import {
   withConsequences,
   wordView,
 } from '../office/acts/index.ts'
-import { OfficeError, oneLine, problemLine } from '../office/base/index.ts'
+import { joinLines, OfficeError, oneLine, problemLine } from '../office/base/index.ts'
 import type { SigningSession } from '../office/network/index.ts'
 import type { CommandContext } from './context.ts'
 import type { Prompter } from './prompter.ts'
+import { yesAdvice } from './prompter.ts'
 import { withRemedy } from './remedies.ts'
 
 export interface ActOptions {
@@ -55,9 +56,7 @@ export async function runAct<P extends ActPlan, Outcome, Json extends object>(
   if (isUnasked) warnOfProblems(context, plan)
   const approved = isUnasked
     ? approve(plan, hashOfPlan(plan))
-    : await confirmPlan(context, plan, lines, `${view.action}?`, isRoutine ? 'confirms' : 'agrees')
-  if (approved === undefined)
-    throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(context, 'To sign')}`)
+    : await confirmPlan(context, plan, lines, `${view.action}?`, isRoutine)
 
   const outcome = await act.sign(approved, session)
   const report = act.report?.(outcome, plan, viewer)
@@ -72,11 +71,6 @@ export function printReport<Json>(
   return json
 }
 
-/** Returns the advice to add `--yes`, as a sentence that follows another. A person who said no gets none. */
-export function yesAdvice({ ask }: Pick<CommandContext, 'ask'>, purpose: string): string {
-  return ask === undefined ? ` ${purpose}, repeat the command with --yes` : ''
-}
-
 /** Prints a plan's problems and warnings. */
 export function warnOfProblems(
   prompter: Prompter,
@@ -87,30 +81,29 @@ export function warnOfProblems(
 }
 
 /**
- * Prints the plan's problems and `lines`, and asks. Returns undefined if the user declines. Without a terminal,
- * `confirms` counts as yes, and `agrees` needs `--yes`.
+ * Prints the plan's problems and `lines`, and asks. Fails if the user declines. Without a terminal, only a
+ * routine act does without `--yes`.
  */
 async function confirmPlan<P extends ActPlan>(
-  prompter: Prompter,
+  prompter: CommandContext,
   plan: P,
   lines: readonly string[],
   question: string,
-  kind: 'agrees' | 'confirms',
-): Promise<ApprovedPlan<P> | undefined> {
+  isRoutine?: boolean,
+): Promise<ApprovedPlan<P>> {
   assert(plan.acts === undefined, 'a plan is shown with its consequences')
   requireSecrecy(plan)
   const shownHash = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
 
   const accepted = plan.disclosure?.reason
-  const text = [...lines, ...(accepted ? [`Your signature publishes: "${oneLine(accepted)}"`] : [])].join(
-    '\n',
-  )
+  const text = joinLines(...lines, !!accepted && `Your signature publishes: "${oneLine(accepted)}"`)
   // The text of an act that needs `--yes` has instructions, so it is always shown.
-  const isWanted = await (kind === 'agrees'
-    ? prompter.agrees(text, question)
-    : prompter.confirms([prompter.preview(text)], question))
-  return isWanted ? approve(plan, shownHash) : undefined
+  const isWanted = await (isRoutine
+    ? prompter.confirms([prompter.preview(text)], question)
+    : prompter.agrees(text, question))
+  if (isWanted) return approve(plan, shownHash)
+  throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(prompter, 'To sign')}`)
 }
 
 /** Approves a plan that was made again after the question. Fails if it differs from the approved one. */

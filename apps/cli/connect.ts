@@ -55,40 +55,21 @@ export async function loadLibp2pNetwork(
 
 type Dependencies = Pick<ClientDependencies, 'shelf' | 'inLineMs'>
 
+/** Connects, and runs `use`. The client dials no address against which `findObstacle` has a reason. */
 export async function withNetwork<T>(
   options: ConnectionOptions,
   prompter: Prompter,
   use: (connection: NetworkConnection) => Promise<T>,
   more: Dependencies = {},
-): Promise<T> {
-  return withPeers(await loadNetwork(options, prompter), () => true, options, prompter, use, more)
-}
-
-/** Like {@link withNetwork}, but never goes around a proxy, because it may hide the voter's address. */
-export async function withVoterNetwork<T>(
-  options: ConnectionOptions,
-  prompter: Prompter,
-  use: (connection: NetworkConnection) => Promise<T>,
-  more: Dependencies = {},
+  findObstacle?: (address: string) => string | undefined,
 ): Promise<T> {
   const { trust, peers: all } = await loadNetwork(options, prompter)
-  const isAllowed = (address: string): boolean => findBypass(address) === undefined
+  const isAllowed = (address: string): boolean => findObstacle?.(address) === undefined
   const peers = all.filter(isAllowed)
-
   const example = all.find(isWebAddress) ?? all[0]
   if (peers.length === 0 && example !== undefined)
-    throw new OfficeError('no-peer', `${findBypass(example)}. Nothing was sent`)
-  return withPeers({ trust, peers }, isAllowed, options, prompter, use, more)
-}
+    throw new OfficeError('no-peer', `${findObstacle!(example)}. Nothing was sent`)
 
-async function withPeers<T>(
-  { trust, peers }: { readonly trust: TrustRoot; readonly peers: readonly string[] },
-  isAllowed: (address: string) => boolean,
-  options: ConnectionOptions,
-  prompter: Prompter,
-  use: (connection: NetworkConnection) => Promise<T>,
-  more: Dependencies,
-): Promise<T> {
   // With `canDial`, the client may also ask validators that joined later. Leave it unset if the user names
   // peers, so that the client asks only those peers.
   const canDial =
@@ -105,6 +86,10 @@ async function withPeers<T>(
     throw error
   }
 }
+
+/** Like {@link withNetwork}, but never goes around a proxy, because it may hide the voter's address. */
+export const withVoterNetwork: typeof withNetwork = (options, prompter, use, more) =>
+  withNetwork(options, prompter, use, more, findBypass)
 
 /**
  * Returns the local addresses of the node that runs from this home. The addresses include the peer id. The

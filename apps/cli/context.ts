@@ -11,12 +11,12 @@ export interface CommandEnvironment extends Pick<Prompter, 'signal'> {
   /** Standard input. A command reads it only if an option says so. */
   readonly stdin: AsyncIterable<Uint8Array | string>
   /** The interactive terminal; undefined if no person can be asked, as in a script. */
-  readonly terminal?: PromptTerminal
+  readonly terminal?: PromptTerminal | undefined
   /**
    * The screen for full-screen commands; undefined if standard output is not a terminal, or if there is no
    * keyboard.
    */
-  readonly screen?: FullScreen
+  readonly screen?: FullScreen | undefined
   /** Whether the streams that are terminals may show colours. */
   readonly hasColours?: boolean
   /** The scrypt cost parameter (n) for new keystores. Only tests set it, to override the default. */
@@ -37,7 +37,7 @@ export interface CommandContext extends CommandEnvironment, CommandOutput, Promp
   /** The user's options, for the commands that this one advises. */
   readonly given: GivenArgs
   /** Asks for a line of text. Undefined without a terminal, and with `--yes` or `--json`. */
-  readonly ask?: (question: string) => Promise<string>
+  readonly ask?: ((question: string) => Promise<string>) | undefined
 }
 
 /** The command-line options that answer a command's prompts in advance. */

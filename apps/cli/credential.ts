@@ -1,9 +1,24 @@
 /** Reads a voter's private credential for the voters' commands. */
+
 import { parseLetterLink } from '../../client/index.ts'
+import { shell } from '../../core/base/index.ts'
+import type { ElectionDraft } from '../../core/ledger/index.ts'
 import { seriesIdIn } from '../../core/ledger/index.ts'
-import { OfficeError } from '../office/base/index.ts'
+import { localTime, OfficeError } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
 import { readSecret } from './passphrase.ts'
+
+/** Tells a voter how to check that the new credential in `file` is on the roll. */
+export function checkAdvice(
+  { uuid, opensAt }: ElectionDraft,
+  file: string,
+  { given }: CommandContext,
+): readonly string[] {
+  return [
+    `Then, before the vote opens on ${localTime(opensAt)}, check that you are on the roll:`,
+    shell`  psephos credentials check ${uuid} --credential ${file} ${given.network}`,
+  ]
+}
 
 /**
  * Reads a credential from a file, or from standard input (`-`). The input can also be the link in the voter's
@@ -24,7 +39,7 @@ export async function readCredential(
   if (election === uuid || election === seriesIdIn(uuid) || (await isCopyOf?.(election))) return code
   throw new OfficeError(
     'unknown-credential',
-    `this link is for election ${link.value.election}, not for ${uuid}; ` +
-      `use the letter for ${uuid}, or repeat the command with ${link.value.election}`,
+    `this link is for election ${election}, not for ${uuid}; ` +
+      `use the letter for ${uuid}, or repeat the command with ${election}`,
   )
 }

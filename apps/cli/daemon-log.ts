@@ -11,7 +11,7 @@ export async function createDaemonLog(
   context: CommandContext,
   validators: readonly GenesisValidator[] = [],
 ): Promise<LogStream> {
-  if (context.log !== undefined) return context.log
+  if (context.log) return context.log
   if (context.columns('stderr') === undefined) return createLogStream(format)
   return createLogStream(format, {
     hasColours: context.hasColours === true,

@@ -2,6 +2,7 @@
  * Starts and stops the daemons of `demo` and `testnet --start`. Each is a process that runs `psephos start`,
  * and stops when its standard input ends. So no daemon outlives this process, even if that is killed.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process'
 import { close, openSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,6 +10,7 @@ import { createInterface } from 'node:readline'
 import { type CodedError, jsonOf } from '../../core/base/index.ts'
 import { type ClosedPort, describeClosedPort } from '../../node/web/index.ts'
 import { OfficeError, unwritable } from '../office/base/index.ts'
+import { untilAborted } from './abort.ts'
 import { DAEMON_START_TIMEOUT_MS, DAEMON_STOP_TIMEOUT_MS } from './limits.ts'
 import { daemonEnvironment } from './memory.ts'
 
@@ -54,13 +56,13 @@ export function logOf({ home, log }: DaemonToStart): string {
  * `onEnd` is called for each daemon that ends unasked, and the others keep running.
  */
 export async function startDaemons(
-  { nodes, passphrase, signal }: DaemonsOptions,
+  { nodes, passphrase, signal = new AbortController().signal }: DaemonsOptions,
   self: readonly string[],
   onEnd: (name: string, how: string) => void,
 ): Promise<RunningDaemons> {
   const running: Running[] = []
   let isStopping = false
-  const aborted = new Promise((resolve) => signal?.addEventListener('abort', resolve, { once: true }))
+  const aborted = untilAborted(signal)
 
   const killAll = (): void => {
     for (const { child } of running) child.kill('SIGKILL')
@@ -73,18 +75,18 @@ export async function startDaemons(
   }
 
   try {
-    signal?.throwIfAborted()
+    signal.throwIfAborted()
     for (const node of nodes) running.push(launchDaemon(node, self, passphrase))
     await Promise.race([Promise.all(running.map(awaitReady)), aborted])
-    signal?.throwIfAborted()
+    signal.throwIfAborted()
   } catch (error) {
     await stop()
-    throw signal?.aborted ? new OfficeError('interrupted', 'stopped before the nodes were ready') : error
+    throw signal.aborted ? new OfficeError('interrupted', 'stopped before the nodes were ready') : error
   }
 
   const ends = running.map(async ({ node, ended }) => {
     const how = await ended
-    if (!isStopping && !signal?.aborted) onEnd(node.name, how)
+    if (!isStopping && !signal.aborted) onEnd(node.name, how)
   })
   return {
     pids: running.map(({ child }) => child.pid ?? 0),
@@ -134,22 +136,20 @@ async function awaitReady({ node, child, ended }: Running): Promise<void> {
   if (stdout === null) throw new OfficeError('daemon-failed', `${node.name} has no output`)
 
   const lines = createInterface({ input: stdout })
-  let timer: NodeJS.Timeout | undefined
+  const { promise, resolve, reject } = Promise.withResolvers<void>()
+  const fail = (why: string): void => reject(new OfficeError('daemon-failed', `${node.name} ${why}`))
+  lines.once('line', (line) => {
+    const { ready, error, closedPorts: [closed] = [] } = (jsonOf(line) ?? {}) as FirstLine
+    // The printed address of the pages would lead to another program.
+    if (closed) fail(refusalText(node, { code: 'address-in-use', detail: describeClosedPort(closed) }))
+    else if (ready) resolve()
+    else fail(refusalText(node, error))
+  })
+  void ended.then((how) => fail(`ended before it was ready (${how}); see ${logOf(node)}`))
+  using _timer = setTimeout(() => fail(`was not ready in time; see ${logOf(node)}`), DAEMON_START_TIMEOUT_MS)
   try {
-    await new Promise<void>((resolve, reject) => {
-      const fail = (why: string): void => reject(new OfficeError('daemon-failed', `${node.name} ${why}`))
-      lines.once('line', (line) => {
-        const { ready, error, closedPorts: [closed] = [] } = (jsonOf(line) ?? {}) as FirstLine
-        // The printed address of the pages would lead to another program.
-        if (closed) fail(refusalText(node, { code: 'address-in-use', detail: describeClosedPort(closed) }))
-        else if (ready) resolve()
-        else fail(refusalText(node, error))
-      })
-      void ended.then((how) => fail(`ended before it was ready (${how}); see ${logOf(node)}`))
-      timer = setTimeout(() => fail(`was not ready in time; see ${logOf(node)}`), DAEMON_START_TIMEOUT_MS)
-    })
+    await promise
   } finally {
-    clearTimeout(timer)
     lines.close()
     stdout.resume()
   }
@@ -166,7 +166,6 @@ function refusalText(node: DaemonToStart, error: CodedError | undefined): string
 async function stopDaemon({ child, ended }: Running): Promise<void> {
   // Send no signal. A terminal sends Ctrl+C to the daemons, too, and a second signal ends them abruptly.
   child.stdin?.end()
-  const timer = setTimeout(() => child.kill('SIGKILL'), DAEMON_STOP_TIMEOUT_MS)
+  using _timer = setTimeout(() => child.kill('SIGKILL'), DAEMON_STOP_TIMEOUT_MS)
   await ended
-  clearTimeout(timer)
 }

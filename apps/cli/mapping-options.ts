@@ -10,10 +10,10 @@ function parseLineNumbers(typed: string, earlier: readonly number[] = []): reado
   if (typed === 'none') return earlier
   const lines = new Set(earlier)
   for (const part of typed.split(',')) {
-    const [, from = '0', to = from] = /^\s*(\d+)(?:-(\d+))?\s*$/.exec(part) ?? []
-    if (Number(from) < 1 || Number(to) < Number(from) || Number(to) > ROW_MAX)
+    const [from = 0, to = from] = /^\s*\d+(?:-\d+)?\s*$/.test(part) ? part.split('-').map(Number) : []
+    if (from < 1 || to < from || to > ROW_MAX)
       throw new InvalidArgumentError('Give numbers of lines, such as 4,17-19, or none.')
-    for (let line = Number(from); line <= Number(to); line++) lines.add(line)
+    for (let line = from; line <= to; line++) lines.add(line)
   }
   return [...lines]
 }

@@ -13,7 +13,15 @@
  */
 
 import { assert } from '../../core/base/index.ts'
-import { jsonEscape, oneLine, type Reporter, toJson } from '../office/base/index.ts'
+import {
+  FOR_PERSON,
+  FOR_SCRIPTS,
+  jsonEscape,
+  oneLine,
+  type Reporter,
+  toJson,
+  type Wording,
+} from '../office/base/index.ts'
 import {
   COLUMNS_USUAL,
   columnsOf,
@@ -25,7 +33,6 @@ import {
 } from './layout/layout.ts'
 import { cutTo } from './layout/wrap.ts'
 import { withRemedy } from './remedies.ts'
-import { FOR_PERSON, FOR_SCRIPTS, type Wording } from './wording.ts'
 
 const ERASE_LINE = '\r\x1b[K'
 

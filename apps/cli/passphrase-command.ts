@@ -32,21 +32,17 @@ export function findCommandFile(path: string): string | undefined {
 export async function loadCommand(
   path: string,
 ): Promise<{ readonly command: string; readonly owner: HomeOwner }> {
-  const file = await runAsRootIfPathNamed(path, () =>
+  await using file = await runAsRootIfPathNamed(path, () =>
     open(path, constants.O_RDONLY | constants.O_NOFOLLOW),
   ).catch((error: unknown) => Promise.reject(unreadable(path, error)))
-  try {
-    const { uid, gid, mode } = await file.stat()
-    const user = process.getuid?.()
-    if ((mode & 0o022) !== 0 || (user !== 0 && uid !== 0 && uid !== user))
-      throw new OfficeError(
-        'wrong-user',
-        `another user can change the command in ${path}; check it, make the file yours, and run ${shell`chmod 600 ${path}`}`,
-      )
-    return { command: (await file.readFile('utf8')).trim(), owner: { uid, gid } }
-  } finally {
-    await file.close()
-  }
+  const { uid, gid, mode } = await file.stat()
+  const user = process.getuid?.()
+  if ((mode & 0o022) !== 0 || (user !== 0 && uid !== 0 && uid !== user))
+    throw new OfficeError(
+      'wrong-user',
+      `another user can change the command in ${path}; check it, make the file yours, and run ${shell`chmod 600 ${path}`}`,
+    )
+  return { command: (await file.readFile('utf8')).trim(), owner: { uid, gid } }
 }
 
 /**
@@ -94,16 +90,13 @@ export async function runPassphraseCommand(command: string, owner: HomeOwner | u
 /** Returns the options of a child that has only this user's rights, and none of root's variables. */
 function asUser({ uid, gid }: HomeOwner): object {
   if (uid === 0) return {}
+  const env: NodeJS.ProcessEnv = { PATH: process.env.PATH }
   try {
-    return {
-      uid,
-      gid,
-      env: { PATH: process.env.PATH, HOME: withEffectiveUser(uid, () => userInfo().homedir) },
-    }
+    env.HOME = withEffectiveUser(uid, () => userInfo().homedir)
   } catch {
     // The owner of a container's volume may be no user of this machine.
-    return { uid, gid, env: { PATH: process.env.PATH } }
   }
+  return { uid, gid, env }
 }
 
 /** A child gives up root for good only if its parent's effective user is root. */

@@ -3,8 +3,9 @@
  * terminal. Arguments and environment variables are not supported, because other programs and users can see
  * them.
  */
+
 import { stat } from 'node:fs/promises'
-import { shell, unicodeText } from '../../core/base/index.ts'
+import { present, shell, unicodeText } from '../../core/base/index.ts'
 import { findPassphraseError, type KeyProtection, normalisePassphrase } from '../../node/home/index.ts'
 import { OfficeError, readAtMost, readInput, usageError } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
@@ -27,12 +28,9 @@ export async function loadPresentPassphrase(
   file: string | undefined,
   of: string,
   sources: Sources,
-  option = '--passphrase-file',
+  option?: string,
 ): Promise<string> {
-  const passphrase =
-    file === undefined
-      ? await askPassphrase(`Passphrase of ${of}: `, sources, of, option)
-      : await readPassphrase(file, sources)
+  const passphrase = await loadPassphrase(`Passphrase of ${of}: `, file, of, sources, option)
   if (passphrase !== '') return passphrase
   throw new OfficeError('passphrase-missing', `${of}: ${file ?? 'the answer'} has no passphrase`)
 }
@@ -42,33 +40,33 @@ export async function loadNewPassphrase(
   file: string | undefined,
   of: string,
   context: Sources & Pick<CommandContext, 'scryptN'>,
-  option = '--passphrase-file',
+  option?: string,
 ): Promise<KeyProtection> {
-  const { scryptN } = context
-  const passphrase =
-    file === undefined
-      ? await askPassphrase(`New passphrase of ${of}: `, context, of, option)
-      : await readPassphrase(file, context)
-  if (file === undefined && (await askPassphrase('The same again: ', context, of, option)) !== passphrase)
+  const load = (question: string): Promise<string> => loadPassphrase(question, file, of, context, option)
+  const passphrase = await load(`New passphrase of ${of}: `)
+  if (file === undefined && (await load('The same again: ')) !== passphrase)
     throw new OfficeError('passphrase-invalid', 'the two passphrases differ; nothing was written')
 
   const fault = findPassphraseError(passphrase)
   if (fault !== undefined)
     throw new OfficeError('passphrase-invalid', `${file ?? 'what was typed'}: ${fault}; nothing was written`)
-  return { passphrase, ...(scryptN === undefined ? {} : { scryptN }) }
+  return present({ passphrase, scryptN: context.scryptN })
 }
 
-async function askPassphrase(
+/** Reads the passphrase from `file`, or else asks `question` at the terminal. */
+async function loadPassphrase(
   question: string,
-  { terminal }: Sources,
+  file: string | undefined,
   of: string,
-  option: string,
+  sources: Sources,
+  option = '--passphrase-file',
 ): Promise<string> {
-  if (terminal === undefined) {
-    const text = `a passphrase is needed for ${of}: give ${option} FILE (- for standard input)`
-    throw new OfficeError('passphrase-missing', text)
-  }
-  return normalisePassphrase(await terminal.ask(question, 'hidden'))
+  if (file !== undefined) return readPassphrase(file, sources)
+  if (sources.terminal) return normalisePassphrase(await sources.terminal.ask(question, 'hidden'))
+  throw new OfficeError(
+    'passphrase-missing',
+    `a passphrase is needed for ${of}: give ${option} FILE (- for standard input)`,
+  )
 }
 
 /**
@@ -80,7 +78,7 @@ export async function chooseProtection(
   context: Sources & Pick<CommandContext, 'scryptN'>,
   directory: string,
 ): Promise<KeyProtection | undefined> {
-  if (unencrypted === true) {
+  if (unencrypted) {
     if (passphraseFile !== undefined) throw usageError('give --passphrase-file or --unencrypted, not both')
     context.warn(`the keys in ${directory} are unencrypted: anybody who can read the files has the keys`)
     return undefined
@@ -112,7 +110,7 @@ async function readPassphrase(file: string, sources: Sources): Promise<string> {
   // that is mounted by a container or a service supervisor.
   const about =
     file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(() => undefined)
-  if (about?.isFile() === true && (about.mode & 0o004) !== 0)
+  if (about?.isFile() && (about.mode & 0o004) !== 0)
     sources.warn(
       shell`every user of this machine can read the passphrase; restrict it with chmod 600 ${file}`,
     )

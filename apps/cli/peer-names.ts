@@ -18,6 +18,14 @@ export function arePeersNamed(
   return peers.every(({ id }) => validators.some((validator) => isPeerOfValidator(validator, id)))
 }
 
+/** Whether the first address of a validator is that of the node with this peer id. */
+export function isListedAt(
+  { addresses }: Pick<GenesisValidator, 'addresses'>,
+  peerId: string | undefined,
+): boolean {
+  return addresses[0]?.endsWith(`/p2p/${peerId}`) ?? false
+}
+
 /** Shortens the multiaddrs in a text to their hosts and ports. With its peer id, none fits 80 columns. */
 export function withoutPeerIds(text: string): string {
   return text.replace(/\/p2p\/\w+/g, '')

@@ -1,5 +1,7 @@
 /** Picks free ports and listen addresses for nodes that have none configured. */
+
 import { randomInt } from 'node:crypto'
+import { once } from 'node:events'
 import { createServer, type Server } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { OfficeError } from '../office/base/index.ts'
@@ -10,19 +12,16 @@ import { FREE_PORTS, MAX_PORT_TRIES } from './limits.ts'
  * connections, so the ports stay free while a node restarts.
  */
 export async function findFreePorts(count: number): Promise<readonly number[]> {
-  const held = new Map<number, Server>()
-  try {
-    for (let tries = 0; held.size < count; tries++) {
-      if (tries === MAX_PORT_TRIES + count)
-        throw new OfficeError('no-port', 'this machine has too few free ports; choose the ports yourself')
-      const port = randomInt(...FREE_PORTS)
-      const server = held.has(port) ? undefined : await listen(port)
-      if (server !== undefined) held.set(port, server)
-    }
-    return [...held.keys()]
-  } finally {
-    await Promise.all([...held.values()].map((server) => new Promise((done) => server.close(done))))
+  await using servers = new AsyncDisposableStack()
+  const ports: number[] = []
+  for (let tries = 0; ports.length < count; tries++) {
+    if (tries === MAX_PORT_TRIES + count)
+      throw new OfficeError('no-port', 'this machine has too few free ports; choose the ports yourself')
+    const port = randomInt(...FREE_PORTS)
+    // The ports that were found stay taken, so none is found twice.
+    if (servers.use(await listen(port))) ports.push(port)
   }
+  return ports
 }
 
 /** Returns where to listen on a port, so that both IPv4 and, if this machine has it, IPv6 reach it. */
@@ -41,15 +40,15 @@ export function wildcardAddresses(port: number): {
 }
 
 export async function isFree(port: number): Promise<boolean> {
-  const server = await listen(port)
-  return server !== undefined && new Promise((done) => server.close(() => done(true)))
+  await using server = await listen(port)
+  return server !== undefined
 }
 
 /** Listens on a port. Resolves to undefined if the port is taken. */
 function listen(port: number): Promise<Server | undefined> {
-  return new Promise((done) => {
-    const server = createServer()
-    server.once('error', () => done(undefined))
-    server.listen(port, '127.0.0.1', () => done(server))
-  })
+  const server = createServer().listen(port, '127.0.0.1')
+  return once(server, 'listening').then(
+    () => server,
+    () => undefined,
+  )
 }

@@ -58,22 +58,23 @@ export async function runProcess(version: string): Promise<void> {
 
   // Ignore EPIPE, so that the command ends normally when its output is piped to a program that stops reading
   // early, such as `head`.
-  for (const stream of [process.stdout, process.stderr]) {
+  const { stdout, stderr } = process
+  for (const stream of [stdout, stderr]) {
     stream.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EPIPE' && !isDaemon) throw error
     })
   }
 
   const exitCode = await runCommandLine(process.argv.slice(2), {
-    stdout: process.stdout,
-    stderr: process.stderr,
+    stdout,
+    stderr,
     // Open `process.stdin` only when a command reads it. Opening takes some milliseconds, and most commands
     // do not need it.
     stdin: { [Symbol.asyncIterator]: () => process.stdin[Symbol.asyncIterator]() },
     // Prompts go to stderr, because another program may be reading stdout. So prompting is possible only if
     // both stdin and stderr are terminals.
-    ...(isatty(0) && process.stderr.isTTY ? { terminal: createTerminal(process.stdin, process.stderr) } : {}),
-    ...(isatty(0) && process.stdout.isTTY ? { screen: createScreen(process.stdin, process.stdout) } : {}),
+    terminal: isatty(0) && stderr.isTTY ? createTerminal(process.stdin, stderr) : undefined,
+    screen: isatty(0) && stdout.isTTY ? createScreen(process.stdin, stdout) : undefined,
     hasColours: !process.env.NO_COLOR && process.env.TERM !== 'dumb',
     canEraseLines: process.env.TERM !== 'dumb',
     // An empty variable counts as unset.
@@ -87,6 +88,6 @@ export async function runProcess(version: string): Promise<void> {
 
   // Exit after all output is written. Exit explicitly, because an open socket or timer could keep the process
   // alive.
-  process.stdout.write('', () => process.stderr.write('', () => process.exit(exitCode)))
+  stdout.write('', () => stderr.write('', () => process.exit(exitCode)))
   if (isDaemon) setTimeout(() => process.exit(exitCode), DAEMON_OUTPUT_MS)
 }

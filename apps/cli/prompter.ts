@@ -1,6 +1,9 @@
 /** The questions that a command can ask at the terminal. All questions for a yes or no take the same answers. */
+
 import type { PassphraseProvider } from '../../node/home/index.ts'
 import type { Reporter } from '../office/base/index.ts'
+import { OfficeError } from '../office/base/index.ts'
+import type { CommandContext } from './context.ts'
 import { inPipe, type OutputPassage } from './layout/layout.ts'
 import type { CommandOutput } from './output.ts'
 
@@ -30,20 +33,33 @@ export interface Prompter extends Reporter {
   passphrase(of: string): PassphraseProvider
 }
 
-const ANSWERS: ReadonlyMap<string, boolean> = new Map([
-  ['y', true],
-  ['yes', true],
-  ['n', false],
-  ['no', false],
-])
-
 /** Asks until the person types yes or no. Keys that were pressed before the question are no answer. */
 export async function askYesOrNo(terminal: PromptTerminal, question: string): Promise<boolean> {
   for (;;) {
-    const typed = await terminal.ask(`${question} (yes/no) `, 'fresh')
-    const answer = ANSWERS.get(typed.trim().toLowerCase())
-    if (answer !== undefined) return answer
+    const typed = (await terminal.ask(`${question} (yes/no) `, 'fresh')).trim().toLowerCase()
+    if (['y', 'yes'].includes(typed)) return true
+    if (['n', 'no'].includes(typed)) return false
   }
+}
+
+/** Asks with {@link Prompter.confirms}. After a no, fails with `not-confirmed` and the message `refusal`. */
+export async function requireYes(
+  prompter: Pick<Prompter, 'confirms'>,
+  facts: readonly OutputPassage[],
+  question: string,
+  refusal: string,
+): Promise<void> {
+  if (!(await prompter.confirms(facts, question))) throw new OfficeError('not-confirmed', refusal)
+}
+
+/** Returns the advice to add `--yes`, as a sentence that follows another. A person who said no gets none. */
+export function yesAdvice({ ask }: Pick<CommandContext, 'ask'>, purpose: string): string {
+  return ask === undefined ? ` ${purpose}, repeat the command with --yes` : ''
+}
+
+/** Says the `outcome` of a question that got no yes, and tells a script how to reach its `purpose`. */
+export function sayDeclined(context: CommandContext, outcome: string, purpose: string): void {
+  context.say(`\n${outcome}${yesAdvice(context, purpose)}`)
 }
 
 /** Returns the questions of a command. `person` is undefined if no person is to be asked. */

@@ -1,12 +1,32 @@
 /** Says how a user of commands takes each remedy of the office. */
 
 import { lastArgument, optionArgs, shell } from '../../core/base/index.ts'
-import { type OfficeError, type Remedy, type Spelling, unique } from '../office/base/index.ts'
+import { compact, type OfficeError, type Remedy, type Spelling, unique } from '../office/base/index.ts'
+
+/** The values of the remedies. Each remedy has only those that its words name. */
+type Values = OfficeError['values'] &
+  Readonly<
+    Record<
+      | 'election'
+      | 'path'
+      | 'file'
+      | 'directory'
+      | 'meeting'
+      | 'kind'
+      | 'id'
+      | 'number'
+      | 'request'
+      | 'role'
+      | 'lacking'
+      | 'voidable',
+      string
+    >
+  >
 
 const SIGNER = ['--key', 'REGISTRAR.key', '--home', 'DIR']
 
 /** Words that begin with a small letter continue the message. */
-const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']) => string)>> = {
+const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> = {
   'accept-disclosure':
     'If the law or the verdict needs these figures, add --accept-disclosure and a public --reason',
   'join-disclosure': 'To accept that, too, add --accept-disclosure',
@@ -22,14 +42,14 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'upgrade-network': 'Upgrade the network (psephos governance propose upgrade --help), or use psephos 0.9',
   'name-successor': 'Its seats can get a successor (psephos change successor --help)',
   'show-election': ({ election }) =>
-    shell`To see how it stands: psephos election show ${String(election)} --home DIR`,
+    shell`To see how it stands: psephos election show ${election} --home DIR`,
   'save-election-json': 'save the whole output of "psephos election show UUID --json", and give that file',
   'use-meeting': ({ roster }) => `use psephos meeting, or give the uuid of its roster, ${roster}`,
   'show-turnout': "psephos meeting show --json has each motion's turnout",
   'repeat-draft': 'To do so, repeat psephos election draft with the same file',
   'save-unencrypted': 'At that desk, open the task "Pass on the register", and save the unencrypted files',
   'verify-declaration': ({ path }) =>
-    shell`To check the declaration: psephos verify ${String(path)} --genesis genesis.json`,
+    shell`To check the declaration: psephos verify ${path} --genesis genesis.json`,
   // Lists
   'choose-encoding': ({ spellings }) =>
     'For a list of voters or ballots, you can name the encoding instead: ' +
@@ -80,27 +100,27 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'fewer-spares': ({ most }) => `make new codes with --spares ${most}`,
   'make-codes-again': 'Make the codes again, with psephos credentials generate --draft FILE',
   'give-printers-key': "add the printer's key with --key FILE",
-  'give-registers': ({ file }) => shell`add --register ${String(file)}`,
+  'give-registers': ({ file }) => shell`add --register ${file}`,
   'add-register': ({ file, election }) => `after ${file}, also give the register of ${election}`,
   'give-other-register': ({ election }) => `Give the register of ${election} with --other-registers`,
   'draft-copy': 'draft one with psephos election copy',
   'draft-with-voters': 'correct the list, or draft the election again with --voters',
   'write-exchanged-roll': ({ election }) =>
-    shell`Write the right one with psephos roll exchange ${String(election)} --out FOLDER --home DIR`,
+    shell`Write the right one with psephos roll exchange ${election} --out FOLDER --home DIR`,
   'despite-exchange': 'If you are replacing the rolls of all exchanges, add --despite-exchange',
   'without-abandoned': 'otherwise go on with --without-abandoned',
   'copy-or-go-on':
     'For that, use psephos election withdraw, then psephos election copy. If none logged in, go on with --without-abandoned',
   'forget-register': ({ directory }) =>
     'The register and any spare codes stay, because they are needed to replace codes and to strike voters off. ' +
-    shell`Once the result is declared, delete them: psephos credentials forget ${String(directory)} --election UUID --home DIR`,
+    shell`Once the result is declared, delete them: psephos credentials forget ${directory} --election UUID --home DIR`,
   'forget-codes-only': 'To delete only the codes, leave out --election',
   'without-correction': 'If it gets no such copy, add --without-correction',
   'prepare-meeting': ({ meeting, directory }) =>
-    shell`Once the roll is accepted, run: psephos meeting prepare ${String(meeting)} ${String(directory)} --home DIR`,
+    shell`Once the roll is accepted, run: psephos meeting prepare ${meeting} ${directory} --home DIR`,
   // Documents
   'write-spare-letters': ({ file }) =>
-    shell`Write them first: repeat psephos credentials letters with --spares --out ${String(file)}`,
+    shell`Write them first: repeat psephos credentials letters with --spares --out ${file}`,
   'translate-template':
     'translate the one that "psephos credentials template" prints, and give it with --template FILE',
   'give-telephone': 'For example: --contact "Town hall, 21 0555 0100"',
@@ -117,7 +137,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'choose-question': ({ numbers }) => `give --question ${(numbers as number[]).join(' or ')}`,
   'write-report': 'psephos records --html writes its report',
   'await-declaration': ({ election }) =>
-    shell`For that, they run: psephos election declare ${String(election)} --key REGISTRAR.key --home DIR`,
+    shell`For that, they run: psephos election declare ${election} --key REGISTRAR.key --home DIR`,
   'verify-board': 'To check that nothing else is missing, run psephos verify',
   'save-evidence': 'Save it with psephos export: it is evidence against more than a third of the validators',
   'mail-again': 'To repeat these e-mails, add --again. To correct an address, give --voter and --address',
@@ -129,14 +149,11 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'identify-voters': ({ readings }) =>
     `Say which column identifies the voters, with ${columnOptions(readings).join(' or ')}`,
   'confirm-column': ({ column, role, canConfirm }) =>
-    [
-      role === 'id' ? `If column ${column} only numbers the rows, add --id-column none` : [],
-      canConfirm
-        ? `Only if you have checked that column ${column} identifies the voters, add --${role}-column ${column}`
-        : [],
-    ]
-      .flat()
-      .join('. '),
+    compact([
+      role === 'id' && `If column ${column} only numbers the rows, add --id-column none`,
+      canConfirm === true &&
+        `Only if you have checked that column ${column} identifies the voters, add --${role}-column ${column}`,
+    ]).join('. '),
   'add-rankings': 'Add "rankings" to the file: psephos election paper --help',
   'change-rankings': 'Change the file itself, or name a saved mapping under "mappings"',
   'remove-voter': "To revoke a member's code, use psephos change remove",
@@ -147,36 +164,35 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'seat-as-administrator': 'use psephos change successor --as-administrator',
   'list-requests': 'psephos change list shows the requests with their whole ids',
   'give-group': ({ id }) => (id ? `Give the id of all, ${id}` : 'Give the id of their poll or series'),
-  'sign-by-voter': ({ kind }) => shell`Sign it with psephos change ${`${kind}`}`,
+  'sign-by-voter': ({ kind }) => shell`Sign it with psephos change ${kind}`,
   'sign-unstrike': 'Sign it with psephos roll unstrike',
   'sign-opening': ({ id, number }) =>
-    shell`Sign it with psephos meeting open ${`${id}`} ${`${number}`} --motions FILE ${SIGNER}`,
-  'sign-request': ({ id, request }) =>
-    shell`Sign it first: psephos change sign ${`${id}`} ${`${request}`} ${SIGNER}`,
+    shell`Sign it with psephos meeting open ${id} ${number} --motions FILE ${SIGNER}`,
+  'sign-request': ({ id, request }) => shell`Sign it first: psephos change sign ${id} ${request} ${SIGNER}`,
   'cancel-instead': 'Use psephos change cancel',
-  'release-instead': ({ id }) => shell`To do that, run psephos election release ${`${id}`} ${SIGNER}`,
+  'release-instead': ({ id }) => shell`To do that, run psephos election release ${id} ${SIGNER}`,
   'choose-candidate': ({ id, choices }) => {
     const given = (choices as readonly { id: string; question: number; name: string }[]).map(
       (one) => shell`${one.id} --question ${one.question} "${lastArgument(one.name)}"`,
     )
     if (given.length > 0) return `Give one of these: ${unique(given).join(' or ')}`
-    return shell`For the names, run psephos election show ${`${id}`} --home DIR`
+    return shell`For the names, run psephos election show ${id} --home DIR`
   },
   'choose-holder': ({ role, choices }) => {
     const given = (choices as readonly string[][]).map(
-      ([name, key]) => shell`--${`${role}`} "${name!}" (key ${key!})`,
+      ([name, key]) => shell`--${role} "${name!}" (key ${key!})`,
     )
     return `Give the name or key of one of these: ${given.join(', ')}`
   },
   'choose-papers': ({ names }) => shell`For all of them, add "${optionArgs('--paper', names as string[])}"`,
   'accept-difference': ({ lacking, voidable }) =>
     (lacking
-      ? shell`To sign new totals: psephos election paper ${`${lacking}`} FILE --accept-disclosure --reason TEXT ${SIGNER}` +
+      ? shell`To sign new totals: psephos election paper ${lacking} FILE --accept-disclosure --reason TEXT ${SIGNER}` +
         '. '
       : '') +
     'To declare the result as it was counted, add --accept-difference and a public --reason' +
     (voidable
-      ? shell`. To void it and vote again: psephos change cancel ${`${voidable}`} --reason TEXT ${SIGNER}`
+      ? shell`. To void it and vote again: psephos change cancel ${voidable} --reason TEXT ${SIGNER}`
       : ''),
   'give-lot': ({ ties }) => {
     const lots = (ties as readonly string[][]).map((names) => shell`"${optionArgs('--lot', names)}"`)
@@ -195,11 +211,11 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
   'omit-register': 'Leave out --register and --missing',
   'omit-old-register': 'Leave out --old-register',
   'publish-roll': ({ id, file }) =>
-    shell`Publish it with psephos roll publish ${String(id)} ${String(file)} --key REGISTRAR.key --home DIR`,
+    shell`Publish it with psephos roll publish ${String(id)} ${file} --key REGISTRAR.key --home DIR`,
   'make-own-codes':
     'Make the codes yourself with psephos credentials generate --draft FILE, and give the roll in their directory',
   'send-return-key': ({ directory }) =>
-    shell`Send it first: psephos roll return-key ${String(directory)} --key REGISTRAR.key --home DIR`,
+    shell`Send it first: psephos roll return-key ${directory} --key REGISTRAR.key --home DIR`,
   'send-key-early':
     'The printer must run psephos roll return-key before the opening, or the election is abandoned',
   'show-meeting': 'To see how far the meeting is, use psephos meeting show',
@@ -210,8 +226,9 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: OfficeError['values']
     'If another registrar made the roll, add --voters FILE, and for a roll.json --register FILE.',
 }
 
-function flag(setting: unknown): string {
-  return `--${String(setting).replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`
+/** Returns the option of a setting, such as `--time-zone` for `timeZone`. */
+export function flag(setting: unknown): string {
+  return `--${String(setting).replace(/[A-Z]/g, '-$&').toLowerCase()}`
 }
 
 function columnOptions(readings: unknown): readonly string[] {
@@ -233,7 +250,7 @@ export function withRemedy(
 ): string {
   if (remedy === 'correct-setting') return `${flag(values.setting)}: ${message}`
   const entry = REMEDIES[remedy as Remedy]
-  const words = typeof entry === 'function' ? entry(values) : entry
+  const words = typeof entry === 'function' ? entry(values as Values) : entry
   if (message && /^[a-z-]/.test(words ?? '')) return `${message.replace(/\.$/, '')}; ${words}`
   return words ? `${message.replace(/(?<=[^.])$/, '.')} ${words}`.trim() : message
 }

@@ -116,7 +116,7 @@ export async function runCommandLine(
   })
   try {
     const done = program.parseAsync(args.length === 0 ? ['--help'] : (helpArgs ?? args), { from: 'user' })
-    await (crashed === undefined ? done : Promise.race([done, crashed]))
+    await Promise.race([done, crashed ?? done])
     return 0
   } catch (error) {
     if (error instanceof CommanderError) {
@@ -166,20 +166,17 @@ function createContext(
   answers: PromptOptions,
 ): CommandContext {
   const { passphraseFile, yes } = answers
-  const environment = {
-    ...around,
-    ...(around.terminal && { terminal: afterProgress(around.terminal, output) }),
-  }
-  const person = yes || output.isJson ? undefined : environment.terminal
+  const terminal = around.terminal && afterProgress(around.terminal, output)
+  const environment = { ...around, ...output, terminal }
+  const person = yes || output.isJson ? undefined : terminal
   return {
     ...environment,
-    ...output,
     given: repeatOptions(answers),
     passphrase: (of) => async () => {
       const { loadPresentPassphrase } = await import('./passphrase.ts')
-      return loadPresentPassphrase(passphraseFile, of, { ...environment, ...output })
+      return loadPresentPassphrase(passphraseFile, of, environment)
     },
-    ...(person && { ask: (question: string) => person.ask(question, 'shown') }),
+    ask: person && ((question) => person.ask(question, 'shown')),
     ...createQuestions(person, yes === true, output),
   }
 }

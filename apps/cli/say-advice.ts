@@ -1,8 +1,9 @@
 /** Fits advice to a person at a terminal. Pipes keep the released text. */
+
+import { FOR_PERSON } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
 import { omitHome } from './home-variable.ts'
 import type { OutputPassage } from './layout/layout.ts'
-import { FOR_PERSON } from './wording.ts'
 
 /**
  * Prints lines that name commands. At a terminal, these lose a `--home` that PSEPHOS_HOME gave, and `--help`
@@ -19,5 +20,5 @@ export function sayAdvice(context: CommandContext, ...lines: readonly OutputPass
       )
     return presetHome === undefined ? text : omitHome(text, presetHome)
   }
-  context.say(...(context.columns('stdout') === undefined ? lines : lines.map(fit)))
+  context.say(...(context.isForPerson ? lines.map(fit) : lines))
 }

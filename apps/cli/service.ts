@@ -18,8 +18,8 @@ export async function runInHome(
   invocation: Invocation,
   context: CommandContext,
 ): Promise<void> {
-  if (!process.env.NOTIFY_SOCKET) return runAsOwner(name, invocation, context)
-  return runNotifying(context, (notifyingContext) => runAsOwner(name, invocation, notifyingContext))
+  const run = (given: CommandContext): Promise<void> => runAsOwner(name, invocation, given)
+  return process.env.NOTIFY_SOCKET ? runNotifying(context, run) : run(context)
 }
 
 async function runAsOwner(
@@ -45,7 +45,7 @@ async function runAsOwner(
   }
 
   try {
-    await asHomeOwner({ ...options, home }, command.args, () => run(context))
+    await asHomeOwner(home, () => run(context), options, command.args)
   } catch (error) {
     const { stop } = detectStartStopCommands(home)
     const isInUse = error instanceof NodeError && error.code === 'home-in-use'

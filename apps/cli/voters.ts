@@ -6,7 +6,6 @@ import { keepHeapSmall } from '../../node/system/index.ts'
 import {
   count,
   indent,
-  OfficeError,
   ofFile,
   oneLine,
   Refusal,
@@ -50,6 +49,7 @@ import {
 } from '../office/register/index.ts'
 import type { CommandContext } from './context.ts'
 import type { Prompter } from './prompter.ts'
+import { requireYes } from './prompter.ts'
 import { withRemedy } from './remedies.ts'
 
 /** The options of a command that can take a list of voters. */
@@ -156,11 +156,12 @@ export async function confirmReading(
   show([...describeLayout(list.layout), ...listSummary(list)], list.layout)
   for (const doubt of isPaper ? cellWarnings(list) : listWarnings(list)) warn(prompter, doubt)
 
-  if (!(await prompter.confirms([], `Go on with ${count(list.voters.length, 'voter')} as shown?`)))
-    throw new OfficeError(
-      'not-confirmed',
-      'nothing was done. Correct the reading with options such as --name-column and --weight-column; --help lists them',
-    )
+  await requireYes(
+    prompter,
+    [],
+    `Go on with ${count(list.voters.length, 'voter')} as shown?`,
+    'nothing was done. Correct the reading with options such as --name-column and --weight-column; --help lists them',
+  )
   if (listOptions.saveMapping !== undefined) await saveMapping(listOptions.saveMapping, list.layout.mapping)
   return { ...list, path }
 }
@@ -211,9 +212,10 @@ export async function confirmAllotment(
   const indexes = requireAllotment(series, list)
   const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), indexes[i]!.length])
   const facts = table([['ballot paper', 'for', 'voters'], ...rows]).split('\n')
-  if (await prompter.confirms(facts, 'Give the voters these ballot papers?')) return
-  throw new OfficeError(
-    'not-confirmed',
+  await requireYes(
+    prompter,
+    facts,
+    'Give the voters these ballot papers?',
     'nothing was done. Correct the list of voters, then repeat the command',
   )
 }

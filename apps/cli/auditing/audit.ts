@@ -16,7 +16,6 @@ import { OfficeError, usageError } from '../../office/base/index.ts'
 import { type AuditOptions, auditFile } from '../../office/documents/index.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
-import { wordingOf } from '../wording.ts'
 
 /** Audits an archive, or each one of a dossier; fails with `audit-failed` if a check fails. */
 export async function runAudit(file: string, options: AuditOptions, context: CommandContext): Promise<void> {
@@ -39,7 +38,7 @@ export async function runAudit(file: string, options: AuditOptions, context: Com
     const { election, checks } = audit.report
     if (audits.length > 0) context.say('')
     // If no election can be read, the error tells a person all that the table would.
-    if (election !== '') context.say(auditText(audit, undefined, wordingOf(context)))
+    if (election !== '') context.say(auditText(audit, undefined, context))
     else if (checks.filter(({ ok }) => !ok).length > 1) context.say(inPipe(auditText(audit)))
     audits.push(audit)
   }

@@ -10,10 +10,12 @@ const LANGUAGE = ['--language <tag>', 'the language of the report (default: en)'
 
 export function defineAuditing(program: Command): void {
   program
-    .command('export')
+    .subcommand(
+      'export',
+      'write the Belenios archive of an election, whose last event a quorum has certified',
+    )
     .network()
     .summary('save the archive of an election')
-    .description('write the Belenios archive of an election, whose last event a quorum has certified')
     .argument('<uuid>', 'the election, or a poll or series: then --out names a directory')
     .requiredOption('--out <file>', 'the archive; if there is an earlier archive, the new one must extend it')
     .option('--hints', 'also write hints beside the archive (election.hints), with which an audit is faster')
@@ -24,10 +26,12 @@ When trustees have decrypted, the command also writes the proofs of their decryp
     .runs(async () => (await import('./records.ts')).runExport)
 
   program
-    .command('records')
+    .subcommand(
+      'records',
+      'print every act of an election in order: who did what, when, and the blocks that prove it',
+    )
     .network()
     .summary('who did what and when, with proof; a report to keep')
-    .description('print every act of an election in order: who did what, when, and the blocks that prove it')
     .argument('<uuid>', 'the election, or a poll or series for all its parts in one report')
     .option('--html <file>', REPORT)
     .option('--declaration <file>', 'write one page for each declared result, with its proof (FILE.html)')
@@ -44,11 +48,13 @@ election, which a quorum certified, shows that none is missing. Ballots are only
     .runs(async () => (await import('./records.ts')).runRecords)
 
   program
-    .command('audit')
+    .subcommand(
+      'audit',
+      'verify every proof, every hash and the count of any Belenios archive (version 1, Ed25519)',
+    )
     .summary('check an archive: every proof, and the count')
-    .description('verify every proof, every hash and the count of any Belenios archive (version 1, Ed25519)')
     .argument('<file>', 'an archive (.bel), or a dossier (.zip) for each archive in it')
-    .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
+    .number('--threads <n>', 'number of cores that verify (default: all)', { max: THREADS_MAX })
     .option('--proofs <file>', 'proofs of the decryptions (default: the .proofs file beside the archive)')
     .option('--hints <file>', 'hints of psephos export, for speed; wrong ones cannot make a check pass')
     .option('--html <file>', REPORT)
@@ -61,10 +67,9 @@ and no other party has to be trusted. An archive alone does not fully prove its 
     .runs(async () => (await import('./audit.ts')).runAudit)
 
   program
-    .command('verify')
+    .subcommand('verify', 'fetch the certified record of an election, and run every check of audit on it')
     .network()
     .summary('export and audit in one step; check a dossier')
-    .description('fetch the certified record of an election, and run every check of audit on it')
     .argument(
       '<uuid>',
       'the election; a poll or series for all its parts; or a dossier, declaration or archive',
@@ -73,7 +78,7 @@ and no other party has to be trusted. An archive alone does not fully prove its 
       '--archive <path>',
       'with a declaration: also check that this archive, dossier or directory is its own',
     )
-    .number('--threads <n>', 'number of cores that verify (default: all)', { min: 1, max: THREADS_MAX })
+    .number('--threads <n>', 'number of cores that verify (default: all)', { max: THREADS_MAX })
     .explain(`
 A declaration is verified without a network: the validators' signatures in the file, against the genesis file,
 and every word and figure of its pages. In the desk's dossier (.zip), each archive is also matched with the
@@ -88,9 +93,11 @@ If validators have joined or left, the command needs the network's checkpoint.js
     .runs(async () => (await import('./verify.ts')).runVerify)
 
   program
-    .command('compare')
+    .subcommand(
+      'compare',
+      'check that a later archive extends an earlier one; name what is missing, changed or moved',
+    )
     .summary('what is missing or changed between two archives')
-    .description('check that a later archive extends an earlier one; name what is missing, changed or moved')
     .argument('<earlier>', 'a .bel archive')
     .argument('<later>', 'a .bel archive of the same election, taken later or by others')
     .explain(`

@@ -3,6 +3,7 @@
  * office, with or without changes of validators. So a change counts only if the user's checkpoint lists it. A
  * chain that hides a change cannot be recognised, so the verdict names the validators on whom it rests.
  */
+
 import {
   type CertifiedGenesis,
   checkpointHeadOrGenesis,
@@ -13,6 +14,7 @@ import { listText } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { OfficeError, oneLine } from '../../office/base/index.ts'
 import { hasOtherValidators } from '../../office/founding/index.ts'
+import { withNetwork } from '../connect.ts'
 
 /** Fails with `checkpoint-needed` if validators have signed this height who are in none of the user's files. */
 export function requireKnownValidators(trust: TrustRoot, offices: CertifiedGenesis, height: number): void {
@@ -27,6 +29,14 @@ export function requireKnownValidators(trust: TrustRoot, offices: CertifiedGenes
       'Put it beside the genesis file, or name it with --checkpoint FILE',
   )
 }
+
+/** Like {@link withNetwork}, but fails unless the user's files name the present validators. */
+export const withKnownValidators: typeof withNetwork = (options, prompter, use) =>
+  withNetwork(options, prompter, async (connection) => {
+    const offices = await connection.client.genesis()
+    requireKnownValidators(connection.trust, offices, offices.height)
+    return use(connection)
+  })
 
 /** Names the validators on whom a verdict rests, if the user knows of no later ones. */
 export function describePresentValidators({ validators }: Genesis): string {

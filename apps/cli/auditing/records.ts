@@ -60,8 +60,7 @@ export async function runExport(
   })
 
   const hints: (string | undefined)[] = []
-  if (options.hints === true)
-    for (const { archive } of archives) hints.push(await writeHints(archive, context))
+  if (options.hints) for (const { archive } of archives) hints.push(await writeHints(archive, context))
 
   const views = archives.map(
     ({ electorate, archive, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }, i) => {
@@ -76,20 +75,13 @@ export async function runExport(
       context.say(
         `${archive}: ${bytes} bytes, ${context.count(ballots, 'ballot')}, phase ${statusText(record)}; ` +
           'its last event is certified by a quorum.',
-        ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
-        ...(proofs === undefined
-          ? []
-          : [`${proofs}: the proofs of the decryptions. Keep it beside the archive.`]),
-        ...(companion === undefined
-          ? []
-          : [`${companion}: any rules and translations. Keep it beside the archive.`]),
-        ...(files === undefined ? [] : [`${files}: the statements, pictures and documents.`]),
-        ...(statusFile === undefined
-          ? []
-          : [`${statusFile}: what these ballots lack for a count. Keep it beside the archive.`]),
-        ...(pollSize === undefined
-          ? []
-          : [`${pollSize}: the number of electorates. Keep it beside the archive.`]),
+        isUpdate && 'It extends the earlier archive in this file: nothing is missing or changed.',
+        proofs !== undefined && `${proofs}: the proofs of the decryptions. Keep it beside the archive.`,
+        companion !== undefined && `${companion}: any rules and translations. Keep it beside the archive.`,
+        files !== undefined && `${files}: the statements, pictures and documents.`,
+        statusFile !== undefined &&
+          `${statusFile}: what these ballots lack for a count. Keep it beside the archive.`,
+        pollSize !== undefined && `${pollSize}: the number of electorates. Keep it beside the archive.`,
         ...(hasPaper
           ? caveat(LACKS_PAPER, shell` For the whole result: psephos election result ${id} ${network}`)
           : []),
@@ -97,30 +89,33 @@ export async function runExport(
           ? caveat(LACKS_CHANGES, shell` To check them: psephos verify ${draft.uuid} ${network}`)
           : []),
         inPipe(`Recount it: ${audit}`),
-        ...(i === archives.length - 1
-          ? [atTerminal(i === 0 ? 'Recount it:' : 'Recount each archive like this one:', `  ${audit}`)]
-          : []),
+        i === archives.length - 1 &&
+          atTerminal(i === 0 ? 'Recount it:' : 'Recount each archive like this one:', `  ${audit}`),
       )
 
-      const events = (board?.height ?? -1) + 1
-      const about = { election: draft.uuid, archive, bytes, phase, status: statusOf(record), events, ballots }
       return {
-        ...(electorate !== undefined && { electorate }),
-        ...about,
+        electorate,
+        election: draft.uuid,
+        archive,
+        bytes,
+        phase,
+        status: statusOf(record),
+        events: (board?.height ?? -1) + 1,
+        ballots,
         ...courseFields(record),
-        ...(proofs && { proofs }),
-        ...(hints[i] && { hints: hints[i] }),
-        ...(companion && { companion }),
-        ...(files && { files }),
-        ...(pollSize && { pollSize }),
-        ...(statusFile && { statusFile }),
-        ...(hasPaper && { lacksPaperBallots: true }),
+        proofs,
+        hints: hints[i],
+        companion,
+        files,
+        pollSize,
+        statusFile,
+        lacksPaperBallots: hasPaper || undefined,
       }
     },
   )
 
   const groupView = { ...groupField(group), [group.kind === 'poll' ? 'archives' : 'members']: views }
-  context.end({ ok: true, ...(group.kind === 'election' ? views[0] : groupView) })
+  context.end(group.kind === 'election' ? views[0]! : groupView)
 }
 
 export interface RecordsOptions extends ConnectionOptions {
@@ -141,13 +136,13 @@ export async function runRecords(
     throw usageError('give --html or --declaration, not both')
 
   await withNetwork(options, context, async (network) => {
-    const jobFor = (file: string): PageJob => ({ file, network, context, language })
-    if (declaration !== undefined) return writeDeclaration(id, jobFor(declaration))
+    if (declaration !== undefined) return writeDeclaration(id, declaration, network, context, language)
     const group = await network.client.group(id)
     if (html === undefined) return printRecords(group, network, context)
-    return group.kind === 'election'
-      ? writeElectionReport(id, jobFor(html))
-      : writeGroupReport(group, jobFor(html))
+    const problem = await (group.kind === 'election'
+      ? writeElectionReport(id, html, network, context, language)
+      : writeGroupReport(group, html, network, context, language))
+    if (problem !== undefined) throw auditFailure(problem)
   })
 }
 
@@ -179,18 +174,16 @@ async function printRecords(
   if (group.kind === 'election') return context.end(views[0] ?? {})
   const electorates = views.map((view, i) => ({ electorate: group.members[i]?.name, ...view }))
   const members = isPoll ? { ...soundDecision(sum), electorates } : { members: views }
-  context.end({ ok: true, ...groupField(group), name: group.name, ...members })
+  context.end({ ...groupField(group), name: group.name, ...members })
 }
 
-/** The HTML file to write, and what a declaration or a report needs for it. */
-interface PageJob {
-  readonly file: string
-  readonly network: NetworkConnection
-  readonly context: CommandContext
-  readonly language: Language | undefined
-}
-
-async function writeDeclaration(id: string, { file, network, context, language }: PageJob): Promise<void> {
+async function writeDeclaration(
+  id: string,
+  file: string,
+  network: NetworkConnection,
+  context: CommandContext,
+  language?: Language,
+): Promise<void> {
   await requireFree(file)
   await writeNewFile(file, await fetchDeclarationPage(id, network, language, context), 0o644)
   context.say(
@@ -199,17 +192,20 @@ async function writeDeclaration(id: string, { file, network, context, language }
     atTerminal('With --html FILE in place of --declaration, this command writes its annex.'),
     shell`To check it without a network: psephos verify ${file} ${context.given.genesis}`,
   )
-  context.end({ ok: true, id, declaration: file })
+  context.end({ id, declaration: file })
 }
 
 /**
- * Audits an election and writes its HTML report. If the audit fails, the report is still written, and then
- * this function throws.
+ * Audits an election and writes its HTML report. If the audit fails, the report is still written, and the
+ * problem is returned.
  */
 async function writeElectionReport(
   uuid: string,
-  { file, network, context, language }: PageJob,
-): Promise<void> {
+  file: string,
+  network: NetworkConnection,
+  context: CommandContext,
+  language?: Language,
+): Promise<string | undefined> {
   const { chain, summary, problem } = await reportElection(uuid, file, network, context, language)
 
   const { read, acts } = chain.records
@@ -220,15 +216,22 @@ async function writeElectionReport(
       'It is a single file; open or print it in any browser.',
   )
 
-  const audit = summary && { audit: summary }
-  context.end({ ...recordsJson(chain.records, problem), ok: problem === undefined, report: file, ...audit })
-  if (problem !== undefined) throw auditFailure(problem)
+  context.end({
+    ...recordsJson(chain.records, problem),
+    ok: problem === undefined,
+    report: file,
+    audit: summary,
+  })
+  return problem
 }
 
 async function writeGroupReport(
   group: ElectionGroup,
-  { file, network, context, language }: PageJob,
-): Promise<void> {
+  file: string,
+  network: NetworkConnection,
+  context: CommandContext,
+  language?: Language,
+): Promise<string | undefined> {
   await requireFree(file)
   const { page, sum, problem } = await groupReport(group, network, context, language)
   await writeNewFile(file, page, 0o644)
@@ -242,7 +245,12 @@ async function writeGroupReport(
     `${file}: the report of ${oneLine(group.name)}${contents.length > 0 ? `, with ${contents.join(' and ')}` : ''}. ` +
       `For all acts in one of ${part}: ${shell`psephos records UUID --html FILE ${context.given.network}`}`,
   )
-  const about = { ...groupField(group), name: group.name, report: file }
-  context.end({ ok: problem === undefined, ...about, ...soundDecision(sum, problem) })
-  if (problem !== undefined) throw auditFailure(problem)
+  context.end({
+    ok: problem === undefined,
+    ...groupField(group),
+    name: group.name,
+    report: file,
+    ...soundDecision(sum, problem),
+  })
+  return problem
 }

@@ -1,6 +1,7 @@
 /** Implements `psephos verify FILE`, for a dossier, a declaration or an archive. */
 
 import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../client/archive/index.ts'
+import type { ElectionFigures } from '../../../client/index.ts'
 import { companionFileOf, proofsFileOf, recordFigures } from '../../../client/index.ts'
 import {
   type DecidedElection,
@@ -25,7 +26,14 @@ import {
   unpackDossier,
   type VerifyOptions,
 } from '../../office/audit/index.ts'
-import { ENGLISH_VERDICTS, OfficeError, oneLine, resultText } from '../../office/base/index.ts'
+import {
+  compact,
+  ENGLISH_VERDICTS,
+  OfficeError,
+  oneLine,
+  resultText,
+  unique,
+} from '../../office/base/index.ts'
 import {
   type DeclaredResult,
   declaredFigures,
@@ -39,9 +47,9 @@ import {
   verifyDeclaration,
 } from '../../office/documents/index.ts'
 import { trustOf } from '../../office/network/index.ts'
-import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { describeSigners, requireKnownValidators } from './known-validators.ts'
+import type { OutputPassage } from '../layout/layout.ts'
+import { describeSigners, requireKnownValidators, withKnownValidators } from './known-validators.ts'
 
 export interface FileOptions extends VerifyOptions {
   /** An archive, a dossier, or the directory with the archives of a poll or series. */
@@ -90,12 +98,16 @@ export async function runVerifyFile(
 
   const views = results.map((result) => {
     const figures = declaredFigures(result)
-    context.say(`${oneLine(result.name)} (${result.id})\n`, resultText(decide(figures)), '')
-    const blocks = result.parts.map(({ record, block: { height, time, blockId, signers } }) => {
-      return { election: record.draft.uuid, height, time: isoTime(time), id: blockId, signers }
-    })
+    const printed = printResult(result.id, result.name, figures, context)
+    const blocks = result.parts.map(({ record, block: { height, time, blockId, signers } }) => ({
+      election: record.draft.uuid,
+      height,
+      time: isoTime(time),
+      id: blockId,
+      signers,
+    }))
     const printedDecision = !forged && result.misprint ? decisionJson(result.misprint) : undefined
-    return { id: result.id, name: result.name, ...soundDecision(figures), printedDecision, blocks }
+    return { ...printed, printedDecision, blocks }
   })
 
   const corrections = forged ? [] : results.flatMap(describeMisprint)
@@ -114,18 +126,18 @@ export async function runVerifyFile(
             ...corrections.flatMap(({ lines }) => lines),
             `To print the corrected declaration: ${shell`psephos records ${id} --declaration NEW.html --home DIR`}`,
           ]),
-      ...matched.flatMap(({ name, record }) => {
-        if (record === undefined)
-          return isAudited ? `${name} is no part of the declaration, and is not certified here.` : []
-        return isAudited ? `${name} belongs to it, and passes the audit.` : `${name} belongs to it.`
-      }),
-      ...(matched.length > 0 && !isAudited
-        ? [`To recount: ${shell`psephos audit ${isDirectory(path) ? matched[0]!.name : path}`}`]
-        : []),
+      ...matched.map(({ name, record }) =>
+        record
+          ? `${name} belongs to it${isAudited ? ', and passes the audit' : ''}.`
+          : isAudited && `${name} is no part of the declaration, and is not certified here.`,
+      ),
+      matched.length > 0 &&
+        !isAudited &&
+        `To recount: ${shell`psephos audit ${isDirectory(path) ? matched[0]!.name : path}`}`,
       ...records
         .filter((record) => !matched.some((archive) => archive.record === record))
         .map(({ draft }) => `No archive was checked for ${oneLine(draft.name)}; name one with --archive.`),
-      ...describeUnchecked(unchecked),
+      describeUnchecked(unchecked),
     )
 
   const unproved = [...unchecked, ...matched.flatMap(({ name, record }) => (record ? [] : name))]
@@ -158,9 +170,17 @@ async function openFile(name: string): Promise<OpenDossier & { readonly kind: Fi
   return { ...empty, declarations: [{ name, content: source.read(0, source.length) }] }
 }
 
-function describeUnchecked(names: readonly string[]): readonly string[] {
-  if (names.length === 0) return []
-  return [`Not checked, because they have no proof: ${names.join(', ')}. Compare them with the result above.`]
+/** Prints a result, and returns it for `--json`. */
+function printResult(id: string, name: string, figures: ElectionFigures, context: CommandContext): object {
+  context.say(`${oneLine(name)} (${id})\n`, resultText(decide(figures)), '')
+  return { id, name, ...soundDecision(figures) }
+}
+
+function describeUnchecked(names: readonly string[]): OutputPassage {
+  return (
+    names.length > 0 &&
+    `Not checked, because they have no proof: ${names.join(', ')}. Compare them with the result above.`
+  )
 }
 
 /** Checks archives against the records that the network certifies now. */
@@ -180,11 +200,9 @@ async function verifyByNetwork(
     )
   })
   context.progress('without a declaration, only the network can certify an archive; asking it')
-  const records = await withNetwork(options, context, async ({ client, trust }) => {
-    const offices = await client.genesis()
-    requireKnownValidators(trust, offices, offices.height)
-    return Promise.all([...new Set(uuids)].map(async (uuid) => (await client.election(uuid)).record))
-  })
+  const records = await withKnownValidators(options, context, ({ client }) =>
+    Promise.all(unique(uuids).map(async (uuid) => (await client.election(uuid)).record)),
+  )
   const open = records.find(({ result }) => result === undefined)?.draft.uuid
   if (open !== undefined)
     throw new OfficeError(
@@ -196,15 +214,13 @@ async function verifyByNetwork(
   await auditArchives(matched, options, context)
   const results = records.map((record) => {
     const figures = recordFigures(record)
-    context.say(`${oneLine(figures.name)} (${figures.uuid})\n`, resultText(decide(figures)), '')
-    return { id: figures.uuid, name: figures.name, ...soundDecision(figures) }
+    return printResult(figures.uuid, figures.name, figures, context)
   })
   context.say(
     ...matched.map(({ name }) => `${name} is the archive that a quorum certified, and passes the audit.`),
-    ...describeUnchecked(unchecked),
+    describeUnchecked(unchecked),
   )
   context.end({
-    ok: true,
     results,
     archives: archivesJson(matched),
     ...(unchecked.length > 0 && { unchecked }),
@@ -256,12 +272,12 @@ function describeMisprint(result: DeclaredResult): readonly Correction[] {
   const tied = openTies(decision).map(({ question }) => question)
   const verdicts = decision.questions.flatMap(({ question }, i) => {
     if (printed[i] === corrected[i]) return []
-    const lines = [
+    return compact([
       `  ${oneLine(question.question)}`,
       `    Printed: ${printed[i]}`,
       `    Corrected: ${corrected[i]}`,
-    ]
-    return tied.includes(i) ? [...lines, `    ${OPEN_TIE}`] : lines
+      tied.includes(i) && `    ${OPEN_TIE}`,
+    ])
   })
 
   const hasOtherVerdict = verdicts.length > 0

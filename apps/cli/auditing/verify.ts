@@ -30,7 +30,16 @@ import {
   verifyElection,
   withArchiveFile,
 } from '../../office/audit/index.ts'
-import { count, localTime, OfficeError, oneLine, orFail, usageError, warn } from '../../office/base/index.ts'
+import {
+  compact,
+  count,
+  localTime,
+  OfficeError,
+  oneLine,
+  orFail,
+  usageError,
+  warn,
+} from '../../office/base/index.ts'
 import {
   changedLines,
   courseFields,
@@ -41,8 +50,7 @@ import {
 import { descriptionMessages, requireAddable } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { wordingOf } from '../wording.ts'
-import { describePresentValidators, requireKnownValidators } from './known-validators.ts'
+import { describePresentValidators, withKnownValidators } from './known-validators.ts'
 import { type FileOptions, runVerifyFile } from './verify-file.ts'
 
 /** The JSON of a verification, and the first problem that it found. */
@@ -113,12 +121,7 @@ async function verifyGroup(
 
 async function verifyPart(uuid: string, options: VerifyOptions, context: CommandContext): Promise<Verified> {
   const { certified, genesis, urn, audit, problem } = await verifyElection(
-    (use) =>
-      withNetwork(options, context, async (connection) => {
-        const offices = await connection.client.genesis()
-        requireKnownValidators(connection.trust, offices, offices.height)
-        return use(connection)
-      }),
+    (use) => withKnownValidators(options, context, use),
     uuid,
     options,
     context,
@@ -133,7 +136,7 @@ async function verifyPart(uuid: string, options: VerifyOptions, context: Command
     auditText(
       audit,
       hasEndedWithoutResult(record) && !isCancelledAfterCount(record) ? 'void' : counted,
-      wordingOf(context),
+      context,
     ),
   )
   const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
@@ -148,20 +151,20 @@ async function verifyPart(uuid: string, options: VerifyOptions, context: Command
         'that is done, the number of counted ballots is the one that the validators certified.',
     )
 
-  if (problem === undefined)
+  if (problem === undefined) {
     context.say(
       `\n${verifiedText(audit.report)}.`,
       `At height ${height} (${localTime(time)}), a quorum of the ${genesis.validators.length} ` +
         `validators of "${genesis.network}" certified that this is the record of the election.`,
       describePresentValidators(genesis),
     )
-  if (problem === undefined && urn !== undefined) context.say(urnText(urn))
-  if (problem === undefined)
+    if (urn) context.say(urnText(urn))
     for (const line of [...changedLines(record, time), ...checkedLines(record)]) context.say(line)
+  }
 
   const json = {
     ...audit.summary,
-    ...(hasPaper && { lacksPaperBallots: true }),
+    lacksPaperBallots: hasPaper || undefined,
     ok: problem === undefined,
     phase,
     status: statusOf(record),
@@ -169,41 +172,36 @@ async function verifyPart(uuid: string, options: VerifyOptions, context: Command
     height,
     time: isoTime(time),
     validators: genesis.validators.map(({ name }) => name),
-    ...(urn && { urn }),
-    ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
+    urn,
+    board: board && { height: board.height, hash: toHex(board.hash) },
   }
   return { json, problem, record }
 }
 
-function urnText({ ballots, leftOut, revoked = 0, sealed, struck }: UrnCounts): string {
+function urnText({ ballots, leftOut, revoked = 0, sealed = 0, struck }: UrnCounts): string {
   const onPaper =
     `${leftOut - revoked} of them are not in the record, ` +
     'because their voters voted on paper. The command has checked each of these ballots: enough ' +
     `registrars have signed that its voter was struck off. They struck off ${struck} voters in all.`
-  return [
+  return compact([
     `${ballots} electronic ballots were cast, including any that were replaced.`,
-    ...(leftOut > revoked ? [onPaper] : []),
-    ...(revoked > 0 ? [`The record leaves out ${revoked} whose code enough registrars have revoked.`] : []),
-    ...(sealed
-      ? [`The ballots of ${count(sealed, 'voter')} stayed sealed, because the draft demands more.`]
-      : []),
-  ].join(' ')
+    leftOut > revoked && onPaper,
+    revoked > 0 && `The record leaves out ${revoked} whose code enough registrars have revoked.`,
+    sealed > 0 && `The ballots of ${count(sealed, 'voter')} stayed sealed, because the draft demands more.`,
+  ]).join(' ')
 }
 
 /** Says what was verified about the provisions and changes. */
 function checkedLines(record: ElectionRecord): readonly string[] {
   const { spares, oneBallot } = provisionsOf(record)
-  const signed = [
-    ...(madeChanges(record).length > 0 ? ['Enough registrars have signed each change.'] : []),
-    ...(record.unstrikes ? ['Enough registrars have signed for each strike that was taken back.'] : []),
-    ...(record.ending?.declaration ? ['Enough registrars have signed the declaration.'] : []),
-  ]
-  if (hasEndedWithoutResult(record)) return signed
-  return [
-    ...signed,
-    ...(spares ? ['By the certified order of ballots, no spare code voted before it was given out.'] : []),
-    ...(oneBallot ? ['No code cast more than one ballot.'] : []),
-  ]
+  const isHeld = !hasEndedWithoutResult(record)
+  return compact([
+    madeChanges(record).length > 0 && 'Enough registrars have signed each change.',
+    record.unstrikes && 'Enough registrars have signed for each strike that was taken back.',
+    record.ending?.declaration && 'Enough registrars have signed the declaration.',
+    isHeld && !!spares && 'By the certified order of ballots, no spare code voted before it was given out.',
+    isHeld && oneBallot && 'No code cast more than one ballot.',
+  ])
 }
 
 function verifiedText({ result, unproven }: AuditReport): string {

@@ -6,16 +6,14 @@ const ID = 'the election, or the id of a poll or series for all its elections'
 
 export function defineChange(program: Command): void {
   const change = program
-    .command('change')
+    .subcommand('change', 'change a published election, as a registrar')
     .summary('cancel an election, move its closing, or change its voters, as a registrar')
-    .description('change a published election, as a registrar')
     .explain(CHANGE_HELP)
 
   const addSigningCommand = (name: string, description: string): Command =>
     change
-      .command(name)
+      .subcommand(name, description)
       .networkWithKey("a registrar's private key")
-      .description(description)
       .argument('<uuid>', ID)
       .yes()
       .timeout()
@@ -63,9 +61,8 @@ export function defineChange(program: Command): void {
     .examples('psephos change successor UUID --joining "New clerk" --key registrar.key --home DIR')
     .runs(async () => (await import('./successor.ts')).runSuccessor)
   change
-    .command('list')
+    .subcommand('list', 'list the changes that are made, and the requests that wait for signatures')
     .network()
-    .description('list the changes that are made, and the requests that wait for signatures')
     .argument('<uuid>', ID)
     .examples('psephos change list UUID --home DIR')
     .runs(async () => (await import('./requests.ts')).runList)

@@ -49,7 +49,7 @@ export function runList(id: string, options: ConnectionOptions, context: Command
     const others = records
       .flatMap(listHalfSigned)
       .map((request) => ({ election: request.record.draft.uuid, ...requestJson(request, genesis) }))
-    context.end({ ok: true, changes, requests, others })
+    context.end({ changes, requests, others })
   })
 }
 
@@ -81,16 +81,13 @@ function listText(
       request.kind === 'strikes'
         ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract`
         : shell`psephos change retract ${uuid} ${ROLL}`
-    const signer = shell`--key REGISTRAR.key ${context.given.network}`
+    const signer = shell`${context.given.registrar}`
     return ['', requestText(request, genesis), indent(`To take your signature back: ${command} ${signer}`)]
   })
 
   const waiting = [...asked, ...others]
-  const lines = [
-    ...(made.length > 0 ? made : ['No change is made.']),
-    ...(waiting.length > 0 ? waiting : ['No request waits.']),
-  ]
-  return `Election ${electionName(record)}\n${indent(lines.join('\n'))}`
+  const lines = `${made.join('\n') || 'No change is made.'}\n${waiting.join('\n') || 'No request waits.'}`
+  return `Election ${electionName(record)}\n${indent(lines)}`
 }
 
 export function runSign(

@@ -8,9 +8,8 @@ const REGISTER = 'the register with which you signed the roll; for ballot papers
 export function defineVoterChanges(change: Command): void {
   const addVoterCommand = (name: string, description: string, reason: string): Command =>
     change
-      .command(name)
+      .subcommand(name, description)
       .networkWithKey("a registrar's private key")
-      .description(description)
       .argument('<uuid>', ID)
       .argument(
         '<voter>',
@@ -46,9 +45,8 @@ export function defineVoterChanges(change: Command): void {
     .runs(async () => (await import('./voters.ts')).runRemove)
 
   change
-    .command('voters')
+    .subcommand('voters', 'list the changes of voters with their names, and the spare letters to hand out')
     .network()
-    .description('list the changes of voters with their names, and the spare letters to hand out')
     .argument('<uuid>', ID)
     .requiredOption('--register <file...>', REGISTER)
     .examples('psephos change voters UUID --register register.csv --home DIR')

@@ -46,7 +46,7 @@ const createRunner =
         context.say(
           inPipe(shell`To see when the change is made: psephos change voters ${id} ${context.given.network}`),
         )
-      context.end({ ...reported, voter: labelOf(person), ...(hasLetter && { letter: plan.spare }) })
+      context.end({ ...reported, voter: labelOf(person), letter: hasLetter ? plan.spare : undefined })
     })
 
 export const runReplace: Run = createRunner('replace')

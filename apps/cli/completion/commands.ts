@@ -5,9 +5,8 @@ import type { Command } from '../command.ts'
 /** Defines the command. `createWhole` returns the program with all commands defined. */
 export function defineCompletion(program: Command, createWhole: () => Command): void {
   program
-    .command('completion')
+    .subcommand('completion', 'print a script with which the Tab key completes commands, options and files')
     .summary('let the Tab key complete commands and options')
-    .description('print a script with which the Tab key completes commands, options and files')
     .addArgument(new Argument('<shell>', 'your shell').choices(['bash', 'zsh', 'fish']))
     .explain(`
 The Debian package installs the scripts for all three shells. Otherwise, add one line to your shell's settings:

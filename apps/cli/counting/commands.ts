@@ -11,31 +11,19 @@ const POINTS_MAX = 1_000_000
 const VOTES_MAX = 999_999_999
 
 export function defineCounting(program: Command): void {
-  defineCount(program)
-  definePrint(program)
-}
-
-function defineCount(program: Command): void {
   const count = program
-    .command('count')
+    .subcommand('count', 'count ballots that rank or grade answers, and explain the result')
     .summary('count rankings, grades or points by the method that you choose')
-    .description('count ballots that rank or grade answers, and explain the result')
     .argument('<file...>', 'spreadsheets, CSV, BLT, PrefLib, JSON or .bel archives; or one Pabulib .pb file')
     .choice('--method <name>', 'how to count; the files of psephos name their method themselves', METHODS)
-    .number('--seats <n>', 'how many answers win (default: 1, or what the file says)', {
-      min: 1,
-      max: SEATS_MAX,
-    })
+    .number('--seats <n>', 'how many answers win (default: 1, or what the file says)', { max: SEATS_MAX })
     .addOption(
       new Option(
         '--grades <names>',
         'the grades, best first, such as "Good, Fair, Poor", or their number',
       ).argParser(parseGrades),
     )
-    .number('--points <n>', 'score: the most points for an answer (default: no limit)', {
-      min: 1,
-      max: POINTS_MAX,
-    })
+    .number('--points <n>', 'score: the most points for an answer (default: no limit)', { max: POINTS_MAX })
     .choice(
       '--ties <rule>',
       'in methods with rounds, what decides ties: only --tie-order (default), or first the votes in earlier rounds',
@@ -88,13 +76,10 @@ function defineCount(program: Command): void {
       'psephos count election.bel --json',
     )
     .runs(async () => (await import('./count.ts')).runCount)
-}
 
-function definePrint(program: Command): void {
   program
-    .command('print')
+    .subcommand('print', 'write the ballots of a ranked or graded question, each on a page of its own')
     .summary('print ranked or graded ballots, to count them by hand')
-    .description('write the ballots of a ranked or graded question, each on a page of its own')
     .argument('<file>', 'a .bel archive of an election with a result')
     .requiredOption('--out <file>', 'an HTML file, which any browser prints')
     .question('the number of the question, if several are ranked or graded')

@@ -1,15 +1,7 @@
 /** Implements `psephos count FILE... --method NAME`. */
 
 import { extname } from 'node:path'
-import {
-  compact,
-  count,
-  OfficeError,
-  oneLine,
-  requireFree,
-  usageError,
-  writeNewFile,
-} from '../../office/base/index.ts'
+import { compact, count, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
 import {
   BALLOT_MAPPING,
   type BallotMapping,
@@ -34,6 +26,8 @@ import { drawMappingTable, loadMapping, saveMapping } from '../../office/importi
 import type { RepeatedOptions } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
 import type { Prompter } from '../prompter.ts'
+import { requireYes } from '../prompter.ts'
+import { flag } from '../remedies.ts'
 
 interface Options extends Omit<CountOptions, 'mapping'>, BudgetOptions {
   /** The file of a mapping, and a new file for the one that was used. */
@@ -56,14 +50,12 @@ export async function runCount(
   const { out, mapping: mappingFile, saveMapping: savedFile, ...rest } = options
   const isBudget = files.some(isBudgetFile)
   await checkOptions(files, isBudget, options)
-  const written = out === undefined ? {} : { out }
 
   if (isBudget) {
     const counted = await countBudgetFile(files[0]!, options, context)
     if (out !== undefined) await writeNewFile(out, formatCountedBudget(counted), 0o644)
-    context.say(budgetText(counted), ...(out === undefined ? [] : ['', `Wrote ${out}.`]))
-    context.end({ ...budgetView(counted), ...written })
-    return
+    context.say(budgetText(counted), out !== undefined && `\nWrote ${out}.`)
+    return context.end({ ...budgetView(counted), out })
   }
 
   const mapping = mappingFile === undefined ? undefined : await loadMapping(mappingFile, BALLOT_MAPPING)
@@ -71,9 +63,8 @@ export async function runCount(
   await confirmFiles(counted.files, context)
   if (savedFile !== undefined) await saveMapping(savedFile, requireOneMapping(counted))
 
-  const note = out === undefined ? [] : ['', await writeBallots(out, counted)]
-  context.say(countText(counted), ...note)
-  context.end({ ...fileCountView(counted), ...written })
+  context.say(countText(counted), out !== undefined && `\n${await writeBallots(out, counted)}`)
+  context.end({ ...fileCountView(counted), out })
 }
 
 async function checkOptions(files: readonly string[], isBudget: boolean, options: Options): Promise<void> {
@@ -81,10 +72,10 @@ async function checkOptions(files: readonly string[], isBudget: boolean, options
   const unused = Object.keys(options).find(
     (name) => !SHARED_OPTIONS.includes(name) && BUDGET_OPTIONS.includes(name) !== isBudget,
   )
-  if (unused !== undefined) {
-    const flag = unused.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)
-    throw usageError(`--${flag} is ${isBudget ? 'not' : 'only'} for a budget in a .pb file; leave it out`)
-  }
+  if (unused !== undefined)
+    throw usageError(
+      `${flag(unused)} is ${isBudget ? 'not' : 'only'} for a budget in a .pb file; leave it out`,
+    )
 
   if (options.saveMapping !== undefined) await requireFree(options.saveMapping)
   if (options.out === undefined) return
@@ -151,8 +142,13 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
   const isDoubtful =
     warnings.length > 0 || files.some((counted) => counted.isDoubtful || counted.leftOut.length > 0)
   if (!isDoubtful) for (const line of account) prompter.show(line)
-  else if (!(await prompter.confirms(account, 'Count the ballots as they were read?'))) {
+  else {
     const names = files.map(({ file }) => file).join(' or ')
-    throw new OfficeError('not-confirmed', `nothing was counted; correct ${names}, then repeat the command`)
+    await requireYes(
+      prompter,
+      account,
+      'Count the ballots as they were read?',
+      `nothing was counted; correct ${names}, then repeat the command`,
+    )
   }
 }

@@ -42,7 +42,7 @@ export async function runCheck(
       throw new OfficeError(
         'unknown-credential',
         `this credential is not among the ${eligibleOf(record)!.voters} on the roll of election ${uuid}. ` +
-          `${complaint}`,
+          complaint,
       )
 
     const { height, time, weight } = standing
@@ -100,8 +100,8 @@ async function explainMissingRoll(
   const missing = (text: string): OfficeError =>
     new OfficeError('roll-missing', `election ${uuid} has no accepted roll yet; ${text}`)
   if (enrolled === undefined || enrolled.receipts.length === 0) return missing('try again later')
-  if (!enrolled.hidesWhoVotes)
-    return missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
+  const notYet = missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
+  if (!enrolled.hidesWhoVotes) return notYet
 
   const tickets = await Promise.all(
     enrolled.entry.tickets.map(async ({ election, credential }) => {
@@ -122,7 +122,7 @@ async function explainMissingRoll(
         `which ends on ${localTime(ticketOnRoll.closesAt)}. Look again after that`,
     )
   return held.some(({ hasRoll }) => !hasRoll)
-    ? missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
+    ? notYet
     : new OfficeError(
         'unknown-credential',
         `your entry is missing on the rolls of all exchanges of election ${uuid}. ${complaint}`,

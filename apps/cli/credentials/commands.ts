@@ -23,14 +23,13 @@ export const OTHER_REGISTERS = [
 
 export function defineCredentials(program: Command): void {
   const credentials = program
-    .command('credentials')
-    .summary('give the voters credentials, or collect their own')
-    .description(
+    .subcommand(
+      'credentials',
       "make, print and delete voters' private credentials; or collect the public parts of their own",
     )
+    .summary('give the voters credentials, or collect their own')
   credentials
-    .command('generate')
-    .description('make a private credential for each voter, and the public roll (offline)')
+    .subcommand('generate', 'make a private credential for each voter, and the public roll (offline)')
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the election they are for')
@@ -74,9 +73,8 @@ The command sends nothing, so it can run on a machine without a network.`)
     .runs(async () => (await import('./registrar.ts')).runGenerate)
 
   credentials
-    .command('copy')
+    .subcommand('copy', 'make the roll of a corrected copy from the old codes, so that letters stay valid')
     .network()
-    .description('make the roll of a corrected copy from the old codes, so that letters stay valid')
     .argument('<dir>', 'the directory with the codes of the cancelled election')
     .requiredOption(
       '--voters <file>',
@@ -106,8 +104,7 @@ that has seen a voter's check numbers could otherwise show them again for anothe
 
 function defineTickets(credentials: Command): void {
   credentials
-    .command('tickets')
-    .description('make a letter for each voter of an election with exchanges (offline)')
+    .subcommand('tickets', 'make a letter for each voter of an election with exchanges (offline)')
     .argument('<file>', 'what your own `election show UUID --json` prints of the election')
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
     .listOfPeople()
@@ -138,9 +135,8 @@ function defineLetters(credentials: Command): void {
     'en',
   ] as const
   credentials
-    .command('letters')
+    .subcommand('letters', 'write the private credentials as letters to print, one page each (offline)')
     .network()
-    .description('write the private credentials as letters to print, one page each (offline)')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .requiredOption('--draft <file>', 'what your own `election show UUID --json` prints, or a draft')
     .requiredOption('--out <file>', 'the file for the letters: HTML, for any browser')
@@ -200,8 +196,7 @@ language, change the output of \`psephos credentials template\`, and give the fi
     )
     .runs(async () => (await import('./registrar.ts')).runLetters)
   credentials
-    .command('template')
-    .description('print the text of the letters, so that you can change it')
+    .subcommand('template', 'print the text of the letters, so that you can change it')
     .option(...language)
     .option('--page', "the text for `letters --page`, which leads to your voters' page")
     .option('--exchange', 'the text for letters of an exchange')
@@ -215,9 +210,11 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
     .examples('psephos credentials template --page --language de > letter.txt')
     .runs(async () => (await import('./registrar.ts')).runTemplate)
   credentials
-    .command('forget')
+    .subcommand(
+      'forget',
+      'delete the private credentials and letters in a directory, after the letters are posted',
+    )
     .network()
-    .description('delete the private credentials and letters in a directory, after the letters are posted')
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .option(
       '--election <uuid>',
@@ -259,9 +256,11 @@ export function votersPage(text: string): Option {
 
 function defineEnrolment(credentials: Command): void {
   credentials
-    .command('enrol')
+    .subcommand(
+      'enrol',
+      'make your own credential as a voter, and get it onto the roll: by a log-in, or by hand',
+    )
     .network()
-    .description('make your own credential as a voter, and get it onto the roll: by a log-in, or by hand')
     .requiredOption('--election <uuid>', 'the election it is for')
     .requiredOption('--out <file>', 'the file for your private credential: keep it, because you vote with it')
     .option(
@@ -270,7 +269,6 @@ function defineEnrolment(credentials: Command): void {
     )
     .option('--open', 'show the page for logging in in your browser')
     .number('--port <port>', 'the port of this machine to which the log-in returns (default: any)', {
-      min: 1,
       max: 65_535,
     })
     .option('--name <name>', "by hand: your name or number, exactly as the registrar's list has it")
@@ -293,8 +291,7 @@ this election and this name only. Hand it in in such a way that the registrar kn
     )
     .runs(async () => (await import('./voter.ts')).runEnrol)
   credentials
-    .command('collect')
-    .description('make the public roll from what voters handed in (offline)')
+    .subcommand('collect', 'make the public roll from what voters handed in (offline)')
     .argument('<file...>', 'the output of `credentials enrol`: CSV or JSON, of one voter or many')
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
     .listOfPeople()
@@ -339,9 +336,8 @@ exchange again, for example after you have lost the file. The last exchange coun
     )
     .runs(async () => (await import('./exchange.ts')).runExchange)
   credentials
-    .command('check')
+    .subcommand('check', 'check as a voter that your own credential is on the accepted roll')
     .network()
-    .description('check as a voter that your own credential is on the accepted roll')
     .argument('<uuid>')
     .requiredOption(
       '--credential <file>',

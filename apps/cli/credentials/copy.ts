@@ -33,7 +33,7 @@ export async function runCopy(
       `${options.out} is ${context.stress('private')}. Publish its roll:`,
       `  ${publishCommand(election, copied.roll, context.given)}`,
       'If the original had an accepted roll, the other registrars sign with --old-register.',
-      ...(await describeSecret(options.out, context)),
+      await describeSecret(options.out, context),
     )
     context.end({ election, ...copied })
   })

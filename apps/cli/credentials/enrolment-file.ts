@@ -33,7 +33,7 @@ const SHAPE = z.object({
    */
   registrar: z.string(),
   /** The contact details of `registrar`. */
-  contact: z.string().exactOptional(),
+  contact: z.string().optional(),
   closesAt: z.number(),
   /**
    * The enrolment server at which the log-in began. The log-in can be resumed only there, because no other
@@ -78,9 +78,8 @@ export async function readEnrolmentFile(credential: string): Promise<EnrolmentFi
 }
 
 export function parseEnrolmentFile(text: string): Result<EnrolmentFile, CodedError<'enrolment-malformed'>> {
-  const wrong = refuse('enrolment-malformed', 'it is damaged, or is not a file of psephos')
-  const parsed = SHAPE.safeParse(jsonOf(text))
-  return parsed.success ? ok(parsed.data) : wrong
+  const { data } = SHAPE.safeParse(jsonOf(text))
+  return data ? ok(data) : refuse('enrolment-malformed', 'it is damaged, or is not a file of psephos')
 }
 
 /**
@@ -91,9 +90,7 @@ export function parseEnrolmentFile(text: string): Result<EnrolmentFile, CodedErr
 export async function loadEarlierEntry(credential: string, election: string): Promise<string | undefined> {
   const directory = dirname(credential)
   const entries = await readdir(directory, { withFileTypes: true }).catch(() => [])
-  const names = entries
-    .filter((entry) => entry.isFile() && entry.name.endsWith(ENDING))
-    .map(({ name }) => name)
+  const names = entries.flatMap((entry) => (entry.isFile() && entry.name.endsWith(ENDING) ? entry.name : []))
   for (const name of names.sort()) {
     const file = await readEnrolmentFile(join(directory, name).slice(0, -ENDING.length)).catch(
       () => undefined,

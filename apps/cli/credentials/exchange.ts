@@ -3,7 +3,6 @@
  * credential. Not even the office that printed the letter learns who owns the new credential.
  */
 
-import { shell } from '../../../core/base/index.ts'
 import { printCustody } from '../../office/acts/index.ts'
 import {
   isFailure,
@@ -16,7 +15,7 @@ import {
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import { readCredential } from '../credential.ts'
+import { checkAdvice, readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { createBallotFiles } from '../voting/ballot-files.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from '../voting/replaces.ts'
@@ -72,8 +71,7 @@ export async function runExchange(
         `${out}  ${context.stress('private')}: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
         '',
         `If you lose it, exchange the letter again until ${localTime(closesAt)}: the last exchange counts.`,
-        `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
-        shell`  psephos credentials check ${election} --credential ${out} ${context.given.network}`,
+        ...checkAdvice(draft, out, context),
       )
       context.end({ election, exchange: uuid, out, height, wasExchanged, closesAt })
     },
@@ -83,18 +81,12 @@ export async function runExchange(
 
 function explainFailure(error: unknown, out: string): unknown {
   if (!isFailure(error)) return error
-  if (error.code === 'other-ballot')
-    return new OfficeError(
-      error.code,
-      `another exchange of this letter has arrived meanwhile, so the credential in ${out} does not count. To ` +
+  const text =
+    error.code === 'other-ballot'
+      ? `another exchange of this letter has arrived meanwhile, so the credential in ${out} does not count. To ` +
         `replace that exchange, repeat the command with ${optionToReplace(error)} and another --out. If it ` +
-        'was not you, do so now, then tell the registrars',
-      error,
-    )
-  return new OfficeError(
-    error.code,
-    `${error.message}. ${out} has the credential of this try, and it is not known whether it will count: ` +
-      'repeat the command with another --out, and vote with that file',
-    error,
-  )
+        'was not you, do so now, then tell the registrars'
+      : `${error.message}. ${out} has the credential of this try, and it is not known whether it will count: ` +
+        'repeat the command with another --out, and vote with that file'
+  return new OfficeError(error.code, text, error)
 }

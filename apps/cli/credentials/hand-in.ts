@@ -74,28 +74,33 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
  * under which it was enrolled, because the enrolment file does not record that name.
  */
 export function printHandedIn(out: string, file: EnrolmentFile, context: CommandContext): void {
-  const { election, hidesWhoVotes, closesAt, receipts } = file
   if (file.isInDoubt)
     context.warn(`a server has refused your entry, so you may not be enrolled. ${UNCONFIRMED_ADVICE}`)
   context.say(
     `The credential in ${out} was handed in before, ` +
-      `and ${count(registrarsIn(receipts), 'server')} stored it. ` +
+      `and ${count(registrarsIn(file.receipts), 'server')} stored it. ` +
       'Nothing was sent now.',
     'This run cannot tell in whose name. If the first run did not show your own name, or gave a warning, ' +
       'another person may have your vote.',
     'To enrol again, repeat the command with another --out, and another server first after --log-in.',
   )
 
-  const servers = receipts.map(({ desk: server }) => server)
-  context.end({
+  context.end({ ...enrolmentJson(out, file), refusals: [] })
+}
+
+/** Returns the fields that `--json` has for an entry that is handed in. */
+export function enrolmentJson(
+  out: string,
+  { election, hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
+): object {
+  return {
     election,
     out,
     receipts: enrolmentPath(out),
     hidesWhoVotes,
     closesAt,
-    desks: servers,
-    refusals: [],
-  })
+    desks: receipts.map(({ desk }) => desk),
+  }
 }
 
 /**

@@ -16,7 +16,7 @@ import {
   readDesk,
   registrarsIn,
 } from '../../../client/index.ts'
-import { present, reasonOf, shell, toHex } from '../../../core/base/index.ts'
+import { reasonOf, toHex } from '../../../core/base/index.ts'
 import { printCustody } from '../../office/acts/index.ts'
 import {
   count,
@@ -27,15 +27,13 @@ import {
   usageError,
   writeNewFile,
 } from '../../office/base/index.ts'
-import {
-  type ConnectionOptions,
-  fetchThroughProxy,
-  type NetworkConnection,
-} from '../../office/network/index.ts'
+import { type ConnectionOptions, fetchThroughProxy } from '../../office/network/index.ts'
 import { requireUuid } from '../../office/register/index.ts'
+import { unlessAborted } from '../abort.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { checkAdvice } from '../credential.ts'
 import {
   type EnrolmentFile,
   enrolmentPath,
@@ -44,6 +42,7 @@ import {
   writeEnrolmentFile,
 } from './enrolment-file.ts'
 import {
+  enrolmentJson,
   markAsSent,
   otherLogInError,
   printEnrolledAs,
@@ -82,10 +81,9 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
   if (earlier !== undefined && earlier.receipts.length > 0 && earlier.failedAt === undefined)
     return printHandedIn(out, earlier, context)
 
-  await withVoterNetwork(options, context, async (connection) => {
-    const { client } = connection
+  await withVoterNetwork(options, context, async ({ client, trust }) => {
     const logIn = serversAfter(options.logIn, earlier?.failedAt ?? earlier?.begunAt)
-    const server = await chooseServer({ ...options, logIn }, toHex(connection.trust.networkId), context)
+    const server = await chooseServer(logIn, uuid, toHex(trust.networkId), context)
     const resumed =
       earlier?.failedAt === undefined && earlier?.begunAt === server.address ? earlier : undefined
     if (earlier !== undefined && resumed === undefined) await setAside(out, earlier, context)
@@ -94,34 +92,28 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
       context.show(`${out} has your credential already, so this log-in goes on with it`)
 
     await printCustody(client, uuid, context)
-    const { handedIn, isSure } = await enrolAtServer(connection, file, server, options, context)
+    const { handedIn, isSure } = await enrolAtServer(client, file, server, options, context)
 
     const { receipts, refusals, hasMajority } = handedIn
     const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: server.address }
-    await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
-    if (!hasMajority) throw unconfirmedError(handedIn, contactText(server.notice))
+    const enrolled = { ...file, receipts, ...outcome }
+    await writeEnrolmentFile(out, enrolled)
+    const { contact } = server.notice
+    if (!hasMajority) throw unconfirmedError(handedIn, contact === undefined ? '' : `. Help: ${contact}`)
 
     const advice = isSure ? 'Most servers have, which is enough' : UNCONFIRMED_ADVICE
     for (const { desk: address, message } of refusals)
       context.warn(`server ${address} has not stored your entry: ${message}. ${advice}`)
     printEnrolledAs(handedIn, context)
-    await printNextSteps(client, { ...file, receipts }, isSure, options, context)
-    context.end({
-      election: uuid,
-      out,
-      receipts: enrolmentPath(out),
-      hidesWhoVotes: file.hidesWhoVotes,
-      closesAt: file.closesAt,
-      desks: receipts.map(({ desk: address }) => address),
-      refusals,
-      enrolledAs: handedIn.enrolledAs,
-    })
+    await printNextSteps(client, enrolled, isSure, out, context)
+    context.end({ ...enrolmentJson(out, enrolled), refusals, enrolledAs: handedIn.enrolledAs })
   })
 }
 
 /** Finds the first enrolment server that answers and is open for this election. */
 async function chooseServer(
-  { logIn, election }: LogInCommandOptions,
+  logIn: readonly string[],
+  election: string,
   network: string,
   { warn }: CommandContext,
 ): Promise<ChosenServer> {
@@ -172,7 +164,7 @@ async function prepareEntry(
     nonce,
     entry: JSON.parse(prepared.entry) as EnrolmentFile['entry'],
     registrar,
-    ...present({ contact }),
+    contact,
     closesAt,
     begunAt: address,
     receipts: [],
@@ -183,7 +175,7 @@ async function prepareEntry(
 
 /** Lets the voter try to log in until a token arrives, and then sends the entry exactly once. */
 async function enrolAtServer(
-  { client }: NetworkConnection,
+  client: Client,
   file: EnrolmentFile,
   { address, notice }: ChosenServer,
   options: LogInCommandOptions,
@@ -213,12 +205,10 @@ async function enrolAtServer(
   }
 }
 
-const contactText = ({ contact }: DeskNotice): string => (contact === undefined ? '' : `. Help: ${contact}`)
-
 async function showLogInUrl(
   logInUrl: string,
   { provider, closesAt }: DeskNotice,
-  { open = false }: LogInCommandOptions,
+  { open }: LogInCommandOptions,
   { show }: CommandContext,
 ): Promise<void> {
   const isShown = open && (await openBrowser(logInUrl))
@@ -240,20 +230,7 @@ async function awaitLogIn(
   { out }: LogInCommandOptions,
   { signal, terminal }: CommandContext,
 ): Promise<LogInResult> {
-  const stop = signal()
   const done = new AbortController()
-  const stopped = new Promise<never>((_, reject) => {
-    const fail = (): void =>
-      reject(
-        new OfficeError(
-          'interrupted',
-          `stopped before you had logged in. Your credential stays in ${out}; repeat the command to go on`,
-        ),
-      )
-    if (stop.aborted) fail()
-    stop.addEventListener('abort', fail, { once: true, signal: done.signal })
-  })
-
   const hasBrowser = desktopOpener(process.platform, process.env) !== undefined
   const askForAddress = async (): Promise<LogInResult> => {
     for (
@@ -266,13 +243,13 @@ async function awaitLogIn(
     }
   }
 
-  try {
-    const results =
-      terminal === undefined || hasBrowser ? [redirects.next()] : [redirects.next(), askForAddress()]
-    return await Promise.race([stopped, ...results])
-  } finally {
-    done.abort()
-  }
+  const results = terminal && !hasBrowser ? [redirects.next(), askForAddress()] : [redirects.next()]
+  const result = await unlessAborted(Promise.race(results), signal()).finally(() => done.abort())
+  if (result) return result
+  throw new OfficeError(
+    'interrupted',
+    `stopped before you had logged in. Your credential stays in ${out}; repeat the command to go on`,
+  )
 }
 
 const PASTE = `This machine shows no browser. Open the address on another device and log in there. Its \
@@ -282,12 +259,12 @@ stays hidden): `
 
 async function printNextSteps(
   client: Client,
-  { hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
+  { election, hidesWhoVotes, closesAt, receipts }: EnrolmentFile,
   isSure: boolean,
-  { election: uuid, out }: LogInCommandOptions,
+  out: string,
   context: CommandContext,
 ): Promise<void> {
-  const { draft } = (await client.election(uuid)).record
+  const { draft } = (await client.election(election)).record
   const servers = registrarsIn(receipts)
   if (2 * servers <= draft.registrars.length)
     context.warn(
@@ -311,7 +288,6 @@ async function printNextSteps(
     '',
     `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. ` +
       'The newest entry that most servers have counts.',
-    `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
-    shell`  psephos credentials check ${uuid} --credential ${out} ${context.given.network}`,
+    ...checkAdvice(draft, out, context),
   )
 }

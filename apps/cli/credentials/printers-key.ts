@@ -1,10 +1,10 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { decodeOrDecryptKeyFile, isKeystore, readKeyFile } from '../../../node/home/index.ts'
+import type { Wording } from '../../office/base/index.ts'
 import type { SigningKey } from '../../office/network/index.ts'
 import { isEncrypted, loadReturnSecrets } from '../../office/register/index.ts'
 import type { Prompter } from '../prompter.ts'
-import type { Wording } from '../wording.ts'
 
 export interface KeyOption {
   readonly key?: string
@@ -31,14 +31,14 @@ export async function loadEncryptingKey(
   return key?.isEncrypted ? key : undefined
 }
 
-/** Says whether the new secret in a directory is encrypted. Empty without return codes. */
-export async function describeSecret(directory: string, { stress }: Wording): Promise<readonly string[]> {
+/** Says whether the new secret in a directory is encrypted. Undefined without return codes. */
+export async function describeSecret(directory: string, { stress }: Wording): Promise<string | undefined> {
   const [secret] = await loadReturnSecrets(directory)
-  if (secret === undefined) return []
-  return [
-    isEncrypted(secret)
+  return (
+    secret &&
+    (isEncrypted(secret)
       ? 'The secret of the check numbers is encrypted. Give the same --key to psephos credentials letters.'
       : `The secret of the check numbers is ${stress('not encrypted')}. To encrypt it, make the codes with --key and ` +
-        "the printer's encrypted key.",
-  ]
+        "the printer's encrypted key.")
+  )
 }

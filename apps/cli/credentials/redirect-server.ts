@@ -46,7 +46,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
   // server.
   const path = `/${randomBytes(16).toString('hex')}`
   const results: LogInResult[] = []
-  let wake = (): void => {}
+
   const server = createServer(async (request, response) => {
     if (request.url !== path) return answer(response, 404, 'text/plain', 'Nothing is here.')
     if (request.method !== 'POST') return answerWithPage(response)
@@ -66,7 +66,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     if (result === undefined) return answer(response, 400, 'text/plain', 'This is no log-in.')
     results.push(result)
     answer(response, 200, 'text/plain', '')
-    wake()
+    server.emit('log-in')
   })
 
   limitHttpSocketsAndRequests(server)
@@ -79,10 +79,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
     nonce,
     next: async () => {
-      while (results.length === 0)
-        await new Promise<void>((resolve) => {
-          wake = resolve
-        })
+      while (results.length === 0) await once(server, 'log-in')
       return results.shift()!
     },
     close: () => closer.close(),

@@ -8,6 +8,7 @@ import { votesText } from '../../../client/format/index.ts'
 import { shell, sumOf } from '../../../core/base/index.ts'
 import { requireKeysSent, testTrustees } from '../../office/acts/index.ts'
 import {
+  compact,
   count,
   ENROLMENT_ERRORS_MAX,
   indent,
@@ -50,10 +51,10 @@ import {
   wantedSpares,
 } from '../../office/register/index.ts'
 import { publishCommand } from '../advice.ts'
-import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
+import { sayDeclined } from '../prompter.ts'
 import { withRemedy } from '../remedies.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmLetterVoters, confirmListInUse, confirmNewVoters } from '../voters.ts'
@@ -77,9 +78,10 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
   const { files, isWeighted, spares, ...made } = await generateCredentials(voters, options, context)
 
   const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
-  const notes = [...(await describeSecret(options.out, context))]
-  if (spares > 0)
-    notes.unshift(`Print the ${count(spares, 'spare code')} with psephos credentials letters --spares.`)
+  const notes = compact([
+    spares > 0 && `Print the ${count(spares, 'spare code')} with psephos credentials letters --spares.`,
+    await describeSecret(options.out, context),
+  ])
   if (reserve !== undefined && made.reserveRoll !== undefined)
     notes.push(
       `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
@@ -173,10 +175,9 @@ function filesText(
   election: string,
   roll: string,
   context: CommandContext,
-  files?: IssuedFiles,
+  { credentials, letters, register, reserveRegister }: Partial<IssuedFiles> = {},
   notes: readonly string[] = [],
 ): readonly OutputPassage[] {
-  const { credentials, letters, register, reserveRegister } = files ?? {}
   const { stress, isForPerson } = context
   const mayBePoll = isForPerson && mayNamePoll(election)
   const rows = [
@@ -242,7 +243,7 @@ export async function runLetters(
     `${paths}: ${context.count(letters, 'letter')} for ${written.election}, ${layout}${split}.`,
     `The voting begins: ${opens}`,
     `It ends: ${closes}`,
-    ...codesText(written),
+    hasField(written.template, 'code') && codesText(written),
     isOne
       ? `${stress('Private')}: anybody who has this file can vote in place of all these voters. ` +
           'Open it in a browser that is offline, and print it. After you have posted the letters, delete it:'
@@ -255,11 +256,11 @@ export async function runLetters(
     election: uuid,
     letters,
     out,
-    ...(!isOne && { files }),
+    files: isOne ? undefined : files,
     language: language.tag,
     opens,
     closes,
-    ...(pages && { pages: pages.printed }),
+    pages: pages?.printed,
   })
 }
 
@@ -285,15 +286,12 @@ async function compareSheets(
   })
 }
 
-/** Says what happens when a voter scans the QR code of a letter, if the letters have QR codes. */
-function codesText({ template, pages }: LetterContent): readonly string[] {
-  if (!hasField(template, 'code')) return []
-  return [
-    pages === undefined
-      ? 'The QR codes open nothing, because they have only the credential. ' +
+/** Says what happens when a voter scans the QR code of a letter. */
+function codesText({ pages }: LetterContent): string {
+  return pages === undefined
+    ? 'The QR codes open nothing, because they have only the credential. ' +
         "With --page ADDRESS, they open your voters' page."
-      : `The QR codes open ${pages.link} with the voter's code. Look first whether the page is there.`,
-  ]
+    : `The QR codes open ${pages.link} with the voter's code. Look first whether the page is there.`
 }
 
 interface TemplateOptions extends LetterRules {
@@ -304,7 +302,7 @@ interface TemplateOptions extends LetterRules {
 
 /** Prints the default template of the voters' letter. */
 export function runTemplate(
-  { language: tag, page = false, exchange = false, ...rules }: TemplateOptions,
+  { language: tag, page, exchange, ...rules }: TemplateOptions,
   context: CommandContext,
 ): void {
   const language = readLanguage(tag, rules)
@@ -343,11 +341,8 @@ export async function runForget(
   const files = plan.files.length
   const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)
   if (done) await forgetCredentials(plan)
-  context.say(
-    done
-      ? `\n${context.count(files, 'file was', 'files were')} deleted.`
-      : `\nNothing was deleted.${yesAdvice(context, 'To delete the files')}`,
-    ...(plan.remedy ? [withRemedy('', plan.remedy, { directory })] : []),
-  )
+  if (done) context.say(`\n${context.count(files, 'file was', 'files were')} deleted.`)
+  else sayDeclined(context, 'Nothing was deleted.', 'To delete the files')
+  context.say(plan.remedy && withRemedy('', plan.remedy, { directory }))
   context.end({ done, files })
 }

@@ -4,15 +4,14 @@ import { DEMO_MINUTES_MAX, DEMO_VALIDATORS_MAX, DEMO_VOTERS_MAX } from '../limit
 
 export function defineDemo(program: Command): void {
   program
-    .command('demo')
+    .subcommand('demo', 'run a whole election on this machine, on daemons of its own, and audit it')
     .summary('a whole election on this machine, in one command')
-    .description('run a whole election on this machine, on daemons of its own, and audit it')
-    .number('--validators <n>', 'number of daemons', { min: 1, max: DEMO_VALIDATORS_MAX, preset: 4 })
-    .number('--voters <n>', 'number of voters on the roll', { min: 1, max: DEMO_VOTERS_MAX, preset: 25 })
+    .number('--validators <n>', 'number of daemons', { max: DEMO_VALIDATORS_MAX, preset: 4 })
+    .number('--voters <n>', 'number of voters on the roll', { max: DEMO_VOTERS_MAX, preset: 25 })
     .option('--election <file>', 'questions in YAML or JSON instead of the default one')
     .option('--out <dir>', 'the directory for keys, logs and the archive (default: ./psephos-demo)')
     .option('--open', 'then hold another election, in which you vote with your browser')
-    .number('--minutes <n>', 'how long you can vote', { min: 1, max: DEMO_MINUTES_MAX, preset: 3 })
+    .number('--minutes <n>', 'how long you can vote', { max: DEMO_MINUTES_MAX, preset: 3 })
     .explain(`
 With --open, the command prints addresses: some to vote, each with its voting code, and one to watch the
 count. The network runs until you press Ctrl+C. Without --out, all its files are removed then. Pages and

@@ -6,14 +6,7 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
-import {
-  companionFileOf,
-  proofsFileOf,
-  recordFigures,
-  thresholdText,
-  verifyReceipt,
-} from '../../../client/index.ts'
-import { decide } from '../../../client/verdict/index.ts'
+import { companionFileOf, proofsFileOf, thresholdText, verifyReceipt } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
@@ -23,20 +16,16 @@ import { systemRandom } from '../../../node/system/index.ts'
 import { checksTable, runTimedAudit, writeCompanion, writeProofs } from '../../office/audit/index.ts'
 import {
   compact,
-  DRAFT_BYTES_MAX,
   isFailure,
   makePrivateDirectory,
   OfficeError,
   ofFile,
-  oneLine,
-  readBytesAs,
-  resultText,
   writeNewFile,
 } from '../../office/base/index.ts'
-import { readStructured } from '../../office/importing/index.ts'
 import { withClient } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
+import { loadDraftFile } from '../election/publish.ts'
 import { createTestnet } from '../founding/testnet.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { holdOpenElection } from './open.ts'
@@ -47,7 +36,7 @@ import {
   type DemoElection,
   readDemoElection,
 } from './questions.ts'
-import { awaitNetwork, type DemoStage, withRetries } from './stage.ts'
+import { announcement, awaitNetwork, type DemoStage, withRetries } from './stage.ts'
 import { awaitResult, castBallots, decryptersOf } from './story.ts'
 import { countInTheClear, createVoters, isSameResult, resultJson } from './voters.ts'
 
@@ -70,8 +59,7 @@ const RECEIPT_NAME = 'receipt.json'
 
 interface DemoOutcome {
   readonly stage: DemoStage
-  readonly uuid: string
-  readonly ballots: number
+
   readonly record: ElectionRecord
   readonly result: AnyResult
   readonly expected: AnyResult
@@ -83,7 +71,7 @@ interface DemoOutcome {
 
 export async function runDemo(options: DemoOptions, context: CommandContext): Promise<void> {
   const election = await loadDemoElection(options.election, context)
-  await withDirectory(options, (directory) => runNetwork(options, { context, directory, election }))
+  await withDirectory(options, (directory) => runNetwork(options, context, directory, election))
 }
 
 /**
@@ -92,9 +80,10 @@ export async function runDemo(options: DemoOptions, context: CommandContext): Pr
  */
 async function runNetwork(
   { validators, voters, open = false, minutes, election: file }: DemoOptions,
-  surroundings: Pick<DemoStage, 'context' | 'directory' | 'election'>,
+  context: CommandContext,
+  directory: string,
+  election: DemoElection,
 ): Promise<void> {
-  const { context, directory, election } = surroundings
   const founding = { validators, registrars: 1, pages: open, name: 'psephos demo' }
   const testnet = await createTestnet(join(directory, 'network'), founding)
   const signal = context.signal()
@@ -105,10 +94,10 @@ async function runNetwork(
   let outcome: DemoOutcome
   try {
     context.show(`daemons: processes ${daemons.pids.join(', ')} started, logs in ${directory}`)
-    const trust = { genesis: testnet.genesis, networkId: testnet.networkId }
+
     const peers = testnet.nodes.map(({ address }) => address)
-    outcome = await withClient(trust, peers, context, async (connection) => {
-      const stage = { ...surroundings, connection, testnet }
+    outcome = await withClient(testnet, peers, context, async (connection) => {
+      const stage = { context, directory, election, connection, testnet }
       const random = createVoters(voters, election.questions, election.weights, systemRandom)
       const outcome = await runElection({ ...stage, voters: random })
       if (!open) return outcome
@@ -143,26 +132,25 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
   const read = await awaitResult(stage, draft)
   const { record, height } = read
   const { archive } = await withRetries(stage.context, async () => await connection.client.export(draft.uuid))
-  await writeNewFile(join(directory, ARCHIVE_NAME), archive, 0o644)
-  await writeProofs(join(directory, ARCHIVE_NAME), proofsFileOf(record))
-  await writeCompanion(join(directory, ARCHIVE_NAME), record)
+  const path = join(directory, ARCHIVE_NAME)
+  await writeNewFile(path, archive, 0o644)
+  await writeProofs(path, proofsFileOf(record))
+  await writeCompanion(path, record)
 
   const expected = countInTheClear(election.questions, voters)
   const result = resultOf(record) ?? []
   const lost = compareArchives(voting.halfWay, archive)
-  const isComplete = record.ballots === voting.cast
   const isExtended = lost.ok && lost.value.length === 0
   const isProved = verifyReceipt(voting.receipt, connection.trust).ok
   const faults = compact([
     !isSameResult(result, expected) && 'the result differs from what the voters chose',
-    !isComplete && `${record.ballots} of ${voting.cast} ballots were final at closing`,
+    record.ballots !== voting.cast && `${record.ballots} of ${voting.cast} ballots were final at closing`,
     !isExtended && 'the final archive does not extend the one taken half-way',
     !isProved && 'the receipt that a voter asked for is not valid',
   ])
 
-  const { ballots } = record
   const trustees = `${thresholdText(read)} can decrypt; ${decryptersOf(read).join(', ')} did`
-  return { stage, uuid: draft.uuid, record, ballots, result, expected, height, archive, trustees, faults }
+  return { stage, record, result, expected, height, archive, trustees, faults }
 }
 
 /**
@@ -170,8 +158,8 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
  * check fails.
  */
 async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Promise<object> {
-  const { stage, uuid, record, result, expected } = outcome
-  const { election, voters, directory, testnet } = stage
+  const { stage, record, result, expected } = outcome
+  const { voters, directory, testnet } = stage
   context.progress('auditing the archive')
   const beside = { proofs: proofsFileOf(record), companion: companionFileOf(record), record }
   const audit = await runTimedAudit(outcome.archive, context, undefined, undefined, beside)
@@ -185,10 +173,10 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   const archive = join(directory, ARCHIVE_NAME)
   const count = isSameResult(result, expected) ? 'is the same' : context.stress('differs')
   context.say(
-    `\n${election.name}\n\n${resultText(decide(recordFigures(record)))}`,
+    announcement(record),
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
     '',
-    `${voters.length} voters cast ${outcome.ballots} ballots; ` +
+    `${voters.length} voters cast ${record.ballots} ballots; ` +
       `the last ballot of each counts. The count in the clear ${count}.`,
     `The key: ${outcome.trustees}.`,
     `The archive: ${relativePath(archive)} (Belenios' format, ${audit.summary.ballotsPerSecond} ballots/s audited)`,
@@ -197,10 +185,10 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   const summary = {
     ok: faults.length === 0,
     network: toHex(testnet.networkId),
-    election: uuid,
+    election: record.draft.uuid,
     validators: testnet.nodes.length,
     voters: voters.length,
-    ballots: outcome.ballots,
+    ballots: record.ballots,
     result: resultJson(result),
     expected: resultJson(expected),
     height: outcome.height,
@@ -212,7 +200,7 @@ async function auditAndReport(outcome: DemoOutcome, context: CommandContext): Pr
   throw new OfficeError('demo-failed', `${faults.join('; ')}; the logs and the archive are in ${directory}`)
 }
 
-function suggestNextSteps({ uuid, stage }: DemoOutcome, context: CommandContext): void {
+function suggestNextSteps({ record, stage }: DemoOutcome, context: CommandContext): void {
   const { directory, testnet } = stage
   const home = relativePath(testnet.nodes[0]?.home ?? '')
   context.say(
@@ -229,7 +217,7 @@ function suggestNextSteps({ uuid, stage }: DemoOutcome, context: CommandContext)
       'Run this network again, also for an election of your own:',
       shell`  psephos testnet ${relativePath(testnet.directory)} --start`,
       'While it runs, ask it for the result:',
-      shell`  psephos election result ${uuid} --home ${home}`,
+      shell`  psephos election result ${record.draft.uuid} --home ${home}`,
     ),
     ...pathAdvice(),
   )
@@ -248,10 +236,7 @@ function relativePath(path: string): string {
 
 async function loadDemoElection(path: string | undefined, context: CommandContext): Promise<DemoElection> {
   if (path === undefined) return DEFAULT_DEMO_ELECTION
-  const json = await readBytesAs(path, DRAFT_BYTES_MAX, (bytes) =>
-    readStructured(bytes, (line) => context.warn(`${path}: ${oneLine(line)}`)),
-  )
-  return ofFile(path, readDemoElection(json))
+  return ofFile(path, readDemoElection(await loadDraftFile(path, context)))
 }
 
 /**
@@ -259,7 +244,7 @@ async function loadDemoElection(path: string | undefined, context: CommandContex
  * removed at the end. If the demo fails, the directory is kept, so that the user can read the logs.
  */
 async function withDirectory(
-  { open = false, out }: DemoOptions,
+  { open, out }: DemoOptions,
   use: (directory: string) => Promise<void>,
 ): Promise<void> {
   if (!open || out !== undefined) return use(await makeFreshDirectory(resolve(out ?? OUT)))
@@ -277,10 +262,8 @@ async function withDirectory(
 
 /** Returns `out` if that directory is empty, or else a new directory inside it. */
 async function makeFreshDirectory(out: string): Promise<string> {
-  await makePrivateDirectory(out)
-  if ((await readdir(out)).length === 0) return out
-  for (let i = 2; ; i++) {
-    const run = join(out, `run-${i}`)
+  for (let i = 1; ; i++) {
+    const run = i === 1 ? out : join(out, `run-${i}`)
     await makePrivateDirectory(run)
     if ((await readdir(run)).length === 0) return run
   }

@@ -1,20 +1,14 @@
-/**
- * Runs the second election of `psephos demo --open`, in which the user votes in a browser. The demo's nodes
- * serve the web pages. The election is short, because it cannot be closed before its scheduled closing time.
- */
-import { once } from 'node:events'
-import { letterLink, recordFigures } from '../../../client/index.ts'
-import { decide } from '../../../client/verdict/index.ts'
-import { type AnyElection, credentialSecret } from '../../../core/election/index.ts'
+import { letterLink } from '../../../client/index.ts'
+import { credentialSecret } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import { type ElectionDraft, takesBallots } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { clockTime, count, isFailure, resultText } from '../../office/base/index.ts'
-import { send } from '../../office/network/index.ts'
-import type { IssuedCredential } from '../../office/register/index.ts'
+import { clockTime, count, isFailure } from '../../office/base/index.ts'
+import { untilAborted } from '../abort.ts'
 import { openBrowser } from '../browser.ts'
+import type { CommandContext } from '../context.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
-import { awaitNetwork, type DemoStage, pause, STEP_TIMEOUT_S, withRetries } from './stage.ts'
+import { announcement, awaitNetwork, awaitStep, type DemoStage, pause, sendWithRetries } from './stage.ts'
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
@@ -47,7 +41,7 @@ export async function holdOpenElection(
   minutes: number,
   onOpen: (open: OpenElectionReport) => void,
 ): Promise<void> {
-  const { context, connection, testnet, election } = surroundings
+  const { context, testnet, election } = surroundings
   const voters = createVoters(VISITORS + NEIGHBOURS, election.questions, election.weights, systemRandom)
   const stage = { ...surroundings, voters }
   const [page = ''] = testnet.nodes.flatMap(({ pages = [] }) => pages)
@@ -56,8 +50,7 @@ export async function holdOpenElection(
   const slowness = await awaitNetwork(stage)
   const held = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
     const prepared = await prepareElection(stage, draft.uuid)
-    const waitMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
-    await connection.client.waitFor(draft.uuid, takesBallots, waitMs)
+    await awaitStep(stage, draft.uuid, takesBallots, draft.opensAt)
     return { draft, ...prepared }
   })
 
@@ -67,33 +60,29 @@ export async function holdOpenElection(
   onOpen({ election: uuid, closesAt: new Date(closesAt).toISOString(), voting, results })
 
   try {
-    await printInvitation({ voting, results, closesAt, minutes }, stage)
+    await printInvitation(voting, results, closesAt, minutes, context)
     const [{ record }] = await Promise.all([
       awaitResult(stage, held.draft),
-      castNeighboursBallots(stage, held.draft, held.election, held.issued),
+      castNeighboursBallots(stage, held),
     ])
     context.say(
-      `\n${election.name}\n\n${resultText(decide(recordFigures(record)))}`,
+      announcement(record),
       `\nThe same result, and its recount in your browser:\n\n  ${results}\n`,
       'Ctrl+C ends the demo.',
     )
-    const signal = context.signal()
-    if (!signal.aborted) await once(signal, 'abort')
+    await untilAborted(context.signal())
   } catch (error) {
     if (!isFailure(error, 'interrupted')) throw error
   }
 }
 
-interface Invitation extends Pick<OpenElectionReport, 'voting' | 'results'> {
-  readonly closesAt: number
-  readonly minutes: number
-}
-
 async function printInvitation(
-  { voting, results, closesAt, minutes }: Invitation,
-  { context }: DemoStage,
+  [firstLink = '', ...others]: readonly string[],
+  results: string,
+  closesAt: number,
+  minutes: number,
+  context: CommandContext,
 ): Promise<void> {
-  const [firstLink = '', ...others] = voting
   const time = clockTime(closesAt).slice(11, 16)
   const hasOpened = !context.isJson && (await openBrowser(firstLink))
   const instruction = hasOpened ? 'It opens this address' : 'Open this address'
@@ -114,21 +103,22 @@ async function printInvitation(
  * with the next.
  */
 async function castNeighboursBallots(
-  { context, connection, voters }: DemoStage,
-  { uuid, closesAt }: ElectionDraft,
-  election: AnyElection,
-  issued: readonly IssuedCredential[],
+  stage: DemoStage,
+  {
+    draft: { uuid, closesAt },
+    election,
+    issued,
+  }: Awaited<ReturnType<typeof prepareElection>> & { readonly draft: ElectionDraft },
 ): Promise<void> {
+  const { context, voters } = stage
   const pauseMs = (NEIGHBOURS_UNTIL * (closesAt - Date.now())) / NEIGHBOURS
   for (const [i, { choices }] of voters.entries()) {
     if (i < VISITORS || Date.now() >= closesAt) continue
     await pause(context, pauseMs)
     const secret = credentialSecret(uuid, issued[i]?.credential ?? '')
     const ballot = createAnyBallot(election, secret, choices[0], systemRandom)
-    await withRetries(context, () => send(connection, [{ kind: 'ballot', ballot }])).catch(
-      (error: unknown) => {
-        if (!context.signal().aborted) context.warn(`a neighbour could not vote: ${String(error)}`)
-      },
-    )
+    await sendWithRetries(stage, [{ kind: 'ballot', ballot }]).catch((error: unknown) => {
+      if (!context.signal().aborted) context.warn(`a neighbour could not vote: ${String(error)}`)
+    })
   }
 }

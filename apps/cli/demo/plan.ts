@@ -125,14 +125,15 @@ export interface DemoSize {
   readonly cores: number
 }
 
-export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
-  const { validators, voters, ballots, cores } = size
-  const { createMs, verifyMs } = cost
+export function planTimes(
+  { validators, voters, ballots, cores }: DemoSize,
+  { createMs, verifyMs, multiplyMs }: BallotCost,
+): DemoTimes {
   const roll = (validators * voters * PREPARE_VOTER_MS) / cores
   const totalMs = ballots * (createMs + validators * verifyMs)
   const busy = Math.max(ballots * (createMs + verifyMs), totalMs / Math.min(cores, validators + 1))
   return {
-    opensInMs: Math.ceil(DRAFT_MS + ceremonyMs(size, cost) + SAFETY * roll),
+    opensInMs: Math.ceil(DRAFT_MS + ceremonyMs(validators, cores, multiplyMs) + SAFETY * roll),
     openForMs: Math.ceil(BASE_MS + SAFETY * busy),
   }
 }
@@ -148,10 +149,7 @@ export function planTimes(size: DemoSize, cost: BallotCost): DemoTimes {
  *
  * The function returns 6s + 3w, which satisfies both bounds.
  */
-export function ceremonyMs(
-  { validators, cores }: Pick<DemoSize, 'validators' | 'cores'>,
-  { multiplyMs }: Pick<BallotCost, 'multiplyMs'>,
-): number {
+function ceremonyMs(validators: number, cores: number, multiplyMs: number): number {
   const atOnce = Math.min(cores, validators)
   const points = 2 * validators + quorum(validators) + DEALING_MULTIPLICATIONS
   const step = (SAFETY * validators * CEREMONY_STEP_MS) / atOnce

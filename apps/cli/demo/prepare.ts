@@ -27,7 +27,15 @@ import { attachCompanion } from '../../office/importing/index.ts'
 import { loadPartyKey, sendAndWait } from '../../office/network/index.ts'
 import { type IssuedCredential, issueCredentials, readRoll } from '../../office/register/index.ts'
 import { type BallotCost, type DemoTimes, measureBallot, planTimes } from './plan.ts'
-import { type DemoStage, isTransient, STEP_TIMEOUT_S, seconds, withRetries } from './stage.ts'
+import {
+  awaitStep,
+  type DemoStage,
+  isTransient,
+  loadRegistrar,
+  STEP_TIMEOUT_S,
+  seconds,
+  withRetries,
+} from './stage.ts'
 
 /**
  * Maximum factor by which the demo stretches an election's planned times. If that is still too short, the
@@ -121,16 +129,14 @@ export async function prepareElection(
   uuid: string,
 ): Promise<{ readonly election: AnyElection; readonly issued: readonly IssuedCredential[] }> {
   const [issued] = await Promise.all([publishVoters(stage, uuid), awaitKey(stage, uuid)])
-  const isFrozen = ({ electionHash }: ElectionRecord): boolean => electionHash !== undefined
-  const { client } = stage.connection
-  const frozen = await client.waitFor(uuid, isFrozen, STEP_TIMEOUT_S * 1000)
+  const frozen = await awaitStep(stage, uuid, ({ electionHash }) => electionHash !== undefined)
   const election = electionOf(frozen.record)
   if (election === undefined) throw new OfficeError('untrusted-answer', 'a frozen election without its key')
   return { election, issued }
 }
 
 async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly IssuedCredential[]> {
-  const { context, connection, testnet, voters, directory } = stage
+  const { context, connection, voters, directory } = stage
   const voterList = voters.map(({ weight }, i) => ({ name: `voter-${i + 1}`, weight }))
   const issued = issueCredentials(uuid, voterList)
   const rollPath = join(directory, `roll-${uuid}.json`)
@@ -138,8 +144,7 @@ async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly I
   await writeNewFile(rollPath, publicCredentialsJson(entries, stage.election.weights !== undefined), 0o644)
 
   const roll = await readRoll(rollPath)
-  const [keyPath = ''] = testnet.registrarKeys
-  const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
+  const { party, privateKey } = await loadRegistrar(stage)
   const sender = { ...connection, key: { publicKey: party.publicKey, privateKey }, timeoutS: STEP_TIMEOUT_S }
   await publishRoll(sender, uuid, roll)
   await signRoll(sender, uuid, roll)
@@ -147,17 +152,15 @@ async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly I
   return issued
 }
 
-async function awaitKey({ context, connection }: DemoStage, uuid: string): Promise<void> {
+async function awaitKey(stage: DemoStage, uuid: string): Promise<void> {
+  const { context } = stage
   let reportProgress: ((ceremony: Ceremony) => void) | undefined
   const isDone = ({ draft }: ElectionRecord, ceremony: Ceremony): boolean => {
-    reportProgress ??= createCeremonyWatcher(
-      (line) => context.progress(line),
-      (fault) => faultText(draft, fault),
-    )
+    reportProgress ??= createCeremonyWatcher(context.progress, (fault) => faultText(draft, fault))
     reportProgress(ceremony)
     return ceremony.step === 'done'
   }
-  const read = await connection.client.waitFor(uuid, isDone, STEP_TIMEOUT_S * 1000)
+  const read = await awaitStep(stage, uuid, isDone)
   context.show(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
 }
 

@@ -16,7 +16,7 @@ export interface DemoElection {
    * The weights of the voters. The list repeats if there are more voters than weights. Undefined for a roll
    * without weights.
    */
-  readonly weights?: readonly bigint[]
+  readonly weights?: readonly bigint[] | undefined
 }
 
 export const DEFAULT_DEMO_ELECTION: DemoElection = {
@@ -90,5 +90,5 @@ export function readDemoElection(json: unknown): Result<DemoElection, CodedError
     )
 
   const list = weights === true ? WEIGHTS_IN_TURN : weights === false ? undefined : weights.map(BigInt)
-  return ok({ name, description, ...ruled.value, ...(list && { weights: list }) })
+  return ok({ name, description, ...ruled.value, weights: list })
 }

@@ -2,12 +2,18 @@
  * Defines what all steps of a demo share: the context, timeouts, retries, and the measurement of the
  * network's speed.
  */
+
 import { setTimeout as wait } from 'node:timers/promises'
+import type { CertifiedElection, Client } from '../../../client/index.ts'
+import { recordFigures } from '../../../client/index.ts'
+import { decide } from '../../../client/verdict/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { decodeStatus } from '../../../network/index.ts'
-import { interrupted, isFailure, OfficeError } from '../../office/base/index.ts'
+import { interrupted, isFailure, OfficeError, resultText } from '../../office/base/index.ts'
 import type { NetworkConnection } from '../../office/network/index.ts'
+import { loadPartyKey, send } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
-import type { Testnet } from '../founding/testnet.ts'
+import type { Testnet, TestnetNode } from '../founding/testnet.ts'
 import type { DemoElection } from './questions.ts'
 import type { DemoVoter } from './voters.ts'
 
@@ -25,11 +31,9 @@ export interface DemoStage {
  */
 export const STEP_TIMEOUT_S = 600
 const RETRY_PAUSE_MS = 500
-/** The error codes for an answer that comes late or not at all, as happens on an overloaded machine. */
-const TRANSIENT: ReadonlySet<string> = new Set(['no-peer', 'untrusted-answer', 'not-final-in-time', 'busy'])
-
+/** Whether an answer has come late or not at all, as happens on an overloaded machine. */
 export function isTransient(error: unknown): boolean {
-  return isFailure(error) && TRANSIENT.has(error.code)
+  return isFailure(error, 'no-peer', 'untrusted-answer', 'not-final-in-time', 'busy')
 }
 
 /** Repeats `act` while it fails with a transient error, for at most {@link STEP_TIMEOUT_S}. */
@@ -47,6 +51,32 @@ export async function withRetries<T>(context: CommandContext, act: () => Promise
 
 export async function pause(context: CommandContext, ms: number): Promise<void> {
   await wait(ms, undefined, { signal: context.signal() }).catch(interrupted)
+}
+
+/** Waits until an election is as `isDone` wants it: for one step, after the time `from` if that is to come. */
+export function awaitStep(
+  { connection }: DemoStage,
+  uuid: string,
+  isDone: Parameters<Client['waitFor']>[1],
+  from = 0,
+): Promise<CertifiedElection> {
+  return connection.client.waitFor(uuid, isDone, Math.max(0, from - Date.now()) + STEP_TIMEOUT_S * 1000)
+}
+
+/** Sends transactions, and repeats that after a transient error. */
+export function sendWithRetries(
+  { context, connection }: DemoStage,
+  transactions: Parameters<typeof send>[1],
+): Promise<unknown> {
+  return withRetries(context, () => send(connection, transactions))
+}
+
+export function loadRegistrar({ testnet }: DemoStage): ReturnType<typeof loadPartyKey> {
+  return loadPartyKey(testnet.registrarKeys[0]!, testnet.genesis.registrars, 'registrar')
+}
+
+export function announcement(record: ElectionRecord): string {
+  return `\n${record.draft.name}\n\n${resultText(decide(recordFigures(record)))}`
 }
 
 export function seconds(ms: number): string {
@@ -69,8 +99,7 @@ export async function awaitNetwork(
   stage: Pick<DemoStage, 'context' | 'connection' | 'testnet'>,
 ): Promise<number> {
   const { context, testnet } = stage
-  const [first, ...others] = testnet.nodes
-  if (first === undefined) return 1
+  const [first, ...others] = testnet.nodes as [TestnetNode, ...TestnetNode[]]
 
   // Wait for a new block first, so that only whole intervals between blocks are measured. An idle network
   // makes one block per heartbeat.

@@ -5,7 +5,7 @@
  */
 
 import { type CertifiedElection, trusteeViews } from '../../../client/index.ts'
-import { fromBase64, sumOf } from '../../../core/base/index.ts'
+import { batchesOf, fromBase64, sumOf } from '../../../core/base/index.ts'
 import {
   type AnyElection,
   ballotId,
@@ -28,9 +28,16 @@ import {
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
-import { loadPartyKey, send } from '../../office/network/index.ts'
 import type { IssuedCredential } from '../../office/register/index.ts'
-import { type DemoStage, pause, STEP_TIMEOUT_S, seconds, withRetries } from './stage.ts'
+import {
+  awaitStep,
+  type DemoStage,
+  loadRegistrar,
+  pause,
+  seconds,
+  sendWithRetries,
+  withRetries,
+} from './stage.ts'
 
 export interface DemoVoting {
   readonly cast: number
@@ -64,15 +71,14 @@ export async function castBallots(
   const first = await prepareBallots(stage, election, issued, 0, last)
   const again = await prepareBallots(stage, election, issued, 1, voters.length)
 
-  const hasOpened = (record: ElectionRecord): boolean => !isUpcoming(record)
-  const openingMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
-  await client.waitFor(uuid, hasOpened, openingMs)
+  await awaitStep(stage, uuid, (record) => !isUpcoming(record), draft.opensAt)
   context.show('open: ballots are accepted')
   await submitBallots(
     stage,
-    draft,
+    uuid,
     first.map(({ transaction }) => transaction),
-    { before: 0, total },
+    0,
+    total,
   )
 
   const choice = voters[last]?.choices[0] ?? []
@@ -93,44 +99,36 @@ export async function castBallots(
     ...transaction,
     replacement: signReplacement(transaction.ballot, firstIds[voter]!, secret, systemRandom),
   }))
-  await submitBallots(stage, draft, further, { before: first.length + 1, total })
+  await submitBallots(stage, uuid, further, first.length + 1, total)
   return { cast: total, halfWay: archive, receipt }
 }
 
 export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promise<CertifiedElection> {
-  const { context, connection } = stage
-  const leftMs = Math.max(0, draft.closesAt - Date.now())
-  context.progress(`closing in ${seconds(leftMs)} s`)
-
-  const isOver = (record: ElectionRecord): boolean => !isBeforeClosing(record)
-  const ended = await connection.client.waitFor(draft.uuid, isOver, leftMs + STEP_TIMEOUT_S * 1000)
+  const { context } = stage
+  context.progress(`closing in ${seconds(draft.closesAt - Date.now())} s`)
+  const ended = await awaitStep(stage, draft.uuid, (record) => !isBeforeClosing(record), draft.closesAt)
   if (awaitsCount(ended.record)) await releaseCount(stage, ended)
 
-  const closed = await connection.client.waitFor(draft.uuid, isDecryptingOrTallied, STEP_TIMEOUT_S * 1000)
+  const closed = await awaitStep(stage, draft.uuid, isDecryptingOrTallied)
   const isMixed = closed.record.mixing !== undefined
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
   context.show(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
 
-  const tallied = await connection.client.waitFor(draft.uuid, hasResult, STEP_TIMEOUT_S * 1000)
+  const tallied = await awaitStep(stage, draft.uuid, hasResult)
   if (isMixed) context.show(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
   context.show(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
   return tallied
 }
 
 /** Releases a count that waits because the network stood still, as it does while a laptop sleeps. */
-async function releaseCount(
-  { context, connection, testnet }: DemoStage,
-  read: CertifiedElection,
-): Promise<void> {
-  context.show('tally: the network stood still over the closing, so the registrar releases the count')
-  const [keyPath = ''] = testnet.registrarKeys
-  const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
+async function releaseCount(stage: DemoStage, read: CertifiedElection): Promise<void> {
+  stage.context.show('tally: the network stood still over the closing, so the registrar releases the count')
+  const { party, privateKey } = await loadRegistrar(stage)
   const act = { kind: 'release', figures: releaseFigures(read.record) } as const
   const parts = [{ uuid: read.record.draft.uuid, act }]
   const request = { parts, reason: '', expiresAt: read.time + MAX_REQUEST_MS }
   const body = { kind: 'request', registrar: party.publicKey, request, isRetraction: false } as const
-  const signed = signTransaction(connection.trust.networkId, body, privateKey)
-  await withRetries(context, () => send(connection, [signed]))
+  await sendWithRetries(stage, [signTransaction(stage.connection.trust.networkId, body, privateKey)])
 }
 
 export function decryptersOf(read: CertifiedElection): readonly string[] {
@@ -173,23 +171,23 @@ async function prepareBallots(
 }
 
 async function submitBallots(
-  { context, connection }: DemoStage,
-  draft: ElectionDraft,
+  stage: DemoStage,
+  uuid: string,
   ballots: readonly TransactionOf<'ballot'>[],
-  { before, total }: { readonly before: number; readonly total: number },
+  before: number,
+  total: number,
 ): Promise<void> {
-  const { client } = connection
+  const { context, connection } = stage
   let reportedBallots = before
   const fetchTurnout = async (): Promise<ElectionRecord> => {
-    const { record } = await withRetries(context, async () => await client.election(draft.uuid))
+    const { record } = await withRetries(context, async () => await connection.client.election(uuid))
     if (record.ballots > reportedBallots) context.progress(`ballots: ${record.ballots} of ${total} final`)
     reportedBallots = Math.max(reportedBallots, record.ballots)
     return record
   }
 
-  for (let from = 0; from < ballots.length; from += BALLOTS_AT_ONCE) {
-    const batch = ballots.slice(from, from + BALLOTS_AT_ONCE)
-    await withRetries(context, () => send(connection, batch))
+  for (const batch of batchesOf(ballots, BALLOTS_AT_ONCE)) {
+    await sendWithRetries(stage, batch)
     await fetchTurnout()
   }
 

@@ -1,13 +1,15 @@
 /** Implements `psephos desk`, which runs the clerk's desk until the user closes it. */
+
 import { spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { homedir } from 'node:os'
 import { resolve } from 'node:path'
-import { createInterface } from 'node:readline'
+import { optionArgs } from '../../../core/base/index.ts'
 import { lockFileOf, startDesk } from '../../desk/index.ts'
-import { OfficeError } from '../../office/base/index.ts'
+import { compact, OfficeError } from '../../office/base/index.ts'
+import { untilAborted } from '../abort.ts'
 import { openBrowser } from '../browser.ts'
 import type { CommandContext } from '../context.ts'
+import { detachChild } from '../detached.ts'
 
 interface DeskCommand {
   readonly port?: number
@@ -25,23 +27,23 @@ interface OpenDesk {
 
 export async function runDesk(
   folder: string | undefined,
-  { port, open = false, background = false }: DeskCommand,
+  options: DeskCommand,
   context: CommandContext,
 ): Promise<void> {
   const signal = context.signal()
-  if (background)
-    return announceDesk(await openInBackground(folder, port, context), { open, background }, context)
+  const { port } = options
+  if (options.background) return announceDesk(await openInBackground(folder, port, context), options, context)
 
   const desk = await startDesk({ folder, port })
-  await announceDesk(desk, { open, background }, context)
-  if (!signal.aborted && !desk.isOther) await Promise.race([once(signal, 'abort'), desk.closed])
+  await announceDesk(desk, options, context)
+  if (!desk.isOther) await Promise.race([untilAborted(signal), desk.closed])
   await desk.stop()
 }
 
 /** Prints how to use the desk, and opens it in the browser if asked to. */
 async function announceDesk(
   { url, folder, isOther }: OpenDesk,
-  { open, background }: Required<Omit<DeskCommand, 'port'>>,
+  { open, background }: DeskCommand,
   context: CommandContext,
 ): Promise<void> {
   const isShown = open && (await openBrowser(lockFileOf(folder)))
@@ -66,24 +68,24 @@ async function openInBackground(
   { self }: CommandContext,
 ): Promise<OpenDesk> {
   const [program = process.execPath, ...first] = self
-  const options = [...(port === undefined ? [] : ['--port', String(port)]), '--json']
+  const args = compact([
+    ...first,
+    'desk',
+    folder !== undefined && resolve(folder),
+    ...optionArgs('--port', port),
+    '--json',
+  ])
   const child = spawn(
     program,
-    [...first, 'desk', ...(folder === undefined ? [] : [resolve(folder)]), ...options],
+    args,
     // Run the desk in the user's home directory. If it ran in the current directory, the user could not
     // remove that directory or eject its drive while the desk is open.
     { cwd: homedir(), detached: true, windowsHide: true, stdio: ['ignore', 'pipe', 'ignore'] },
   )
 
-  const failed = once(child, 'error').then(([error]) => {
-    throw error
-  })
-  const lines = createInterface({ input: child.stdout })
-  const [line] = await Promise.race([once(lines, 'line'), once(lines, 'close'), failed])
-  child.stdout.destroy()
-  child.unref()
-
-  const answer = JSON.parse(line ?? '{}') as OpenDesk & { readonly error?: { code: string; detail: string } }
+  const answer = (await detachChild(child)) as OpenDesk & {
+    readonly error?: { code: string; detail: string }
+  }
   if (answer.url !== undefined) return answer
   const { code, detail } = answer.error ?? { code: 'internal', detail: 'the desk ended before it was open' }
   throw new OfficeError(code, detail)

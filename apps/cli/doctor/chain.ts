@@ -23,9 +23,9 @@ export async function checkChain(
     const quiet = { signal, warn: () => undefined }
     const answer = await withClient(trust, addresses, quiet, ({ client }) => client.governance())
     const { validators, parameters } = amendedAt(trust.genesis, answer.amendments, answer.height + 1)
-    const pace = { heartbeatMs: parameters.heartbeatMs, restMs: longestRestMs(versionIn(answer)) }
-    const block = judgeBlock(answer.height, Date.now() - answer.time, pace, basis)
-    return { findings: [block, judgeVersion(versionIn(answer), basis)], validators }
+    const version = versionIn(answer)
+    const block = judgeBlock(answer, parameters.heartbeatMs, longestRestMs(version), basis)
+    return { findings: [block, judgeVersion(version, basis)], validators }
   } catch (error) {
     const failure = resultMakers('blocks').fail(
       `the node gives no certified answer: ${reasonOf(error)}`,
@@ -36,11 +36,12 @@ export async function checkChain(
 }
 
 function judgeBlock(
-  height: number,
-  ageMs: number,
-  { heartbeatMs, restMs }: { readonly heartbeatMs: number; readonly restMs: number },
+  { height, time }: { readonly height: number; readonly time: number },
+  heartbeatMs: number,
+  restMs: number,
   basis: CheckBasis,
 ): DoctorResult {
+  const ageMs = Date.now() - time
   const blocks = resultMakers('blocks', basis)
   if (ageMs < -BLOCK_DELAY_MS)
     return blocks.warn(
@@ -48,7 +49,7 @@ function judgeBlock(
       'set the clocks of this machine and of the validators by NTP',
     )
 
-  const text = `its newest block, ${height}, is ${durationText(Math.max(0, ageMs))} old`
+  const text = `its newest block, ${height}, is ${durationText(ageMs)} old`
   if (ageMs <= heartbeatMs + BLOCK_DELAY_MS) return blocks.ok(text)
   if (ageMs <= restMs + BLOCK_DELAY_MS)
     return blocks.ok(`${text}; a network that rests makes one every ${durationText(restMs)}`)

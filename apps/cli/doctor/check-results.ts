@@ -1,9 +1,10 @@
 /** Defines the results of `psephos doctor`, and writes them for people. */
 
-import { count, oneLine } from '../../office/base/index.ts'
+import { present } from '../../../core/base/index.ts'
+import { count, FOR_SCRIPTS, oneLine, type Wording } from '../../office/base/index.ts'
 import type { OutputPassage } from '../layout/layout.ts'
+import { shorten } from '../layout/wrap.ts'
 import { withoutPeerIds } from '../peer-names.ts'
-import { FOR_SCRIPTS, type Wording } from '../wording.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'
 
 /** The checks, in the order of the output. Each has at least one result. */
@@ -44,16 +45,30 @@ interface Verdicts {
 
 /** Returns the makers of a check's results. A text may quote a server, but advice must not. */
 export function resultMakers(check: Check, basis: CheckBasis = 'seen'): Verdicts {
-  return {
-    ok: (text) => ({ check, state: 'ok', basis, text: shortLine(text) }),
-    warn: (text, advice) => ({ check, state: 'warn', basis, text: shortLine(text), advice }),
-    fail: (text, advice) => ({ check, state: 'fail', basis, text: shortLine(text), advice }),
-    notChecked: (text, advice) => ({ check, state: 'not-checked', text: shortLine(text), advice }),
-  }
+  const maker =
+    (state: DoctorResult['state']) =>
+    (text: string, advice?: string): DoctorResult =>
+      present({
+        check,
+        state,
+        basis: state === 'not-checked' ? undefined : basis,
+        text: oneLine(shorten(text, TEXT_LENGTH_MAX)),
+        advice,
+      })
+  return { ok: maker('ok'), warn: maker('warn'), fail: maker('fail'), notChecked: maker('not-checked') }
 }
 
-function shortLine(text: string): string {
-  return oneLine(text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX)}...` : text)
+/** The makers of the checks that several files have. */
+export const PORTS: Verdicts = resultMakers('ports')
+export const PAGES: Verdicts = resultMakers('pages')
+
+/** Whether one of the results is of this check, and has this state. */
+export function hasFinding(
+  findings: readonly DoctorResult[],
+  check: Check,
+  state: DoctorResult['state'],
+): boolean {
+  return findings.some((finding) => finding.check === check && finding.state === state)
 }
 
 const SEE_ABOVE = 'follow the advice for the earlier checks'
@@ -78,15 +93,12 @@ export function resultsView(
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
     const head = `${labels[state].padEnd(width)}  ${check.padEnd(width)}  `
     const source = basis === 'claimed' ? "the node's own word: " : ''
-    const advised =
-      advice === undefined || advice === SEE_ABOVE
-        ? []
-        : [`${' '.repeat(isNarrow ? width + 2 : head.length)}-> ${advice}`]
+    const margin = ' '.repeat(isNarrow ? width + 2 : head.length)
     const label = labels[state]
     const marked = state === 'not-checked' ? label : { state, text: label }
     return [
       [marked, `${head.slice(label.length)}${source}${isNarrow ? withoutPeerIds(text) : text}`],
-      ...advised,
+      advice !== undefined && advice !== SEE_ABOVE && `${margin}-> ${advice}`,
     ]
   })
 

@@ -3,9 +3,11 @@ import type { Command } from '../command.ts'
 
 export function defineDoctor(program: Command): void {
   program
-    .command('doctor')
+    .subcommand(
+      'doctor',
+      "check a node's name, ports, certificate, pages, protocol version, clock and backup",
+    )
     .summary('check a node from outside, and say what to mend')
-    .description("check a node's name, ports, certificate, pages, protocol version, clock and backup")
     .argument('[url]', "the address of the node's pages. Default: the one in --home")
     .option('--network <id>', 'the network id that the institutions have published')
     .option('--home <dir>', "the node's home, for its address, its network and your tasks")

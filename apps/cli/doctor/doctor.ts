@@ -12,7 +12,14 @@ import type { StatusReport } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { checkChain } from './chain.ts'
-import { completeResults, type DoctorResult, resultMakers, resultsView } from './check-results.ts'
+import {
+  completeResults,
+  type DoctorResult,
+  hasFinding,
+  PORTS,
+  resultMakers,
+  resultsView,
+} from './check-results.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
 import { checkPeer, findPublishedAddresses } from './peer.ts'
 import { checkReach, isThisMachine, type Reachability } from './reach.ts'
@@ -48,7 +55,7 @@ const NO_PAGES: Reachability = {
 
 const BEHIND_PROXY: Awaited<ReturnType<typeof checkPeer>> = {
   findings: [
-    resultMakers('ports').notChecked(
+    PORTS.notChecked(
       'a proxy does not lead to its port for other nodes',
       'repeat this on a machine without a proxy',
     ),
@@ -69,7 +76,7 @@ export async function runDoctor(
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
 
   const failures = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
-  const isSeen = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
+  const isSeen = hasFinding(findings, 'ports', 'ok')
   sayAdvice(context, ...resultsView(findings, context))
   context.end({ ok: failures.length === 0 && isSeen, address: target.address, findings })
 
@@ -130,20 +137,14 @@ async function examineNode(
     const peer = isCutOff ? BEHIND_PROXY : await checkPeer(trust, peers, isHere, context)
     findings.push(...chain.findings, ...peer.findings)
     report = peer.report
-  } else
-    findings.push(
-      resultMakers('ports').notChecked('its port for other nodes is unknown', 'mend the pages first'),
-    )
+  } else findings.push(PORTS.notChecked('its port for other nodes is unknown', 'mend the pages first'))
 
-  const isProtocolTold = findings.some(({ check, state }) => check === 'protocol' && state === 'warn')
+  const isProtocolTold = hasFinding(findings, 'protocol', 'warn')
   const tasks = await loadTasks(report, options)
   findings.push(...taskResults(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))
   if (isHere)
     findings.push(
-      resultMakers('ports').notChecked(
-        "the node's machine cannot see its firewall",
-        'repeat this on another machine',
-      ),
+      PORTS.notChecked("the node's machine cannot see its firewall", 'repeat this on another machine'),
     )
 
   const owner = {

@@ -1,5 +1,5 @@
 /** Checks what only files can show: a home, a backup, and the cause of a failed renewal. */
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
+import { mkdtempDisposable, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { durationText, reasonOf, shell } from '../../../core/base/index.ts'
@@ -110,11 +110,7 @@ async function requireSound(
     context.signal().throwIfAborted()
     progress(() => `backup: ${done} of ${total} ${unit}`)
   }
-  const draft = await mkdtemp(join(tmpdir(), 'psephos-doctor-'))
-  try {
-    const options = { backup, onProgress: reportProgress('bytes'), onHeight: reportProgress('blocks') }
-    await (await copyAndVerifyBackup(manifest, draft, options)).chain.close()
-  } finally {
-    await rm(draft, { recursive: true, force: true })
-  }
+  await using draft = await mkdtempDisposable(join(tmpdir(), 'psephos-doctor-'))
+  const options = { backup, onProgress: reportProgress('bytes'), onHeight: reportProgress('blocks') }
+  await (await copyAndVerifyBackup(manifest, draft.path, options)).chain.close()
 }

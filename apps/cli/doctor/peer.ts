@@ -1,4 +1,5 @@
 /** Connects to a node as other nodes do, and judges its report, which comes without proofs. */
+
 import { listValidatorPageUrls, type TrustRoot } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
@@ -13,10 +14,9 @@ import { fetchNtpState, type NtpState } from '../../../node/system/index.ts'
 import { withClient } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { fetchReport, type StatusReport } from '../operating/report.ts'
-import { type DoctorResult, resultMakers } from './check-results.ts'
+import { type DoctorResult, PORTS, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, LISTED_ERRORS_MAX } from './limits.ts'
 
-const PORTS = resultMakers('ports')
 const CLOCK = resultMakers('clock', 'claimed')
 const HEALTH = resultMakers('health', 'claimed')
 

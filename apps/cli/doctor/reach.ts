@@ -11,7 +11,7 @@ import { rateTlsRenewalUrgency } from '../../../node/monitoring/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
 import { unique } from '../../office/base/index.ts'
 import { fetchThroughProxy, loadSecureContext, proxyFor } from '../../office/network/index.ts'
-import { type DoctorResult, resultMakers } from './check-results.ts'
+import { type DoctorResult, hasFinding, PORTS, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
 
 export interface Reachability {
@@ -25,7 +25,7 @@ export interface Reachability {
 }
 
 const NAME = resultMakers('name')
-const PORTS = resultMakers('ports')
+
 const CERTIFICATE = resultMakers('certificate')
 
 /** Tries each IP address of a web address, because a browser or an authority may choose any of them. */
@@ -40,8 +40,7 @@ export async function checkReach(address: string): Promise<Reachability> {
   const findings = [named, ...tried.flatMap((result) => result.findings)]
   const direct = { findings, hosts: [name, ...ips], isOpen: tried.some(({ isOpen }) => isOpen) }
 
-  const hasRoute = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
-  return hasRoute ? direct : checkThroughProxy(new URL(address), direct)
+  return hasFinding(findings, 'ports', 'ok') ? direct : checkThroughProxy(new URL(address), direct)
 }
 
 async function checkThroughProxy(url: URL, direct: Reachability): Promise<Reachability> {

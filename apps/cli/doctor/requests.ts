@@ -1,4 +1,5 @@
 /** Sends the requests of a voter's page with the page's own transport, to see whether they reach the node. */
+
 import { reasonOf } from '../../../core/base/index.ts'
 import {
   createHttpTransport,
@@ -10,10 +11,10 @@ import {
   type Protocol,
 } from '../../../network/index.ts'
 import { fetchThroughProxy } from '../../office/network/index.ts'
-import { type DoctorResult, resultMakers } from './check-results.ts'
+import type { DoctorResult } from './check-results.ts'
+import { PAGES } from './check-results.ts'
 import { LARGE_BALLOT_BYTES, SMALL_BALLOT_BYTES } from './limits.ts'
 
-const PAGES = resultMakers('pages')
 const NO_ELECTION = '11111111111111'
 
 type Probe = readonly [name: string, protocol: Protocol, request: Uint8Array]
@@ -37,11 +38,11 @@ export async function checkRequests(
     large,
   ]
 
-  const last = { status: 0 }
+  let status = 0
   const send: Fetch = async (url, request) => {
-    last.status = 0
+    status = 0
     const response = await fetchThroughProxy(url, request)
-    last.status = response.status
+    status = response.status
     return response
   }
   const transport = createHttpTransport(networkId, send, await loadFailureExplainer())
@@ -52,9 +53,9 @@ export async function checkRequests(
     try {
       for await (const _ of transport.request(peer, protocol, request, signal));
     } catch (error) {
-      if (last.status === 200 && error instanceof NetworkError && error.code === 'refused') continue
-      const finding = probe === large || last.status === 503 ? PAGES.warn : PAGES.fail
-      return finding(`${name} gets no answer from the node (${reasonOf(error)})`, adviceFor(last.status))
+      if (status === 200 && error instanceof NetworkError && error.code === 'refused') continue
+      const finding = probe === large || status === 503 ? PAGES.warn : PAGES.fail
+      return finding(`${name} gets no answer from the node (${reasonOf(error)})`, adviceFor(status))
     }
   }
   return PAGES.ok("the requests of a voter's page reach the node")

@@ -1,4 +1,5 @@
 /** Checks the pages that a server sends, and the network that they belong to. */
+
 import type { TrustRoot } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
@@ -6,11 +7,10 @@ import { GENESIS_FILE } from '../../../node/web/index.ts'
 import { GENESIS_BYTES_MAX, throttleProgress } from '../../office/base/index.ts'
 import { checkServer, fetchPageFile, loadOwnRelease, type ServerReport } from '../../office/hosting/index.ts'
 import type { CommandContext } from '../context.ts'
-import { type DoctorResult, resultMakers } from './check-results.ts'
+import { type DoctorResult, PAGES, resultMakers } from './check-results.ts'
 import { LISTED_ERRORS_MAX } from './limits.ts'
 import { checkRequests } from './requests.ts'
 
-const PAGES = resultMakers('pages')
 const NETWORK = resultMakers('network')
 
 /** Compares a site with this release. `trust` is the site's network, unless it is not the expected one. */

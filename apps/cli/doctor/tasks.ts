@@ -1,33 +1,16 @@
 /** Shows the operator's tasks as results. */
 import type { OperatorTask, OperatorTaskCode } from '../../../node/monitoring/index.ts'
 import { oneLine } from '../../office/base/index.ts'
-import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
+import { type DoctorResult, resultMakers } from './check-results.ts'
 
-/** How the command knows of each task. The check `protocol` has its own results for `release`. */
-const BASES: Readonly<Record<OperatorTaskCode, CheckBasis | undefined>> = {
-  decryption: 'seen',
-  damage: 'seen',
-  restart: 'seen',
-  certificate: 'seen',
-  backup: 'seen',
-  recovery: 'claimed',
-  motion: 'claimed',
-  copy: 'claimed',
-  clock: 'claimed',
-  port: 'claimed',
-  limit: 'claimed',
-  keys: 'claimed',
-  retired: 'claimed',
-  log: 'claimed',
-  visitors: 'claimed',
-  release: undefined,
-  protocol: 'claimed',
-}
+/** The tasks that the command sees in the home's files. It has only the node's word for the others. */
+const SEEN: readonly OperatorTaskCode[] = ['decryption', 'damage', 'restart', 'certificate', 'backup']
 
 export function taskResults(tasks: readonly OperatorTask[]): readonly DoctorResult[] {
   return tasks.flatMap(({ code, urgency, text, command }) => {
-    const basis = BASES[code]
-    if (basis === undefined) return []
+    // The check `protocol` has its own results for this one.
+    if (code === 'release') return []
+    const basis = SEEN.includes(code) ? 'seen' : 'claimed'
     const instead =
       code === 'certificate'
         ? "the node's log has each attempt to get one"

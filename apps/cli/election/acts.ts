@@ -25,7 +25,10 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
 
   const { record, height } = election
   const draft = plan.content.drafts[0]!
-  const exchanges = plan.content.exchanges.map((electorateExchanges) => listedExchanges(electorateExchanges))
+  const exchanges = plan.content.exchanges.map((drafts) => listedExchanges(drafts))
+  const { uuid } = draft
+  const period = `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`
+  const show = shell`  psephos election show ${poll?.id ?? uuid} ${context.given.network}`
   const hasExchange = exchanges.length > 0
   const times = { opensAt: isoTime(draft.opensAt), closesAt: isoTime(draft.closesAt) }
 
@@ -34,7 +37,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     const electorates = poll.names.map((name, i) => ({
       name,
       election: plan.elections[i]!,
-      ...(hasExchange && { exchanges: exchanges[i]! }),
+      exchanges: exchanges[i],
     }))
     context.say(
       `Poll ${id} is drafted: an election for each electorate, ` +
@@ -42,44 +45,41 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       '',
       table([['uuid', 'electorate'], ...electorates.map(({ name, election }) => [election, name])]),
       '',
-      ...(hasExchange
-        ? electorates.flatMap(({ name, exchanges: electorateExchanges = [] }) => [
-            `Exchanges of ${oneLine(name)}:`,
-            draftedTable(electorateExchanges),
-            '',
-          ])
-        : []),
+      ...exchanges.flatMap((views, i) => [
+        `Exchanges of ${oneLine(poll.names[i]!)}:`,
+        draftedTable(views),
+        '',
+      ]),
       hasExchange
         ? 'Each exchange needs its own roll before it opens, and each election the one that ' +
             'psephos roll exchange UUID writes afterwards. Their trustees make the keys by themselves.'
         : 'Before they open, each of them needs its own roll (psephos credentials, psephos roll publish). ' +
             'Their trustees make the keys by themselves.',
       'To see how far they are:',
-      shell`  psephos election show ${id} ${context.given.network}`,
+      show,
     )
     return context.end({ poll: id, ...times, electorates, weights })
   }
 
-  const trustees = allTrustees(draft).map(({ name }) => name)
+  const running = `Make sure that they are running: ${allTrustees(draft)
+    .map(({ name }) => name)
+    .join(', ')}.`
   if (hasExchange) {
     const views = exchanges[0]!
     context.say(
-      `Election ${draft.uuid} is drafted with its exchanges (final at height ${height}).`,
-      `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
+      `Election ${uuid} is drafted with its exchanges (final at height ${height}).`,
+      period,
       '',
       draftedTable(views),
       '',
-      `Their trustees make the keys by themselves. Make sure that they are running: ${trustees.join(', ')}.`,
+      `Their trustees make the keys by themselves. ${running}`,
       'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. ' +
         'When all are decrypted, write the roll of the election:',
-      shell`  psephos roll exchange ${draft.uuid} --out ./roll ${context.given.network}`,
-      inPipe(
-        'To see how far they are:',
-        shell`  psephos election show ${draft.uuid} ${context.given.network}`,
-      ),
+      shell`  psephos roll exchange ${uuid} --out ./roll ${context.given.network}`,
+      inPipe('To see how far they are:', show),
     )
     return context.end({
-      election: draft.uuid,
+      election: uuid,
       height,
       ...times,
       exchanges: views,
@@ -88,15 +88,12 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   }
 
   const advice = printerAdvice(draft, context)
-  const { uuid } = draft
   const { folder, hasCodes } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
   const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
   const flags = ['--voters', voters, '--election', uuid, ...shown, '--out', folder]
   const save =
-    advice.length > 0
-      ? [shell`  psephos election show ${uuid} --json ${context.given.network} > show.json`]
-      : []
+    advice.length > 0 && shell`  psephos election show ${uuid} --json ${context.given.network} > show.json`
   const generate = shell`  psephos credentials generate ${flags} ${sparesArgs(record)}`
   const publish = shell`  psephos roll publish ${uuid} ${roll} ${context.given.registrar}`
   const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
@@ -112,21 +109,20 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     : [generate]
 
   const full = inPipe(
-    `Election ${draft.uuid} is drafted (final at height ${height}).`,
-    `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
-    'Before it opens, its trustees make its key by themselves. ' +
-      `Make sure that they are running: ${trustees.join(', ')}.`,
+    `Election ${uuid} is drafted (final at height ${height}).`,
+    period,
+    `Before it opens, its trustees make its key by themselves. ${running}`,
     'To see their progress, and who has to act next:',
-    shell`  psephos election show ${draft.uuid} ${context.given.network}`,
+    show,
     `Its roll must also be published before it opens${canKeepCodes && !hasCodes ? '.' : ':'}`,
-    ...save,
+    save,
     ...(hasCodes ? [] : making),
     publish,
   )
 
   const first = canKeepCodes
     ? ['To keep the old letters valid, first copy their codes:', copy]
-    : ['First make the voting codes:', ...save, generate]
+    : ['First make the voting codes:', save, generate]
   const brief = atTerminal(
     `Election ${uuid} is drafted: "${oneLine(draft.name)}".`,
     `Its roll must be signed before ${briefTime(draft.opensAt, machineTimeZone())}, or it is abandoned.`,
@@ -134,5 +130,5 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   )
 
   context.say(brief, full, ...advice)
-  context.end({ election: draft.uuid, height, ...times, weights })
+  context.end({ election: uuid, height, ...times, weights })
 }

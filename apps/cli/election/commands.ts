@@ -3,15 +3,16 @@ import type { Command } from '../command.ts'
 
 export function defineElection(program: Command): void {
   const election = program
-    .command('election')
+    .subcommand('election', 'draft, list and show elections, and their results')
     .summary('draft, list and show elections, and their results')
-    .description('draft, list and show elections, and their results')
     .explain(LIFE_OF_AN_ELECTION)
 
   election
-    .command('draft')
+    .subcommand(
+      'draft',
+      'fix everything about an election, or a poll over several electorates, as an administrator',
+    )
     .networkWithKey("an administrator's private key")
-    .description('fix everything about an election, or a poll over several electorates, as an administrator')
     .argument('<file>', 'the draft, in YAML or JSON')
     .option('--voters <file>', 'the list of voters; warns if their weights could reveal how people voted')
     .listOfPeople()
@@ -21,9 +22,8 @@ export function defineElection(program: Command): void {
     .explain(DRAFT_HELP)
     .runs(async () => (await import('./acts.ts')).runDraft)
   election
-    .command('withdraw')
+    .subcommand('withdraw', 'withdraw a draft until its roll is accepted, as its administrator')
     .networkWithKey("the private key of the draft's administrator")
-    .description('withdraw a draft until its roll is accepted, as its administrator')
     .argument('<uuid>', 'the election, or the id of a poll or series for all its elections')
     .requiredOption('--reason <text>', 'the public reason')
     .yes()
@@ -31,39 +31,40 @@ export function defineElection(program: Command): void {
     .examples('psephos election withdraw UUID --reason "Wrong date" --key administrator.key --home DIR')
     .runs(async () => (await import('./correct.ts')).runWithdraw)
   election
-    .command('copy')
+    .subcommand(
+      'copy',
+      'write the draft file of a cancelled or failed election, to correct it and draft it again',
+    )
     .network()
-    .description('write the draft file of a cancelled or failed election, to correct it and draft it again')
     .argument('<uuid>', 'the election, ballot paper or electorate, or the id of a poll')
     .requiredOption('--out <file>', 'the new draft file: YAML, or JSON if its name ends in .json')
     .examples('psephos election copy UUID --out corrected.yaml --home ./town/node-1')
     .runs(async () => (await import('./correct.ts')).runCopy)
   election
-    .command('list')
+    .subcommand('list', 'list the elections of the network, certified by a quorum')
     .network()
-    .description('list the elections of the network, certified by a quorum')
     .option('--all', 'also list the elections that ended long ago, as --json always does')
     .examples('psephos election list --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runList)
   election
-    .command('show')
+    .subcommand(
+      'show',
+      'show an election, certified by a quorum: phase, times, questions, and who has to act next',
+    )
     .network()
-    .description('show an election, certified by a quorum: phase, times, questions, and who has to act next')
     .argument('<uuid>', 'the election, or the id of a poll, of several ballot papers or of a meeting')
     .examples('psephos election show UUID --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runShow)
   election
-    .command('files')
+    .subcommand('files', "save an election's logo, pictures and documents, and show its statements")
     .network()
-    .description("save an election's logo, pictures and documents, and show its statements")
     .argument('<uuid>', 'the election')
     .requiredOption('--out <directory>', 'a new directory for the files')
     .examples('psephos election files UUID --out ./files --home ./town/node-1')
     .runs(async () => (await import('./files.ts')).runFiles)
   election
-    .command('result')
+    .subcommand('result', 'show what was decided, and the votes that a quorum has certified')
     .network()
-    .description('show what was decided, and the votes that a quorum has certified')
     .argument('<uuid>', 'the election, or the id of a poll, of several ballot papers or of a meeting')
     .option(
       '--save <file>',
@@ -79,9 +80,8 @@ export function defineElection(program: Command): void {
     )
     .runs(async () => (await import('./read.ts')).runResult)
   election
-    .command('paper')
+    .subcommand('paper', 'state the count of the paper ballots after the closing, as a registrar')
     .networkWithKey("a registrar's private key")
-    .description('state the count of the paper ballots after the closing, as a registrar')
     .argument('<uuid>')
     .argument('<file>', 'JSON: {"ballots": 312, "result": [[200, 100]]}')
     .disclosure()

@@ -185,7 +185,7 @@ export async function runCopy(
     )
     context.end({
       file: out,
-      ...(poll === undefined ? { corrects: originalOf(record) } : { poll: id }),
+      ...(poll ? { poll: id } : { corrects: originalOf(record) }),
     })
   })
 }
@@ -199,12 +199,12 @@ const YAML_STYLE = {
 
 function codesNotes(original: ElectionRecord, roll: string): readonly string[] {
   const { returnCodes, maker } = provisionsOf(original)
-  return [
+  return compact([
     returnCodes
       ? 'Because of the return codes, all voters get new codes and new letters.'
       : `Old letters stay valid only if ${roll} is made from the same codes.`,
-    ...(maker ? ['If the maker cannot do that, name another registrar under "maker".'] : []),
-  ]
+    maker && 'If the maker cannot do that, name another registrar under "maker".',
+  ])
 }
 
 function requireCorrectable(record: ElectionRecord): void {

@@ -1,7 +1,7 @@
 /** Implements `psephos election release`, `election declare` and `meeting declare`. */
 
 import { reconciliationOf } from '../../../client/index.ts'
-import { isoTime, present, shell } from '../../../core/base/index.ts'
+import { isoTime, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
 import {
   type DisclosureOptions,
@@ -68,8 +68,12 @@ export async function releaseCounts(
 
 function reconciliationJson(record: ElectionRecord): object {
   const { deadline, releasedAt, ...figures } = reconciliationOf(record)
-  const times = { deadline: deadline && isoTime(deadline), releasedAt: releasedAt && isoTime(releasedAt) }
-  return { election: record.draft.uuid, ...figures, ...present(times) }
+  return {
+    election: record.draft.uuid,
+    ...figures,
+    deadline: deadline && isoTime(deadline),
+    releasedAt: releasedAt && isoTime(releasedAt),
+  }
 }
 
 export function runDeclare(id: string, options: EndingOptions, context: CommandContext): Promise<void> {

@@ -24,6 +24,6 @@ export async function runPaper(
             input: plan.account,
           })
         ).json
-    context.end({ ...json })
+    context.end(json)
   })
 }

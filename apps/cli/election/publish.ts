@@ -28,6 +28,13 @@ export interface DraftOptions extends OfficeKeyOptions, VoterFileOptions {
   readonly dryRun?: boolean
 }
 
+/** Reads a file of YAML or JSON, and warns of doubtful lines. */
+export function loadDraftFile(file: string, { warn }: CommandContext): Promise<unknown> {
+  return readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
+    readStructured(bytes, (line) => warn(`${file}: ${oneLine(line)}`)),
+  )
+}
+
 /** Returns the plan with its first election; undefined after a dry run. */
 export async function publishFile(
   file: string,
@@ -37,9 +44,7 @@ export async function publishFile(
 ): Promise<
   { plan: PublicationPlan; election: CertifiedElection; weights: WeightReport | undefined } | undefined
 > {
-  const json = await readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
-    readStructured(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`)),
-  )
+  const json = await loadDraftFile(file, context)
   const files = await loadDraftFiles(json, dirname(file), context)
   const list =
     options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)
@@ -47,10 +52,10 @@ export async function publishFile(
   return withOffice('administrator', options, context, async (session) => {
     const around = { ...(await fetchPlanContext(session, list)), files }
     const plan = ofFile(file, await planFile(json, around, session))
-    if (options.dryRun !== true) await requireUnusedUuid(plan, session)
+    if (!options.dryRun) await requireUnusedUuid(plan, session)
     if (plan.papers && list) requireAllotment(plan.papers.series, list)
 
-    if (options.dryRun === true) {
+    if (options.dryRun) {
       const { parts, details } = PUBLICATION.view(plan, viewerOf(session))
       warnOfProblems(context, plan)
       context.show(...englishLines([parts, details]))

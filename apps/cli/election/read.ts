@@ -39,6 +39,7 @@ import {
   table,
   toIntegers,
   usageError,
+  type Wording,
 } from '../../office/base/index.ts'
 import {
   ballotsText,
@@ -61,8 +62,8 @@ import { widgetLines } from '../../office/hosting/index.ts'
 import { type ConnectionOptions, statusText } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import type { OutputPassage } from '../layout/layout.ts'
 import { atTerminal } from '../layout/layout.ts'
-import { type Wording, wordingOf } from '../wording.ts'
 import { declareAdvice } from './declare-advice.ts'
 
 /** Number of newest elections that the list has, however long ago they ended. */
@@ -126,13 +127,21 @@ export async function runList(
 
   const views = elections.map((election) => {
     const { uuid, name, phase, roll, course, ballots, voted } = election
-    const status = statusOf(election)
-    const exchangeFor = exchanges.get(uuid)
+
     const voters = (course?.eligible ?? roll)?.voters ?? 0
-    const common = { uuid, name, phase, status, voters, ballots, voted, ...courseFields(election) }
-    return exchangeFor === undefined ? common : { ...common, exchangeFor }
+    return {
+      uuid,
+      name,
+      phase,
+      status: statusOf(election),
+      voters,
+      ballots,
+      voted,
+      ...courseFields(election),
+      exchangeFor: exchanges.get(uuid),
+    }
   })
-  context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })
+  context.end({ height, elections: views, polls, omitted: omitted || undefined })
 }
 
 export async function runShow(
@@ -152,11 +161,11 @@ export async function runShow(
             'unless it has its own copy of them (see the guide for programmers).',
           { verbatim: widget },
         )
-      context.end({ ...fields, ...(widget && { widget }) })
+      context.end({ ...fields, widget })
     }
     if (group.kind === 'poll') {
       const poll = await countGroup(group)
-      context.say(pollText(poll, genesis, wordingOf(context)))
+      context.say(pollText(poll, genesis, context))
       return end(pollJson(poll, genesis))
     }
 
@@ -164,7 +173,7 @@ export async function runShow(
     let fields: object
     if (group.kind === 'election') {
       const exchanges = await client.exchanges(read)
-      context.say(electionText(read, genesis, exchanges, wordingOf(context)))
+      context.say(electionText(read, genesis, exchanges, context))
       fields = electionJson(read, genesis, exchanges)
     } else {
       const members = group.members.map((member) => electionJson(member.read, genesis))
@@ -195,7 +204,7 @@ export type ResultOptions = ConnectionOptions & SaveOptions & { readonly wait?: 
 
 /** A result for a terminal and as JSON, and the figures of each verdict that the registrars can declare. */
 interface ShownResult {
-  readonly lines: readonly string[]
+  readonly lines: readonly OutputPassage[]
   readonly json: object
   readonly figures: readonly ElectionFigures[]
 }
@@ -213,8 +222,7 @@ export async function runResult(id: string, options: ResultOptions, context: Com
           shell`for their uuids, run psephos election show ${id} ${network}`,
       )
 
-    const wording = wordingOf(context)
-    const { lines, json, figures } = SHOW_RESULT[group.kind](group, await client.genesis(), wording)
+    const { lines, json, figures } = SHOW_RESULT[group.kind](group, await client.genesis(), context)
     const saved = file && (await saveResult(file, figures[0]!, groupTable(group)))
     const isPoll = group.kind === 'poll'
     const canDeclare = !isPoll || currentRecords(group).every(hasEnded)
@@ -223,11 +231,11 @@ export async function runResult(id: string, options: ResultOptions, context: Com
     const recounting = shell`To recount the ballots: psephos verify ${id} ${network}`
     context.say(
       ...lines,
-      ...(isPoll || (wording.isForPerson && declaring.length > 0) ? [] : [recounting]),
+      !isPoll && (!context.isForPerson || declaring.length === 0) && recounting,
       ...declaring,
-      ...(saved === undefined ? [] : ['', saved]),
+      saved !== undefined && `\n${saved}`,
     )
-    context.end({ ok: true, ...json })
+    context.end(json)
   })
 }
 
@@ -247,14 +255,14 @@ function showElectionResult(
   if (result === undefined) throw new OfficeError('not-tallied', whyNoResult(read))
 
   const { record, height, time } = read
-  const beside = paperText(record, wording)
+
   const figures = recordFigures(record)
   const decision = decide(figures)
   const lines = [
     `${oneLine(record.draft.name)}\n`,
     resultText(decision, wording),
-    ...ballotLines(record, wording),
-    ...(beside === undefined ? [] : [beside]),
+    ballotLine(record, wording),
+    paperText(record, wording),
     ...changedLines(record, time),
     `Certified at height ${height}. ${proofsText(record)}`,
   ]
@@ -267,17 +275,17 @@ function showElectionResult(
     ...changedFields(record),
     ballots: record.ballots,
     voted: record.voted,
-    ...(record.paper && { paper: paperView(record, genesis) }),
-    ...(paper && { sum: toIntegers(addCounts(result, paper.counts)) }),
+    paper: record.paper && paperView(record, genesis),
+    sum: paper && toIntegers(addCounts(result, paper.counts)),
   }
   return { lines, json, figures: [figures] }
 }
 
 /** Says how many ballots count. A person gets no line if the turnout says all about them. */
-function ballotLines(record: ElectionRecord, wording: Wording): readonly string[] {
+function ballotLine(record: ElectionRecord, wording: Wording): OutputPassage {
   const text = ballotsText(record, wording)
   const isPlain = text === `Electronic ballots: ${record.voted}.` && paperText(record, wording) === undefined
-  return wording.isForPerson && isPlain ? [] : [`\n${text}`]
+  return !(wording.isForPerson && isPlain) && `\n${text}`
 }
 
 function showPollResult(poll: GroupResult, genesis: CertifiedGenesis, wording: Wording): ShownResult {
@@ -297,18 +305,17 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
     throw new OfficeError('not-tallied', awaited ? whyNoResult(awaited) : `${group.id} has no motion yet`)
   }
 
-  const [heading, field] =
-    group.kind === 'papers'
-      ? [wording.stress('Ballot paper'), 'papers']
-      : [wording.stress('Motion'), 'motions']
-  const lines = [oneLine(group.name)]
+  const isPapers = group.kind === 'papers'
+  const headingOf = (name: string): string =>
+    `\n${wording.stress(isPapers ? 'Ballot paper' : 'Motion')}: ${oneLine(name)}\n`
+  const lines: OutputPassage[] = [oneLine(group.name)]
   const views: object[] = []
   const figures: ElectionFigures[] = []
   for (const read of votes) {
     const { record } = read
     const { uuid, name } = record.draft
     const view = { election: uuid, name, phase: record.phase, status: statusOf(record) }
-    lines.push(`\n${heading}: ${oneLine(name)}\n`)
+    lines.push(headingOf(name))
     if (record.result === undefined) {
       lines.push(`No result: ${whyNoResult(read)}`)
       views.push(view)
@@ -317,19 +324,18 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
     const counted = recordFigures(record)
     const decision = decide(counted)
     figures.push(counted)
-    lines.push(
-      resultText(decision, wording),
-      ...ballotLines(record, wording),
-      paperText(record, wording) ?? '',
-    )
+    lines.push(resultText(decision, wording), ballotLine(record, wording), paperText(record, wording) ?? '')
     views.push({ ...view, ...resultFields(decision), voted: record.voted })
   }
-  for (const name of group.missing)
-    lines.push(`\n${heading}: ${oneLine(name)}\n`, 'No result: it is not drafted')
+  for (const name of group.missing) lines.push(headingOf(name), 'No result: it is not drafted')
 
   const result = votes.map(({ record }) => (record.result ? toIntegers(record.result) : null))
   const missing = group.missing.length > 0 && { missing: group.missing }
-  return { lines, json: { election: group.id, result, [field]: views, ...missing }, figures }
+  return {
+    lines,
+    json: { election: group.id, result, [isPapers ? 'papers' : 'motions']: views, ...missing },
+    figures,
+  }
 }
 
 /** Waits until each election has a result or will never have one, and says each new cause of the wait. */

@@ -3,24 +3,13 @@ import type { Command } from '../command.ts'
 
 export function defineEnrolment(program: Command): void {
   const enrolment = program
-    .command('enrolment')
+    .subcommand('enrolment', 'run an enrolment server, at which voters log in to get onto the roll')
     .summary('let voters log in to get onto the roll')
-    .description('run an enrolment server, at which voters log in to get onto the roll')
     .explain(HELP)
-  defineKey(enrolment)
-  defineCheck(enrolment)
-  defineRun(enrolment)
-  defineStatus(enrolment)
-  defineExport(enrolment)
-  defineRoll(enrolment)
-  defineForget(enrolment)
-}
 
-function defineKey(enrolment: Command): void {
   enrolment
-    .command('key')
+    .subcommand('key', 'make the key of an enrolment server, signed by its registrar for one election')
     .networkWithKey("the registrar's private key")
-    .description('make the key of an enrolment server, signed by its registrar for one election')
     .argument('<uuid>')
     .requiredOption('--out <file>', 'the new key of the server')
     .option('--until <time>', 'until when the server may sign receipts; by default until the election opens')
@@ -33,11 +22,8 @@ receipts for voters. This key cannot sign a roll.`)
         '--out desk.key --home ./town --until "2027-05-01 18:00 +02:00"',
     )
     .runs(async () => (await import('./prepare.ts')).runKey)
-}
 
-function defineCheck(enrolment: Command): void {
-  addConfigOption(enrolment.command('check'))
-    .description('try the settings of an enrolment server before voters come')
+  addConfigOption(enrolment.subcommand('check', 'try the settings of an enrolment server before voters come'))
     .option('--log-in', 'also log in once, and show the claims and whether a server would accept them')
     .explain(`
 Reads every file, asks the network, the identity provider, the mail server and the other servers, and names
@@ -50,11 +36,8 @@ browser ends. The server need not run. The trial enrols no one.`)
       'psephos enrolment check --config enrolment.yaml --log-in',
     )
     .runs(async () => (await import('./prepare.ts')).runCheck)
-}
 
-function defineRun(enrolment: Command): void {
-  addConfigOption(enrolment.command('run'))
-    .description('run the enrolment server until SIGINT or SIGTERM')
+  addConfigOption(enrolment.subcommand('run', 'run the enrolment server until SIGINT or SIGTERM'))
     .choice('--log-level <level>', 'how much to log', ['silent', 'error', 'warn', 'info', 'debug'])
     .explain(`
 When the server is open, it prints one line. Logs go to stderr: starts, stops, troubles, and once a day how
@@ -65,11 +48,13 @@ You can stop and start the server at any time. Devices try again, and the other 
 meanwhile.`)
     .examples('psephos enrolment run --config enrolment.yaml')
     .runs(async () => (await import('./run.ts')).runEnrolmentServer)
-}
 
-function defineStatus(enrolment: Command): void {
-  addConfigOption(enrolment.command('status'))
-    .description('say how many voters have enrolled at this server, and write lists of people')
+  addConfigOption(
+    enrolment.subcommand(
+      'status',
+      'say how many voters have enrolled at this server, and write lists of people',
+    ),
+  )
     .option(
       '--missing <file>',
       'write who has not enrolled, for reminders; the name must end in .csv or .xlsx',
@@ -81,11 +66,10 @@ It works while the server runs. Another server can have entries that this one ha
 merges them. The lists are confidential.`)
     .examples('psephos enrolment status --config enrolment.yaml --missing remind.xlsx')
     .runs(async () => (await import('./run.ts')).runStatus)
-}
 
-function defineExport(enrolment: Command): void {
-  addConfigOption(enrolment.command('export'))
-    .description("write the enrolment server's evidence for the other registrars")
+  addConfigOption(
+    enrolment.subcommand('export', "write the enrolment server's evidence for the other registrars"),
+  )
     .requiredOption('--out <file>', 'the new file')
     .explain(`
 The file has every entry with its log-in, as the identity provider has signed it. So each registrar can check
@@ -93,12 +77,26 @@ all of them. It is as confidential as the list of voters. Export more than 15 mi
 enrolment, when no late entries can come. It works while the server runs.`)
     .examples('psephos enrolment export --config enrolment.yaml --out athens.evidence')
     .runs(async () => (await import('./roll.ts')).runExport)
+
+  defineRoll(enrolment)
+
+  addConfigOption(
+    enrolment.subcommand(
+      'forget',
+      'delete the entries of a stopped enrolment server, after the deadline for complaints',
+    ),
+  )
+    .yes()
+    .explain(`
+Delete the exported evidence and the registers, too: they say who has enrolled, and without an exchange also
+who has voted.`)
+    .examples('psephos enrolment forget --config enrolment.yaml')
+    .runs(async () => (await import('./roll.ts')).runForget)
 }
 
 function defineRoll(enrolment: Command): void {
   enrolment
-    .command('roll')
-    .description('check the evidence of all enrolment servers, and make the roll from it')
+    .subcommand('roll', 'check the evidence of all enrolment servers, and make the roll from it')
     .argument('<files...>', 'the evidence of the servers, as `enrolment export` wrote it')
     .requiredOption('--voters <file>', 'the list of voters')
     .listOfPeople()
@@ -123,17 +121,6 @@ all of them. For letters of a single exchange, write --letters EXCHANGE=DIR. One
 roll, and the others sign it: psephos roll publish --help.`)
     .examples('psephos enrolment roll athens.evidence sparta.evidence --voters voters.csv --out ./roll')
     .runs(async () => (await import('./roll.ts')).runRoll)
-}
-
-function defineForget(enrolment: Command): void {
-  addConfigOption(enrolment.command('forget'))
-    .description('delete the entries of a stopped enrolment server, after the deadline for complaints')
-    .yes()
-    .explain(`
-Delete the exported evidence and the registers, too: they say who has enrolled, and without an exchange also
-who has voted.`)
-    .examples('psephos enrolment forget --config enrolment.yaml')
-    .runs(async () => (await import('./roll.ts')).runForget)
 }
 
 function addConfigOption(command: Command): Command {

@@ -7,11 +7,11 @@ import { readServerFiles } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import { type SettingsCheck, trySettings } from '../../enrolment/trial.ts'
 import { type TrialLogIn, tryLogIn } from '../../enrolment/trial-log-in.ts'
+import type { Wording } from '../../office/base/index.ts'
 import { localTime, OfficeError, requireFree, usageError } from '../../office/base/index.ts'
 import { readTime } from '../../office/importing/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import type { Wording } from '../wording.ts'
 
 export async function runKey(
   uuid: string,
@@ -38,10 +38,10 @@ export async function runKey(
 const NEEDED: readonly SettingsCheck['about'][] = ['files', 'provider']
 
 export async function runCheck(
-  { config, logIn = false }: { readonly config: string; readonly logIn?: boolean },
+  { config, logIn }: { readonly config: string; readonly logIn?: boolean },
   context: CommandContext,
 ): Promise<void> {
-  const settings = await readSettings(config, (line) => context.warn(line))
+  const settings = await readSettings(config, context.warn)
   const findings = [...(await trySettings(settings, context))]
   context.say(...findings.map((finding) => findingText(finding, context)))
 

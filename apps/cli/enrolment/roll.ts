@@ -7,9 +7,9 @@ import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment
 import { readSettings } from '../../enrolment/settings.ts'
 import { compact } from '../../office/base/index.ts'
 import { publishCommand } from '../advice.ts'
-import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
+import { sayDeclined } from '../prompter.ts'
 import { confirmListInUse, type VoterListOption } from '../voters.ts'
 
 export async function runExport(
@@ -44,7 +44,7 @@ export async function runRoll(
     ...(missing === undefined ? [] : missingText(missing, made, context)),
     atTerminal(...publishingText(made, context)),
   )
-  context.end({ ...made })
+  context.end(made)
 }
 
 function missingText(
@@ -109,10 +109,7 @@ export async function runForget(
 ): Promise<void> {
   const settings = await readSettings(config)
   const done = await forgetEntries(settings, context)
-  context.say(
-    done
-      ? `\nThe entries in ${settings.data} were deleted.`
-      : `\nNothing was deleted.${yesAdvice(context, 'To delete the entries')}`,
-  )
+  if (done) context.say(`\nThe entries in ${settings.data} were deleted.`)
+  else sayDeclined(context, 'Nothing was deleted.', 'To delete the entries')
   context.end({ done })
 }

@@ -1,12 +1,13 @@
 /** Implements `psephos enrolment run` and `status`. */
 
-import { once } from 'node:events'
 import { createLogger, type LogLevel } from '../../../node/system/index.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
+import { untilAborted } from '../abort.ts'
 import type { CommandContext } from '../context.ts'
 import { createDaemonLog } from '../daemon-log.ts'
+import type { OutputPassage } from '../layout/layout.ts'
 
 interface Configured {
   readonly config: string
@@ -20,7 +21,7 @@ export async function runEnrolmentServer(
   { config, logLevel = 'info' }: Configured & { readonly logLevel?: LogLevel },
   context: CommandContext,
 ): Promise<void> {
-  const settings = await readSettings(config, (line) => context.warn(line))
+  const settings = await readSettings(config, context.warn)
   const logger = createLogger(logLevel, await createDaemonLog(settings.logFormat, context))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)
@@ -30,7 +31,7 @@ export async function runEnrolmentServer(
   context.say(`The enrolment server is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)
   context.end({ ready: true, address, eligible, enrolled, pid: process.pid })
 
-  if (!signal.aborted) await once(signal, 'abort')
+  await untilAborted(signal)
   await server.stop()
 }
 
@@ -41,6 +42,8 @@ export async function runStatus(
   const status = await readStatus(await readSettings(config), options)
   const { enrolled, eligible, cancelled, untold, waiting, exchanges } = status
   const { missing, letters, unconfirmed } = options
+  const describeFile = (path: string | undefined, what: string): OutputPassage =>
+    path !== undefined && `  ${path}  ${context.stress('confidential')}: ${what}`
 
   context.say(
     `${enrolled} of ${eligible} voters have enrolled at this server.`,
@@ -55,15 +58,14 @@ export async function runStatus(
       const strangers = notOnRoll === 0 ? '' : `; ${notOnRoll} are of people who are not on its roll`
       return `Exchange ${uuid}: ${onBoard} of ${ballots} ballots are on the board${strangers}.`
     }),
-    missing !== undefined && `  ${missing}  ${context.stress('confidential')}: who has not enrolled`,
-    letters !== undefined && `  ${letters}  ${context.stress('confidential')}: who has enrolled`,
-    unconfirmed !== undefined &&
-      `  ${unconfirmed}  ${context.stress('confidential')}: whose e-mail failed or waits`,
+    describeFile(missing, 'who has not enrolled'),
+    describeFile(letters, 'who has enrolled'),
+    describeFile(unconfirmed, 'whose e-mail failed or waits'),
   )
   context.end({
     ...status,
-    ...(missing && { missing }),
-    ...(letters && { letters }),
-    ...(unconfirmed && { unconfirmed }),
+    missing,
+    letters,
+    unconfirmed,
   })
 }

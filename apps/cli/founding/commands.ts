@@ -15,18 +15,16 @@ export function defineTestnet(program: Command): void {
   // No option has a preset, because only given options can contradict an existing network.
   const { validators, registrars, name } = TESTNET_DEFAULTS
   program
-    .command('testnet')
+    .subcommand(
+      'testnet',
+      'create a network on this machine, with a sample election; with --start, also run it',
+    )
     .summary('create and run a network on this machine')
-    .description('create a network on this machine, with a sample election; with --start, also run it')
     .argument('<dir>', "the network's directory")
     .option('--start', 'run all nodes until Ctrl+C; if the directory has a test network, reopen it')
     .option('--sample', 'with --start, open the sample election, and cast two of its three ballots')
-    .number('--validators <n>', `number of nodes (default: ${validators})`, {
-      min: 1,
-      max: TESTNET_VALIDATORS_MAX,
-    })
+    .number('--validators <n>', `number of nodes (default: ${validators})`, { max: TESTNET_VALIDATORS_MAX })
     .number('--registrars <n>', `number of registrars (default: ${registrars})`, {
-      min: 1,
       max: TESTNET_REGISTRARS_MAX,
     })
     .number(
@@ -68,39 +66,12 @@ To try an election without any setup, run psephos desk --open and choose "Try it
 }
 
 export function defineFounding(program: Command): void {
-  defineInit(program)
-
-  const genesis = program
-    .command('genesis')
-    .summary('the file that a network begins with: make, show, join')
-    .description('make the file that a network begins with from cards, show it, or join with it')
-    .explain(GENESIS_HELP)
-  defineCreate(genesis)
-  genesis
-    .command('show')
-    .description('show who is in a genesis file, how many of them decide, and the network id')
-    .argument('<file>', 'the genesis file')
-    .examples('psephos genesis show genesis.json')
-    .runs(async () => (await import('./genesis.ts')).runGenesisShow)
-  genesis
-    .command('join')
-    .description("give a home the genesis file, after checking that it has the home's own card unchanged")
-    .argument('<file>', 'the genesis file')
-    .requiredOption('--home <dir>', 'the home that `psephos init` made')
-    .option('--newcomer', 'the network is already running, and its validators will decide on the card')
-    .checkpoint()
-    .examples(
-      'psephos genesis join --home ./city genesis.json',
-      'psephos genesis join --newcomer --home ./theatre genesis.json',
-    )
-    .runs(async () => (await import('./genesis.ts')).runGenesisJoin)
-}
-
-function defineInit(program: Command): void {
   program
-    .command('init')
+    .subcommand(
+      'init',
+      'make the keys, settings and card of an institution that founds a network with others',
+    )
     .summary("make an institution's keys and card")
-    .description('make the keys, settings and card of an institution that founds a network with others')
     .requiredOption('--home <dir>', 'the new home')
     .requiredOption('--name <name>', "the institution's name, as everybody will see it")
     .requiredOption('--listen <multiaddr...>', 'the addresses where the node listens')
@@ -117,12 +88,14 @@ psephos governance propose address --help`)
         '--address /dns4/vote.athens.example/tcp/7000 --passphrase-file FILE',
     )
     .runs(async () => (await import('./genesis.ts')).runInit)
-}
 
-function defineCreate(genesis: Command): void {
+  const genesis = program
+    .subcommand('genesis', 'make the file that a network begins with from cards, show it, or join with it')
+    .summary('the file that a network begins with: make, show, join')
+    .explain(GENESIS_HELP)
+
   genesis
-    .command('create')
-    .description('make a genesis file from the cards of all founders')
+    .subcommand('create', 'make a genesis file from the cards of all founders')
     .requiredOption('--name <name>', "the network's name")
     .requiredOption('--card <file...>', 'cards of institutions, from `psephos init`')
     .requiredOption('--administrator <file...>', 'cards of administrators (`psephos keys create`)')
@@ -140,6 +113,26 @@ The same name and cards, in any order, give the same bytes on every machine. So 
         'bar.json paper.json --administrator clerk.card.json --registrar registrar.card.json',
     )
     .runs(async () => (await import('./genesis.ts')).runGenesisCreate)
+
+  genesis
+    .subcommand('show', 'show who is in a genesis file, how many of them decide, and the network id')
+    .argument('<file>', 'the genesis file')
+    .examples('psephos genesis show genesis.json')
+    .runs(async () => (await import('./genesis.ts')).runGenesisShow)
+  genesis
+    .subcommand(
+      'join',
+      "give a home the genesis file, after checking that it has the home's own card unchanged",
+    )
+    .argument('<file>', 'the genesis file')
+    .requiredOption('--home <dir>', 'the home that `psephos init` made')
+    .option('--newcomer', 'the network is already running, and its validators will decide on the card')
+    .checkpoint()
+    .examples(
+      'psephos genesis join --home ./city genesis.json',
+      'psephos genesis join --newcomer --home ./theatre genesis.json',
+    )
+    .runs(async () => (await import('./genesis.ts')).runGenesisJoin)
 }
 
 const GENESIS_HELP = `
@@ -149,15 +142,32 @@ by telephone, and joins. psephos setup found does all these steps.`
 
 export function defineKeys(program: Command): void {
   const keys = program
-    .command('keys')
+    .subcommand('keys', "make clerks' keys; replace an institution's keys; set, change or remove passphrases")
     .summary('make and replace keys; passphrases')
-    .description("make clerks' keys; replace an institution's keys; set, change or remove passphrases")
     .explain(KEYS_HELP)
-  defineKeysCreate(keys)
+
+  keys
+    .subcommand(
+      'create',
+      'make the key of an administrator or registrar, and their card for the genesis file',
+    )
+    .addOption(officeOption('the office that the key is for').makeOptionMandatory())
+    .requiredOption('--name <name>', 'the name of the person or office, as everybody will see it')
+    .requiredOption('--out <file>', 'the file for the key; its card goes beside it')
+    .protection()
+    .explain(`
+The owner keeps the key. The card (clerk.card.json beside clerk.key) is public. Send it to the founder who
+makes the genesis file. If the network is already running, send it to one of its validators (psephos
+governance propose join).`)
+    .examples(
+      'psephos keys create --office administrator ' +
+        '--name "Clerk of Athens" --out clerk.key --passphrase-file FILE',
+    )
+    .runs(async () => (await import('./keys.ts')).runKeysCreate)
+
   defineRotation(keys)
 
-  addKeyOptions(keys.command('protect'))
-    .description('encrypt keys, or change their passphrase')
+  addKeyOptions(keys.subcommand('protect', 'encrypt keys, or change their passphrase'))
     .passphrase('that the keys have now, if they are encrypted')
     .option('--new-passphrase-file <file>', 'a file with the new passphrase, or - for standard input')
     .explain(`
@@ -174,30 +184,12 @@ yet. If others may have seen a key, a passphrase does not make it safe again.`)
     )
     .runs(async () => (await import('./keys.ts')).runKeysProtect)
 
-  addKeyOptions(keys.command('unprotect'))
-    .description('decrypt keys: anybody who can read the files then has the keys')
+  addKeyOptions(
+    keys.subcommand('unprotect', 'decrypt keys: anybody who can read the files then has the keys'),
+  )
     .passphrase('that the keys have now')
     .examples('psephos keys unprotect --home ./home --passphrase-file OLD')
     .runs(async () => (await import('./keys.ts')).runKeysUnprotect)
-}
-
-function defineKeysCreate(keys: Command): void {
-  keys
-    .command('create')
-    .description('make the key of an administrator or registrar, and their card for the genesis file')
-    .addOption(officeOption('the office that the key is for').makeOptionMandatory())
-    .requiredOption('--name <name>', 'the name of the person or office, as everybody will see it')
-    .requiredOption('--out <file>', 'the file for the key; its card goes beside it')
-    .protection()
-    .explain(`
-The owner keeps the key. The card (clerk.card.json beside clerk.key) is public. Send it to the founder who
-makes the genesis file. If the network is already running, send it to one of its validators (psephos
-governance propose join).`)
-    .examples(
-      'psephos keys create --office administrator ' +
-        '--name "Clerk of Athens" --out clerk.key --passphrase-file FILE',
-    )
-    .runs(async () => (await import('./keys.ts')).runKeysCreate)
 }
 
 function defineRotation(keys: Command): void {
@@ -217,7 +209,6 @@ function defineRotation(keys: Command): void {
     .description('give a running institution new keys, in its home and at its address')
     .option('--backup <folder>', 'the folder for the backup (default: that of setup, or of the last backup)')
     .number('--at <height>', 'the first height of the new keys, even during a key ceremony', {
-      min: 1,
       max: HEIGHT_MAX,
     })
     .option('--trustee', "also replace a trustee's key that this home has lost")

@@ -12,17 +12,17 @@ import {
   type Parameters,
   type Party,
 } from '../../../core/ledger/index.ts'
-import { idText, indent, pairs, table } from '../../office/base/index.ts'
-import type { Wording } from '../wording.ts'
+import type { Wording } from '../../office/base/index.ts'
+import { idText, indent, joinLines, pairs, table } from '../../office/base/index.ts'
 
 export function genesisText(genesis: Genesis, networkId: Uint8Array, wording: Wording): string {
-  return [
+  return joinLines(
     membersText(genesis, wording),
     '',
     'The network id, which is the same for all who have the same file:',
     '',
     indent(idText(networkId)),
-  ].join('\n')
+  )
 }
 
 export function membersText(genesis: Genesis, { time }: Wording): string {
@@ -37,7 +37,7 @@ export function membersText(genesis: Genesis, { time }: Wording): string {
       ['begins', `${time(genesis.time)}, with protocol version ${genesis.protocolVersion ?? 1}`],
       ['validators', `${n}, of which ${quorum(n)} decide; ${tolerated} may be down or dishonest`],
       ['trustees', `${thresholdText(trustees, quorum)} decrypt, unless a draft says otherwise`],
-      ['administrators', namesOf(administrators)],
+      ['administrators', names(administrators).join(', ')],
       ['registrars', `${thresholdText(registrars, majority)} sign a roll, unless a draft says otherwise`],
       ...parameterRows(genesis.parameters, longestRestMs(genesis.protocolVersion)),
     ]),
@@ -68,18 +68,17 @@ function parameterRows(parameters: Parameters, restMs: number): readonly (readon
 }
 
 const majority = (count: number): number => Math.floor(count / 2) + 1
-const namesOf = (parties: readonly Party[]): string => parties.map(({ name }) => name).join(', ')
+const names = (parties: readonly Party[]): readonly string[] => parties.map(({ name }) => name)
 
 function thresholdText(parties: readonly Party[], needed: (count: number) => number): string {
   return parties.length === 0
     ? 'none'
-    : `${needed(parties.length)} of ${parties.length} (${namesOf(parties)})`
+    : `${needed(parties.length)} of ${parties.length} (${names(parties).join(', ')})`
 }
 
 export function genesisJson(genesis: Genesis, networkId: Uint8Array): object {
   const { network, time, validators, administrators, registrars, trustees, parameters } = genesis
   const n = validators.length
-  const names = (parties: readonly Party[]): readonly string[] => parties.map(({ name }) => name)
   return {
     network: toHex(networkId),
     name: network,

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path'
-import { shell } from '../../../core/base/index.ts'
+import { present, shell } from '../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { type Card, decodeCard, MAX_CARD_BYTES, OTHER_LINE_ENDS } from '../../../node/home/index.ts'
 import { NodeError, requireNoEmptyDisk } from '../../../node/system/index.ts'
@@ -46,8 +46,7 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
   await requireNoEmptyDisk(home, 'home-exists')
 
   const protection = await chooseProtection(options, context, home)
-  const http = httpListen === undefined ? {} : { httpListen }
-  const settings = { name, listen, peers: [], logLevel: 'info' as const, ...http }
+  const settings = present({ name, listen, peers: [], logLevel: 'info' as const, httpListen })
   const card = await createFounderHome(home, { settings, addresses, now: Date.now() }, protection)
 
   const cardFile = join(home, 'card.json')
@@ -126,14 +125,13 @@ export async function runGenesisCreate(
   await writeNewFile(options.out, file, 0o644)
   const networkId = networkIdOf(file)
 
-  const { isForPerson } = context
   context.say(
     `${options.out} begins the network:`,
     '',
     genesisText(genesis, networkId, context),
     '',
     'Send it to the other founders. ' +
-      `Each of them looks at it${isForPerson ? ' with psephos genesis show' : ''}, ` +
+      `Each of them looks at it${context.isForPerson ? ' with psephos genesis show' : ''}, ` +
       'compares the network id with the others by telephone, and joins:',
     inPipe(shell`  psephos genesis show ${options.out}`),
     shell`  psephos genesis join --home DIR ${options.out}`,
@@ -167,7 +165,7 @@ export async function runGenesisShow(path: string, _options: object, context: Co
   if (present.length > 0) context.say('The network as it was founded, not as it is today:', '')
   context.say(genesisText(genesis, networkId, context), ...present)
   if (trust.hasOtherLineEnds) context.warn(OTHER_LINE_ENDS)
-  context.end({ ...genesisJson(genesis, networkId) })
+  context.end(genesisJson(genesis, networkId))
 }
 
 /**
@@ -199,21 +197,16 @@ export async function runGenesisJoin(
     '',
     indent(idText(networkId)),
     '',
-    ...(newcomer
-      ? [atTerminal(`Send ${home}/card.json to one of the validators, who proposes it to the others.`)]
-      : []),
+    newcomer && atTerminal(`Send ${home}/card.json to one of the validators, who proposes it to the others.`),
     `Compare this id with ${partners} by telephone. ` +
       'If theirs differs, they have another file. If it is the same:',
     shell`  psephos start --home ${home}`,
-    ...(newcomer
-      ? [
-          inPipe(
-            `and send ${home}/card.json to one of them, who proposes it to the others:`,
-            '  psephos governance propose join card.json --home DIR',
-          ),
-          'Leave the node running: it becomes a validator by itself once they have approved.',
-        ]
-      : []),
+    newcomer &&
+      inPipe(
+        `and send ${home}/card.json to one of them, who proposes it to the others:`,
+        '  psephos governance propose join card.json --home DIR',
+      ),
+    newcomer && 'Leave the node running: it becomes a validator by itself once they have approved.',
   )
   for (const line of presentIdLines(trust)) context.say(line)
   context.end({ home, ...genesisJson(genesis, networkId) })

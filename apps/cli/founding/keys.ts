@@ -60,7 +60,7 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Command
     card,
     cardFile,
     check,
-    encrypted: options.unencrypted !== true,
+    encrypted: !options.unencrypted,
     changed: !existing,
   })
 }

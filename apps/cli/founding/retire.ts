@@ -5,11 +5,12 @@
  * A key that has lost its office gets no new election, and an ended election stays so. Any certified state can
  * therefore show that old keys are not needed. Only a recent one can show that for keys that were never used.
  */
+
 import { shell, toHex } from '../../../core/base/index.ts'
 import { destroyKeySets } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
-import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
+import { sayDeclined } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
 import {
   FRESH_KEYS_MS,
@@ -60,7 +61,7 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
     }
     const effect = 'This cannot be undone. Wait until no result of their elections can be contested.'
     if (!(await context.agrees([...lines, '', effect].join('\n'), 'Destroy the keys that are not needed?'))) {
-      context.say(`\nNothing was destroyed.${yesAdvice(context, 'To do it')}`)
+      sayDeclined(context, 'Nothing was destroyed.', 'To do it')
       return end(0)
     }
 
@@ -104,7 +105,7 @@ async function explainKeeping(
 
   const { trustee } = set
   if (trustee === undefined || !isOnlyHere('trustee')) return []
-  const trustees = [...state.genesis.next.trustees, ...state.genesis.at(Number.POSITIVE_INFINITY).trustees]
+  const trustees = [...state.genesis.next.trustees, ...state.decided.trustees]
   if (trustees.some(({ publicKey }) => isSameKey(publicKey, trustee)))
     return ["include the present trustee's"]
   const needs = await fetchKeyNeeds({ client, home }, trustee, context, giveUp)

@@ -10,7 +10,7 @@
 
 import { dirname, join, relative } from 'node:path'
 import { isSameChange, scheduleMeasure } from '../../../client/index.ts'
-import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
+import { isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
   type GenesisValidator,
@@ -42,11 +42,18 @@ import { systemRandom } from '../../../node/system/index.ts'
 import { compact, OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
 import { requireCurrentNetwork } from '../../office/network/index.ts'
-import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
-import { type GovernanceState, outcomeText, overtakenLines } from '../governance/decisions.ts'
+import {
+  blocksText,
+  changesIn,
+  type GovernanceState,
+  outcomeText,
+  overtakenLines,
+} from '../governance/decisions.ts'
 import { fingerprintOfChanges } from '../governance/new-keys.ts'
 import { pursue } from '../governance/pursue.ts'
+import { isListedAt } from '../peer-names.ts'
+import { sayDeclined } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { readCard } from './genesis.ts'
 import {
@@ -102,7 +109,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
       return context.end({ step: 'done', changed: false })
     }
 
-    const offices = findOffices(opened, seated, options.trustee === true || !signer)
+    const offices = findOffices(opened, seated, options.trustee || !signer)
     const isFresh = newest.standing.is === 'unused' && Date.now() - newest.madeAt < FRESH_KEYS_MS
     const next = isFresh ? newest : createKeySet(opened)
     const measure = buildMeasure(listChanges(offices, next), state, options.at)
@@ -110,7 +117,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     const preview = await previewRotation(opened, offices, measure, folder, options, context)
     if (options.at === undefined) requireNoRival(offices, state)
     if (!(await context.agrees(preview.join('\n'), 'Change the keys?'))) {
-      context.say(`\nNothing was changed.${yesAdvice(context, 'To do it')}`)
+      sayDeclined(context, 'Nothing was changed.', 'To do it')
       return context.end({ step: 'preview', changed: false })
     }
 
@@ -120,14 +127,8 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
 
     if (!signer) return askOthersToPropose(cardPath(home.directory, next.number), context)
     const wish = { measure, timing: options.at === undefined ? 'latest' : 'exact' } as const
-    const outcome = await pursue(opened.connection, signer, state, wish, options)
-    reportPending(
-      judgeByOwnMotions(next, outcome.state, opened, seated),
-      outcome.state,
-      options,
-      context,
-      true,
-    )
+    const { state: after } = await pursue(opened.connection, signer, state, wish, options)
+    reportPending(judgeByOwnMotions(next, after, opened, seated), after, options, context, true)
   })
 }
 
@@ -161,13 +162,13 @@ function findOffices(
   const { validators, trustees } = state.genesis.next
   const seat =
     validators.find(({ publicKey }) => isSameKey(publicKey, seated?.validator)) ??
-    validators.find(({ addresses }) => addresses[0]?.endsWith(`/p2p/${home.peerId}`))
+    validators.find((validator) => isListedAt(validator, home.peerId))
   if (seat === undefined || sets[0]?.validator === undefined)
     throw new OfficeError(
       'unknown-validator',
       `${home.directory} is not the home of a validator of this network`,
     )
-  if (!seat.addresses[0]?.endsWith(`/p2p/${home.peerId}`))
+  if (!isListedAt(seat, home.peerId))
     throw new OfficeError('measure-invalid', "the network lists another node's address for this validator")
 
   const held = trustees.find(({ publicKey }) => sets.some(({ trustee }) => isSameKey(trustee, publicKey)))
@@ -179,9 +180,7 @@ function findOffices(
 function requireNoRival({ seat }: Offices, { read }: GovernanceState): void {
   const isRival = ({ office, leaving }: OfficeChange): boolean =>
     office === 'validator' && !isSameKey(leaving, seat.publicKey)
-  if (
-    read.governance.motions.some(({ measure }) => measure.kind === 'offices' && measure.changes.some(isRival))
-  )
+  if (read.governance.motions.flatMap(changesIn).some(isRival))
     throw new OfficeError(
       'motion-exists',
       'only one validator can change at a time, and another change is proposed: see psephos governance list. ' +
@@ -276,7 +275,7 @@ async function previewRotation(
     )
 
   const blocks = 'isLatest' in measure ? noticeBlocks(next) : measure.from - height
-  const time = durationText(blocks * next.parameters.heartbeatMs)
+  const time = blocksText(blocks, state)
   const when = 'isLatest' in measure ? `${time} after a quorum has approved` : `${time} from now`
   const holds = (role: 'validator' | 'trustee', party?: Party): boolean =>
     sets.some((set) => isSameKey(set[role], party?.publicKey))
@@ -284,9 +283,8 @@ async function previewRotation(
     ? 'The node keeps the old key for it'
     : 'This home lacks the key for it'
   return compact([
-    ...(holds('validator', seat)
-      ? []
-      : ['This home lacks its present keys. If a backup has them, restore that instead.']),
+    !holds('validator', seat) &&
+      'This home lacks its present keys. If a backup has them, restore that instead.',
     `"${oneLine(seat.name)}" gets a new key as validator${trustee ? ' and as trustee' : ''}, at the same address.`,
     !trustee && "This home lacks the trustee's key, so that one stays. If it is lost, add --trustee.",
     `The home is backed up into ${folder} first. The node changes keys by itself, about ${when}.`,
@@ -294,7 +292,7 @@ async function previewRotation(
     ...needs.map(
       ({ text, isCeremony }) => `The election ${text}. ${isCeremony ? 'It may lose this trustee' : fate}.`,
     ),
-    ...(measure.kind === 'offices' ? overtakenLines(measure, state) : []),
+    ...overtakenLines(measure, state),
   ])
 }
 
@@ -365,12 +363,11 @@ function reportPending(
       `Decided: the node changes to its new keys${'measure' in standing ? ` by height ${standing.measure.from}` : ''}.`,
       shell`Keep it running. This shows what comes next: psephos status --home ${home}`,
     )
-  const step = standing.is === 'proposed' ? 'proposed' : 'decided'
   context.end({
-    step,
+    step: standing.is === 'proposed' ? 'proposed' : 'decided',
     changed,
     check,
     validator: toHex(validator!),
-    ...('id' in standing && { motion: toHex(standing.id) }),
+    motion: 'id' in standing ? toHex(standing.id) : undefined,
   })
 }

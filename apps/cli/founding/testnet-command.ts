@@ -46,7 +46,7 @@ export async function runTestnet(
   options: CommandOptions,
   context: CommandContext,
 ): Promise<void> {
-  const { start = false, sample = false, passphraseFile = '-' } = options
+  const { start, sample, passphraseFile = '-' } = options
   if (sample && !start) throw usageError('--sample needs a running network; add --start')
   const isThere = await pathExists(genesisPath(directory))
   if (isThere && !start && !context.isJson)
@@ -58,7 +58,7 @@ export async function runTestnet(
   if (!start) return describeNetwork(testnet, unlock, context)
 
   if (sample) await requireUnchangedSample(testnet)
-  await runNodes({ ...testnet, opensSample: sample }, unlock, context)
+  await runNodes(testnet, sample, unlock, context)
 }
 
 async function createNetwork(
@@ -66,7 +66,7 @@ async function createNetwork(
   options: CommandOptions,
   context: CommandContext,
 ): Promise<Opened> {
-  const { passphraseFile, basePort, start = false, pages = start || basePort === undefined } = options
+  const { passphraseFile, basePort, start, pages = start || basePort === undefined } = options
   const wanted = { ...TESTNET_DEFAULTS, ...options, pages }
   if (await pathExists(settingsPath(directory)))
     throw new OfficeError('file-exists', `${directory} is the home of a node; choose another directory`)
@@ -106,7 +106,7 @@ async function reopenNetwork(
   ] as const)
     if (typed !== undefined && typed !== actual) throw contradiction(`has ${shell`${[flag, actual]}`}`, flag)
   if (options.websockets && !first.websocket) throw contradiction('has no WebSockets', '--websockets')
-  if (options.pages === true && !first.pages) throw contradiction('serves no pages', '--pages')
+  if (options.pages && !first.pages) throw contradiction('serves no pages', '--pages')
   if (options.pages === false && first.pages) throw contradiction('serves pages', '--no-pages')
 
   let passphrase: string | undefined
@@ -123,7 +123,8 @@ async function reopenNetwork(
 
 /** Runs all nodes until the user stops them, or until the last one has ended. */
 async function runNodes(
-  testnet: Opened & { readonly opensSample: boolean },
+  testnet: Opened,
+  opensSample: boolean | undefined,
   unlock: readonly string[],
   context: CommandContext,
 ): Promise<void> {
@@ -140,8 +141,7 @@ async function runNodes(
   try {
     const running = nodes.map((node, i) => ({
       ...node,
-      dashboard: node.http === '' ? undefined : `${node.http}/`,
-      metrics: node.http === '' ? undefined : `${node.http}/metrics`,
+      ...(node.http && { dashboard: `${node.http}/`, metrics: `${node.http}/metrics` }),
       log: logOf(node),
       pid: daemons.pids[i]!,
     }))
@@ -150,7 +150,7 @@ async function runNodes(
         ['node', 'pages', column, 'process'],
         ...running.map((node) => [node.name, node.pages ?? 'off', node[column] ?? 'off', `${node.pid}`]),
       ])
-    const advice = await prepareSample(testnet, unlock, context)
+    const advice = await prepareSample(testnet, opensSample, unlock, context)
     context.say(
       '',
       inPipe(tableWith('metrics')),
@@ -177,11 +177,12 @@ async function runNodes(
 
 /** Opens the sample election if the user wants that, and returns the advice that fits its state. */
 async function prepareSample(
-  testnet: Opened & { readonly opensSample: boolean },
+  testnet: Opened,
+  opensSample: boolean | undefined,
   unlock: readonly string[],
   context: CommandContext,
 ): Promise<readonly OutputPassage[]> {
-  if (!testnet.opensSample) {
+  if (!opensSample) {
     const record = testnet.isNew || context.isJson ? undefined : await fetchSampleRecord(testnet, context)
     const advice = await sampleAdvice(testnet, unlock, record)
     if (record !== undefined) return advice
@@ -197,16 +198,14 @@ async function prepareSample(
 
 /** Reads the sample election. Returns undefined if it is not drafted, or if the nodes do not answer. */
 async function fetchSampleRecord(
-  { genesis, networkId, nodes }: Testnet,
+  testnet: Testnet,
   { signal }: CommandContext,
 ): Promise<ElectionRecord | undefined> {
-  const peers = nodes.map(({ address }) => address)
+  const peers = testnet.nodes.map(({ address }) => address)
   // Hide the warning of an old head, which is normal after a pause.
   const reporter = { signal, warn: () => {} }
   try {
-    return (
-      await withClient({ genesis, networkId }, peers, reporter, ({ client }) => client.election(SAMPLE_ID))
-    ).record
+    return (await withClient(testnet, peers, reporter, ({ client }) => client.election(SAMPLE_ID))).record
   } catch (error) {
     if (isFailure(error) && !signal().aborted) return undefined
     throw error
@@ -226,15 +225,16 @@ async function describeNetwork(
         'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
       : 'All its keys are encrypted with the passphrase.'
 
+  const subject = `A network of ${count(nodes.length, 'validator')} is in`
   const brief = atTerminal(
-    `A network of ${count(nodes.length, 'validator')} is in ${shortPath(directory)}.`,
+    `${subject} ${shortPath(directory)}.`,
     keys,
     'Start it, with a sample election:',
     startAdvice(testnet, ['--sample', ...unlock]),
   )
 
   const full = inPipe(
-    `A network of ${count(nodes.length, 'validator')} is in ${directory} (network id ${toHex(networkId)}).`,
+    `${subject} ${directory} (network id ${toHex(networkId)}).`,
     '',
     table([
       ['node', 'address'],
@@ -277,7 +277,6 @@ function shortPath(path: string): string {
 
 function fieldsOf(testnet: Opened): object {
   return {
-    ok: true,
     network: toHex(testnet.networkId),
     directory: testnet.directory,
     genesis: testnet.genesisPath,

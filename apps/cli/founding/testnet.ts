@@ -15,6 +15,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import {
   type Card,
+  genesisPath,
   type KeyProtection,
   type NodeSettings,
   type OfficeCard,
@@ -67,9 +68,9 @@ export interface TestnetNode {
   readonly address: string
   /** The address of the node's HTTP endpoints for health, status and metrics; empty if they are off. */
   readonly http: string
-  readonly websocket?: string
+  readonly websocket?: string | undefined
   /** The address of the node's web pages. */
-  readonly pages?: string
+  readonly pages?: string | undefined
 }
 
 /** Reads a network that {@link createTestnet} has made, with the present settings of its nodes. */
@@ -96,12 +97,20 @@ export async function loadTestnet(path: string): Promise<Testnet> {
       throw refusal(`${name} belongs to another network`)
     nodes.push(nodeOf(home.directory, home.settings, validator.addresses))
   }
+  return testnetOf(directory, genesis, networkId, nodes)
+}
 
+function testnetOf(
+  directory: string,
+  genesis: Genesis,
+  networkId: Uint8Array,
+  nodes: readonly TestnetNode[],
+): Testnet {
   return {
     directory,
     genesis,
     networkId,
-    genesisPath: join(directory, 'genesis.json'),
+    genesisPath: genesisPath(directory),
     administratorKey: join(directory, 'administrator.key'),
     registrarKeys: genesis.registrars.map((_, i) => join(directory, `registrar-${i + 1}.key`)),
     nodes,
@@ -120,11 +129,12 @@ export async function createTestnet(
 ): Promise<Testnet> {
   const directory = resolve(path)
   await makePrivateDirectory(directory)
-  await requireFree(join(directory, 'genesis.json'))
+  await requireFree(genesisPath(directory))
 
   const ports = await choosePorts(options)
-  const sites =
-    options.pages === true ? ports.splice(-options.validators).map((port) => siteAt(`127.0.0.1:${port}`)) : []
+  const sites = options.pages
+    ? ports.splice(-options.validators).map((port) => siteAt(`127.0.0.1:${port}`))
+    : []
   const created: { readonly node: TestnetNode; readonly card: Card }[] = []
   for (let i = 0; i < options.validators; i++) {
     const nodePorts = ports.filter((_, index) => index % options.validators === i)
@@ -134,33 +144,19 @@ export async function createTestnet(
   const nodes = created.map(({ node }) => node)
   const cards = created.map(({ card }) => card)
 
-  const createKey = async (office: OfficeCard['office'], name: string): Promise<string> => {
-    const path = join(directory, `${name}.key`)
-    cards.push(await createOfficeKey(path, { office, name }, protection))
-    return path
-  }
-  const administratorKey = await createKey('administrator', 'administrator')
-  const registrarKeys: string[] = []
-  for (let i = 1; i <= options.registrars; i++)
-    registrarKeys.push(await createKey('registrar', `registrar-${i}`))
+  const createKey = async (office: OfficeCard['office'], name: string): Promise<unknown> =>
+    cards.push(await createOfficeKey(join(directory, `${name}.key`), { office, name }, protection))
+  await createKey('administrator', 'administrator')
+  for (let i = 1; i <= options.registrars; i++) await createKey('registrar', `registrar-${i}`)
 
   const { protocol = NEWEST_VERSION } = options
   const parameters = { ...DEFAULT_PARAMETERS, noticeBlocks: TESTNET_NOTICE_BLOCKS }
   const genesis = orFail(foundNetwork(options.name, cards, Date.now(), { parameters, protocol }))
   const file = genesisFile(genesis)
-  const genesisPath = join(directory, 'genesis.json')
-  await writeNewFile(genesisPath, file, 0o644)
+  await writeNewFile(genesisPath(directory), file, 0o644)
   for (const { home } of nodes) await joinNetwork(home, file)
 
-  return {
-    directory,
-    genesis,
-    networkId: networkIdOf(file),
-    genesisPath,
-    administratorKey,
-    registrarKeys,
-    nodes,
-  }
+  return testnetOf(directory, genesis, networkIdOf(file), nodes)
 }
 
 /**
@@ -195,8 +191,8 @@ function nodeOf(
     home,
     address,
     http: httpListen === undefined ? '' : `http://${httpListen}`,
-    ...(websocket && { websocket }),
-    ...(pages && { pages: siteAt(pages.listen) }),
+    websocket,
+    pages: pages && siteAt(pages.listen),
   }
 }
 

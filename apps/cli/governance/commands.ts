@@ -5,40 +5,100 @@ import { HEIGHT_MAX } from '../limits.ts'
 
 export function defineGovernance(program: Command): void {
   const governance = program
-    .command('governance')
+    .subcommand(
+      'governance',
+      'decide with the other validators on offices, parameters and upgrades of the protocol',
+    )
     .summary('decide with the other validators: who joins or leaves, upgrades')
-    .description('decide with the other validators on offices, parameters and upgrades of the protocol')
     .explain(GOVERNANCE_HELP)
 
   governance
-    .command('list')
+    .subcommand('list', 'list what is decided and what waits for approvals, from whom, and until when')
     .network()
-    .description('list what is decided and what waits for approvals, from whom, and until when')
     .examples('psephos governance list --home ./node')
     .runs(async () => (await import('./governance.ts')).runGovernanceList)
 
   governance
-    .command('show')
+    .subcommand(
+      'show',
+      'show the genesis file as amended: who holds which office, and the timing of the network',
+    )
     .network()
-    .description('show the genesis file as amended: who holds which office, and the timing of the network')
     .examples('psephos governance show --home ./node')
     .runs(async () => (await import('./governance.ts')).runGovernanceShow)
 
   const propose = governance
-    .command('propose')
+    .subcommand('propose', 'propose a decision, and approve it, with the key of the validator in --home')
     .summary('propose a decision')
-    .description('propose a decision, and approve it, with the key of the validator in --home')
     .explain(PROPOSE_HELP)
-  defineJoin(propose)
-  defineLeave(propose)
-  defineAddress(propose)
-  defineParameter(propose)
-  defineUpgrade(propose)
+
+  propose
+    .subcommand('join', 'an institution, an administrator or a registrar joins, or gets new keys')
+    .network()
+    .argument('<card>', 'the card from `psephos init` or `psephos keys create`')
+    .option('--in-place-of <name>', 'the name of the party that it replaces; for new keys, its own name')
+    .number(...HEIGHT)
+    .yes()
+    .timeout()
+    .examples(
+      'psephos governance propose join theatre.card.json --home ./city',
+      'psephos governance propose join new-theatre.card.json --in-place-of "The theatre" --home ./city',
+    )
+    .runs(async () => (await import('./propose.ts')).runProposeJoin)
+
+  const offices = ['validator', 'trustee', 'administrator', 'registrar']
+  propose
+    .subcommand('leave', 'an institution, an administrator or a registrar leaves')
+    .network()
+    .argument('<name>', 'the name, as `governance show` lists it')
+    .choice('--office <office...>', 'the offices to give up (default: validator and trustee)', offices)
+    .number(...HEIGHT)
+    .yes()
+    .timeout()
+    .examples('psephos governance propose leave "The theatre" --home ./city')
+    .runs(async () => (await import('./propose.ts')).runProposeLeave)
+
+  propose
+    .subcommand('address', 'publish new addresses of your node; keeps its keys, and needs no approval')
+    .network()
+    .argument('[multiaddr...]', 'where others reach the node (default: from node.yaml)')
+    .yes('do not ask after the preview')
+    .timeout()
+    .explain(ADDRESS_HELP)
+    .examples(
+      'psephos governance propose address --home ./city',
+      'psephos governance propose address /dns4/vote.athens.example/tcp/7100 --home ./city',
+    )
+    .runs(async () => (await import('./propose-address.ts')).runProposeAddress)
+
+  const value = new Argument('<value>', 'milliseconds; for noticeBlocks, a number of blocks')
+  propose
+    .subcommand('parameter', 'change the value of a parameter of the genesis file')
+    .network()
+    .argument('<name>', 'the name in the genesis file, such as heartbeatMs')
+    .addArgument(value.argParser(wholeNumber(0, HEIGHT_MAX)))
+    .number(...HEIGHT)
+    .yes()
+    .timeout()
+    .examples('psephos governance propose parameter roundTimeoutCapMs 20000 --home ./city')
+    .runs(async () => (await import('./propose.ts')).runProposeParameter)
+
+  propose
+    .subcommand('upgrade', 'change to another version of the protocol')
+    .network()
+    .requiredNumber('--protocol <version>', 'the new version: one above the present', { min: 2, max: 65_535 })
+    .number(...HEIGHT)
+    .yes()
+    .timeout()
+    .explain(UPGRADE_HELP)
+    .runs(async () => (await import('./propose.ts')).runProposeUpgrade)
 
   governance
-    .command('approve')
+    .subcommand(
+      'approve',
+      'approve what another validator has proposed, with the key of the validator in --home',
+    )
     .network()
-    .description('approve what another validator has proposed, with the key of the validator in --home')
     .argument(
       '<id>',
       'the id from `governance list`; with fewer than 40 of its digits, you are asked to confirm',
@@ -53,86 +113,10 @@ export function defineGovernance(program: Command): void {
     .runs(async () => (await import('./governance.ts')).runGovernanceApprove)
 }
 
-function defineJoin(propose: Command): void {
-  propose
-    .command('join')
-    .network()
-    .description('an institution, an administrator or a registrar joins, or gets new keys')
-    .argument('<card>', 'the card from `psephos init` or `psephos keys create`')
-    .option('--in-place-of <name>', 'the name of the party that it replaces; for new keys, its own name')
-    .number(...HEIGHT)
-    .yes()
-    .timeout()
-    .examples(
-      'psephos governance propose join theatre.card.json --home ./city',
-      'psephos governance propose join new-theatre.card.json --in-place-of "The theatre" --home ./city',
-    )
-    .runs(async () => (await import('./propose.ts')).runProposeJoin)
-}
-
-function defineLeave(propose: Command): void {
-  const offices = ['validator', 'trustee', 'administrator', 'registrar']
-  propose
-    .command('leave')
-    .network()
-    .description('an institution, an administrator or a registrar leaves')
-    .argument('<name>', 'the name, as `governance show` lists it')
-    .choice('--office <office...>', 'the offices to give up (default: validator and trustee)', offices)
-    .number(...HEIGHT)
-    .yes()
-    .timeout()
-    .examples('psephos governance propose leave "The theatre" --home ./city')
-    .runs(async () => (await import('./propose.ts')).runProposeLeave)
-}
-
-function defineAddress(propose: Command): void {
-  propose
-    .command('address')
-    .network()
-    .description('publish new addresses of your node; keeps its keys, and needs no approval')
-    .argument('[multiaddr...]', 'where others reach the node (default: from node.yaml)')
-    .yes('do not ask after the preview')
-    .timeout()
-    .explain(ADDRESS_HELP)
-    .examples(
-      'psephos governance propose address --home ./city',
-      'psephos governance propose address /dns4/vote.athens.example/tcp/7100 --home ./city',
-    )
-    .runs(async () => (await import('./propose-address.ts')).runProposeAddress)
-}
-
-function defineParameter(propose: Command): void {
-  const value = new Argument('<value>', 'milliseconds; for noticeBlocks, a number of blocks')
-  propose
-    .command('parameter')
-    .network()
-    .description('change the value of a parameter of the genesis file')
-    .argument('<name>', 'the name in the genesis file, such as heartbeatMs')
-    .addArgument(value.argParser(wholeNumber(0, HEIGHT_MAX)))
-    .number(...HEIGHT)
-    .yes()
-    .timeout()
-    .examples('psephos governance propose parameter roundTimeoutCapMs 20000 --home ./city')
-    .runs(async () => (await import('./propose.ts')).runProposeParameter)
-}
-
-function defineUpgrade(propose: Command): void {
-  propose
-    .command('upgrade')
-    .network()
-    .description('change to another version of the protocol')
-    .requiredNumber('--protocol <version>', 'the new version: one above the present', { min: 2, max: 65_535 })
-    .number(...HEIGHT)
-    .yes()
-    .timeout()
-    .explain(UPGRADE_HELP)
-    .runs(async () => (await import('./propose.ts')).runProposeUpgrade)
-}
-
 const HEIGHT = [
   '--at <height>',
   'the first height at which the change holds (default: one that leaves the others time to approve)',
-  { min: 1, max: HEIGHT_MAX },
+  { max: HEIGHT_MAX },
 ] as const
 
 const GOVERNANCE_HELP = `

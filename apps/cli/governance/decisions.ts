@@ -22,15 +22,16 @@ import {
   toHex,
   unreachable,
 } from '../../../core/base/index.ts'
+import type { Genesis } from '../../../core/ledger/index.ts'
 import {
   type Amended,
   type Amendment,
   APPROVAL_NOTICES,
+  amendedAt,
   type Conviction,
   canMeasureTakeEffectEarly,
   changesValidators,
   findOvertakenAmendments,
-  genesisAt,
   holdersOf,
   isSame,
   lastChance,
@@ -40,7 +41,6 @@ import {
   type OfficeChange,
   type OpenMotion,
   type Parameters,
-  type Party,
   RELEASE,
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
@@ -54,13 +54,26 @@ export interface GovernanceState {
   readonly genesis: CertifiedGenesis
   readonly convictions: readonly Conviction[]
   readonly network: Amended
+  /** The genesis file after all decisions, also those that are not in force yet. */
+  readonly decided: Genesis
 }
 
 export async function readGovernanceState({ client, trust }: NetworkConnection): Promise<GovernanceState> {
   const { convictions } = await client.validators()
   const read = await client.governance()
   const network = { genesis: trust.genesis, inside: { amendments: read.amendments } }
-  return { read, genesis: certifiedGenesis(trust.genesis, read), convictions, network }
+  const genesis = certifiedGenesis(trust.genesis, read)
+  return { read, genesis, convictions, network, decided: genesis.at(Number.POSITIVE_INFINITY) }
+}
+
+/** Returns who joins and leaves by a motion or a decision. */
+export function changesIn({ measure }: { readonly measure: Measure }): readonly OfficeChange[] {
+  return measure.kind === 'offices' ? measure.changes : []
+}
+
+/** Says how long a quiet network takes for so many blocks. */
+export function blocksText(blocks: number, { genesis }: GovernanceState): string {
+  return durationText(blocks * genesis.next.parameters.heartbeatMs)
 }
 
 /** Whether a card holds its office at a height, in place of the named party. A seat may await its acceptance. */
@@ -71,7 +84,7 @@ export function hasJoined(
   height: number = Number.POSITIVE_INFINITY,
 ): boolean {
   const amendments = read.amendments.map((amendment) => ({ ...amendment, isAccepted: true }))
-  const holders = holdersOf(genesisAt({ ...network, inside: { amendments } }, height), card.office)
+  const holders = holdersOf(amendedAt(network.genesis, amendments, height), card.office)
   const others = holders.filter(({ publicKey }) => toHex(publicKey) !== card.publicKey)
   return others.length < holders.length && others.every(({ name }) => name !== inPlaceOf)
 }
@@ -83,9 +96,7 @@ export function governanceJson(state: GovernanceState): object {
     height,
     protocol: version,
     knownTo: newestOf(RELEASE),
-    ...(upgrade && {
-      upgrade: { protocol: upgrade.version, from: upgrade.from, decidedAt: upgrade.decided },
-    }),
+    upgrade: upgrade && { protocol: upgrade.version, from: upgrade.from, decidedAt: upgrade.decided },
     coming: listComing(state).map((amendment) => decidedView(amendment, state)),
     convicted: listConvicted(state),
     needed: quorum(keys.length),
@@ -99,9 +110,16 @@ function listComing({ read }: GovernanceState): readonly Amendment[] {
 }
 
 /** Returns the validators that signed conflicting messages, and so can no longer take part in decisions. */
-function listConvicted(state: GovernanceState): readonly ReturnType<typeof convictedView>[] {
-  const isSeated = ({ validator }: Conviction): boolean => includesBytes(state.read.keys, validator)
-  return state.convictions.filter(isSeated).map((conviction) => convictedView(conviction, state))
+function listConvicted(state: GovernanceState) {
+  return state.convictions
+    .filter(({ validator }) => includesBytes(state.read.keys, validator))
+    .map(({ validator, slot, evidence, height }) => ({
+      name: nameOf(state.genesis, 'validator', validator),
+      publicKey: toHex(validator),
+      contradictedAt: slot.height,
+      evidence: toHex(evidence),
+      convictedAt: height,
+    }))
 }
 
 type Decided = ReturnType<typeof decidedView>
@@ -111,7 +129,7 @@ function decidedView({ measure, decided, isAccepted }: Amendment, state: Governa
   // A new validator must accept its seat before a deadline; otherwise the decision lapses.
   const joining = changes.find(({ office }) => office === 'validator')?.joining
   const awaits = joining && { name: joining.name, until: measure.from - SETTLED_AHEAD }
-  return { ...measureView(measure, state), decidedAt: decided, ...(awaits && { awaits }) }
+  return { ...measureView(measure, state), decidedAt: decided, awaits }
 }
 
 function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceState) {
@@ -119,8 +137,10 @@ function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceSta
   const { keys, amendments, height } = read
   const isConvicted = (key: Uint8Array): boolean =>
     convictions.some(({ validator }) => equalBytes(validator, key))
-  const named = (isIn: (index: number) => boolean): readonly string[] =>
-    keys.flatMap((key, i) => (isIn(i) && !isConvicted(key) ? [nameOf(genesis, 'validator', key)] : []))
+  const named = (hasApproved: boolean): readonly string[] =>
+    keys.flatMap((key, i) =>
+      approvals.includes(i) === hasApproved && !isConvicted(key) ? nameOf(genesis, 'validator', key) : [],
+    )
   // A change of the validator set ends all open motions.
   const next = amendments.find(
     (amendment) => changesValidators(amendment.measure) && amendment.measure.from > height + 1,
@@ -131,40 +151,31 @@ function motionView({ id, measure, approvals }: OpenMotion, state: GovernanceSta
     id: toHex(id),
     ...measureView(measure, state),
     until: Math.min(lastChance(genesis.next, measure), endOfSet),
-    approved: named((index) => approvals.includes(index)),
-    missing: named((index) => !approvals.includes(index)),
-  }
-}
-
-function convictedView({ validator, slot, evidence, height }: Conviction, { genesis }: GovernanceState) {
-  return {
-    name: nameOf(genesis, 'validator', validator),
-    publicKey: toHex(validator),
-    contradictedAt: slot.height,
-    evidence: toHex(evidence),
-    convictedAt: height,
+    approved: named(true),
+    missing: named(false),
   }
 }
 
 function measureView(measure: Measure, state: GovernanceState) {
-  const { kind: what, from } = measure
-  const view = {
-    what,
+  return {
+    what: measure.kind,
     measure: measureText(measure, state),
-    from,
-    ...(canMeasureTakeEffectEarly(measure) && { isLatest: true }),
+    from: measure.from,
+    isLatest: canMeasureTakeEffectEarly(measure) || undefined,
+    changes:
+      measure.kind === 'offices' ? measure.changes.map((change) => changeView(change, state)) : undefined,
   }
-  if (measure.kind !== 'offices') return view
-  return { ...view, changes: measure.changes.map((change) => changeView(change, state)) }
 }
 
 function changeView({ office, leaving, joining }: OfficeChange, { genesis }: GovernanceState): object {
-  const party = ({ name, publicKey }: Party): object => ({ name, publicKey: toHex(publicKey) })
-  const addresses = joining?.addresses ?? []
   return {
     office,
-    ...(leaving && { leaving: party({ name: nameOf(genesis, office, leaving), publicKey: leaving }) }),
-    ...(joining && { joining: { ...party(joining), ...(addresses.length > 0 && { addresses }) } }),
+    leaving: leaving && { name: nameOf(genesis, office, leaving), publicKey: toHex(leaving) },
+    joining: joining && {
+      name: joining.name,
+      publicKey: toHex(joining.publicKey),
+      addresses: joining.addresses.length > 0 ? joining.addresses : undefined,
+    },
   }
 }
 
@@ -221,9 +232,9 @@ function reasonText(changes: readonly OfficeChange[], { convictions }: Governanc
 }
 
 /** Says how long the network takes at most to reach height `at`, assuming that it keeps making blocks. */
-function inTime(at: number, { genesis }: GovernanceState): string {
-  const blocks = at - genesis.height
-  return `in ${blocks} blocks, ${durationText(blocks * genesis.next.parameters.heartbeatMs)} at most`
+function inTime(at: number, state: GovernanceState): string {
+  const blocks = at - state.genesis.height
+  return `in ${blocks} blocks, ${blocksText(blocks, state)} at most`
 }
 
 /** Says that a measure is decided, or how the others approve it. */
@@ -273,13 +284,18 @@ function waitingText(motion: OpenMotion, state: GovernanceState): string {
   return joinLines(
     `Proposed: ${measure}, ${heightText(motion.measure)}, ${inTime(from, state)}.`,
     motion.measure.kind === 'upgrade' && switchText(from, state),
-    `${validatorsHave} to approve it, up to height ${until}, ${inTime(until, state)}:`,
+    `${validatorsHave} to approve it, ${deadlineText(until, state)}:`,
   )
+}
+
+/** Names the last height for an act, and says when it comes. */
+function deadlineText(until: number, state: GovernanceState): string {
+  return `up to height ${until}, ${inTime(until, state)}`
 }
 
 function awaitsText({ name, until }: NonNullable<Decided['awaits']>, state: GovernanceState): string {
   return (
-    `${name} must accept up to height ${until}, ${inTime(until, state)}. ` +
+    `${name} must accept ${deadlineText(until, state)}. ` +
     'Its node does so by itself when it runs and has caught up. Otherwise the whole decision lapses.'
   )
 }
@@ -288,22 +304,22 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
   const { height, governance } = state.read
   const { version, upgrade, motions } = governance
   const knownTo = newestOf(RELEASE)
-  const lines = [`Protocol version ${version} holds at height ${height}.`]
-  if (upgrade !== undefined)
-    lines.push(
+  const versions = joinLines(
+    `Protocol version ${version} holds at height ${height}.`,
+    upgrade &&
       `Version ${upgrade.version} holds from height ${upgrade.from} on, ${inTime(upgrade.from, state)}; ` +
         `decided at height ${upgrade.decided}.`,
-    )
-  if (upgrade !== undefined && upgrade.version > knownTo)
-    lines.push(`This release only knows versions up to ${knownTo}: install a newer one before that height.`)
-
+    upgrade &&
+      upgrade.version > knownTo &&
+      `This release only knows versions up to ${knownTo}: install a newer one before that height.`,
+  )
   const coming = listComing(state)
   return compact([
-    lines.join('\n'),
+    versions,
     coming.length > 0 && 'Decided, and not in force yet:',
     ...coming.map((amendment) => indent(comingText(amendment, state))),
     ...listConvicted(state).map((conviction) => convictedText(conviction, home)),
-    ...(motions.length === 0 ? ['Nothing waits for approvals.'] : ['Proposed, and waiting for approvals:']),
+    motions.length === 0 ? 'Nothing waits for approvals.' : 'Proposed, and waiting for approvals:',
     ...motions.map((openMotion) => indent(motionText(openMotion, state, home))),
   ]).join('\n\n')
 }
@@ -315,8 +331,10 @@ function comingText(amendment: Amendment, state: GovernanceState): string {
   return awaits === undefined ? what : `${what}\n${indent(awaitsText(awaits, state))}`
 }
 
-function convictedText(convicted: ReturnType<typeof convictedView>, home: string): string {
-  const { name, contradictedAt, evidence, convictedAt } = convicted
+function convictedText(
+  { name, contradictedAt, evidence, convictedAt }: ReturnType<typeof listConvicted>[number],
+  home: string,
+): string {
   return [
     `${name} contradicted itself at height ${contradictedAt}: ` +
       'it signed two conflicting statements, which an honest validator never does. The evidence is',
@@ -328,18 +346,18 @@ function convictedText(convicted: ReturnType<typeof convictedView>, home: string
 }
 
 /** Describes everything that a validator agrees to when it approves the motion. */
-export function proposalLines({ measure }: OpenMotion, state: GovernanceState): readonly string[] {
-  const changes = measure.kind === 'offices' ? measure.changes : []
-  const keys = changes.flatMap(({ office, joining }) =>
-    joining === undefined ? [] : [`  key of ${joining.name} as ${office}: ${toHex(joining.publicKey)}`],
+export function proposalLines(motion: OpenMotion, state: GovernanceState): readonly string[] {
+  const { measure } = motion
+  const keys = changesIn(motion).flatMap(({ office, joining }) =>
+    joining ? `key of ${joining.name} as ${office}: ${toHex(joining.publicKey)}` : [],
   )
-  return [
-    `${measureText(measure, state)}, ${heightText(measure)}`,
+  const details = [
     ...keys,
-    ...[...addressLines(measure), ...overtakenLines(measure, state), ...noticeLines(measure, state)].map(
-      (line) => `  ${line}`,
-    ),
+    ...addressLines(measure),
+    ...overtakenLines(measure, state),
+    ...noticeLines(measure, state),
   ]
+  return [`${measureText(measure, state)}, ${heightText(measure)}`, ...details.map((line) => `  ${line}`)]
 }
 
 /** Says how long the notice of later decisions will last on a quiet network, if a measure stretches it. */
@@ -378,7 +396,7 @@ function motionText(motion: OpenMotion, state: GovernanceState, home: string): s
   return [
     ...proposalLines(motion, state),
     `  approved by ${listText(approved)}; ${needed} more needed of ${listText(missing)}`,
-    `  up to height ${until}, ${inTime(until, state)}:`,
+    `  ${deadlineText(until, state)}:`,
     shell`  psephos governance approve ${id} --home ${home}`,
   ].join('\n')
 }

@@ -1,15 +1,11 @@
 /** Checks what a measure does to other decisions and to elections, before a validator signs it. */
 
 import { checkMaxOfficeChangeLead, type Measure } from '../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../../office/base/index.ts'
-import {
-  type ConnectionOptions,
-  isTooOld,
-  type NetworkConnection,
-  versionIn,
-} from '../../office/network/index.ts'
-import type { CommandContext } from '../context.ts'
-import { type GovernanceState, noticeLines, overtakenLines } from './decisions.ts'
+import { orFail } from '../../office/base/index.ts'
+import { isTooOld, versionIn } from '../../office/network/index.ts'
+import { requireYes } from '../prompter.ts'
+import { noticeLines, overtakenLines } from './decisions.ts'
+import type { ValidatorSession } from './governance.ts'
 import { listNeededKeys, previewTolerance } from './tolerance.ts'
 
 const UNCHECKED =
@@ -18,11 +14,8 @@ const UNCHECKED =
 
 /** Shows the side effects of a measure, and at a terminal asks whether to go on. */
 export async function confirmEffects(
-  connection: NetworkConnection,
+  { connection, state, options, context }: ValidatorSession,
   measure: Measure,
-  state: GovernanceState,
-  options: ConnectionOptions,
-  context: CommandContext,
 ): Promise<void> {
   const lines = [...noticeLines(measure, state)]
   if (measure.kind === 'offices') {
@@ -37,6 +30,5 @@ export async function confirmEffects(
       lines.push('First make sure that the remaining validators run and reach each other.')
     }
   }
-  if (lines.length > 0 && !(await context.confirms(lines, 'Sign this motion?')))
-    throw new OfficeError('not-confirmed', 'nothing was signed')
+  if (lines.length > 0) await requireYes(context, lines, 'Sign this motion?', 'nothing was signed')
 }

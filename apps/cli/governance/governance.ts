@@ -4,7 +4,7 @@
  */
 
 import { defaultHeight } from '../../../client/index.ts'
-import { durationText, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import type { Measure, OpenMotion } from '../../../core/ledger/index.ts'
 import { type Home, listKeySets, loadHomeWithKeys } from '../../../node/home/index.ts'
@@ -19,10 +19,12 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
+import { requireYes } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import {
+  blocksText,
   type GovernanceState,
   governanceJson,
   governanceText,
@@ -41,11 +43,22 @@ export interface DecideOptions extends ConnectionOptions {
   readonly approval?: string
 }
 
+/** A command that acts with the key of a seated validator. */
+export interface ValidatorSession {
+  readonly connection: NetworkConnection
+  readonly validator: SigningKey
+  /** The state that the operator sees. */
+  readonly state: GovernanceState
+  readonly home: Home
+  readonly options: DecideOptions
+  readonly context: CommandContext
+}
+
 export async function runGovernanceList(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
     sayAdvice(context, governanceText(state, options.home))
-    context.end({ ...governanceJson(state) })
+    context.end(governanceJson(state))
   })
 }
 
@@ -68,7 +81,8 @@ export async function runGovernanceApprove(
         `${MOTION_DIGITS_MIN} to 64 lower-case hexadecimal digits, as in psephos governance list`,
     )
 
-  await withValidator(options, context, async (connection, validator) => {
+  await withValidator(options, context, async (session) => {
+    const { connection } = session
     const isNamed = (motion: OpenMotion): boolean => toHex(motion.id).startsWith(id)
     const state = await pollUntil(
       () => readGovernanceState(connection),
@@ -84,20 +98,15 @@ export async function runGovernanceApprove(
     if (others.length > 0)
       throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
 
-    requireUsableAddresses(namedMotion.measure, state.genesis.at(Number.POSITIVE_INFINITY))
+    const { measure } = namedMotion
+    requireUsableAddresses(measure, state.decided)
     if (id.length < SAFE_ID_DIGITS) await requireMeant(id, namedMotion, connection.client, state, context)
-    else for (const line of addressLines(namedMotion.measure)) context.show(line)
-    await requireCallForNewKeys(namedMotion.measure, state.genesis.next, options.check, context)
-    await confirmEffects(connection, namedMotion.measure, state, options, context)
-    await confirmDelay(namedMotion.measure, state, context)
-    await sendMotion(
-      connection,
-      validator,
-      state,
-      { measure: namedMotion.measure, timing: 'open' },
-      options,
-      context,
-    )
+    else for (const line of addressLines(measure)) context.show(line)
+    await requireCallForNewKeys(measure, state.genesis.next, options.check, context)
+    const now = { ...session, state }
+    await confirmEffects(now, measure)
+    await confirmDelay(measure, state, context)
+    await sendMotion(now, { measure, timing: 'open' })
   })
 }
 
@@ -107,17 +116,22 @@ export async function runGovernanceApprove(
  */
 async function confirmDelay(
   measure: Measure,
-  { genesis }: GovernanceState,
+  state: GovernanceState,
   context: CommandContext,
 ): Promise<void> {
   const { from } = measure
-  if (measure.kind === 'upgrade' || from <= defaultHeight(genesis.height, genesis.next)) return
+  const { height, next } = state.genesis
+  if (measure.kind === 'upgrade' || from <= defaultHeight(height, next)) return
 
-  const delay = durationText((from - genesis.height) * genesis.next.parameters.heartbeatMs)
+  const delay = blocksText(from - height, state)
   context.warn(`this motion applies only from height ${from} on, in about ${delay} on a quiet network`)
   const what = 'Nothing changes until then, and the network does not rest.'
-  if (await context.confirms([what], 'Sign it with this delay?')) return
-  throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
+  await requireYes(
+    context,
+    [what],
+    'Sign it with this delay?',
+    'nothing was signed. Propose the same with an earlier height',
+  )
 }
 
 /**
@@ -125,21 +139,18 @@ async function confirmDelay(
  * certified validator of the network.
  */
 export async function withValidator(
-  options: ConnectionOptions,
+  options: DecideOptions,
   context: CommandContext,
-  use: (
-    connection: NetworkConnection,
-    validator: SigningKey,
-    state: GovernanceState,
-    home: Home,
-  ) => Promise<void>,
+  use: (session: ValidatorSession) => Promise<void>,
 ): Promise<void> {
   const { home } = options
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
 
   const opened = await withHomePassphrase({ ...options, home }, context, (ask) => loadHomeWithKeys(home, ask))
-  const reason = `${home} is not the home of a validator of this network`
-  const stranger = new OfficeError('unknown-validator', reason)
+  const stranger = new OfficeError(
+    'unknown-validator',
+    `${home} is not the home of a validator of this network`,
+  )
   const ownKeys = listKeySets(opened.keys).flatMap(({ validator: privateKey }) =>
     privateKey ? { publicKey: publicKeyOf(privateKey), privateKey } : [],
   )
@@ -149,18 +160,14 @@ export async function withValidator(
     const state = await readGovernanceState(connection)
     const seated = ownKeys.find(({ publicKey }) => includesBytes(state.read.keys, publicKey))
     if (seated === undefined) throw stranger
-    await use(connection, seated, state, opened)
+    await use({ connection, validator: seated, state, home: opened, options, context })
   })
 }
 
 /** Proposes a wish or approves its motion, and ends the command with the outcome. */
 export async function sendMotion(
-  connection: NetworkConnection,
-  validator: SigningKey,
-  seen: GovernanceState,
+  { connection, validator, state: seen, options, context }: ValidatorSession,
   wish: Wish,
-  options: DecideOptions,
-  context: CommandContext,
 ): Promise<void> {
   await confirmUpgrade(findLeader(wish, seen)?.measure ?? wish.measure, options, context)
   context.progress('sending, and waiting until it is final')

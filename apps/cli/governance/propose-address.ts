@@ -25,7 +25,9 @@ export async function runProposeAddress(
   options: DecideOptions & PromptOptions,
   context: CommandContext,
 ): Promise<void> {
-  await withValidator(options, context, async (connection, validator, { read, genesis }, home) => {
+  await withValidator(options, context, async (session) => {
+    const { connection, validator, home } = session
+    const { read, genesis } = session.state
     const self = genesis.next.validators.find(({ publicKey }) => equalBytes(publicKey, validator.publicKey))!
     const addresses = chooseAddresses(typed, home, self)
     requireReachable(addresses, context, '')
@@ -46,7 +48,7 @@ export async function runProposeAddress(
     // Read again, because the chain has grown while the operator read the preview.
     const now = await readGovernanceState(connection)
     const wish = { measure: { ...measure, from: now.read.height }, timing: 'exact' } as const
-    await sendMotion(connection, validator, now, wish, options, context)
+    await sendMotion({ ...session, state: now }, wish)
   })
 }
 

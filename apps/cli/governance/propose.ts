@@ -17,8 +17,8 @@ import {
 } from '../../../client/index.ts'
 import { ok, type Result, shell, toHex } from '../../../core/base/index.ts'
 import {
+  amendedAt,
   type Genesis,
-  genesisAt,
   holdersOf,
   type Measure,
   newestOf,
@@ -93,10 +93,10 @@ export async function runProposeLeave(
   const holds: Holds = ({ genesis, read, network }, height) =>
     countOffices(genesis.at(height)) === 0 &&
     // A name that never had the office is a mistake.
-    read.amendments.some((_, i) => {
-      const amendments = read.amendments.slice(0, i)
-      return countOffices(genesisAt({ ...network, inside: { amendments } }, Number.POSITIVE_INFINITY)) > 0
-    })
+    read.amendments.some(
+      (_, i) =>
+        countOffices(amendedAt(network.genesis, read.amendments.slice(0, i), Number.POSITIVE_INFINITY)) > 0,
+    )
   await propose((decided) => buildLeaving(name, options.office, decided), holds, options, context)
 }
 
@@ -119,7 +119,8 @@ async function propose(
   options: ProposeOptions,
   context: CommandContext,
 ): Promise<void> {
-  await withValidator(options, context, async (connection, validator, state) => {
+  await withValidator(options, context, async (session) => {
+    const { state } = session
     const { read, genesis } = state
     const { at } = options
     const usual = defaultHeight(read.height, genesis.next)
@@ -135,10 +136,10 @@ async function propose(
     const isUsual = at === undefined && (measure.kind === 'upgrade' || measure.from === usual)
     const wish = { measure, timing: isUsual ? 'usual' : 'exact' } as const
     const leader = findLeader(wish, state)
-    requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
+    requireUsableAddresses(measure, state.decided)
     if (at === undefined && leader === undefined) requireNew(measure, read.governance)
-    await confirmEffects(connection, leader?.measure ?? measure, state, options, context)
-    await sendMotion(connection, validator, state, wish, options, context)
+    await confirmEffects(session, leader?.measure ?? measure)
+    await sendMotion(session, wish)
   })
 }
 
@@ -146,10 +147,10 @@ async function propose(
 function buildMeasure(
   buildIntent: BuildIntent,
   at: number | undefined,
-  { read, genesis }: GovernanceState,
+  { read, genesis, decided }: GovernanceState,
 ): Measure {
   const from = at ?? defaultHeight(read.height, genesis.next)
-  const afterAll = buildIntent(genesis.at(Number.POSITIVE_INFINITY))
+  const afterAll = buildIntent(decided)
   const isOffices = !afterAll.ok || afterAll.value.kind === 'offices'
   const inTime = isOffices ? buildIntent(genesis.at(from)) : afterAll
   const intent = inTime.ok ? inTime : afterAll

@@ -1,11 +1,13 @@
 /** Names the validators that an upgrade of the protocol would stop, before a validator signs for it. */
+
 import { listText, quorum, reasonOf } from '../../../core/base/index.ts'
 import type { Measure } from '../../../core/ledger/index.ts'
-import { OfficeError, oneLine } from '../../office/base/index.ts'
+import { compact, oneLine } from '../../office/base/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from '../operating/ask-node.ts'
 import type { StatusReport } from '../operating/report.ts'
+import { requireYes } from '../prompter.ts'
 
 type Upgrade = Extract<Measure, { readonly kind: 'upgrade' }>
 
@@ -24,8 +26,13 @@ export async function confirmUpgrade(
     (report) => stoppedLines(measure, report),
     (error: unknown) => [`The releases of the validators are unknown: ${oneLine(reasonOf(error))}`],
   )
-  if (lines.length === 0 || (await context.confirms(lines, 'Approve the upgrade all the same?'))) return
-  throw new OfficeError('not-confirmed', 'nothing was sent. psephos status shows the release of each node')
+  if (lines.length > 0)
+    await requireYes(
+      context,
+      lines,
+      'Approve the upgrade all the same?',
+      'nothing was sent. psephos status shows the release of each node',
+    )
 }
 
 /** Describes the validators that may lack the version of an upgrade. Returns no line if all know it. */
@@ -43,14 +50,13 @@ export function stoppedLines(
   const needed = quorum(releases.length)
   if (left === releases.length) return []
 
-  const lines = stopped.map(({ name, knownTo }) => `  ${name} knows protocol versions up to ${knownTo}`)
-  if (stopped.length > 0)
-    lines.unshift(
-      `These validators would stop at height ${from}, unless they install a newer release by then:`,
-    )
-  if (unknown.length > 0) lines.push(`Your node has not heard which release runs at ${listText(unknown)}.`)
-
   const outcome = left >= needed ? 'go on' : 'stand still'
   const sum = `${left} of ${releases.length} would be left, and the quorum is ${needed}`
-  return [...lines, `Without these validators, ${sum}: the network would ${outcome}.`]
+  return compact([
+    stopped.length > 0 &&
+      `These validators would stop at height ${from}, unless they install a newer release by then:`,
+    ...stopped.map(({ name, knownTo }) => `  ${name} knows protocol versions up to ${knownTo}`),
+    unknown.length > 0 && `Your node has not heard which release runs at ${listText(unknown)}.`,
+    `Without these validators, ${sum}: the network would ${outcome}.`,
+  ])
 }

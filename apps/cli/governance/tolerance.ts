@@ -1,6 +1,7 @@
 /** Shows what a change of members leaves of the network's failure tolerance, before a validator signs it. */
+
 import { quorum, reasonOf } from '../../../core/base/index.ts'
-import { type Genesis, genesisAt, hasEnded, type Measure, trusteePlace } from '../../../core/ledger/index.ts'
+import { amendedAt, type Genesis, hasEnded, type Measure, trusteePlace } from '../../../core/ledger/index.ts'
 import {
   computeTolerance,
   describeUnknowns,
@@ -48,7 +49,7 @@ export async function previewTolerance(
 
   const before = read.amendments.filter((amendment) => amendment.measure.from <= measure.from)
   const amendments = [...before, { measure, decided: read.height, isAccepted: true }]
-  return describeSeating(servers, genesisAt({ ...network, inside: { amendments } }, measure.from))
+  return describeSeating(servers, amendedAt(network.genesis, amendments, measure.from))
 }
 
 /**

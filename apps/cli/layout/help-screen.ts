@@ -8,7 +8,7 @@ import { unique } from '../../office/base/index.ts'
 import { type Command, fullName } from '../command.ts'
 import { readsHomeVariable } from '../home-variable.ts'
 import { COLUMNS_USUAL } from './layout.ts'
-import { fill } from './wrap.ts'
+import { fill, wordsIn } from './wrap.ts'
 
 /** Maximum lines of a screen. A terminal has 24, and also shows the typed command and the next prompt. */
 const LINES_MAX = 22
@@ -44,7 +44,7 @@ All commands: psephos --help
 export function helpScreen(command: Command, columns: number): string {
   const width = Math.min(columns, COLUMNS_USUAL)
   const sentence = command.description().replace(/^./, (first) => first.toUpperCase())
-  const head = [...wrap(sentence.replace(/(?<![.?])$/, '.'), width), '']
+  const head = [...fill(wordsIn(sentence.replace(/(?<![.?])$/, '.')), width, 0), '']
   if (command.parent === null) return textOf([...head, ...listGroups(command, width)])
 
   const examples = firstExamples(command).flatMap((example) => wrapCommand(example, width))
@@ -84,10 +84,10 @@ function wrapCommand(example: string, width: number): readonly string[] {
 }
 
 function listGroups(program: Command, width: number): readonly string[] {
-  const groups = new Map<string, string[]>()
-  for (const command of HELP.visibleCommands(program))
-    groups.set(command.helpGroup(), [...(groups.get(command.helpGroup()) ?? []), command.name()])
-  const rows = [...groups].map(([heading, names]): Row => [heading, names.join(', ')])
+  const groups = Map.groupBy(HELP.visibleCommands(program), (command) => command.helpGroup())
+  const rows = [...groups].map(
+    ([heading, commands]): Row => [heading, commands.map((command) => command.name()).join(', ')],
+  )
 
   const more: readonly Row[] = [
     ['psephos COMMAND --help', 'an example, and the usual options'],
@@ -152,12 +152,12 @@ function rankOptions(command: Command): readonly Option[] {
   const [first = [], ...others] = examples.map((line) => line.split(' '))
   const optional = command.options.filter(({ hidden, mandatory }) => !hidden && !mandatory)
   const plain = optional.filter(({ helpGroupHeading }) => helpGroupHeading === undefined)
-  const isRare = ({ long = '' }: Option): boolean => RARE.includes(long)
+
   const flags = [
     ...first,
     ...USUAL,
     ...others.flat(),
-    ...plain.filter((option) => !isRare(option)).map(({ long }) => long),
+    ...plain.map(({ long = '' }) => long).filter((long) => !RARE.includes(long)),
   ]
   return unique(flags).flatMap((flag) => optional.filter(({ long }) => long === flag))
 }
@@ -181,12 +181,4 @@ function drawRows(rows: readonly Row[], width: number, termColumnsMax?: number):
   return rows.flatMap(([term, text]) =>
     fill([`  ${term.padEnd(termColumns)} `, ...wordsIn(` ${text}`)], width, termColumns + 4),
   )
-}
-
-function wrap(text: string, width: number): readonly string[] {
-  return fill(wordsIn(text), width, 0)
-}
-
-function wordsIn(text: string): readonly string[] {
-  return text.match(/ *[^ ]+/g) ?? []
 }

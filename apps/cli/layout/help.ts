@@ -1,6 +1,7 @@
 /** Lays out help texts. Unlike other output, they are wrapped in pipes, too, and quote no other party. */
+
 import { COLUMNS_USUAL } from './layout.ts'
-import { type WrapOptions, wrapLine } from './wrap.ts'
+import { type WrapOptions, wordsIn, wrapLine } from './wrap.ts'
 
 /** Maximum width of help texts. Longer lines are hard to read. */
 const COLUMNS_MAX = 100
@@ -12,7 +13,7 @@ const AT_TERMINAL = { verbatim: /^ +"\w+":(?!.* {2})/, wrapping: { hang: 0 } }
 /** In a pipe, examples keep their explanations on their line, and sentences break at any blank. */
 const IN_PIPE = {
   verbatim: /^ +(?:\d+\. )?[$"]|\S {2,}\S.* {2}/,
-  wrapping: { hang: 0, split: (line) => line.match(/ *[^ ]+/g) ?? [] } satisfies WrapOptions,
+  wrapping: { hang: 0, split: wordsIn } satisfies WrapOptions,
 }
 
 /** Wraps a help text, except for its JSON. `columns` is the terminal's width, or undefined for a pipe. */

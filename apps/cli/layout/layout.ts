@@ -63,7 +63,7 @@ export function selectPassages(
 
 export interface DisplayOptions {
   readonly columns: number
-  readonly hasColours?: boolean
+  readonly hasColours?: boolean | undefined
 }
 
 /** A stream for text output: the process's stdout or stderr, or a test's buffer. */

@@ -52,6 +52,11 @@ export function cutTo(line: string, columns: number): string {
   return `${characters.join('')}…`
 }
 
+/** Cuts off a text that is longer than `length`, and marks the cut. */
+export function shorten(text: string, length: number): string {
+  return text.length > length ? `${text.slice(0, length)}...` : text
+}
+
 /** Puts as many words on each line as fit. Further lines have the indent, unless a long word needs its room. */
 export function fill(words: readonly string[], columns: number, indent: number): readonly string[] {
   const lines: string[] = []
@@ -79,6 +84,11 @@ function lastColumnStart(words: readonly string[], max: number): number | undefi
     width += widthOf(word)
   }
   return start
+}
+
+/** Splits a text at every blank. Each word has the blanks before it. */
+export function wordsIn(text: string): readonly string[] {
+  return text.match(/ *[^ ]+/g) ?? []
 }
 
 export function blanksBefore(text: string): number {

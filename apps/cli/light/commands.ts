@@ -6,12 +6,15 @@ const STORE = 'a directory for what is trusted, where the next run continues'
 
 export function defineLight(program: Command): void {
   const light = program
-    .command('light')
+    .subcommand('light', 'follow a network by its headers, trusting no peer, only the signatures of a quorum')
     .summary('follow the chain by its signatures alone')
-    .description('follow a network by its headers, trusting no peer, only the signatures of a quorum')
 
-  addFollowOptions(light.command('sync'))
-    .description('fetch the newest head of two peers, and verify it from the checkpoint or the store')
+  addFollowOptions(
+    light.subcommand(
+      'sync',
+      'fetch the newest head of two peers, and verify it from the checkpoint or the store',
+    ),
+  )
     .explain(`
 From a trusted header, the client can jump to one far ahead if a quorum of the validators that it
 knows also signed that one. Otherwise it fetches headers in between. So their number depends on how often the
@@ -33,32 +36,18 @@ follow from there, and a fork that former validators have signed no longer stops
     )
     .runs(async () => (await import('./light.ts')).runLightSync)
 
-  addFollowOptions(light.command('watch'))
-    .description('follow the newest heads until SIGINT, with a line for each on stderr')
+  addFollowOptions(
+    light.subcommand('watch', 'follow the newest heads until SIGINT, with a line for each on stderr'),
+  )
     .examples('psephos light watch --genesis genesis.json --store ./light')
     .runs(async () => (await import('./light.ts')).runLightWatch)
 
-  defineEvents(light)
-  defineBlock(light)
-
-  light
-    .command('show')
-    .description('show what a store has, offline: the trusted head, its age, the validators, a fork')
-    .requiredOption('--store <dir>', 'the directory that sync or watch wrote')
-    .option('--home <dir>', "a node's home, for its genesis file")
-    .option('--genesis <file>', 'the genesis file, if there is no home')
-    .checkpoint()
-    .explain(`
-The exit code is 1 if a fork was found.`)
-    .examples('psephos light show --store ./light --genesis genesis.json')
-    .runs(async () => (await import('./light.ts')).runLightShow)
-
-  defineCheck(light)
-}
-
-function defineEvents(light: Command): void {
-  addFollowOptions(light.command('events'))
-    .description('print what happens to elections and offices until SIGINT, as one line of JSON an event')
+  addFollowOptions(
+    light.subcommand(
+      'events',
+      'print what happens to elections and offices until SIGINT, as one line of JSON an event',
+    ),
+  )
     .option(
       '--after <cursor>',
       'the cursor of the last event that was handled, or "now" (default: all events)',
@@ -74,11 +63,10 @@ types are drafted, opened, turnout, changed, closed, counted, declared, cancelle
 upgraded.`)
     .examples('psephos light events --genesis genesis.json --after now')
     .runs(async () => (await import('./light.ts')).runLightEvents)
-}
 
-function defineBlock(light: Command): void {
-  addFollowOptions(light.command('block'))
-    .description('fetch a block, verify it, and show its header and its transactions')
+  addFollowOptions(
+    light.subcommand('block', 'fetch a block, verify it, and show its header and its transactions'),
+  )
     .argument('<height>', 'the height of the block; light sync shows the newest', wholeNumber(1, HEIGHT_MAX))
     .explain(`
 The client follows the validators from the genesis file to this height. It checks that a quorum of them signed
@@ -92,16 +80,20 @@ that serves pages has the same fields at api/blocks/HEIGHT.json.`)
       'psephos light block 42 --home ./town/node-1 --json',
     )
     .runs(async () => (await import('./light.ts')).runLightBlock)
-}
 
-function defineCheck(light: Command): void {
   light
-    .command('check')
-    .description('check offline that a quorum signed two blocks of one height, and who signed both')
+    .subcommand('show', 'show what a store has, offline: the trusted head, its age, the validators, a fork')
+    .requiredOption('--store <dir>', 'the directory that sync or watch wrote')
+    .genesis("a node's home, for its genesis file")
+    .explain(`
+The exit code is 1 if a fork was found.`)
+    .examples('psephos light show --store ./light --genesis genesis.json')
+    .runs(async () => (await import('./light.ts')).runLightShow)
+
+  light
+    .subcommand('check', 'check offline that a quorum signed two blocks of one height, and who signed both')
     .argument('<file>', 'the file that sync or watch wrote')
-    .option('--home <dir>', "a node's home, for its genesis file")
-    .option('--genesis <file>', 'the genesis file, if there is no home')
-    .checkpoint()
+    .genesis("a node's home, for its genesis file")
     .option('--store <dir>', 'the store of a light client that knows the validators of that height')
     .examples('psephos light check light.fork-1044.json --genesis genesis.json')
     .runs(async () => (await import('./light.ts')).runLightCheck)
@@ -114,6 +106,6 @@ function addFollowOptions(command: Command): Command {
     .number(
       '--trusting-period <days>',
       'how old a trusted head may be to go on from it (default: no limit)',
-      { min: 1, max: TRUSTING_DAYS_MAX },
+      { max: TRUSTING_DAYS_MAX },
     )
 }

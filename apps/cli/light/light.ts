@@ -22,15 +22,17 @@ import {
   verifyForkFile,
 } from '../../../client/index.ts'
 import type { EventOptions } from '../../../client/records/index.ts'
-import { durationText, fromHex, isoTime, shell, toHex } from '../../../core/base/index.ts'
+import { durationText, fromHex, isoTime, present, shell, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
 import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
 import { openLevelDatabase, StorageError } from '../../../storage/index.ts'
 import {
   clockTime,
+  FOR_PERSON,
+  FOR_SCRIPTS,
+  ignoring,
   interrupted,
-  isFailure,
   makePrivateDirectory,
   OfficeError,
   ofFile,
@@ -38,6 +40,8 @@ import {
   pairs,
   readText,
   table,
+  usageError,
+  type Wording,
   writeNewFile,
 } from '../../office/base/index.ts'
 import {
@@ -52,7 +56,6 @@ import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
 import { peerName } from '../peer-names.ts'
-import { type Wording, wordingOf } from '../wording.ts'
 
 export interface LightOptions extends ConnectionOptions {
   /** The directory that stores verified headers. Without this option, nothing is stored. */
@@ -65,7 +68,9 @@ const DAY_MS = 86_400_000
 
 export async function runLightSync(options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ trust, store, client }) => {
-    context.progress(`following the chain from ${describeStart(store, wordingOf(context, 'stderr'))} on`)
+    context.progress(
+      `following the chain from ${describeStart(store, context.columns('stderr') === undefined ? FOR_SCRIPTS : FOR_PERSON)} on`,
+    )
     const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
     await saveFork(store.fork() ?? store.settledFork(), options, context)
     const result = orFail(followed)
@@ -78,7 +83,7 @@ export async function runLightSync(options: LightOptions, context: CommandContex
     // names from the original genesis file, and shows the key of any validator that is not in that file.
     const genesis = await asResult(client.genesis())
     const members = genesis.ok ? genesis.value : foundersOf(trust)
-    const named = context.columns('stdout') === undefined ? [] : members.next.validators
+    const named = context.isForPerson ? members.next.validators : []
     const rows = peers.map(({ peer, height, time }) => [
       peerName(named, peer),
       height,
@@ -86,15 +91,22 @@ export async function runLightSync(options: LightOptions, context: CommandContex
     ])
 
     context.say(
-      headText(head, members, now, wordingOf(context)),
+      headText(head, members, now, context),
       '',
       table([['peer', 'height', 'age'], ...rows]),
       atTerminal(`\nThe chain is verified up to height ${head.height}.`),
       inPipe(`\n${blocks} headers verified from height ${from} on; ${requests} requests, ${bytes} bytes.`),
     )
     const heads = peers.map(({ peer, height, time }) => ({ peer, height, time: isoTime(time) }))
-    const network = toHex(trust.networkId)
-    context.end({ ok: true, network, head: headJson(head), from, blocks, requests, bytes, peers: heads })
+    context.end({
+      network: toHex(trust.networkId),
+      head: headJson(head),
+      from,
+      blocks,
+      requests,
+      bytes,
+      peers: heads,
+    })
   })
 }
 
@@ -137,7 +149,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
       await wait(LIGHT_WATCH_MS, undefined, { signal }).catch(unlessAborted)
     }
 
-    context.end({ ok: true, network: toHex(trust.networkId), heads, ...(last && { head: headJson(last) }) })
+    context.end({ network: toHex(trust.networkId), heads, head: last && headJson(last) })
   })
 }
 
@@ -151,8 +163,7 @@ export async function runLightEvents(
       await warnOfUnknownFilters(client, options, context)
       for await (const event of client.events({ ...options, signal })) if (!context.emit(event)) return
     } catch (error) {
-      if (error instanceof RangeError)
-        throw new OfficeError('usage', error.message.replace(/^"(\w+)"/, '--$1'))
+      if (error instanceof RangeError) throw usageError(error.message.replace(/^"(\w+)"/, '--$1'))
       if (signal.aborted) return
       await saveFork(client.light.fork(), options, context)
       throw error
@@ -203,7 +214,7 @@ export async function runLightBlock(
         pairs([
           ['network', network],
           ['height', String(height)],
-          ['time', wordingOf(context).time(Date.parse(view.time))],
+          ['time', context.time(Date.parse(view.time))],
           ['block', view.block],
           ['parent', view.parent],
           ['state', view.stateRoot],
@@ -212,7 +223,7 @@ export async function runLightBlock(
         '',
         transactionsText(view),
       )
-      context.end({ ok: true, ...view })
+      context.end(view)
     } finally {
       await saveFork(store.fork() ?? store.settledFork(), options, context)
     }
@@ -235,9 +246,8 @@ export async function runLightShow(
     const head = store.newest()
     const fork = store.fork()
     const heights = store.blocks().map(({ header }) => header.height)
-    context.say(headText(head, foundersOf(trust), Date.now(), wordingOf(context)))
-    const heightsText = heights.length === 0 ? 'none, only the genesis' : heights.join(', ')
-    context.say(`\nKept headers: ${heightsText}`)
+    context.say(headText(head, foundersOf(trust), Date.now(), context))
+    context.say(`\nKept headers: ${heights.join(', ') || 'none, only the genesis'}`)
     context.say(fork === undefined ? 'No fork was found.' : forkText(fork))
 
     context.end({
@@ -245,7 +255,7 @@ export async function runLightShow(
       network: toHex(trust.networkId),
       head: { ...headJson(head), ageMs: Date.now() - head.time },
       heights,
-      ...(fork && { fork: { height: fork.first.header.height, blocks: [fork.first.id, fork.second.id] } }),
+      fork: fork && { height: fork.first.header.height, blocks: [fork.first.id, fork.second.id] },
     })
     if (fork !== undefined) throw new OfficeError('fork', forkText(fork))
   })
@@ -268,8 +278,7 @@ export async function runLightCheck(
       '',
       `and these signed both: ${namesOf(foundersOf(trust), 'validator', signedBoth).join(', ')}.`,
     )
-    const network = toHex(trust.networkId)
-    context.end({ ok: true, network, height, blocks, signedBoth: signedBoth.map(toHex) })
+    context.end({ network: toHex(trust.networkId), height, blocks, signedBoth: signedBoth.map(toHex) })
   })
 }
 
@@ -283,12 +292,12 @@ async function withLight(
   }) => Promise<void>,
 ): Promise<void> {
   const { trust, peers } = await loadNetwork(options, context)
-  const { trustingPeriod } = options
+  const trustingPeriodMs = options.trustingPeriod && options.trustingPeriod * DAY_MS
   await withStore(trust, options.store, context, (store) =>
     withClient(trust, peers, context, ({ client }) => use({ trust, store, client }), {
       store,
       wallClock: () => Date.now(),
-      ...(trustingPeriod === undefined ? {} : { trustingPeriodMs: trustingPeriod * DAY_MS }),
+      ...present({ trustingPeriodMs }),
     }),
   )
 }
@@ -340,12 +349,10 @@ async function saveFork(
 ): Promise<void> {
   if (fork === undefined) return
   const path = `${store?.replace(/\/+$/, '') ?? 'light'}.fork-${fork.first.header.height}.json`
-  try {
-    await writeNewFile(path, encodeForkFile(fork), 0o644)
-    context.warn(`the proof of the fork is in ${path}; send it to the institutions of the network`)
-  } catch (error) {
-    if (!isFailure(error, 'file-exists')) throw error
-  }
+  await writeNewFile(path, encodeForkFile(fork), 0o644).then(
+    () => context.warn(`the proof of the fork is in ${path}; send it to the institutions of the network`),
+    ignoring('file-exists'),
+  )
 }
 
 function warnOfDoubts(

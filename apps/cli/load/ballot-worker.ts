@@ -22,10 +22,9 @@ const port = parentPort
 const election = electionOf(unwrap(decodeRecord(workerData as Uint8Array)))
 assert(port !== null && election !== undefined, 'a thread for a frozen election')
 
-port.on('message', (credentials: CredentialBatch) => {
-  const ballots: BallotBatch = credentials.map(makeBallot)
-  port.postMessage(ballots)
-})
+port.on('message', (credentials: CredentialBatch) =>
+  port.postMessage(credentials.map(makeBallot) satisfies BallotBatch),
+)
 
 function makeBallot(credential: string): OfferedTransaction {
   assert(election !== undefined, 'an election to vote in')

@@ -4,19 +4,19 @@ import { LOAD_RATE_MAX, LOAD_S_MAX, MAX_PREPARED_BALLOTS } from '../limits.ts'
 
 export function defineLoad(program: Command): void {
   const load = program
-    .command('load')
+    .subcommand(
+      'load',
+      'rehearse an election: cast prepared ballots at a fixed rate, and see what happens to them',
+    )
     .summary('rehearse: cast many ballots, on a test network')
-    .description('rehearse an election: cast prepared ballots at a fixed rate, and see what happens to them')
     .explain(LOAD_HELP)
 
   load
-    .command('prepare')
+    .subcommand('prepare', 'make ballots with random choices, one for each private credential, on all cores')
     .network()
-    .description('make ballots with random choices, one for each private credential, on all cores')
     .argument('<uuid>')
     .requiredOption('--credentials <file>', 'the credentials.csv of `credentials generate`')
     .number('--count <n>', 'number of ballots, for the first credentials of the file (default: all)', {
-      min: 1,
       max: MAX_PREPARED_BALLOTS,
     })
     .requiredOption('--out <file>', 'the file for the ballots')
@@ -27,13 +27,11 @@ The election must have its key and its roll (phase frozen or open). Anybody who 
     )
     .runs(async () => (await import('./prepare.ts')).runLoadPrepare)
 
-  withSchedule(load.command('run').description('cast prepared ballots at a fixed rate: every ballot counts'))
+  withSchedule(load.subcommand('run', 'cast prepared ballots at a fixed rate: every ballot counts'))
     .explain(RUN_HELP)
     .runs(async () => (await import('./load.ts')).runLoadRun)
 
-  withSchedule(
-    load.command('crowd').description('let separate voters cast prepared ballots: every ballot counts'),
-  )
+  withSchedule(load.subcommand('crowd', 'let separate voters cast prepared ballots: every ballot counts'))
     .requiredOption('--pages <addresses>', "the addresses of the voters' page, with commas between them")
     .explain(CROWD_HELP)
     .runs(async () => (await import('./separate-voters.ts')).runLoadCrowd)
@@ -45,11 +43,10 @@ function withSchedule(command: Command): Command {
     .network()
     .argument('<uuid>')
     .requiredOption('--ballots <file>', 'the file of `load prepare`')
-    .requiredNumber('--rate <n>', 'ballots per second, to all peers together', { min: 1, max: LOAD_RATE_MAX })
-    .number('--seconds <s>', 'how long to measure', { min: 1, max: LOAD_S_MAX, preset: 60 })
+    .requiredNumber('--rate <n>', 'ballots per second, to all peers together', { max: LOAD_RATE_MAX })
+    .number('--seconds <s>', 'how long to measure', { max: LOAD_S_MAX, preset: 60 })
     .number('--warm-up <s>', 'how long the load runs before that', { min: 0, max: LOAD_S_MAX, preset: 5 })
     .number('--settle <s>', 'ballots that are not final this long after the last one was due count as lost', {
-      min: 1,
       max: LOAD_S_MAX,
       preset: 30,
     })

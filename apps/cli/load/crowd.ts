@@ -1,14 +1,16 @@
 /** Runs a load test of separate voters, who come at a fixed rate however slowly the network answers. */
+
 import { setTimeout as sleep } from 'node:timers/promises'
-import { assert, unwrap } from '../../../core/base/index.ts'
+import { addTo, assert, unwrap } from '../../../core/base/index.ts'
 import type { AnyElection } from '../../../core/election/index.ts'
 import { attachId, decodeLazily } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { CROWD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import { type DeviceOptions, SimulatedBrowser } from './device.ts'
 import type { LoadSite, ReadyBallot } from './page-session.ts'
-import { computePercentiles, type Percentiles, scheduleEvenly } from './recorder.ts'
-import { ballotsNeeded, type LoadSettings } from './run.ts'
+import { computePercentiles, type Percentiles } from './recorder.ts'
+import type { LoadSettings } from './run.ts'
+import { scheduleLoad } from './run.ts'
 
 export interface CrowdOptions extends Omit<LoadSettings, 'ballots'>, LoadSite {
   readonly ballots: readonly ReadyBallot[]
@@ -56,11 +58,10 @@ export async function runCrowd(
   signal: AbortSignal,
   onProgress: (due: number, done: number) => void,
 ): Promise<CrowdOutcome> {
-  const { ballots, networkId, nodes, rate, warmUp, seconds, settle } = crowd
+  const { ballots, networkId, nodes, seconds, settle } = crowd
   const atOnce = openFilesMax() / (nodes.length + 1)
   const start = performance.now()
-  const schedule = scheduleEvenly(start, rate, Math.min(ballots.length, ballotsNeeded(crowd)))
-  const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
+  const { schedule, from, to } = scheduleLoad(crowd, start)
   // The voters open the pages of all nodes in equal parts.
   const sites = nodes.map((_, i) => ({
     networkId,
@@ -68,7 +69,7 @@ export async function runCrowd(
   }))
 
   const devices = new Set<SimulatedBrowser>()
-  const failed: Record<string, number> = {}
+  const failed = new Map<string, number>()
   const times: number[] = []
   let [due, receipts, inWindow, requests, reportedAt] = [0, 0, 0, 0, start]
   const visit = async (voter: number): Promise<void> => {
@@ -79,10 +80,10 @@ export async function runCrowd(
     device.close()
     requests += device.requests
     const now = performance.now()
-    if (code !== 'final') failed[code] = (failed[code] ?? 0) + 1
-    else receipts++
-    if (code === 'final' && now >= from && now < to) inWindow++
-    if (code === 'final' && schedule.dueAt(voter) >= from) times.push(now - schedule.dueAt(voter))
+    if (code !== 'final') return addTo(failed, code)
+    receipts++
+    if (now >= from && now < to) inWindow++
+    if (schedule.dueAt(voter) >= from) times.push(now - schedule.dueAt(voter))
   }
 
   for (let now = start; !signal.aborted && now < to + 1000 * settle; now = performance.now()) {
@@ -97,8 +98,7 @@ export async function runCrowd(
 
   const unbegun = signal.aborted ? 0 : schedule.total - due
   due += unbegun
-  if (devices.size + unbegun > 0)
-    failed['not-final-in-time'] = (failed['not-final-in-time'] ?? 0) + devices.size + unbegun
+  if (devices.size + unbegun > 0) addTo(failed, 'not-final-in-time', devices.size + unbegun)
   for (const device of devices) {
     requests += device.requests
     device.close()
@@ -108,7 +108,7 @@ export async function runCrowd(
   return {
     voters: due,
     receipts,
-    failed,
+    failed: Object.fromEntries(failed),
     receiptsPerSecond: inWindow / seconds,
     fromDue: computePercentiles(times),
     requestsPerVoter: requests / due,

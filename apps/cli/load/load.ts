@@ -57,8 +57,7 @@ export async function runLoadRun(
 /** Reads as many prepared ballots as the load needs. */
 export async function loadBallots(uuid: string, options: LoadRunOptions): Promise<PreparedBallots> {
   const { ballots: path, skip, rate } = options
-  const prepared = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
-  const { ballots, ...purpose } = prepared
+  const { ballots, ...purpose } = ofFile(path, decodeBallotFile(await readInput(path, PREPARED_BYTES_MAX)))
   if (purpose.uuid !== uuid)
     throw new OfficeError('wrong-election', `the ballots in ${path} are for election ${purpose.uuid}`)
 
@@ -99,28 +98,35 @@ export function requirePurpose(
     throw new OfficeError('closes-too-soon', `election ${uuid} already closes on ${localTime(closesAt)}`)
 }
 
+/** Lists how often each code has occurred. */
+export function countsText(counts: Readonly<Record<string, number>>): string {
+  return (
+    Object.entries(counts)
+      .map(([code, count]) => `${count} ${code}`)
+      .join(', ') || '0'
+  )
+}
+
 function printOutcome(
   uuid: string,
-  options: LoadRunOptions,
-  outcome: LoadOutcome,
+  { seconds, rate, warmUp, settle }: LoadRunOptions,
+  { fates, window, shares }: LoadOutcome,
   context: CommandContext,
 ): void {
-  const { fates, window, shares } = outcome
-  const refusals = Object.entries(fates.refused).map(([code, count]) => `${count} ${code}`)
   const busy = sumOf(shares, (share) => share.busy)
   const unanswered = sumOf(shares, (share) => share.unanswered)
   context.say(
     pairs([
-      ['offered', `${fates.offered} ballots, ${options.rate} a second`],
+      ['offered', `${fates.offered} ballots, ${rate} a second`],
       ['accepted', `${fates.accepted}`],
-      ['refused', refusals.join(', ') || '0'],
+      ['refused', countsText(fates.refused)],
       ['busy', `${busy} times a peer was too busy for a ballot, ${unanswered} times it did not answer`],
       ['finalised', `${fates.finalised}`],
-      ['lost', `${fates.lost} accepted and not final ${options.settle} s after the last was due`],
+      ['lost', `${fates.lost} accepted and not final ${settle} s after the last was due`],
       ['untaken', `${fates.untaken}`],
       [
         'in the window',
-        `${window.finalisedPerSecond.toFixed(1)} finalised a second over ${options.seconds} s, ` +
+        `${window.finalisedPerSecond.toFixed(1)} finalised a second over ${seconds} s, ` +
           `${window.ballotsPerBlock.toFixed(1)} ballots a block, ${window.behind} due and not final at ` +
           'its end',
       ],
@@ -132,21 +138,22 @@ function printOutcome(
     ...[p50, p95, p99, max].map((ms) => (ms === null ? '-' : Math.round(ms))),
   ]
   context.say(
-    `\n${table([
+    '',
+    table([
       ['milliseconds to finality', 'p50', 'p95', 'p99', 'max'],
       row('from when it was due', window.fromDue),
       row('from handing it in', window.fromHandingIn),
-    ])}`,
+    ]),
   )
   const columns = ['handedIn', 'taken', 'refused', 'busy', 'unanswered'] as const
   context.say(
-    `\n${table([
+    '',
+    table([
       ['peer', 'handed in', 'taken', 'refused', 'busy', 'unanswered'],
       ...shares.map((share) => [share.peer, ...columns.map((column) => share[column])]),
-    ])}`,
+    ]),
   )
 
-  const { seconds, rate, warmUp } = options
   const isOk = fates.lost === 0 && fates.finalised > 0
   context.end({
     ok: isOk,

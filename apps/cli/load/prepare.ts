@@ -3,7 +3,7 @@
  * distort the measurement.
  */
 
-import { shell } from '../../../core/base/index.ts'
+import { batchesOf, shell } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
@@ -15,7 +15,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { BALLOTS_PER_ORDER, LOAD_PROGRESS_MS, MAX_PREPARED_BALLOTS } from '../limits.ts'
 import { type BallotTarget, encodeBallotFile } from './ballot-file.ts'
-import type { BallotBatch, CredentialBatch } from './ballot-worker.ts'
+import type { BallotBatch } from './ballot-worker.ts'
 
 export interface LoadPrepareOptions extends ConnectionOptions {
   readonly credentials: string
@@ -116,11 +116,6 @@ export function makeBallots(
   const encoded = encodeRecord(record)
   return runOnThreads(
     () => startThread('ballot-worker', import.meta.url, encoded),
-    splitIntoOrders(credentials),
+    batchesOf(credentials, BALLOTS_PER_ORDER).values(),
   )
-}
-
-function* splitIntoOrders(credentials: readonly string[]): Generator<CredentialBatch> {
-  for (let from = 0; from < credentials.length; from += BALLOTS_PER_ORDER)
-    yield credentials.slice(from, from + BALLOTS_PER_ORDER)
 }

@@ -7,7 +7,7 @@
  */
 
 import type { FinalisedBlock } from '../../../client/index.ts'
-import { assert, sha256Hex, sumOf } from '../../../core/base/index.ts'
+import { addTo, assert, sha256Hex, sumOf } from '../../../core/base/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
 import type { BallotList } from './ballot-file.ts'
 
@@ -105,7 +105,7 @@ export function createLoadRecorder(ballots: BallotList, schedule: LoadSchedule):
         return 'taken'
       }
       if (code === 'busy') return 'busy'
-      refused.set(code, (refused.get(code) ?? 0) + 1)
+      addTo(refused, code)
       isRefused[i] = 1
       if (!isFinal(i)) refusedInVain++
       return 'refused'

@@ -2,11 +2,13 @@
  * Runs one load test: submits ballots when they are due, follows the chain meanwhile, and returns the
  * measurements.
  */
+
 import type { Client } from '../../../client/index.ts'
 import { type Clock, sleep } from '../../../node/system/index.ts'
 import { LOAD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import type { BallotList } from './ballot-file.ts'
 import { followBlocks } from './follow.ts'
+import type { LoadSchedule } from './recorder.ts'
 import {
   createLoadRecorder,
   type LoadRecorder,
@@ -46,6 +48,16 @@ export function ballotsNeeded({ rate, warmUp, seconds }: Omit<LoadSettings, 'bal
   return Math.ceil(rate * (warmUp + seconds))
 }
 
+/** Returns when each ballot is due, and when the measured period begins and ends. */
+export function scheduleLoad(
+  load: Omit<LoadSettings, 'ballots'> & { readonly ballots: { readonly length: number } },
+  start: number,
+): { readonly schedule: LoadSchedule; readonly from: number; readonly to: number } {
+  const { ballots, rate, warmUp, seconds } = load
+  const schedule = scheduleEvenly(start, rate, Math.min(ballots.length, ballotsNeeded(load)))
+  return { schedule, from: start + 1000 * warmUp, to: start + 1000 * (warmUp + seconds) }
+}
+
 const SETTLE_LOOK_MS = 50
 
 /**
@@ -54,15 +66,14 @@ const SETTLE_LOOK_MS = 50
  */
 export async function runLoad(
   load: LoadSettings,
-  network: LoadNetwork,
+  { client, takers, height, blockIntervalMs }: LoadNetwork,
   { clock, signal }: { readonly clock: Clock; readonly signal: AbortSignal },
   onProgress: (book: LoadRecorder, due: number) => void,
 ): Promise<LoadOutcome> {
-  const { ballots, rate, warmUp, seconds, settle } = load
-  const start = clock.now() + LOAD_POLL_MS
-  const schedule = scheduleEvenly(start, rate, Math.min(ballots.length, ballotsNeeded(load)))
+  const { ballots, settle } = load
+
+  const { schedule, from, to } = scheduleLoad(load, clock.now() + LOAD_POLL_MS)
   const book = createLoadRecorder(ballots, schedule)
-  const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
 
   const stop = new AbortController()
   const until = AbortSignal.any([signal, stop.signal])
@@ -80,12 +91,11 @@ export async function runLoad(
   }
 
   const following = followBlocks(
-    { from: network.height + 1, blockIntervalMs: network.blockIntervalMs, lookMs: LOAD_POLL_MS },
-    { client: network.client, clock, signal: until },
+    { from: height + 1, blockIntervalMs, lookMs: LOAD_POLL_MS },
+    { client, clock, signal: until },
     book.noticed,
   )
   try {
-    const { takers } = network
     const [shares] = await Promise.all([
       submitBallots({ ballots, schedule, takers, book }, { clock, signal: until }),
       following,

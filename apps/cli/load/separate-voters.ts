@@ -1,6 +1,6 @@
 /** `psephos load crowd UUID`: lets separate voters cast the ballots, and reports what they met. */
 
-import { shell } from '../../../core/base/index.ts'
+import { addTo, shell } from '../../../core/base/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import { encodeVoterRequest, normaliseWebAddress } from '../../../network/index.ts'
 import { count, OfficeError, pairs } from '../../office/base/index.ts'
@@ -9,7 +9,7 @@ import type { CommandContext } from '../context.ts'
 import { LOAD_RESPONSE_MS } from '../limits.ts'
 import { type CrowdOptions, prepareBallot, runCrowd } from './crowd.ts'
 import { SimulatedBrowser } from './device.ts'
-import { type LoadRunOptions, loadBallots, requirePurpose } from './load.ts'
+import { countsText, type LoadRunOptions, loadBallots, requirePurpose } from './load.ts'
 import { type LoadSite, PageSession, type ReadyBallot } from './page-session.ts'
 
 export interface LoadCrowdOptions extends LoadRunOptions {
@@ -39,7 +39,7 @@ export async function runLoadCrowd(
   context.show(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
   const vote: CrowdOptions['vote'] = (device, site, ballot) => new PageSession(device, site).vote(ballot)
   const unanswered = new Map<string, number>()
-  const onFailure = ({ href }: URL): void => void unanswered.set(href, (unanswered.get(href) ?? 0) + 1)
+  const onFailure = ({ href }: URL): void => addTo(unanswered, href)
   const crowd = { ...load, networkId, nodes, ballots, vote, deviceOf: () => ({ onFailure }) }
   const outcome = await runCrowd(crowd, signal, (due, done) =>
     context.progress(`load: ${due} voters have come, ${done} are done`),
@@ -49,13 +49,13 @@ export async function runLoadCrowd(
     throw new OfficeError('interrupted', `stopped on request; accepted ballots still become final; ${next}`)
 
   const { voters, receipts, failed, receiptsPerSecond, fromDue, requestsPerVoter } = outcome
-  const failures = Object.entries(failed).map(([code, many]) => `${many} ${code}`)
+
   const times = Object.entries(fromDue).map(([name, ms]) => `${name} ${ms === null ? '-' : Math.round(ms)}`)
   context.say(
     pairs([
       ['voters', `${voters}, ${rate} a second, with ${requestsPerVoter.toFixed(1)} requests each`],
       ['receipts', `${receipts}`],
-      ['failed', failures.join(', ') || '0'],
+      ['failed', countsText(failed)],
       ...[...unanswered].map(
         ([node, requests]) => ['no answer', `${count(requests, 'request')} to ${node}`] as const,
       ),
@@ -89,14 +89,14 @@ function requireNodeUrl(text: string): URL {
 }
 
 /** Fails before the first ballot is cast if a node answers no voter. */
-async function requireAnswers(site: LoadSite, ballot: ReadyBallot): Promise<void> {
+async function requireAnswers(site: LoadSite, { uuid, credential }: ReadyBallot): Promise<void> {
   for (const node of site.nodes) {
     const device = new SimulatedBrowser()
-    const timer = setTimeout(() => device.close(), LOAD_RESPONSE_MS)
-    const { uuid, credential } = ballot
+    using _timer = setTimeout(() => device.close(), LOAD_RESPONSE_MS)
+
     const request = encodeVoterRequest({ uuid, credential, wantsOffices: false })
     const isAnswered = await new PageSession(device, site).read(node, 'voter', request)
-    clearTimeout(timer)
+
     device.close()
     if (!isAnswered)
       throw new OfficeError(

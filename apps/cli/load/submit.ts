@@ -4,6 +4,7 @@
  * answer, its ballots go to another peer.
  */
 
+import { reasonOf } from '../../../core/base/index.ts'
 import {
   decodeOutcomes,
   encodeTransactionBatch,
@@ -109,8 +110,10 @@ export async function submitBallots(
       else target.restMs = LOAD_REST_MS
     } catch {
       share.unanswered += batch.length
-      for (const ballot of batch) book.unanswered(ballot)
-      for (const ballot of batch) retryLater(ballot)
+      for (const ballot of batch) {
+        book.unanswered(ballot)
+        retryLater(ballot)
+      }
       rest(target)
     } finally {
       target.underWay--
@@ -196,7 +199,7 @@ export async function reachTargets(
       try {
         names.add(await transport.dial(address))
       } catch (error) {
-        context.warn(`${address} gets no ballots: ${error instanceof Error ? error.message : 'no answer'}`)
+        context.warn(`${address} gets no ballots: ${reasonOf(error)}`)
       }
     }),
   )

@@ -4,9 +4,8 @@ import type { Command } from '../command.ts'
 
 export function defineMail(program: Command): void {
   program
-    .command('mail')
+    .subcommand('mail', 'e-mail the voters a notice, their voting codes or a reminder')
     .network()
-    .description('e-mail the voters a notice, their voting codes or a reminder')
     .addArgument(
       new Argument(
         '<mailing>',
@@ -25,7 +24,7 @@ export function defineMail(program: Command): void {
       '--text <file>',
       'your own text, with the fields {voter} and {papers}; for codes also {code} and {link}',
     )
-    .number('--round <n>', 'which reminder this is (default: 1)', { min: 1, max: 100 })
+    .number('--round <n>', 'which reminder this is (default: 1)', { max: 100 })
     .option(
       '--voter <name>',
       "write only to this voter; if the code was replaced, send the voter's spare code",

@@ -20,9 +20,10 @@ import {
   planMailing,
 } from '../../office/mail/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
-import { warnOfProblems, yesAdvice } from '../confirm.ts'
+import { warnOfProblems } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { yesAdvice } from '../prompter.ts'
 
 type Options = ConnectionOptions &
   Omit<MailingInput, 'mailing' | 'directory' | 'server'> & {

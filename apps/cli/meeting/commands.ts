@@ -11,17 +11,34 @@ const NETWORK = '--home ./town/node-1'
 
 export function defineMeeting(program: Command): void {
   const meeting = program
-    .command('meeting')
+    .subcommand('meeting', 'set up a meeting, and word, open and close its motions')
     .summary('hold a meeting: many motions with one set of codes')
-    .description('set up a meeting, and word, open and close its motions')
   defineSetup(meeting)
-  defineWording(meeting)
+
+  meeting
+    .subcommand('word', 'publish the next motion, in place of any motion that registrars have not signed yet')
+    .networkWithKey(ADMINISTRATOR)
+    .argument(...ID)
+    .argument('<question>', 'the wording')
+    .option('--description <text>', 'what members should also read')
+    .option('--majority <share>', 'such as "more than 1/2 of valid votes"; optional only with --seats')
+    .option('--quorum <share>', 'such as "at least 1/2 of eligible voters"')
+    .option('--answers <text...>', 'the candidates, or other words for Yes, No and Abstain')
+    .number('--seats <n>', 'elect so many of the answers', { max: 1000 })
+    .option('--cannot-win <answer...>', 'with --seats: answers such as Abstain, which get no seat')
+    .yes()
+    .timeout()
+    .examples(
+      'psephos meeting word ID "Raise the dues?" --majority "at least 2/3 of valid votes" --key KEY --home HOME',
+      'psephos meeting word ID "Treasurer" --seats 1 --answers Ada Ben --key KEY --home HOME',
+    )
+    .runs(async () => (await import('./motions.ts')).runMotion)
+
   defineActs(meeting)
 
   meeting
-    .command('end')
+    .subcommand('end', 'end a meeting before its time; counted motions stand')
     .networkWithKey(REGISTRAR)
-    .description('end a meeting before its time; counted motions stand')
     .argument(...ID)
     .option('--reason <text>', 'the public reason; leave it out to join a request that waits')
     .yes()
@@ -39,9 +56,8 @@ export function defineMeeting(program: Command): void {
     .description('make the results of all counted motions final')
     .examples(`psephos meeting declare ID --key registrar.key ${NETWORK}`)
   meeting
-    .command('show')
+    .subcommand('show', 'list the motions of a meeting, with the turnout or verdict of the current one')
     .network()
-    .description('list the motions of a meeting, with the turnout or verdict of the current one')
     .argument(...ID)
     .examples(`psephos meeting show ID ${NETWORK}`)
     .runs(async () => (await import('./motions.ts')).runShow)
@@ -49,9 +65,8 @@ export function defineMeeting(program: Command): void {
 
 function defineSetup(meeting: Command): void {
   meeting
-    .command('draft')
+    .subcommand('draft', 'publish a meeting, whose list of members then gets codes like any election')
     .networkWithKey(ADMINISTRATOR)
-    .description('publish a meeting, whose list of members then gets codes like any election')
     .argument('<file>', 'the meeting as YAML or JSON')
     .yes()
     .timeout()
@@ -70,9 +85,8 @@ election's draft.`)
     .examples(`psephos meeting draft meeting.yaml --key administrator.key ${NETWORK}`)
     .runs(async () => (await import('./setup.ts')).runDraft)
   meeting
-    .command('prepare')
+    .subcommand('prepare', 'write motions.json, from which each registrar computes the roll of each motion')
     .network()
-    .description('write motions.json, from which each registrar computes the roll of each motion')
     .argument(...ID)
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .explain(`
@@ -82,34 +96,11 @@ It has no names and no codes, but it shows which ballots of different motions co
     .runs(async () => (await import('./setup.ts')).runPrepare)
 }
 
-function defineWording(meeting: Command): void {
-  meeting
-    .command('word')
-    .networkWithKey(ADMINISTRATOR)
-    .description('publish the next motion, in place of any motion that registrars have not signed yet')
-    .argument(...ID)
-    .argument('<question>', 'the wording')
-    .option('--description <text>', 'what members should also read')
-    .option('--majority <share>', 'such as "more than 1/2 of valid votes"; optional only with --seats')
-    .option('--quorum <share>', 'such as "at least 1/2 of eligible voters"')
-    .option('--answers <text...>', 'the candidates, or other words for Yes, No and Abstain')
-    .number('--seats <n>', 'elect so many of the answers', { min: 1, max: 1000 })
-    .option('--cannot-win <answer...>', 'with --seats: answers such as Abstain, which get no seat')
-    .yes()
-    .timeout()
-    .examples(
-      'psephos meeting word ID "Raise the dues?" --majority "at least 2/3 of valid votes" --key KEY --home HOME',
-      'psephos meeting word ID "Treasurer" --seats 1 --answers Ada Ben --key KEY --home HOME',
-    )
-    .runs(async () => (await import('./motions.ts')).runMotion)
-}
-
 function defineActs(meeting: Command): void {
   const addAct = (name: string, description: string, more: string): Command =>
     meeting
-      .command(name)
+      .subcommand(name, description)
       .networkWithKey(REGISTRAR)
-      .description(description)
       .argument(...ID)
       .argument(...NUMBER)
       .yes()

@@ -29,13 +29,12 @@ import {
   WORDING,
   withConsequences,
 } from '../../office/acts/index.ts'
-import { oneLine, resultFields, resultText, table } from '../../office/base/index.ts'
+import { oneLine, resultFields, resultText, table, type Wording } from '../../office/base/index.ts'
 import type { ConnectionOptions, SigningSession } from '../../office/network/index.ts'
 import { requireUnchanged, runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal } from '../layout/layout.ts'
-import { type Wording, wordingOf } from '../wording.ts'
 
 const STAGES: Readonly<Record<MotionStage, string>> = {
   unsigned: 'waits for registrars to sign it',
@@ -154,28 +153,24 @@ function printMeeting(
   const current = currentMotion(motions)
   const isOver = hasEndedWithoutResult(roster.record)
   const rows = motions.map(({ record, stage }) => [record.draft.uuid, record.draft.name, stage])
-  context.say(oneLine(draft.name), ...(isOver ? ['The meeting is over. Counted motions stand.'] : []), '')
+  context.say(oneLine(draft.name), isOver && 'The meeting is over. Counted motions stand.', '')
   if (current === undefined) context.say('No motion has been worded.')
   else
     context.say(
       table([['uuid', 'motion', 'stage'], ...rows]),
       '',
-      ...standingLines(current, genesis, wordingOf(context)),
+      ...standingLines(current, genesis, context),
     )
 
   const act = current && !isOver && NEXT_ACTS[current.stage]
   if (act) {
     const args = [act, id, `${current.number}`, ...(act === 'close' ? [] : ['--motions', 'FILE'])]
     context.say(
-      atTerminal(
-        'Next, for registrars:',
-        shell`  psephos meeting ${args} --key REGISTRAR.key ${context.given.network}`,
-      ),
+      atTerminal('Next, for registrars:', shell`  psephos meeting ${args} ${context.given.registrar}`),
     )
   }
 
   context.end({
-    ok: true,
     meeting: id,
     roster: draft.uuid,
     isOver,

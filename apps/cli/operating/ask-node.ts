@@ -1,7 +1,8 @@
 /** Asks a node for its status report over libp2p, as a peer does. */
+
 import { join } from 'node:path'
 import { asResult, type Client, type TrustRoot } from '../../../client/index.ts'
-import { shell } from '../../../core/base/index.ts'
+import { reasonOf, shell } from '../../../core/base/index.ts'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { detectStartStopCommands, readHome } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
@@ -98,7 +99,7 @@ async function fetchFirstReport(
       const peer = await transport.dial(address)
       return await fetch(transport, peer)
     } catch (error) {
-      reasons.push(error instanceof Error ? error.message : 'no answer')
+      reasons.push(reasonOf(error))
     }
   }
 

@@ -40,7 +40,7 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
   // The nightly backup can only delete the copies that belong to its user.
   const isOwners = into !== undefined && (await canOwnerBackUp(home, into))
   await (isOwners
-    ? asHomeOwner(options, [], () => makeBackup(options, context))
+    ? asHomeOwner(home, () => makeBackup(options, context), options)
     : makeBackup(options, context))
 }
 
@@ -81,11 +81,11 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
     missingKeys.length > 0
       ? shell`The copy lacks a key. To see how to get it back: psephos repair --home ${home}`
       : `The copy was read back whole: files, ${isLocked ? '' : 'keys, '}and every block with its signatures.`,
-    ...(history?.isVerified && about.height > 0
-      ? [`Blocks up to ${about.height} have the hash that they had when they were verified.`]
-      : []),
-    ...(isLocked ? [LOCKED_KEYS] : []),
-    ...(deleted.length > 0 ? [`Deleted ${count(deleted.length, 'older backup')}.`] : []),
+    history?.isVerified &&
+      about.height > 0 &&
+      `Blocks up to ${about.height} have the hash that they had when they were verified.`,
+    isLocked && LOCKED_KEYS,
+    deleted.length > 0 && `Deleted ${count(deleted.length, 'older backup')}.`,
     'Keep it as secret as the home itself. psephos restore makes a home from it.',
   )
   context.end({ ...about, files: files.length, bytes, out, skipped, deleted })
@@ -117,8 +117,7 @@ export async function runRestore(
 
   const { name, height, blockId, madeAt } = manifest
   const noChain = withoutChain ? 'without its chain' : 'before it had a chain'
-  const { isForPerson, time } = context
-  const when = isForPerson ? time(Date.parse(madeAt)) : madeAt
+  const when = context.isForPerson ? context.time(Date.parse(madeAt)) : madeAt
   const lines = advice === undefined ? [JOINS] : [...advice.lines, '', ...advice.way]
   sayAdvice(
     context,

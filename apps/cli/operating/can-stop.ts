@@ -4,25 +4,20 @@ import { OfficeError, oneLine, usageError } from '../../office/base/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from './ask-node.ts'
-import { fetchCheckedReport, type StatusReport } from './report.ts'
+import { fetchCheckedReport } from './report.ts'
 
 export async function runCanStop(options: ConnectionOptions, context: CommandContext): Promise<void> {
-  await requireOneNode(options)
-  answerCanStop(await withNode(options, context, (ask) => ask(fetchCheckedReport)), context)
-}
+  const { home, peer } = options
+  // With other options, any node of the network could answer.
+  const isOneNode = peer
+    ? peer.length === 1
+    : home !== undefined && (await readHome(home)).settings.listen.length > 0
+  if (!isOneNode)
+    throw usageError(
+      '--can-stop is about one node: give its home with --home, or its address with one --peer',
+    )
 
-/** Refuses options with which any node of the network could answer. */
-async function requireOneNode({ home, peer }: ConnectionOptions): Promise<void> {
-  if (
-    peer === undefined
-      ? home !== undefined && (await readHome(home)).settings.listen.length > 0
-      : peer.length === 1
-  )
-    return
-  throw usageError('--can-stop is about one node: give its home with --home, or its address with one --peer')
-}
-
-function answerCanStop({ name, tolerance }: StatusReport, context: CommandContext): void {
+  const { name, tolerance } = await withNode(options, context, (ask) => ask(fetchCheckedReport))
   if (tolerance.stopHarms.length > 0) {
     const reasons = [...tolerance.stopHarms, ...tolerance.weakPoints, ...tolerance.unknowns]
     throw new OfficeError('node-needed', oneLine(`do not stop ${name} now. ${reasons.join(' ')}`))

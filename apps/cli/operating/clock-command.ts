@@ -3,9 +3,8 @@ import type { Command } from '../command.ts'
 
 export function defineConfirmClock(program: Command): void {
   program
-    .command('confirm-clock')
+    .subcommand('confirm-clock', "tell a running node that this machine's clock is right")
     .summary('tell a waiting node that its clock is right')
-    .description("tell a running node that this machine's clock is right")
     .requiredOption('--home <dir>', "the node's home directory")
     .yes()
     .explain(`

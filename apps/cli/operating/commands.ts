@@ -3,9 +3,11 @@ import type { Command } from '../command.ts'
 
 export function defineNode(program: Command): void {
   program
-    .command('start')
+    .subcommand(
+      'start',
+      'run a daemon until SIGINT or SIGTERM: validator, trustee or observer, as its keys say',
+    )
     .summary('run a validator, trustee or observer')
-    .description('run a daemon until SIGINT or SIGTERM: validator, trustee or observer, as its keys say')
     .requiredOption('--home <dir>', "the node's home directory")
     .option('--observe', 'run without a vote, even if the home has keys')
     .option('--genesis <file>', 'with --observe: the genesis file, for the first start')
@@ -38,15 +40,13 @@ signs nothing; stop the validator first.`)
     )
     .runs(async () => (await import('./start.ts')).runStart)
 
-  defineStatus(program)
-}
-
-function defineStatus(program: Command): void {
   program
-    .command('status')
+    .subcommand(
+      'status',
+      'show height, peers, round, when validators were last heard, and what a node waits for',
+    )
     .network()
     .summary('whether a node works, and which other nodes it is waiting for')
-    .description('show height, peers, round, when validators were last heard, and what a node waits for')
     .option('--can-stop', 'exit with 0 only if blocks and counts are known to go on without this node')
     .examples(
       'psephos status --home ./town/node-1',
@@ -56,10 +56,9 @@ function defineStatus(program: Command): void {
     .runs(async () => (await import('./status.ts')).runStatus)
 
   program
-    .command('top')
+    .subcommand('top', 'show what status says, live in the terminal, until you press q')
     .network()
     .summary('the same as status, live')
-    .description('show what status says, live in the terminal, until you press q')
     .option('--once', 'print one frame as text, and end')
     .explain(`
 Without a terminal, the command prints a frame every second as text.`)
@@ -69,9 +68,11 @@ Without a terminal, the command prints a frame every second as text.`)
 
 export function defineRepair(program: Command): void {
   program
-    .command('repair')
+    .subcommand(
+      'repair',
+      'show what is damaged or lost in a home, and repair it without forgetting what was signed',
+    )
     .summary('repair damaged or lost data')
-    .description('show what is damaged or lost in a home, and repair it without forgetting what was signed')
     .requiredOption('--home <dir>', "the node's home directory; stop its daemon, except for --confirm-block")
     .yes()
     .option('--confirm-block <block>', 'confirm that no node has a later block than this one')
@@ -98,9 +99,8 @@ in any later block would be lost. docs/guides/recovery.md has all cases.`)
 
 export function defineConfig(program: Command): void {
   const config = program
-    .command('config')
+    .subcommand('config', "check a node's settings, and show the values in use")
     .summary('check the settings, and show the values in use')
-    .description("check a node's settings, and show the values in use")
     .explain(`
 The settings are in the file node.yaml in a node's home, each with a description. After a change:
   $ psephos config check --home DIR
@@ -108,8 +108,7 @@ Then restart the node. If only the log level or the peers changed, this is enoug
   $ kill -HUP PID`)
 
   config
-    .command('check')
-    .description('name every error in the settings with its line, or say that all is well')
+    .subcommand('check', 'name every error in the settings with its line, or say that all is well')
     .argument('[file]', 'a file of settings outside a home')
     .option('--home <dir>', "a node's home; also checks the files that its settings name")
     .explain(`
@@ -119,8 +118,10 @@ that is missing or that others may read. It changes nothing. The exit code is 1 
     .runs(async () => (await import('./config.ts')).runConfigCheck)
 
   config
-    .command('show')
-    .description('show every setting with its value, whether that is the default, and what the setting does')
+    .subcommand(
+      'show',
+      'show every setting with its value, whether that is the default, and what the setting does',
+    )
     .requiredOption('--home <dir>', "a node's home")
     .examples(
       'psephos config show --home ./town/node-1',
@@ -130,20 +131,13 @@ that is missing or that others may read. It changes nothing. The exit code is 1 
 }
 
 export function defineBackup(program: Command): void {
-  defineCopies(program)
-  defineDatabase(program)
-}
-
-function defineCopies(program: Command): void {
   program
-    .command('backup')
+    .subcommand('backup', "copy a node's home, while its daemon runs or not")
     .summary('copy a home while its daemon runs')
-    .description("copy a node's home, while its daemon runs or not")
     .requiredOption('--home <dir>', "the node's home directory")
     .option('--out <dir>', 'a directory that does not exist yet; gets the copy, whole or not at all')
     .option('--into <folder>', 'instead of --out: a folder, in which the copy is named after the time')
     .number('--keep <n>', 'with --into: afterwards, delete all but the newest n backups of this home', {
-      min: 1,
       max: 3650,
     })
     .passphrase('of its keys, to check encrypted ones')
@@ -163,9 +157,8 @@ backup that has more blocks than the new one.`)
     .runs(async () => (await import('./backup.ts')).runBackup)
 
   program
-    .command('restore')
+    .subcommand('restore', "make a node's home from a backup, and say how it gets back to work")
     .summary('make a home from a backup')
-    .description("make a node's home from a backup, and say how it gets back to work")
     .argument('<backup>', 'the directory that psephos backup made')
     .requiredOption('--home <dir>', 'the new home, which does not exist yet')
     .option('--peer <multiaddr...>', 'further nodes to ask for their chain, such as a live copy')
@@ -180,18 +173,19 @@ itself after psephos start, and takes a few blocks. The only validator of a netw
 the backup, unless another node has them. docs/guides/recovery.md has all cases.`)
     .examples('psephos restore /backup/2027-01-31 --home ./home', 'psephos start --home ./home')
     .runs(async () => (await import('./backup.ts')).runRestore)
+
+  defineDatabase(program)
 }
 
 function defineDatabase(program: Command): void {
   const db = program
-    .command('db')
+    .subcommand('db', "check, measure and compact a node's database")
     .summary('check, measure and compact the database')
-    .description("check, measure and compact a node's database")
     .explain(`
 Stop the daemon of the home first. To look at the database of a running node, make a copy of it: psephos
 backup, then psephos restore.`)
   const command = (name: string, text: string): Command =>
-    db.command(name).description(text).requiredOption('--home <dir>', "the node's home directory")
+    db.subcommand(name, text).requiredOption('--home <dir>', "the node's home directory")
 
   command('check', 'check everything: files, blocks, signatures, indexes and state')
     .explain(`

@@ -1,5 +1,5 @@
 /** `psephos config check` and `psephos config show`: check and show a node's settings. */
-import { present } from '../../../core/base/index.ts'
+import { isObject, present } from '../../../core/base/index.ts'
 import {
   applyDefaultSettings,
   type CheckedSettings,
@@ -29,8 +29,7 @@ export async function runConfigCheck(
 
   const file = typedFile ?? settingsPath(home ?? '')
   const checked = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
-  const faults =
-    home === undefined ? checked.faults : [...checked.faults, ...(await checkNamedFiles(home, checked))]
+  const faults = checked.faults.concat(home === undefined ? [] : await checkNamedFiles(home, checked))
 
   for (const warning of checked.warnings) context.warn(oneLine(formatSettingError(warning, file)))
   for (const fault of faults) context.say(formatSettingError(fault, file))
@@ -59,7 +58,7 @@ async function checkNamedFiles(
   if (settings === undefined) return []
 
   const { pages } = settings
-  const certificate = pages === undefined ? undefined : await readAndCheckTlsCertificate(directory, pages)
+  const certificate = pages && (await readAndCheckTlsCertificate(directory, pages))
   const faults =
     certificate?.ok === false ? [faultAt(['pages', certificate.error.code], certificate.error.detail)] : []
   const roots = pages?.acme && (await loadAcmeRootCertificates(directory, pages.acme))
@@ -106,16 +105,10 @@ export async function runConfigShow(
   context.end({ file, settings: byName })
 }
 
-function valueText(value: unknown): string {
-  if (value === null) return 'not set'
-  if (!Array.isArray(value)) return String(value)
-  return value.length === 0 ? 'none' : value.join(' ')
-}
-
 /** Formats a name with its value. The fields of an object get a line each. */
 function entryText(name: string, value: unknown): string {
-  if (value === null || typeof value !== 'object' || Array.isArray(value))
-    return `${name}: ${valueText(value)}`
+  if (Array.isArray(value)) return `${name}: ${value.length === 0 ? 'none' : value.join(' ')}`
+  if (!isObject(value)) return `${name}: ${value === null ? 'not set' : value}`
   const fields = Object.entries(value).map(([field, inner]) => indent(entryText(field, inner)))
   return [`${name}:`, ...fields].join('\n')
 }

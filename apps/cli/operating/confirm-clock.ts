@@ -1,8 +1,9 @@
 /** `psephos confirm-clock --home DIR`: tells the running node that this machine's clock is right. */
+
 import { readHome, saveHomeNote } from '../../../node/home/index.ts'
 import { clockTime, machineTimeZone } from '../../office/base/index.ts'
-import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
+import { sayDeclined } from '../prompter.ts'
 
 /** Shows the time, and confirms it if `--yes` is given or the person at the terminal agrees. */
 export async function runConfirmClock(
@@ -18,11 +19,11 @@ export async function runConfirmClock(
   )
 
   const now = Date.now()
-  if (done) await saveHomeNote(directory, 'clock', { at: now })
-  context.say(
-    done
-      ? '\nIf the node runs, it believes this clock in a moment. It checks the clock again at its next start.'
-      : `\nNothing was changed.${yesAdvice(context, 'To confirm the clock')}`,
-  )
+  if (done) {
+    await saveHomeNote(directory, 'clock', { at: now })
+    context.say(
+      '\nIf the node runs, it believes this clock in a moment. It checks the clock again at its next start.',
+    )
+  } else sayDeclined(context, 'Nothing was changed.', 'To confirm the clock')
   context.end({ now, done })
 }

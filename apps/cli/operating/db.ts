@@ -30,8 +30,7 @@ export async function runDbCheck({ home }: DbOptions, context: CommandContext): 
   const faults = [...others, ...chain.faults]
   const count = others.length + chain.count
   if (count > 0) {
-    const rest = count > faults.length ? [`and ${count - faults.length} more`] : []
-    if (count > 1) context.say([...faults, ...rest].join('\n'))
+    if (count > 1) context.say(...faults, count > faults.length && `and ${count - faults.length} more`)
     const what = count === 1 ? `: ${faults[0]}` : ` in ${count} places`
     const advice = shell`to see what to do, run psephos repair --home ${home}`
     const detail = `the ${others.length > 0 ? 'home' : 'database'} is damaged${what}; ${advice}`
@@ -91,7 +90,7 @@ export async function runDbStat(options: DbOptions, context: CommandContext): Pr
     rows.push(['growth', `${megabytes(growth.bytesPerDay)} a day in the last ${growth.days.toFixed(1)} days`])
 
   context.say(pairs(rows))
-  context.end({ ...figures })
+  context.end(figures)
 }
 
 export async function runDbCompact(options: DbOptions, context: CommandContext): Promise<void> {

@@ -50,34 +50,34 @@ export async function openObserver(
   context: CommandContext,
   ask?: PassphraseProvider,
 ): Promise<Home> {
-  const { peer = [] } = options
-  const file = options.genesis === undefined ? undefined : await readInput(options.genesis, GENESIS_BYTES_MAX)
-  if ((await pathExists(genesisPath(options.home))) || (await pathExists(settingsPath(options.home)))) {
+  const { home: directory, genesis, checkpoint, peer = [] } = options
+  const file = genesis === undefined ? undefined : await readInput(genesis, GENESIS_BYTES_MAX)
+  if ((await pathExists(genesisPath(directory))) || (await pathExists(settingsPath(directory)))) {
     if (options.listen !== undefined || options.name !== undefined)
-      throw usageError(`${options.home} exists; change name and addresses in ${settingsPath(options.home)}`)
+      throw usageError(`${directory} exists; change name and addresses in ${settingsPath(directory)}`)
   } else {
     if (file === undefined)
       throw new NodeError(
         'home-missing',
-        `there is no home at ${options.home} yet; the first start needs --genesis FILE, ` +
+        `there is no home at ${directory} yet; the first start needs --genesis FILE, ` +
           'and also --peer MULTIADDR if the genesis file has no addresses',
       )
     await createHome(options, file)
-    context.show(`made ${options.home} with a network key of its own: it has no vote`)
+    context.show(`made ${directory} with a network key of its own: it has no vote`)
   }
 
-  const home = await loadHomeWithKeys(options.home, ask, 'network key')
+  const home = await loadHomeWithKeys(directory, ask, 'network key')
   if (file !== undefined && toHex(networkIdOf(file)) !== toHex(home.networkId))
     throw new NodeError(
       'wrong-network',
-      `${options.home} belongs to network ${toHex(home.networkId)}, but ${options.genesis} ` +
+      `${directory} belongs to network ${toHex(home.networkId)}, but ${genesis} ` +
         `is the genesis file of network ${toHex(networkIdOf(file))}; give another --home`,
     )
 
-  const { genesis, checkpoint } = options
-  const source = genesis === undefined ? { home: options.home } : { genesis }
+  const source = genesis === undefined ? { home: directory } : { genesis }
+
   if ((genesis ?? checkpoint) !== undefined)
-    await giveCheckpoint(options.home, await trustOf({ ...source, ...(checkpoint && { checkpoint }) }))
+    await giveCheckpoint(directory, await trustOf({ ...source, ...(checkpoint && { checkpoint }) }))
 
   const peers = new Set([...home.settings.peers, ...peer])
   if (peers.size > MAX_PEER_ADDRESSES)
@@ -92,8 +92,8 @@ async function createHome(options: ObserveOptions, genesisFile: Uint8Array): Pro
   const listen = options.listen ?? wildcardAddresses((await findFreePorts(1))[0]!).peers
   const settings = {
     name: options.name ?? 'observer',
-    listen: [...listen],
-    peers: [...(options.peer ?? [])],
+    listen,
+    peers: options.peer ?? [],
     logLevel: 'info' as const,
   }
   await createObserverHome(options.home, { genesisFile, settings }, systemRandom)

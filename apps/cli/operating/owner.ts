@@ -33,11 +33,11 @@ export async function findOtherOwner(home: string): Promise<HomeOwner | undefine
  * `options` and `files` name, keep root's rights.
  */
 export async function asHomeOwner<T>(
-  options: { readonly home: string },
-  files: readonly string[],
+  home: string,
   act: () => Promise<T>,
+  options: object = {},
+  files: readonly string[] = [],
 ): Promise<T> {
-  const { home } = options
   const owner = await findOtherOwner(home)
   if (owner === undefined) return act()
 
@@ -63,7 +63,7 @@ export async function canOwnerBackUp(home: string, folder: string): Promise<bool
   try {
     await mkdir(dirname(resolve(folder)), { recursive: true })
     if (await mkdir(folder, { recursive: true, mode: 0o700 })) await lchown(folder, owner.uid, owner.gid)
-    await asHomeOwner({ home }, [], async () => {
+    await asHomeOwner(home, async () => {
       await stat(settingsPath(home))
       await rmdir(await mkdtemp(join(folder, '.trial-')))
     })

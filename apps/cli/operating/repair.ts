@@ -25,8 +25,8 @@ import {
 import { type ConsentWait, OperatorConsent } from '../../../node/safety/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { count, indent, OfficeError, usageError } from '../../office/base/index.ts'
-import { yesAdvice } from '../confirm.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
+import { sayDeclined } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { findPassphraseOption, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { createHeightReporter } from './db.ts'
@@ -176,21 +176,17 @@ async function offerRepair(repair: Repair, home: string, context: CommandContext
     throw new OfficeError(code, detail)
   }
 
-  sayAdvice(
-    context,
-    `Found in ${home}:\n${indent(details.join('\n'))}`,
-    ...(repair.isLocked ? [LOCKED_KEYS] : []),
-  )
+  sayAdvice(context, `Found in ${home}:\n${indent(details.join('\n'))}`, repair.isLocked && LOCKED_KEYS)
   if (advice.lines.length > 0) sayAdvice(context, '', ...advice.lines)
   if (!plan.ok) return refuse(advice)
 
   const steps = describeRepairSteps(plan, conditions)
-  const result = { ok: true, ...report, steps, ...adviceFields(advice) }
+  const result = { ...report, steps, ...adviceFields(advice) }
   const what =
     `\nTo be done:\n${indent(steps.join('\n'))}\n` +
     'Replaced files are kept beside the new ones, under another name.'
   if (steps.length > 0 && !(await context.agrees(what, 'Repair the home in this way?'))) {
-    context.say(`\nNothing was changed.${yesAdvice(context, 'To repair this')}`)
+    sayDeclined(context, 'Nothing was changed.', 'To repair this')
     return context.end({ ...result, done: false, setAside: [] })
   }
 

@@ -12,8 +12,15 @@ import {
   tellStory,
   URGENCIES,
 } from '../../../node/monitoring/index.ts'
-import { count, oneLine, pairs, table } from '../../office/base/index.ts'
-import { FOR_SCRIPTS, type Wording } from '../wording.ts'
+import {
+  count,
+  FOR_SCRIPTS,
+  joinLines,
+  oneLine,
+  pairs,
+  table,
+  type Wording,
+} from '../../office/base/index.ts'
 import type { StatusReport } from './report.ts'
 
 /** The validators' states in a pipe, where scripts read them. */
@@ -26,11 +33,17 @@ export const PIPE_STATES = {
 
 export function reportText(report: StatusReport, tasks: readonly OperatorTask[] = []): string {
   const story = tellStory(report, tasks)
-  const parts = [
+  const peers = report.peers.map(({ id, height, addresses, ...release }) => [
+    id,
+    `${height ?? '?'}`,
+    releaseText(release),
+    addresses[0] ?? '',
+  ])
+  return joinLines(
     `${subjectText(report)} is ${healthLine(report, story)}. ${doingText(report)}`,
     ...storyLines(story),
+    ...section(taskLines(tasks)),
     '',
-    ...(tasks.length === 0 ? [] : [...taskLines(tasks), '']),
     pairs([
       ['health', healthLine(report, story)],
       ['network', `${report.network} (${report.networkId})`],
@@ -48,56 +61,34 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
     '',
     validatorsTable(report),
     ...detailLines(report, FOR_SCRIPTS),
-  ]
+    ...tableSection(['peer', 'height', 'release', 'address'], peers),
+  )
+}
 
-  if (report.peers.length > 0)
-    parts.push(
-      '',
-      table([
-        ['peer', 'height', 'release', 'address'],
-        ...report.peers.map(({ id, height, addresses, ...release }) => [
-          id,
-          height === undefined ? '?' : `${height}`,
-          releaseText(release),
-          addresses[0] ?? '',
-        ]),
-      ]),
-    )
-  return parts.join('\n')
+/** Puts an empty line before lines, unless there are none. */
+export function section(lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : ['', ...lines]
+}
+
+function tableSection(headings: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
+  return rows.length === 0 ? [] : ['', table([headings, ...rows])]
 }
 
 /** Describes rounds, failed dials, contradictions and waiting elections, each after an empty line. */
 export function detailLines(report: StatusReport, { time }: Wording): readonly string[] {
-  const parts: string[] = []
-  const rounds = roundsTable(report)
-  if (rounds !== undefined) parts.push('', rounds)
-
+  const [headings = [], ...rounds] = roundRows(report) ?? []
   const failures = report.validators.flatMap(({ name, dialFailures = [] }) =>
     dialFailures.map(({ address, reason }) => `No connection to ${name} at ${address}: ${reason}.`),
   )
-  if (failures.length > 0) parts.push('', ...failures)
-  const contradictions = report.validators.flatMap(contradictionLine)
-  if (contradictions.length > 0) parts.push('', ...contradictions)
-
-  if (report.waitingElections.length > 0)
-    parts.push(
-      '',
-      table([
-        ['election', 'phase', 'waits for its trustees'],
-        ...report.waitingElections.map(({ uuid, phase, waiting }) => [uuid, phase, waiting]),
-      ]),
-    )
-
-  const { closedElections } = report
-  if (closedElections.length > 0)
-    parts.push(
-      '',
-      table([
-        ['closed election', 'its count waits because of', 'deadline'],
-        ...closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, time(until)]),
-      ]),
-    )
-  return parts
+  const waiting = report.waitingElections.map(({ uuid, phase, waiting }) => [uuid, phase, waiting])
+  const closed = report.closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, time(until)])
+  return [
+    ...tableSection(headings, rounds),
+    ...section(failures),
+    ...section(report.validators.flatMap(contradictionLine)),
+    ...tableSection(['election', 'phase', 'waits for its trustees'], waiting),
+    ...tableSection(['closed election', 'its count waits because of', 'deadline'], closed),
+  ]
 }
 
 export function mempoolText({ pool }: StatusReport): string {
@@ -160,16 +151,11 @@ function validatorsTable({ validators }: StatusReport): string {
         `${name}${mark}`,
         isSelf && lastHeard === undefined ? '' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
         pulseAgoMs === undefined ? (vote ?? '') : 'pulse',
-        standsAt === undefined ? '' : `${standsAt}`,
+        `${standsAt ?? ''}`,
         releaseText(release),
       ]
     }),
   ])
-}
-
-export function roundsTable(report: StatusReport): string | undefined {
-  const rows = roundRows(report)
-  return rows && table(rows)
 }
 
 /** Returns the headings, and for each round its number, its proposer and the validators that voted. */

@@ -1,10 +1,9 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 
 import { type OperatorTask, type Story, tellStory } from '../../../node/monitoring/index.ts'
-import { oneLine, pairs } from '../../office/base/index.ts'
+import { FOR_PERSON, oneLine, pairs } from '../../office/base/index.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
-import { FOR_PERSON } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 import {
   agoText,
@@ -15,6 +14,7 @@ import {
   proofsLine,
   protocolText,
   releaseText,
+  section,
   subjectText,
   taskLines,
 } from './report-text.ts'
@@ -57,7 +57,7 @@ export function reportView(
     `This is ${subjectText(report)}. ${doingText(report)}`,
     '',
     ...storyView(tellStory(report, tasks)),
-    ...(tasks.length === 0 ? [] : ['', ...taskLines(tasks)]),
+    ...section(taskLines(tasks)),
   ]
 }
 

@@ -43,9 +43,9 @@ interface PreparedDaemon {
 
 /** Runs the daemon, prints one line when it is ready, and resolves when it has stopped gracefully. */
 export async function runStart(options: StartCommandOptions, context: CommandContext): Promise<void> {
-  if (options.observe !== true) refuseObserveOptions(options)
+  if (!options.observe) refuseObserveOptions(options)
   const open = (ask: PassphraseProvider): Promise<Home> => openObserver(options, context, ask)
-  const prepared = await prepareDaemon(options, context, options.observe === true ? open : undefined)
+  const prepared = await prepareDaemon(options, context, options.observe ? open : undefined)
   const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
   const daemon = await starting
@@ -86,7 +86,7 @@ export async function prepareDaemon(
   context: CommandContext,
   open: (ask: PassphraseProvider) => Promise<Home> = (ask) => loadHomeWithKeys(options.home, ask),
 ): Promise<PreparedDaemon> {
-  const input = options.stopWithStdin === true ? context.stdin[Symbol.asyncIterator]() : undefined
+  const input = options.stopWithStdin ? context.stdin[Symbol.asyncIterator]() : undefined
   const home = await (input && options.passphraseFile === '-'
     ? open(() =>
         loadPresentPassphrase('-', `the keys in ${options.home}`, {

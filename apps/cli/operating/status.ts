@@ -37,7 +37,7 @@ export async function runStatus(
 ): Promise<void> {
   if (options.canStop) return (await import('./can-stop.ts')).runCanStop(options, context)
 
-  const isTerminal = context.columns('stdout') !== undefined && !context.isJson
+  const isTerminal = context.isForPerson && !context.isJson
   const home = await readHomeIfSound(options)
   const fetch = async (): Promise<NamedReport> => {
     const isOwn = home !== undefined && (options.peer ?? options.genesis ?? options.checkpoint) === undefined
@@ -55,8 +55,7 @@ export async function runStatus(
   const tasks = await loadTasksOfHome(report, home)
   if (isTerminal) sayAdvice(context, ...reportView(report, tasks, (peer) => peerName(validators, peer)))
   else context.say(reportText(report, tasks))
-  const story = tellStory(report, tasks)
-  context.end({ ...report, tasks, story })
+  context.end({ ...report, tasks, story: tellStory(report, tasks) })
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   mempoolText,
   PIPE_STATES,
   roundRows,
-  roundsTable,
+  section,
   storyLines,
   taskLines,
 } from './report-text.ts'
@@ -28,6 +28,7 @@ const ROUNDS_MAX = 2
 
 /** Returns the sections for a terminal. `trouble` says why there is no newer report. */
 export function buildSections(report: TopReport, trouble?: string): readonly (readonly OutputPassage[])[] {
+  const { tasks = [] } = report
   const subject = `${report.name} of ${report.network}`
   const noAnswer = [
     `${subject}: `,
@@ -36,8 +37,8 @@ export function buildSections(report: TopReport, trouble?: string): readonly (re
   ]
   return [
     [trouble === undefined ? subject : noAnswer, heightLine(report)],
-    trouble === undefined ? storyView(tellStory(report, report.tasks ?? [])) : [trouble],
-    taskLines(report.tasks ?? []),
+    trouble === undefined ? storyView(tellStory(report, tasks)) : [trouble],
+    taskLines(tasks),
     [validatorsView(report)],
     [...workloadLines(report), checksView(report)],
     // The rounds come last, because their number of lines changes with every update.
@@ -72,13 +73,15 @@ export function drawFrame(
 
 /** Formats an update for a pipe. Scripts read it, so its words and its layout are fixed. */
 export function pipeText(report: TopReport, trouble?: string): string {
-  const story = tellStory(report, report.tasks ?? [])
+  const { tasks = [] } = report
+  const story = tellStory(report, tasks)
   const head = [`${report.name} of ${report.network}: ${healthLine(report, story)}`, heightLine(report)]
+  const rounds = roundRows(report)
   const sections = [
-    [...(trouble === undefined ? [] : [`${trouble}; the values below are old`]), ...head],
+    trouble === undefined ? head : [`${trouble}; the values below are old`, ...head],
     trouble === undefined ? storyLines(story) : [],
-    taskLines(report.tasks ?? []),
-    [...phaseLines(report), ...(roundsTable(report)?.split('\n') ?? [])],
+    taskLines(tasks),
+    [...phaseLines(report), ...(rounds ? table(rounds).split('\n') : [])],
     validatorLines(report),
     [
       ...workloadLines(report),
@@ -87,14 +90,13 @@ export function pipeText(report: TopReport, trouble?: string): string {
   ]
 
   return sections
-    .filter((section) => section.length > 0)
-    .flatMap((section, i) => (i === 0 ? section : ['', ...section]))
+    .flatMap(section)
+    .slice(1)
     .flatMap((line) => wrap(printable(line), TOP_COLUMNS))
     .join('\n')
 }
 
-function heightLine(report: StatusReport): string {
-  const { height, now, blockTime, lastHeight } = report
+function heightLine({ height, now, blockTime, lastHeight }: StatusReport): string {
   const age = Math.max(0, (now - blockTime) / 1000).toFixed(1)
   const took =
     lastHeight === undefined
@@ -104,14 +106,12 @@ function heightLine(report: StatusReport): string {
   return `height ${height}, ${age} s old${took}`
 }
 
-function phaseLines(report: StatusReport): readonly string[] {
-  const { consensus, validators } = report
+function phaseLines({ consensus, validators }: StatusReport): readonly string[] {
   if (consensus === undefined) return []
-  const proposer = validators[consensus.proposer]?.name ?? ''
-  const doing =
-    `height ${consensus.height}, round ${consensus.round} of ${proposer}: ` +
-    `${consensus.phase.replaceAll('-', ' ')}`
-  return [doing]
+  const { height, round, proposer, phase } = consensus
+  return [
+    `height ${height}, round ${round} of ${validators[proposer]?.name ?? ''}: ${phase.replaceAll('-', ' ')}`,
+  ]
 }
 
 /** Says who has voted in the newest rounds, in fewer lines than a table needs. */
@@ -129,8 +129,8 @@ function validatorLines(report: StatusReport): readonly string[] {
   const rows = sortByState(report).map(({ name, isSelf, state, lastHeard, pulseAgoMs, standsAt }) => [
     name,
     isSelf ? 'this node' : agoText(pulseAgoMs ?? lastHeard?.agoMs),
-    lastHeard === undefined ? '' : `${lastHeard.height}`,
-    standsAt === undefined ? '' : `${standsAt}`,
+    `${lastHeard?.height ?? ''}`,
+    `${standsAt ?? ''}`,
     PIPE_STATES[state],
   ])
   return table([['validator', 'last heard', 'signed', 'stands at', 'state'], ...rows]).split('\n')

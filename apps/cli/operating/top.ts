@@ -4,7 +4,9 @@
  */
 
 import { setTimeout as wait } from 'node:timers/promises'
+import { reasonOf } from '../../../core/base/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
+import { unlessAborted } from '../abort.ts'
 import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
@@ -38,18 +40,19 @@ export async function runTop(options: TopOptions, context: CommandContext): Prom
     }
 
     let report = await ask()
-    const show = options.once === true ? showAsText(context) : showLive(context, () => quit.abort())
+    const show = options.once ? showAsText(context) : showLive(context, () => quit.abort())
     try {
       show.draw(report)
-      while (options.once !== true && (await passes(TOP_INTERVAL_MS, signal))) {
+      while (!options.once && (await wait(TOP_INTERVAL_MS, true, { signal }).catch(() => false))) {
         try {
+          // The key `q` must not wait for the node's answer.
           const next = await unlessAborted(ask(), signal)
           if (next === undefined) break
           report = next
           show.draw(report)
         } catch (error) {
           // Keep the last report on screen, because the node may restart.
-          show.draw(report, error instanceof Error ? error.message : 'no answer')
+          show.draw(report, reasonOf(error))
         }
       }
     } finally {
@@ -58,14 +61,14 @@ export async function runTop(options: TopOptions, context: CommandContext): Prom
     return report
   })
 
-  context.end({ ...last })
+  context.end(last)
 }
 
 function showAsText(context: CommandContext): Show {
   const draw: Show['draw'] = (report, trouble) =>
-    context.columns('stdout') === undefined
-      ? context.say(pipeText(report, trouble), '')
-      : sayAdvice(context, ...buildSections(report, trouble).flatMap((section) => [...section, '']))
+    context.isForPerson
+      ? sayAdvice(context, ...buildSections(report, trouble).flatMap((section) => [...section, '']))
+      : context.say(pipeText(report, trouble), '')
   return { draw, close: () => undefined }
 }
 
@@ -75,9 +78,7 @@ function showLive(context: CommandContext, quit: () => void): Show {
   let shown: Parameters<Show['draw']> | undefined
   const redraw = (): void => {
     if (shown !== undefined)
-      screen.draw(
-        drawFrame(shown[0], { ...screen.size(), hasColours: context.hasColours === true }, shown[1]),
-      )
+      screen.draw(drawFrame(shown[0], { ...screen.size(), hasColours: context.hasColours }, shown[1]))
   }
   const screen = context.screen.open((key) => {
     if (QUIT_KEYS.some((quitKey) => key.startsWith(quitKey))) quit()
@@ -90,23 +91,4 @@ function showLive(context: CommandContext, quit: () => void): Show {
     },
     close: screen.close,
   }
-}
-
-/** Resolves to true after `ms` milliseconds, or to false when the signal is aborted. */
-function passes(ms: number, signal: AbortSignal): Promise<boolean> {
-  return wait(ms, true, { signal }).catch(() => false)
-}
-
-/**
- * Resolves to the promise's value, or to undefined as soon as the signal is aborted. This lets `q` end the
- * command without waiting for the node's answer.
- */
-async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
-  const done = new AbortController()
-  const aborted = new Promise<undefined>((resolve) => {
-    if (signal.aborted) resolve(undefined)
-    signal.addEventListener('abort', () => resolve(undefined), { signal: done.signal })
-  })
-  promise.catch(() => undefined)
-  return Promise.race([promise, aborted]).finally(() => done.abort())
 }

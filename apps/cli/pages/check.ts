@@ -1,6 +1,7 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
 import { fromHex } from '../../../core/base/index.ts'
+import type { Wording } from '../../office/base/index.ts'
 import {
   compact,
   count,
@@ -19,7 +20,7 @@ import {
   serverAddress,
 } from '../../office/hosting/index.ts'
 import type { CommandContext } from '../context.ts'
-import type { Wording } from '../wording.ts'
+import { shorten } from '../layout/wrap.ts'
 
 /** Maximum length of an HTTP header's value in the output. */
 const VALUE_LENGTH = 300
@@ -73,26 +74,20 @@ function serverText(server: ServerReport, release: string, { stress }: Wording):
   const lines = shown.flatMap(({ text, header }) =>
     compact([
       `- ${text}`,
-      header?.expected !== undefined && `    expected: ${shorten(header.expected)}`,
-      header?.found !== undefined && `    found:    ${shorten(header.found)}`,
+      header?.expected !== undefined && `    expected: ${shorten(header.expected, VALUE_LENGTH)}`,
+      header?.found !== undefined && `    found:    ${shorten(header.found, VALUE_LENGTH)}`,
     ]),
   )
 
-  const office = site?.office && Object.values(site.office).join(', ')
   const settings = compact([
-    ...(site === undefined ? [] : [`network: ${site.network}`, `asks:    ${site.hosts.join(', ')}`]),
-    site?.enrolment !== undefined && `log-in:  ${site.enrolment.join(', ')}`,
-    office !== undefined && `office:  ${office}`,
-    ...(floor === undefined
-      ? []
-      : [`present id (validators since height ${floor.height + 1}):`, indent(idText(fromHex(floor.id)!))]),
+    site && `network: ${site.network}\nasks:    ${site.hosts.join(', ')}`,
+    site?.enrolment && `log-in:  ${site.enrolment.join(', ')}`,
+    site?.office && `office:  ${Object.values(site.office).join(', ')}`,
+    floor &&
+      `present id (validators since height ${floor.height + 1}):\n${indent(idText(fromHex(floor.id)!))}`,
   ])
 
   const outcome =
     differences.length === 0 ? `sent this command the same pages as release ${release}` : stress('differs')
   return [`${address}\n  ${outcome}`, ...[...lines, ...settings].map(indent)].join('\n')
-}
-
-function shorten(value: string): string {
-  return value.length > VALUE_LENGTH ? `${value.slice(0, VALUE_LENGTH)}...` : value
 }

@@ -1,10 +1,11 @@
 /** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
+
 import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { count } from '../../office/base/index.ts'
 import { exportPages, type PagesExportOptions, planExport } from '../../office/hosting/index.ts'
-import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
+import { sayDeclined } from '../prompter.ts'
 
 export async function runPagesExport(
   directory: string,
@@ -19,7 +20,7 @@ export async function runPagesExport(
     replaced.length === 0 || (await context.agrees(previewText(path, replaced, plan.hasPages), question))
   const end = (): void => context.end({ directory: path, site, created, replaced, unchanged, others, done })
   if (!done) {
-    context.say(`\nNothing was changed.${yesAdvice(context, 'To replace the files')}`)
+    sayDeclined(context, 'Nothing was changed.', 'To replace the files')
     return end()
   }
 

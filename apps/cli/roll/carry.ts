@@ -12,7 +12,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planCarry(session, uuid, options)
     const { original, voters, absent } = plan.carried
-    const common = { ok: true, election: uuid, voters: voters.length, absent } as const
+    const common = { election: uuid, voters: voters.length, absent } as const
     if (voters.length === 0) {
       warnOfProblems(context, plan)
       context.say(`No voter of the copy was struck off in ${original.record.draft.uuid}.`)

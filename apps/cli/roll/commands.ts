@@ -47,15 +47,14 @@ its codes.`
 
 export function defineRoll(program: Command): void {
   const roll = program
-    .command('roll')
+    .subcommand('roll', 'check, publish and co-sign the roll of an election')
     .summary('publish and sign the list of who may vote')
-    .description('check, publish and co-sign the roll of an election')
   roll
-    .command('exchange')
-    .network()
-    .description(
+    .subcommand(
+      'exchange',
       'write the roll that follows from the exchanges of an election, so that nobody learns who votes',
     )
+    .network()
     .argument('<uuid>', 'the election, not the exchange')
     .requiredOption('--out <dir>', 'a directory for roll.json')
     .option('--voters <file>', 'the list of all who may vote, to compare their number and weights')
@@ -73,9 +72,8 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
     .examples('psephos roll exchange UUID --out ./roll --voters voters.csv --home ./town/node-1')
     .runs(async () => (await import('./exchange.ts')).runExchange)
   roll
-    .command('check')
+    .subcommand('check', 'check that a roll is valid and fits a list of voters, and show who has signed it')
     .network()
-    .description('check that a roll is valid and fits a list of voters, and show who has signed it')
     .argument('<file>', 'the roll.json to check')
     .option(...VOTERS)
     .option(...REGISTER)
@@ -91,8 +89,7 @@ Registrars know the owner of each ticket, but nobody knows whose credential is w
         '--register letters/register.csv --election UUID --home ./town/node-1',
     )
     .runs(async () => (await import('./roll.ts')).runCheck)
-  addSigningOptions(roll.command('publish'))
-    .description('publish the public credentials on the chain, and sign them')
+  addSigningOptions(roll.subcommand('publish', 'publish the public credentials on the chain, and sign them'))
     .argument('<uuid>')
     .argument('<file>', 'the roll.json of `credentials generate` or `collect`, or of `roll exchange`')
     .explain(`${SIGNING}
@@ -101,8 +98,7 @@ Until a roll is accepted, you can publish another one, which replaces yours. \
 The other registrars must then sign again.`)
     .examples('psephos roll publish UUID letters/roll.json --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./roll.ts')).runPublish)
-  addSigningOptions(roll.command('sign'))
-    .description('co-sign a roll that another registrar published')
+  addSigningOptions(roll.subcommand('sign', 'co-sign a roll that another registrar published'))
     .argument('<uuid>')
     .argument('<file>', 'the same roll, as this registrar received and checked it')
     .explain(SIGNING)
@@ -112,8 +108,12 @@ The other registrars must then sign again.`)
     )
     .runs(async () => (await import('./roll.ts')).runSign)
   defineReturnKey(roll)
-  addRegisterOptions(roll.command('strike'))
-    .description('strike off voters who voted on paper, so that their electronic ballots do not count')
+  addRegisterOptions(
+    roll.subcommand(
+      'strike',
+      'strike off voters who voted on paper, so that their electronic ballots do not count',
+    ),
+  )
     .argument('<uuid>')
     .argument(
       '<file>',
@@ -164,9 +164,8 @@ voter's credential, and whether a ballot was cast with it.`)
   defineUnstrike(roll)
   defineCarry(roll)
   roll
-    .command('voted')
+    .subcommand('voted', 'write who has voted, and whether on paper, where the law asks for such a list')
     .network()
-    .description('write who has voted, and whether on paper, where the law asks for such a list')
     .argument('<uuid>')
     .requiredOption('--register <file>', 'who has which credential: register.csv, or the entries of voters')
     .option('--other-registers <file...>', 'the register.csv of each corrected ballot paper')
@@ -224,8 +223,12 @@ function addRegisterOptions(command: Command): Command {
 }
 
 function defineUnstrike(roll: Command): void {
-  addRegisterOptions(roll.command('unstrike'))
-    .description("take back a wrong strike, so that the voter's electronic ballot counts again")
+  addRegisterOptions(
+    roll.subcommand(
+      'unstrike',
+      "take back a wrong strike, so that the voter's electronic ballot counts again",
+    ),
+  )
     .argument('<uuid>')
     .argument('<file>', 'who was struck off by mistake, in the form that `roll strike` reads')
     .option('--reason <text>', 'the public reason, without names; leave it out to join a request that waits')
@@ -246,9 +249,8 @@ A ticket that the trustees have begun to open stays struck off.`)
 
 function defineCarry(roll: Command): void {
   roll
-    .command('carry')
+    .subcommand('carry', 'strike off in a corrected copy the voters who were struck off in its original')
     .networkWithKey("a registrar's private key")
-    .description('strike off in a corrected copy the voters who were struck off in its original')
     .argument('<uuid>', 'the corrected copy')
     .requiredOption('--register <file>', 'your register of the copy')
     .requiredOption('--old-register <file>', 'your register of the original')
@@ -267,11 +269,11 @@ as must sign the roll must sign the strikes. \`psephos election release\` warns 
 
 function defineReturnKey(roll: Command): void {
   roll
-    .command('return-key')
-    .networkWithKey("the private key of the draft's first registrar")
-    .description(
+    .subcommand(
+      'return-key',
       'share the secret of the check numbers among the trustees, for an election with return codes',
     )
+    .networkWithKey("the private key of the draft's first registrar")
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .addOption(
       votersPage("the address of your voters' page, to test the nodes that it asks; can be repeated"),

@@ -3,7 +3,7 @@
 import { dirname } from 'node:path'
 import { readOriginals } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import { canStrikeVotersOff, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { canStrikeVotersOff } from '../../../core/ledger/index.ts'
 import {
   type ActPlan,
   type ApprovedPlan,
@@ -74,7 +74,11 @@ export async function settleEarlierPaper(
   return async (roll) => {
     await noteCarried(session, uuid, carried.voters)
     const read = await client.election(uuid)
-    if (!canStrikeVotersOff(read.record)) return adviseCarry(copy, register, oldRegister, context)
+    if (!canStrikeVotersOff(read.record))
+      return context.say(
+        'The copy takes strikes once it has its roll and its key. Then sign those of the earlier paper voters:',
+        shell`  psephos roll carry ${uuid} ${['--register', register, '--old-register', oldRegister]} ${context.given.key} ${context.given.network}`,
+      )
 
     const plan = await planStrikes(client, [{ read }], carried.voters, context)
     // The registrar has approved these names with the roll.
@@ -86,17 +90,4 @@ export async function settleEarlierPaper(
 async function askAbout(fact: string, { ask, confirms }: CommandContext): Promise<string | undefined> {
   if (ask === undefined) return undefined
   return (await confirms([`${fact}.`], 'Do these ballots still count?')) ? 'count' : 'void'
-}
-
-function adviseCarry(
-  { draft }: ElectionRecord,
-  register: string,
-  oldRegister: string,
-  context: CommandContext,
-): void {
-  const files = ['--register', register, '--old-register', oldRegister]
-  context.say(
-    'The copy takes strikes once it has its roll and its key. Then sign those of the earlier paper voters:',
-    shell`  psephos roll carry ${draft.uuid} ${files} ${context.given.key} ${context.given.network}`,
-  )
 }

@@ -60,10 +60,6 @@ async function settleRows(list: MarkedList, prompter: Asker): Promise<Answer | u
   throw unclearRowsError(list, open[0]!, 'nothing was signed')
 }
 
-function isAll(typed: string): boolean {
-  return typed.trim().toLowerCase() === 'all'
-}
-
 async function askForRows(
   path: string,
   { headings }: VoterListLayout,
@@ -84,7 +80,7 @@ async function askForRows(
     const typed = await ask!(
       'Which lines are meant? Type values or choices with commas between them, or all: ',
     )
-    if (isAll(typed)) return { allRows: true }
+    if (typed.trim().toLowerCase() === 'all') return { allRows: true }
     // A bare number is never a choice, because values can be numbers, too.
     const matches = typed
       .split(',')

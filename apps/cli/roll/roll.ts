@@ -19,7 +19,7 @@ import {
   subjectOf,
   viewSubject,
 } from '../../office/acts/index.ts'
-import { count, OfficeError, problemLine, usageError } from '../../office/base/index.ts'
+import { count, FOR_PERSON, OfficeError, problemLine, usageError } from '../../office/base/index.ts'
 import {
   type ConnectionOptions,
   fetchCodeGroup,
@@ -28,14 +28,14 @@ import {
   namesOf,
 } from '../../office/network/index.ts'
 import { isReserveWithPaper, readRoll, rollOfPeople } from '../../office/register/index.ts'
-import { runAct, warnOfProblems, yesAdvice } from '../confirm.ts'
+import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { sayMeetingStep } from '../meeting/setup.ts'
-import { comparisonLines, reportPapers } from '../series/registrar.ts'
+import { yesAdvice } from '../prompter.ts'
+import { comparisonLines, reportPapers, rollJson } from '../series/registrar.ts'
 import { confirmAllotment, confirmListInUse, type VoterListOption } from '../voters.ts'
-import { FOR_PERSON } from '../wording.ts'
 import { type EarlierPaperOptions, settleEarlierPaper } from './earlier-paper.ts'
 import { returnKeyAdvice } from './return-key.ts'
 
@@ -80,11 +80,17 @@ export async function runCheck(
       status === undefined
         ? `Nobody has published it for election ${election} yet.`
         : `${state}. Signed by ${signers.join(', ') || 'nobody yet'}; ${registrarThreshold} must sign.`,
-      ...(roll.fingerprint && signers.length > 0 ? ['Their signatures cover exactly this register.'] : []),
+      roll.fingerprint && signers.length > 0 && 'Their signatures cover exactly this register.',
       ...custodyText(plan.custody),
     )
-    const standing = { isPublished: status !== undefined, accepted: status?.accepted === true }
-    context.end({ ...sound, ...standing, signers, registrarThreshold, custody: plan.custody })
+    context.end({
+      ...sound,
+      isPublished: status !== undefined,
+      accepted: status?.accepted === true,
+      signers,
+      registrarThreshold,
+      custody: plan.custody,
+    })
   })
 }
 
@@ -93,12 +99,12 @@ function printSoundRoll(
   file: string,
   checked: Omit<CheckedRoll, 'record' | 'terms'>,
   context: CommandContext,
-): { readonly ok: true; readonly [field: string]: unknown } {
+): object {
   const { roll, weights, compared, isExchanged } = checked
   const hash = toHex(roll.hash)
   const { voters, totalWeight } = rollOfPeople(roll)
   context.say(`${file} is a sound roll, with the hash ${hash}.`, ...comparisonLines(checked, [checked]))
-  return { ok: true, voters, totalWeight, hash, weights, compared, ...(isExchanged && { isExchanged }) }
+  return { voters, totalWeight, hash, weights, compared, isExchanged: isExchanged || undefined }
 }
 
 export const runPublish: typeof runSign = (id, file, options, context) =>
@@ -113,11 +119,14 @@ export async function runSign(
   keepHeapSmall()
   const content = mayNamePapers(id) ? undefined : await readRoll(file)
   await withOffice('registrar', options, context, async (session) => {
-    const signing = {
-      registrar: session.key.publicKey,
-      signer: { key: options.key, signingKey: session.key },
-    }
-    const plan = await planFile(session.client, id, file, { ...options, ...signing, content }, context)
+    const signer = { key: options.key, signingKey: session.key }
+    const plan = await planFile(
+      session.client,
+      id,
+      file,
+      { ...options, registrar: session.key.publicKey, signer, content },
+      context,
+    )
     if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!)
 
     const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
@@ -146,22 +155,12 @@ async function requireReservesRegister(client: Client, { record, compared }: Che
 }
 
 function reportRoll(checked: CheckedRoll, context: CommandContext): void {
-  const { roll, record, weights, compared, isExchanged } = checked
+  const { record, weights, compared, isExchanged } = checked
   const { uuid: election, registrarThreshold } = record.draft
-  const { accepted = false, signers = [] } = rollStatusOf(record, roll) ?? {}
-  const signatures = signers.length
-  const signed = {
-    accepted,
-    signatures,
-    registrarThreshold,
-    ...(awaitsReturnKey(record) && { awaitsReturnKey: true }),
-  }
-
-  const { voters } = rollOfPeople(roll)
-  const hash = toHex(roll.hash)
+  const { voters, hash, accepted, signatures } = rollJson(checked)
+  const awaitsKey = awaitsReturnKey(record) || undefined
   const lists = isExchanged ? [] : ['--voters', 'LIST', '--register', 'REGISTER']
-  const missing = registrarThreshold - signatures
-  const more = missing === 1 ? '1 more registrar' : `${missing} more registrars`
+  const more = count(registrarThreshold - signatures, 'more registrar')
   const opening = provisionsOf(record).opensByHand
     ? ''
     : ` Voting opens: ${FOR_PERSON.time(openingOf(record))}.`
@@ -179,10 +178,21 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
     ...outcome,
     // A person who was asked has read these lines.
     ...(context.ask ? [] : comparisonLines(checked, [checked])),
-    ...(signed.awaitsReturnKey ? returnKeyAdvice(context) : []),
+    ...(awaitsKey ? returnKeyAdvice(context) : []),
   )
   if (accepted) sayMeetingStep(record, context)
-  context.end({ election, voters, hash, ...signed, weights, compared, isExchanged })
+  context.end({
+    election,
+    voters,
+    hash,
+    accepted,
+    signatures,
+    registrarThreshold,
+    awaitsReturnKey: awaitsKey,
+    weights,
+    compared,
+    isExchanged,
+  })
 }
 
 type RollOptions = RollInput & VoterListOption

@@ -23,9 +23,10 @@ import {
   scannedVoters,
 } from '../../office/register/index.ts'
 import { confirmAndSign } from '../change/signing.ts'
-import { runAct, yesAdvice } from '../confirm.ts'
+import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { sayDeclined } from '../prompter.ts'
 import { type ListPrompter, loadListSource } from '../voters.ts'
 import { confirmStationList } from './marked-list.ts'
 
@@ -55,7 +56,7 @@ export async function runStrike(
     } catch (error) {
       // Scripts check a list by a run without --yes.
       if (options.retract || !isFailure(error, 'not-confirmed')) throw error
-      context.say(`\nNobody was struck off.${yesAdvice(context, 'To strike them off')}`)
+      sayDeclined(context, 'Nobody was struck off.', 'To strike them off')
       context.end({ done: false, voters: voters.length })
     }
   })

@@ -1,6 +1,7 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
 
 import { shell, toHex } from '../../../core/base/index.ts'
+import type { CheckedRoll } from '../../office/acts/index.ts'
 import {
   awaitsReturnKey,
   describeRoll,
@@ -42,23 +43,15 @@ export async function runGeneratePapers(
     `  ${options.out}  ${context.stress('private')}: psephos credentials letters prints them, credentials forget removes them`,
     `  ${made.roll}  ${context.stress('confidential')}: all rolls and registers, for the other registrars`,
     shell`    psephos roll publish ${id} ${made.roll} --voters ${options.voters} ${key} ${network}`,
-    ...(await describeSecret(options.out, context)),
+    await describeSecret(options.out, context),
   )
   context.end({ election: id, ...made })
 }
 
 export function reportPapers(id: string, { all, rolls: papers }: RollPlan, context: CommandContext): void {
-  const views = papers.map(({ record, roll }) => {
-    const { accepted = false, signers = [] } = rollStatusOf(record, roll) ?? {}
-    const { uuid: election, name } = record.draft
-    return {
-      election,
-      name,
-      voters: rollOfPeople(roll).voters,
-      hash: toHex(roll.hash),
-      accepted,
-      signatures: signers.length,
-    }
+  const views = papers.map((paper) => {
+    const { uuid: election, name } = paper.record.draft
+    return { election, name, ...rollJson(paper) }
   })
 
   const accepted = views.every((paper) => paper.accepted)
@@ -77,17 +70,24 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     ...(papers.some(({ record }) => awaitsReturnKey(record)) ? returnKeyAdvice(context) : []),
   )
 
+  const { voters, totalWeight } = rollOfPeople(all.roll)
   context.end({
     election: id,
     hash: toHex(all.roll.hash),
-    voters: rollOfPeople(all.roll).voters,
-    totalWeight: rollOfPeople(all.roll).totalWeight,
+    voters,
+    totalWeight,
     signatures: Math.min(...views.map(({ signatures }) => signatures)),
     accepted,
     registrarThreshold,
     compared: all.compared,
     papers: views,
   })
+}
+
+/** Returns the size and hash of a roll, and how far it is signed. */
+export function rollJson({ record, roll }: CheckedRoll) {
+  const { accepted = false, signers = [] } = rollStatusOf(record, roll) ?? {}
+  return { voters: rollOfPeople(roll).voters, hash: toHex(roll.hash), accepted, signatures: signers.length }
 }
 
 /** Says how far a roll was compared with the registrar's list, and how to compare more. */

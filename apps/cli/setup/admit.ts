@@ -5,7 +5,7 @@
 
 import { buildJoining, isSameChange, isVacancy, scheduleMeasure, vacancy } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
-import { durationText, equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
+import { equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
   canMeasureTakeEffectEarly,
   findBlockingAmendmentHeight,
@@ -21,7 +21,7 @@ import { checkAge, decodeReply, fingerprintOfCards, mismatchOf } from '../../off
 import { requireCurrentNetwork } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { addressLines, requireUsableAddresses } from '../governance/addresses.ts'
-import { type GovernanceState, hasJoined } from '../governance/decisions.ts'
+import { blocksText, changesIn, type GovernanceState, hasJoined } from '../governance/decisions.ts'
 import { type DecideOptions, sendMotion, withValidator } from '../governance/governance.ts'
 import { findLeader, hasApproved } from '../governance/pursue.ts'
 import { ADMISSION_BLOCKS_MIN } from '../limits.ts'
@@ -42,10 +42,11 @@ export async function runAdmit(
   const approval = shell`psephos admit FILE --within ${typed.within} --home DIR\nSend them the file.`
   const options = { ...typed, approval }
   const cards = await loadCheckedCards(files, options, context)
-  await withValidator(options, context, async (connection, validator, state) => {
-    const { read, genesis } = state
+  await withValidator(options, context, async (session) => {
+    const { state, validator } = session
+    const { read, genesis, decided } = state
     requireCurrentNetwork(read)
-    const decided = genesis.at(Number.POSITIVE_INFINITY)
+
     const missing = cards.filter((card) => !hasJoined(card, options.inPlaceOf, state))
     if (missing.length === 0) {
       context.say(`"${cards[0]!.name}" is admitted already. psephos governance list shows what is to come.`)
@@ -65,7 +66,7 @@ export async function runAdmit(
       read.governance.motions.find((open) => isSameChange(open.measure, intent))?.measure ??
       orFail(scheduleMeasure(intent, wish.measure.from, read, genesis.next, again))
     requireUsableAddresses(measure, decided)
-    const time = durationText((measure.from - read.height) * genesis.next.parameters.heartbeatMs)
+    const time = blocksText(measure.from - read.height, state)
     if (measure.from > wish.measure.from)
       throw usageError(
         `another validator has proposed this for height ${measure.from}, in about ${time}; ` +
@@ -78,7 +79,7 @@ export async function runAdmit(
     if (changed)
       await requireAgreement([...lines, ...addressLines(measure), final], 'Sign this admission?', context)
     context.include({ changed })
-    await sendMotion(connection, validator, state, wish, options, context)
+    await sendMotion(session, wish)
   })
 }
 
@@ -112,9 +113,7 @@ async function loadCheckedCards(
 
 /** A script that repeats an admission must not bring back a key that was removed, perhaps after a theft. */
 function refuseRemoved({ name, office, publicKey }: Card, { read }: GovernanceState): void {
-  const changes = read.amendments.flatMap(({ measure }) =>
-    measure.kind === 'offices' ? measure.changes : [],
-  )
+  const changes = read.amendments.flatMap(changesIn)
   if (
     changes.some(
       (change) => change.office === office && change.leaving && toHex(change.leaving) === publicKey,
@@ -156,7 +155,8 @@ function commandLine(files: readonly string[], cards: readonly Card[], options: 
 }
 
 /** Says when an admission applies. `time` is the time until its height. */
-function whenText(measure: Measure, time: string, { read, genesis }: GovernanceState): string {
+function whenText(measure: Measure, time: string, state: GovernanceState): string {
+  const { read, genesis } = state
   if (measure.kind !== 'offices' || !canMeasureTakeEffectEarly(measure)) return `in about ${time}`
 
   const notice = noticeBlocks(genesis.next)
@@ -165,13 +165,13 @@ function whenText(measure: Measure, time: string, { read, genesis }: GovernanceS
     : ''
   const ahead = findBlockingAmendmentHeight(read.amendments, measure)
   const behind = ahead > read.height + notice ? `, but not before the decision for height ${ahead}` : ''
-  const after = durationText(notice * genesis.next.parameters.heartbeatMs)
+  const after = blocksText(notice, state)
   return `about ${after} after a quorum has approved${accepted}${behind},\nand in about ${time} at the latest`
 }
 
 function changeLines({ office, joining, leaving }: OfficeChange, decided: Genesis): readonly string[] {
   const holders = holdersOf(decided, office)
-  const before = leaving && holders.find(({ publicKey }) => toHex(publicKey) === toHex(leaving))
+  const before = leaving && holders.find(({ publicKey }) => equalBytes(publicKey, leaving))
   const line = `"${joining!.name}" becomes ${office}${before && !isVacancy(before) ? `, in place of "${before.name}"` : ''}.`
   const n = holders.length + (before ? 0 : 1)
   const risk = quorum(n) === n && !before ? ' So do not sign this during an election.' : ''

@@ -1,9 +1,10 @@
 /** Runs a node as a background process, on machines without systemd. Nothing restarts such a node. */
+
 import { spawn } from 'node:child_process'
 import { open, readFile } from 'node:fs/promises'
-import { createInterface } from 'node:readline'
 import { logPath, pidPath } from '../../../node/home/index.ts'
 import { OfficeError, replaceFile } from '../../office/base/index.ts'
+import { detachChild } from '../detached.ts'
 import { daemonEnvironment } from '../memory.ts'
 import { asHomeOwner, findOtherOwner } from '../operating/owner.ts'
 
@@ -15,20 +16,19 @@ export async function startInBackground(
 ): Promise<void> {
   const start = [...words, 'start', '--json', '--home', home, '--passphrase-file', passphraseFile]
   const owner = await findOtherOwner(home)
-  const log = await asHomeOwner({ home }, [], () => open(logPath(home), 'a', 0o600))
+  const log = await asHomeOwner(home, () => open(logPath(home), 'a', 0o600))
   const node = spawn(program!, start, {
-    ...(owner && { uid: owner.uid, gid: owner.gid }),
+    uid: owner?.uid,
+    gid: owner?.gid,
     detached: true,
     env: daemonEnvironment(),
     stdio: ['ignore', 'pipe', log.fd],
   })
-  const first = await createInterface(node.stdout!)[Symbol.asyncIterator]().next()
-  node.stdout!.destroy()
-  node.unref()
-  await log.close()
-
-  const { ok, error } = JSON.parse(first.value ?? '{}') as { ok?: boolean; error?: { detail: string } }
-  if (ok === true) return asHomeOwner({ home }, [], () => replaceFile(pidPath(home), `${node.pid}\n`))
+  const { ok, error } = (await detachChild(node).finally(() => log.close())) as {
+    ok?: boolean
+    error?: { detail: string }
+  }
+  if (ok) return asHomeOwner(home, () => replaceFile(pidPath(home), `${node.pid}\n`))
   const reason = error?.detail ?? `see ${logPath(home)}`
   throw new OfficeError('start-failed', `the node did not start: ${reason}. Then run psephos setup again`)
 }

@@ -1,7 +1,7 @@
 /** Compares what setup's plan wants with what the machine has and runs. It changes nothing. */
 import { isDeepStrictEqual } from 'node:util'
 import { present } from '../../../core/base/index.ts'
-import { formatSettingsYaml, isHomeWithoutGenesis, listOutdatedSettings } from '../../../node/home/index.ts'
+import { formatSettingsYaml, listOutdatedSettings } from '../../../node/home/index.ts'
 import { withClient } from '../../office/network/index.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -35,8 +35,8 @@ export async function findDrift(
   options: SetupOptions,
   context: CommandContext,
 ): Promise<Drift> {
-  const { home, before, choices, stored, token } = plan
-  const hasNetwork = before !== undefined && !(await isHomeWithoutGenesis(home))
+  const { home, before, choices, stored, token, hasNetwork } = plan
+
   const hasId = options.id !== undefined || canPrompt(context)
   const enters = !hasNetwork && (choices.way !== 'found' || (options.card !== undefined && hasId))
   const hasUnit = choices.service === 'systemd'

@@ -5,16 +5,18 @@ import { ADMISSION_S, ADMISSION_S_MAX, HEIGHT_MAX } from '../limits.ts'
 
 export function defineSetup(program: Command): void {
   program
-    .command('setup')
+    .subcommand(
+      'setup',
+      'set up a node with keys, service, web pages and certificate, by questions or options',
+    )
     .summary('from an empty server to a running node')
-    .description('set up a node with keys, service, web pages and certificate, by questions or options')
     .addArgument(
       new Argument('[way]', 'how the node gets its network').choices(['found', 'join', 'alone', 'copy']),
     )
     .option('--home <dir>', "the node's home (default: /var/lib/psephos/node with systemd, else ./node)")
     .option('--name <name>', "your institution's name, as everybody will see it")
     .option('--domain <name>', "this server's public name, such as vote.athens.example; may end in :PORT")
-    .number('--port <port>', 'the TCP port for other nodes (default: 7000)', { min: 1, max: 65_535 })
+    .number('--port <port>', 'the TCP port for other nodes (default: 7000)', { max: 65_535 })
     .option('--http-listen <host:port>', 'where to serve health and metrics, such as 127.0.0.1:9700')
     .option('--http-token-file <file>', 'a file with the token that the metrics demand; - is standard input')
     .choice('--service <kind>', 'what runs the node', ['systemd', 'background', 'none'])
@@ -67,24 +69,27 @@ export function defineSetup(program: Command): void {
     .runs(async () => (await import('./setup.ts')).runSetup)
 
   program
-    .command('invite')
+    .subcommand(
+      'invite',
+      'write an invitation for a clerk or an institution; it holds no secret and gives no office',
+    )
     .summary('invite a clerk or an institution')
-    .description('write an invitation for a clerk or an institution; it holds no secret and gives no office')
     .requiredOption('--home <dir>', 'the home of your running node')
     .option('--out <file>', 'the new file', 'invitation.json')
     .examples('psephos invite --home ./node --out invitation.json')
     .runs(async () => (await import('./invite.ts')).runInvite)
 
   program
-    .command('admit')
+    .subcommand(
+      'admit',
+      'propose that a clerk or an institution joins, or approve it if it is proposed already',
+    )
     .summary('admit an invited clerk or institution')
-    .description('propose that a clerk or an institution joins, or approve it if it is proposed already')
     .argument('<file...>', "a clerk's reply or cards, or an institution's card")
     .requiredOption('--home <dir>', 'the home of your validator')
     .option('--check <number>', 'the fingerprint, as the sender reads it to you by telephone')
     .option('--in-place-of <name>', 'the name of the party that the sender replaces')
     .number('--within <seconds>', 'how long the other validators have to admit the sender, too', {
-      min: 1,
       max: ADMISSION_S_MAX,
       preset: ADMISSION_S,
     })

@@ -34,8 +34,7 @@ export async function promptBackup(
   context: CommandContext,
 ): Promise<string | undefined> {
   const hasRun = (await pathExists(dataPaths(home).database)) || (await hasHadBlocks(home))
-  const isSettled =
-    stored !== undefined || way === 'copy' || (hasRun && (yes === true || !canPrompt(context)))
+  const isSettled = stored !== undefined || way === 'copy' || (hasRun && (yes || !canPrompt(context)))
   if (typed === undefined && isSettled) return undefined
   const question: SetupPrompt = {
     option: '--backup',
@@ -88,14 +87,14 @@ export function backupText(choices: SetupChoices): string {
 
 /** Makes the first backup in a folder that `isNew`, and installs or removes systemd's timer. Returns the advice. */
 export async function arrangeBackup(
-  plan: BackupPlan,
+  { home, choices, setsBackup }: BackupPlan,
   isNew: boolean,
   context: CommandContext,
   units?: string,
 ): Promise<readonly string[]> {
-  const { home, choices, setsBackup } = plan
+  const { service } = choices
   const folder = folderOf(choices)
-  if (choices.service === 'systemd') {
+  if (service === 'systemd') {
     // The service's user can change the stored choice, and root writes it into a unit.
     const fault = folder && (await findFolderFault(folder, home, 'systemd'))
     if (fault) throw usageError(`--backup: ${fault}`)
@@ -108,8 +107,8 @@ export async function arrangeBackup(
   } else if (folder !== undefined && isNew) await makeFirstBackup(home, folder, context)
 
   if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return []
-  const lines = folder === undefined ? offerLines(home) : dailyLines(plan, folder, context.self)
-  const stored = findStoredFile(home, choices.service) ?? passphrasePath(home, choices.service)
+  const lines = folder === undefined ? offerLines(home) : dailyLines(home, service, folder, context.self)
+  const stored = findStoredFile(home, service) ?? passphrasePath(home, service)
   return [
     '',
     ...lines,
@@ -123,7 +122,7 @@ async function makeFirstBackup(home: string, folder: string, context: CommandCon
   const now = Date.now()
   const out = join(folder, formatDatedBackupName(now))
   const backUp = (): Promise<unknown> => backupHome({ home, out, now, release: context.version })
-  await ((await canOwnerBackUp(home, folder)) ? asHomeOwner({ home }, [], backUp) : backUp())
+  await ((await canOwnerBackUp(home, folder)) ? asHomeOwner(home, backUp) : backUp())
 }
 
 function offerLines(home: string): readonly string[] {
@@ -134,27 +133,21 @@ function offerLines(home: string): readonly string[] {
 }
 
 function dailyLines(
-  { home, choices }: BackupPlan,
+  home: string,
+  service: ServiceKind,
   folder: string,
   self: readonly string[],
 ): readonly string[] {
-  if (choices.service === 'systemd')
-    return [`The timer of systemd backs the home up into ${folder} every night.`]
+  if (service === 'systemd') return [`The timer of systemd backs the home up into ${folder} every night.`]
 
-  const passphrase = passphrasePath(home, choices.service)
-  const words = [
-    '--home',
-    home,
-    '--into',
-    folder,
-    '--keep',
-    DAILY_BACKUPS_MAX,
-    '--passphrase-file',
-    passphrase,
-  ]
+  const passphrase = passphrasePath(home, service)
 
   // Cron has a short PATH, and reads % as the end of the command.
-  const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
+  const line =
+    shell`${self} backup --home ${home} --into ${folder} --keep ${DAILY_BACKUPS_MAX} --passphrase-file ${passphrase}`.replaceAll(
+      '%',
+      '\\%',
+    )
   return [
     `The first backup is in ${folder}. For one every night, add this line with crontab -e:`,
     `  0 3 * * * ${line}`,

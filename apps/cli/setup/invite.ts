@@ -5,6 +5,7 @@ import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/index.ts'
 import {
+  compact,
   GENESIS_BYTES_MAX,
   INVITATION_PEERS_MAX,
   idText,
@@ -27,7 +28,7 @@ export async function runInvite(
   await withNetwork({ home }, context, async ({ client, trust }) => {
     await writeNewFile(out, await buildInvitation(home, (await client.genesis()).next), 0o644)
     sayAdvice(context, ...invitationLines(home, out, trust))
-    context.end({ ok: true, invitation: out, network: toHex(trust.networkId), id: toHex(presentId(trust)) })
+    context.end({ invitation: out, network: toHex(trust.networkId), id: toHex(presentId(trust)) })
   })
 }
 
@@ -42,17 +43,15 @@ export async function buildInvitation(home: string, members: Genesis): Promise<U
 
 export function invitationLines(home: string, path: string, trust: TrustRoot): readonly string[] {
   const floor = lastCheckpointChangeOf(trust)
-  return [
+  return compact([
     `1. Send ${path}. It holds no secret.`,
     '   A clerk opens it at the desk, and an institution with psephos setup join.',
     `2. Read this ${floor ? 'present id' : 'network id'} to them by telephone. Do not send it with the file.`,
-    ...(floor
-      ? [`   It stands for the network id and the validators since ${localTime(floor.header.time)}.`]
-      : []),
+    floor && `   It stands for the network id and the validators since ${localTime(floor.header.time)}.`,
     '',
     indent(indent(idText(presentId(trust)))),
     '',
     '3. They make their own keys, which you never see, and send you a file. Admit them with it:',
     shell`     psephos admit FILE --home ${home}`,
-  ]
+  ])
 }

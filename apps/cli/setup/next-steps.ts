@@ -14,6 +14,8 @@ import {
 import { hostnameOfUrl } from '../../../node/web/index.ts'
 import { compact } from '../../office/base/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
+import { changesIn } from '../governance/decisions.ts'
+import { isListedAt } from '../peer-names.ts'
 import { keepersLines } from '../watching.ts'
 import { invitationLines } from './invite.ts'
 import { ALONE, type SetupPlan } from './plan.ts'
@@ -42,18 +44,15 @@ const command = (name: 'setup' | 'start' | 'status' | 'doctor', { home }: SetupP
 export function runningLines(plan: SetupPlan): readonly string[] {
   const { home, choices, settings } = plan
   const service = {
-    systemd: [shell`The node runs. Its log: journalctl -u ${systemdUnitNameOf(home)}`],
-    background: [
-      `The node runs, and logs to ${logPath(home)}. After a reboot, start it with:`,
-      command('setup', plan),
-    ],
-    none: ['The node runs.'],
+    systemd: shell`The node runs. Its log: journalctl -u ${systemdUnitNameOf(home)}`,
+    background: `The node runs, and logs to ${logPath(home)}. After a reboot, start it with:\n${command('setup', plan)}`,
+    none: 'The node runs.',
   }
-  return [
-    ...service[choices.service],
-    ...(settings.pages?.acme ? ['It gets its certificate by itself, once the authority can reach it.'] : []),
-    ...(settings.pages ? ['Check its name, ports, certificate and pages:', command('doctor', plan)] : []),
-  ]
+  return compact([
+    service[choices.service],
+    settings.pages?.acme && 'It gets its certificate by itself, once the authority can reach it.',
+    settings.pages && `Check its name, ports, certificate and pages:\n${command('doctor', plan)}`,
+  ])
 }
 
 /** Gives the addresses at which people watch the network and the node. */
@@ -103,18 +102,16 @@ export function restartStep(plan: SetupPlan): NextStep {
 /** Whether the node has a seat, with the key of its card or with a later one. */
 export function hasSeat({ validators }: Genesis, card: Card, peerId: string | undefined): boolean {
   return validators.some(
-    ({ publicKey, addresses }) =>
-      toHex(publicKey) === card.publicKey || addresses[0]?.endsWith(`/p2p/${peerId}`),
+    (validator) => toHex(validator.publicKey) === card.publicKey || isListedAt(validator, peerId),
   )
 }
 
 /** `read` is undefined if the network has not answered. */
 export function admissionStep(plan: SetupPlan, card: Card, read: CertifiedGovernance | undefined): NextStep {
   const decided = read?.amendments.find(
-    ({ measure }) =>
-      measure.kind === 'offices' &&
-      measure.from > read.height &&
-      measure.changes.some(({ joining }) => joining && toHex(joining.publicKey) === card.publicKey),
+    (amendment) =>
+      amendment.measure.from > read.height &&
+      changesIn(amendment).some(({ joining }) => joining && toHex(joining.publicKey) === card.publicKey),
   )
   const again = ['Leave the node running. To see how far it is:', command('setup', plan)]
   if (decided !== undefined) {
@@ -142,20 +139,13 @@ export function invitationStep(
   path: string,
   trust: TrustRoot,
 ): NextStep {
-  if (members === undefined && founders.validators.length > 1) {
-    const lines = [
-      ...standingLines(plan, members),
-      ...copyLines(plan, members, path),
-      'Then go on:',
-      command('setup', plan),
-    ]
-    return { waitsFor: 'validators', lines }
-  }
+  const state = [...standingLines(plan, members), ...copyLines(plan, members, path)]
+  if (members === undefined && founders.validators.length > 1)
+    return { waitsFor: 'validators', lines: [...state, 'Then go on:', command('setup', plan)] }
 
   const needsClerk = members === undefined || hasVacancy(members)
   const lines = [
-    ...standingLines(plan, members),
-    ...copyLines(plan, members, path),
+    ...state,
     '',
     needsClerk
       ? 'Next: invite your clerk.'

@@ -2,7 +2,6 @@
 
 import { readdir } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-
 import { presentIds, type TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
@@ -29,12 +28,14 @@ import {
   readAndCheckTlsCertificate,
 } from '../../../node/web/index.ts'
 import {
+  compact,
   INVITATION_BYTES_MAX,
   indent,
   OfficeError,
   orFail,
   pairs,
   readBytesAs,
+  unique,
   usageError,
 } from '../../office/base/index.ts'
 import {
@@ -67,6 +68,8 @@ export interface SetupPlan extends BackupPlan {
   readonly settings: NodeSettings
   /** The settings in the home; undefined if the home is new. */
   readonly before: NodeSettings | undefined
+  /** Whether the home has its genesis file. */
+  readonly hasNetwork: boolean
   /** The choices in the home. */
   readonly stored: SetupChoices | undefined
   /** The token of the metrics, if it is new. */
@@ -160,12 +163,13 @@ export async function promptPlan(
   })
 
   const backup = await promptBackup(home, chosen, options, context)
-  const peers = [...new Set([...settings.peers, ...(invitation ? laterPeers(invitation) : [])])]
+  const peers = unique(settings.peers.concat(invitation ? laterPeers(invitation) : []))
   return {
     home,
     choices: { ...chosen, backup: backup ?? chosen.backup, address, hasPassphraseCommand },
     settings: { ...settings, peers },
     before: existing?.settings,
+    hasNetwork,
     stored,
     token: await loadNewToken(home, options, context),
     invitation,
@@ -183,7 +187,7 @@ async function loadNewToken(
   const token = requireHttpToken(await readSecret(httpTokenFile, context), '--http-token-file')
   const read = (): Promise<unknown> =>
     readHttpToken({ directory: home, settings: { httpTokenFile: TOKEN_FILE } })
-  return token === (await asHomeOwner({ home }, [], read).catch(() => undefined)) ? undefined : token
+  return token === (await asHomeOwner(home, read).catch(() => undefined)) ? undefined : token
 }
 
 async function requireCertificate(
@@ -195,7 +199,7 @@ async function requireCertificate(
   if (pages === undefined) return
   const { certificate, key, acme } = pages
   orFail(await readAndCheckTlsCertificate(home, pages))
-  const files = [certificate, key, acme?.trust].flatMap((file) => (file ? [resolve(home, file)] : []))
+  const files = [certificate, key, acme?.trust].flatMap((file) => (file ? resolve(home, file) : []))
   for (const file of files) if (!(await pathExists(file))) throw usageError(`there is no file ${file}`)
   if (service === 'systemd') await requireSystemd(home, self, files)
 }
@@ -251,8 +255,8 @@ async function askInvitation(
 }
 
 /** Returns the addresses that the genesis file lacks. The node needs them if the founders have left. */
-function laterPeers({ genesis, peers }: Invitation): readonly string[] {
-  const known = parseGenesisOrThrow(genesis).genesis.validators.flatMap(({ addresses }) => addresses)
+function laterPeers({ trust, peers }: Invited): readonly string[] {
+  const known = trust.genesis.validators.flatMap(({ addresses }) => addresses)
   return peers
     .filter((peer) => !known.includes(peer))
     .flatMap((peer) => selectDialableAddressesOfOnePeer([peer]))
@@ -287,7 +291,7 @@ async function requireSameNetwork(
 
 export function previewLines({ home, choices, settings, before, invitation }: SetupPlan): readonly string[] {
   const { way, service } = choices
-  const invited = invitation && parseGenesisOrThrow(invitation.genesis).genesis
+  const invited = invitation?.trust.genesis
   const network = invited?.network ?? choices.network
   const services: Readonly<Record<ServiceKind, string>> = {
     systemd: `${systemdUnitNameOf(home)} of systemd, as the user psephos; starts with the machine`,
@@ -317,11 +321,11 @@ export function previewLines({ home, choices, settings, before, invitation }: Se
   const warnings = before
     ? ['If settings change, node.yaml is written anew, without comments of your own.']
     : [
-        ...(way === 'copy' ? [] : ["The institution's name is final: changing it later takes new keys."]),
+        way !== 'copy' && "The institution's name is final: changing it later takes new keys.",
         ...(way === 'alone' ? [ALONE, ...earlyKeyLines(1)] : []),
         ...(invited && !invitation.trust.checkpoint ? earlyKeyLines(invited.validators.length) : []),
       ]
-  return ['', 'Setup will make this node:', '', indent(pairs(rows)), '', ...warnings]
+  return compact(['', 'Setup will make this node:', '', indent(pairs(rows)), '', ...warnings])
 }
 
 function publicRows({ way, address }: SetupChoices, settings: NodeSettings): (readonly [string, string])[] {

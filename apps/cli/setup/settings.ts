@@ -19,6 +19,7 @@ import {
 import { OfficeError, unique, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { wildcardAddresses } from '../ports.ts'
+import { flag } from '../remedies.ts'
 import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'
 import { promptChoice, promptFor, type SetupPrompt } from './prompts.ts'
 
@@ -89,15 +90,14 @@ export async function promptSettings(
 
   const port = before === undefined ? (options.port ?? DEFAULT_PORT) : portOf(before)
   const hasSentry = !isCopy && pages === undefined
+  const listenAddresses = (): readonly string[] =>
+    hasSentry || isLocal(address!) ? [`/ip4/127.0.0.1/tcp/${port}`] : wildcardAddresses(port).peers
   const hadSentry = !isCopy && choices.address !== undefined
   const { pages: _, ...otherSettings } = before ?? { name, peers: [], logLevel: 'info' as const, pages }
   const { settings, faults } = checkSettings(
     formatSettingsYaml({
       ...otherSettings,
-      listen:
-        before && hasSentry === hadSentry
-          ? before.listen
-          : listenAddresses(hasSentry || isLocal(address!), port),
+      listen: before && hasSentry === hadSentry ? before.listen : listenAddresses(),
       ...present({ httpListen }),
       ...(options.httpTokenFile !== undefined && { httpTokenFile: TOKEN_FILE }),
       ...(liveCopy !== undefined && {
@@ -155,8 +155,7 @@ function requireSameCard(
 function refuseOtherSources(options: SetupOptions, tls: TlsMode | undefined): void {
   for (const [source, names] of Object.entries(SOURCE_OPTIONS)) {
     const option = names.find((name) => options[name] !== undefined)
-    if (option !== undefined && source !== tls)
-      throw usageError(`--${option.replace(/[A-Z]/g, '-$&').toLowerCase()} needs --tls ${source}`)
+    if (option !== undefined && source !== tls) throw usageError(`${flag(option)} needs --tls ${source}`)
   }
 }
 
@@ -225,7 +224,7 @@ async function askAcme(
     text: `Do you agree to the certificate authority's terms of service? See ${terms}`,
     faultOf: (answer) => (answer === 'yes' ? undefined : 'type yes, or stop with Ctrl+C'),
   }
-  if (agreeTerms !== true) await promptFor(consent, undefined, context)
+  if (!agreeTerms) await promptFor(consent, undefined, context)
 
   return {
     ...(before?.directory === directory && before),
@@ -234,10 +233,6 @@ async function askAcme(
     ...present({ email }),
     ...(acmeTrust !== undefined && { trust: resolve(acmeTrust) }),
   }
-}
-
-function listenAddresses(isPrivate: boolean, port: number): readonly string[] {
-  return isPrivate ? [`/ip4/127.0.0.1/tcp/${port}`] : wildcardAddresses(port).peers
 }
 
 /** Returns the multiaddrs for the card of a new home: that of the node, then that of its web pages. */

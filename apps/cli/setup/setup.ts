@@ -8,6 +8,7 @@ import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../c
 import { present, toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
+import type { NodeSettings } from '../../../node/home/index.ts'
 import {
   type Card,
   cardPath,
@@ -68,7 +69,9 @@ export async function runSetup(
   }
   const plan = await promptPlan(way, options, context)
   const drift = await findDrift(plan, options, context)
-  const outcome = await (options.dryRun ? describe : converge)(plan, drift, options, context)
+  const outcome = options.dryRun
+    ? describe(plan, drift, context)
+    : await converge(plan, drift, options, context)
   const { changes } = outcome
   const text = plainText(selectPassages('atTerminal', said)).trim()
   context.end({ home: plan.home, changed: changes.length > 0, ...outcome, text })
@@ -80,7 +83,7 @@ type Outcome = Pick<Drift, 'changes' | 'needsRestart'> & Readonly<Record<string,
 function describe(
   plan: SetupPlan,
   { changes, needsRestart }: Drift,
-  _: SetupOptions,
+
   context: CommandContext,
 ): Outcome {
   if (changes.length === 0) context.say('Setup would change nothing.')
@@ -104,11 +107,16 @@ async function converge(
   const stored = await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
   const saveBackupChoice = (backup: string | undefined): Promise<void> =>
-    asOwner(plan, () => saveChoices(home, { ...choices, backup }))
+    asHomeOwner(home, () => saveChoices(home, { ...choices, backup }))
   await saveBackupChoice(storedChoices?.backup)
 
   const card = choices.way === 'copy' ? undefined : await loadOwnCard(home)
-  if (choices.service === 'systemd') await tryAsService(plan, context)
+  // If the service's user could not run the node, put the earlier settings back.
+  if (choices.service === 'systemd')
+    await requireRunnable([...AS_SERVICE, ...context.self], plan, context).catch(async (error: unknown) => {
+      await replaceSettings(plan, plan.before)
+      throw error
+    })
   const waiting =
     card && (await isHomeWithoutGenesis(home)) ? await enterNetwork(plan, card, options, context) : undefined
   const { lines, ...step } = waiting ?? (await runNode(plan, drift, card, stored, context))
@@ -140,10 +148,6 @@ async function converge(
   }
 }
 
-function asOwner<T>({ home }: SetupPlan, act: () => Promise<T>): Promise<T> {
-  return asHomeOwner({ home }, [], act)
-}
-
 async function writeHome(
   plan: SetupPlan,
   options: SetupOptions,
@@ -152,21 +156,28 @@ async function writeHome(
   const { home, choices, settings, before, token } = plan
   if (choices.service === 'systemd') await createServiceUser(home)
   const store = (): Promise<StoredPassphrase> => storePassphrase(home, choices, options, context)
-  const stored = await (choices.service === 'systemd'
-    ? store()
-    : asHomeOwner({ ...options, home }, [], store))
+  const stored = await (choices.service === 'systemd' ? store() : asHomeOwner(home, store, options))
 
   if (before === undefined) {
     context.progress('making the keys')
     const protection = await loadNewPassphrase(stored.path, home, context)
     const founder = { settings, addresses: publicAddresses(settings, choices.address), now: Date.now() }
-    if (choices.way === 'copy') await asOwner(plan, () => createCopyHome(plan, protection))
-    else await asOwner(plan, () => createFounderHome(home, founder, protection))
+    await asHomeOwner<unknown>(home, () =>
+      choices.way === 'copy'
+        ? createCopyHome(plan, protection)
+        : createFounderHome(home, founder, protection),
+    )
   }
-  if (token !== undefined) await asOwner(plan, () => replaceFile(join(home, TOKEN_FILE), `${token}\n`, 0o600))
-  if (before !== undefined && hasNewSettings(plan))
-    await asOwner(plan, () => replaceFile(settingsPath(home), formatSettingsYaml(settings)))
+  if (token !== undefined)
+    await asHomeOwner(home, () => replaceFile(join(home, TOKEN_FILE), `${token}\n`, 0o600))
+  await replaceSettings(plan, settings)
   return stored
+}
+
+/** Writes settings into a home that had some, if the plan changes them. */
+async function replaceSettings(plan: SetupPlan, settings: NodeSettings | undefined): Promise<void> {
+  if (settings && plan.before && hasNewSettings(plan))
+    await asHomeOwner(plan.home, () => replaceFile(settingsPath(plan.home), formatSettingsYaml(settings)))
 }
 
 function createCopyHome(
@@ -181,18 +192,6 @@ function createCopyHome(
   })
 }
 
-/** Fails if the service's user could not run the node, and then puts the earlier settings back. */
-async function tryAsService(plan: SetupPlan, context: CommandContext): Promise<void> {
-  const { home, before } = plan
-  try {
-    await requireRunnable([...AS_SERVICE, ...context.self], plan, context)
-  } catch (error) {
-    if (before !== undefined && hasNewSettings(plan))
-      await asOwner(plan, () => replaceFile(settingsPath(home), formatSettingsYaml(before)))
-    throw error
-  }
-}
-
 /** Gives the home its genesis file. Returns the next step if that has to wait for the other founders. */
 async function enterNetwork(
   plan: SetupPlan,
@@ -203,8 +202,8 @@ async function enterNetwork(
   const { home, invitation } = plan
   if (invitation !== undefined) {
     // Write the checkpoint first, because the genesis file marks this step as done.
-    await asOwner(plan, () => giveCheckpoint(home, invitation.trust))
-    return void (await asOwner(plan, () => joinNetwork(home, invitation.genesis, true)))
+    await asHomeOwner(home, () => giveCheckpoint(home, invitation.trust))
+    return void (await asHomeOwner(home, () => joinNetwork(home, invitation.genesis, true)))
   }
 
   const { way, network, notice = way === 'alone' ? LONE_NOTICE_BLOCKS : undefined } = plan.choices
@@ -228,7 +227,7 @@ async function enterNetwork(
     if (options.id === undefined && !canPrompt(context)) return next.idStep(toHex(id))
     await requireDictated(ID, toHex(id), options.id, context)
   }
-  return void (await asOwner(plan, () => joinNetwork(home, file)))
+  return void (await asHomeOwner(home, () => joinNetwork(home, file)))
 }
 
 /** Starts the node unless it runs, and finds out what the network waits for. */
@@ -265,7 +264,7 @@ async function runNode(
 
   const invitation = join(home, 'invitation.json')
   const content = await buildInvitation(home, members)
-  await asOwner(plan, () => replaceFile(invitation, content))
+  await asHomeOwner(home, () => replaceFile(invitation, content))
   return {
     ...next.invitationStep(plan, offices?.next, genesis, invitation, await trustOf({ home })),
     network,

@@ -5,6 +5,7 @@
  * A TPM can break, and a lost passphrase cannot be made again. So the plain file goes only after the operator
  * has given the passphrase from a copy, the keys have opened with it, and a service has read the encrypted file.
  */
+
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { chown, lstat, open, readFile, realpath, rename, rm } from 'node:fs/promises'
@@ -32,7 +33,13 @@ import { COMMAND_SUFFIX, isCommandFile, loadCommand, runPassphraseCommand } from
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX, TpmLockoutError } from '../tpm.ts'
 import type { PassphraseStore, ServiceKind, SetupChoices, SetupOptions } from './options.ts'
 import { canPrompt } from './prompts.ts'
-import { findStoredFile, isUnusable, passphraseFiles, passphrasePath } from './stored-passphrase.ts'
+import {
+  findStoredFile,
+  isUnusable,
+  passphraseFiles,
+  passphrasePath,
+  requireOpensKeys,
+} from './stored-passphrase.ts'
 import { requireServiceReads, setPassphraseFile } from './systemd.ts'
 
 const RANDOM_BYTES = 18
@@ -178,7 +185,7 @@ async function storeInFile(
   const known = await findPassphrase(home, before, options.passphraseFile, context)
 
   // Only a person's first setup encrypts unasked, because scripts may rely on the plain file.
-  const isUsual = before === undefined ? canPrompt(context) && options.yes !== true : isTpmFile(before)
+  const isUsual = before === undefined ? canPrompt(context) && !options.yes : isTpmFile(before)
   const wantsTpm = service === 'systemd' && (options.passphraseStore ?? (isUsual ? 'tpm' : 'plain')) === 'tpm'
   let reason: string | undefined
   if (wantsTpm) {
@@ -259,11 +266,6 @@ async function readStored(home: string, path: string, context: CommandContext): 
   }
 }
 
-async function requireOpensKeys(home: string, passphrase: string): Promise<void> {
-  const { path, purpose } = homeKeyFiles(home).network
-  if (await pathExists(path)) await loadKey(path, purpose, async () => passphrase)
-}
-
 async function requireEncryptedKeys(home: string): Promise<void> {
   const key = homeKeyFiles(home).network.path
   if ((await pathExists(key)) && !isKeystore(await readFile(key)))
@@ -321,13 +323,9 @@ async function eraseFile(path: string): Promise<void> {
   const about = await lstat(path)
   if (!about.isFile() || about.nlink > 1) return rm(path)
 
-  const file = await open(path, 'r+')
-  try {
-    // In this order, an interruption leaves no file with a wrong passphrase.
-    await rm(path)
-    await file.write(new Uint8Array(about.size))
-    await file.sync()
-  } finally {
-    await file.close()
-  }
+  await using file = await open(path, 'r+')
+  // In this order, an interruption leaves no file with a wrong passphrase.
+  await rm(path)
+  await file.write(new Uint8Array(about.size))
+  await file.sync()
 }

@@ -11,6 +11,7 @@ import {
   isKeystore,
   loadKey,
   type PassphraseProvider,
+  pathExists,
   runAsRootIfPathNamed,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
@@ -43,6 +44,12 @@ export function findStoredFile(home: string, service: ServiceKind): string | und
 export function isUnusable(error: unknown): error is NodeError | OfficeError {
   const isOurs = error instanceof NodeError || error instanceof OfficeError
   return isOurs && ['passphrase-wrong', 'passphrase-missing'].includes(error.code)
+}
+
+/** Fails if the home has keys that the passphrase does not open. */
+export async function requireOpensKeys(home: string, passphrase: string): Promise<void> {
+  const { path, purpose } = homeKeyFiles(home).network
+  if (await pathExists(path)) await loadKey(path, purpose, async () => passphrase)
 }
 
 function adviseStoring(home: string, path: string): string {
@@ -92,12 +99,11 @@ async function retryCommand(
   retryMs: number,
   context: CommandContext,
 ): Promise<string> {
-  const { path, purpose } = homeKeyFiles(home).network
   const until = performance.now() + retryMs
   for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, PASSPHRASE_PAUSE_MS_MAX)) {
     try {
       const passphrase = await loadPresentPassphrase(file, `the keys in ${home}`, context)
-      if (existsSync(path)) await loadKey(path, purpose, async () => passphrase)
+      await requireOpensKeys(home, passphrase)
       return passphrase
     } catch (error) {
       if (!isUnusable(error) || performance.now() + pauseMs > until) throw error

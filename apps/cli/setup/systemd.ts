@@ -80,12 +80,16 @@ export async function requireSystemd(
     throw usageError(`the service may not read ${hidden}; install it for all users, as in /usr/local or /etc`)
 }
 
+function createServiceFolder(path: string): Promise<string> {
+  return run('install', '-d', '-o', USER, '-g', USER, '-m', '700', path)
+}
+
 /** Creates the service's user and the directory of its homes, unless they exist, and gives it the home. */
 export async function createServiceUser(home: string): Promise<void> {
   await run('id', USER).catch(() =>
     run('useradd', '--system', '--user-group', '-d', SERVICE_HOMES, '-s', '/usr/sbin/nologin', USER),
   )
-  await run('install', '-d', '-o', USER, '-g', USER, '-m', '700', SERVICE_HOMES)
+  await createServiceFolder(SERVICE_HOMES)
   // A home that root has restored belongs to root.
   if (existsSync(home) && (await lstat(home)).uid === 0) await handOver(home)
 }
@@ -295,8 +299,7 @@ export async function startBackups(
 
   context.progress('making the first backup')
   try {
-    if (isChosen && !existsSync(folder))
-      await run('install', '-d', '-o', USER, '-g', USER, '-m', '700', folder)
+    if (isChosen && !existsSync(folder)) await createServiceFolder(folder)
     await run('systemctl', 'start', unit)
   } catch (error) {
     throw new OfficeError(
@@ -324,9 +327,7 @@ export async function startService(home: string, self: readonly string[], restar
 
 /** Starts the service unless it runs, and waits until the node has told systemd that it is ready. */
 export async function startUnit(home: string, restarts: boolean): Promise<void> {
-  await run('systemctl', restarts ? 'restart' : 'start', systemdUnitNameOf(home)).catch(() =>
-    failAsStopped(home),
-  )
+  if (!(await succeeds(restarts ? 'restart' : 'start', systemdUnitNameOf(home)))) failAsStopped(home)
 }
 
 export function isActive(home: string): Promise<boolean> {

@@ -4,23 +4,12 @@ import { POLL_S, POLL_S_MAX } from '../limits.ts'
 
 export function defineTrustee(program: Command): void {
   const trustee = program
-    .command('trustee')
+    .subcommand('trustee', 'set up, run, back up and move a trustee, and destroy its old keys')
     .summary('be a trustee without running a validator')
-    .description('set up, run, back up and move a trustee, and destroy its old keys')
     .explain(TRUSTEE_HELP)
-  defineInit(trustee)
-  defineRun(trustee)
-  defineAllow(trustee)
-  defineBackup(trustee)
-  defineRestore(trustee)
-  defineMonthKeys(trustee)
-  defineForget(trustee)
-}
 
-function defineInit(trustee: Command): void {
   trustee
-    .command('init')
-    .description('make the home and the card of a trustee that is not a validator')
+    .subcommand('init', 'make the home and the card of a trustee that is not a validator')
     .requiredOption('--home <dir>', 'the new home')
     .requiredOption('--name <name>', "the trustee's name, as drafts and auditors will see it")
     .requiredOption('--genesis <file>', 'the genesis file of the network')
@@ -35,18 +24,15 @@ that it arrives unchanged.`)
         '--genesis genesis.json --passphrase-file FILE',
     )
     .runs(async () => (await import('./seed.ts')).runInit)
-}
 
-function defineRun(trustee: Command): void {
   trustee
-    .command('run')
-    .description('run a trustee without a validator until SIGINT or SIGTERM')
+    .subcommand('run', 'run a trustee without a validator until SIGINT or SIGTERM')
     .requiredOption('--home <dir>', "the trustee's home")
     .option(
       '--peer <address...>',
       'web addresses or multiaddrs of peers to ask, instead of those of the home and its genesis file',
     )
-    .number('--poll <seconds>', 'between two looks at elections', { min: 1, max: POLL_S_MAX, preset: POLL_S })
+    .number('--poll <seconds>', 'between two looks at elections', { max: POLL_S_MAX, preset: POLL_S })
     .daemon()
     .explain(`
 The trustee does its part by itself in each election whose draft names it: first in the key ceremony, then
@@ -66,12 +52,9 @@ JSON line per entry.`)
       'psephos trustee run --home ./notary --poll 10 2>> notary.log',
     )
     .runs(async () => (await import('./run.ts')).runTrustee)
-}
 
-function defineAllow(trustee: Command): void {
   trustee
-    .command('allow')
-    .description('allow the trustee to decrypt a tally about which it asks, or list those tallies')
+    .subcommand('allow', 'allow the trustee to decrypt a tally about which it asks, or list those tallies')
     .argument('[election]', 'the id of the election')
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
     .yes()
@@ -82,12 +65,16 @@ question before the count. A trustee without a validator also asks before it ope
 successor. The command shows the reason before you allow anything. It works while the trustee or daemon runs.`)
     .examples('psephos trustee allow --home ./notary', 'psephos trustee allow UUID --home ./notary --yes')
     .runs(async () => (await import('./run.ts')).runAllow)
+
+  defineBackup(trustee)
+  defineRestore(trustee)
+  defineMonthKeys(trustee)
+  defineForget(trustee)
 }
 
 function defineBackup(trustee: Command): void {
   trustee
-    .command('backup')
-    .description("write a trustee's keys to one file, always encrypted")
+    .subcommand('backup', "write a trustee's keys to one file, always encrypted")
     .requiredOption('--home <dir>', 'a home with a trustee')
     .requiredOption('--out <file>', 'the file for the backup; must not exist yet')
     .passphrase('of the keys in the home, if they are encrypted')
@@ -103,8 +90,7 @@ the records in the folder trustee/ of the home; psephos backup copies the whole 
 
 function defineRestore(trustee: Command): void {
   trustee
-    .command('restore')
-    .description('bring a trustee to this machine from its backup')
+    .subcommand('restore', 'bring a trustee to this machine from its backup')
     .argument('<file>', 'the backup')
     .requiredOption('--home <dir>', 'a new home, or one without a trustee')
     .option('--genesis <file>', 'the genesis file of the network, for a new home')
@@ -139,8 +125,10 @@ function withKeyOptions(command: Command): Command {
 
 function defineMonthKeys(trustee: Command): void {
   const command = trustee
-    .command('month-keys')
-    .description('give month keys to a trustee from release 0.9 or earlier; a new trustee has them')
+    .subcommand(
+      'month-keys',
+      'give month keys to a trustee from release 0.9 or earlier; a new trustee has them',
+    )
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
     .requiredOption('--out <file>', 'the file for the new backup; must not exist yet')
   withKeyOptions(command)
@@ -158,8 +146,7 @@ That one file serves all future elections; older backups do not. If the command 
 
 function defineForget(trustee: Command): void {
   const command = trustee
-    .command('forget')
-    .description("destroy a trustee's keys of past months, or show which it could destroy")
+    .subcommand('forget', "destroy a trustee's keys of past months, or show which it could destroy")
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
     .option('--before <month>', 'the first month to keep, in UTC: 2031-03 keeps March 2031')
     .option('--out <file>', 'the file for the new backup; must not exist yet')

@@ -2,9 +2,9 @@
 
 import { shell } from '../../../core/base/index.ts'
 import { type ForgettingRecord, formatMonth } from '../../../node/home/index.ts'
+import type { Wording } from '../../office/base/index.ts'
 import { oneLine } from '../../office/base/index.ts'
 import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/trustee/index.ts'
-import type { Wording } from '../wording.ts'
 
 const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
   forgotten: 'The trustee loses its share of:',

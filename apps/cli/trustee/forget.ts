@@ -22,7 +22,6 @@ import { OfficeError, usageError } from '../../office/base/index.ts'
 import {
   type BackupTarget,
   beginMonthKeys,
-  type ChainView,
   type ForgetPlan,
   fetchChainView,
   forget,
@@ -31,11 +30,11 @@ import {
   requireSeed,
   withStoppedHome,
 } from '../../office/trustee/index.ts'
-import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
 import { loadNewPassphrase, requireOneStdin } from '../passphrase.ts'
+import { sayDeclined } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 import { latestLines, planLines, recordLines } from './forget-text.ts'
@@ -107,7 +106,7 @@ export async function runForget(options: ForgetOptions, context: CommandContext)
     if (
       !(await context.agrees([...planLines(plan), '', effect].join('\n'), 'Destroy these keys for good?'))
     ) {
-      context.say(`\nNothing was forgotten.${yesAdvice(context, 'To do it')}`)
+      sayDeclined(context, 'Nothing was forgotten.', 'To do it')
       return context.end(planJson(plan))
     }
 
@@ -146,21 +145,14 @@ async function fetchPlan(
   const of = { network: toHex(home.networkId), trustee: toHex(deriveTrusteePublicKey(holder.seed)) }
   const recorded = await openDecryptionRecords(home.directory).loadCeremonyElectionUuids(of)
   const wish = { before: options.month, giveUp: options.giveUp ?? [], now: systemClock.now(), recorded }
-  return withView(home, database, options, context, (view) => planForgetting(holder, view, wish))
-}
 
-/** Uses a stopped validator's own chain, unless the operator names peers. Asks peers in all other cases. */
-async function withView<T>(
-  home: Home,
-  database: Database | undefined,
-  options: HomeOptions,
-  context: CommandContext,
-  use: (view: ChainView) => Promise<T>,
-): Promise<T> {
-  const isOwn = database !== undefined && home.keys.validator !== undefined && options.peer === undefined
-  const ownView = isOwn ? await loadChainView(database, home) : undefined
-  if (ownView !== undefined) return use(ownView)
-  return withNetwork(options, context, async ({ client }) => use(await fetchChainView(client, context)))
+  // A stopped validator has its own chain, unless the operator names peers. All others ask peers.
+  const ownView =
+    database && home.keys.validator && !options.peer ? await loadChainView(database, home) : undefined
+  if (ownView) return planForgetting(holder, ownView, wish)
+  return withNetwork(options, context, async ({ client }) =>
+    planForgetting(holder, await fetchChainView(client, context), wish),
+  )
 }
 
 function requireMonths(home: Home): MonthKey {
@@ -182,16 +174,20 @@ function passphraseOf(options: HomeOptions, context: CommandContext): () => Prom
 
 async function askBackupTarget(
   out: string,
-  options: HomeOptions,
+  { backupPassphraseFile: file }: Pick<HomeOptions, 'backupPassphraseFile'>,
   context: CommandContext,
 ): Promise<BackupTarget> {
-  const file = options.backupPassphraseFile
   return { out, protection: await loadNewPassphrase(file, 'the backup', context, '--backup-passphrase-file') }
 }
 
 function planJson({ from, before, latest, ...rest }: ForgetPlan): object {
-  const months = { firstMonth: formatMonth(from), before: formatMonth(before), latest: formatMonth(latest) }
-  return { ok: true, forgotten: false, ...months, ...rest }
+  return {
+    forgotten: false,
+    firstMonth: formatMonth(from),
+    before: formatMonth(before),
+    latest: formatMonth(latest),
+    ...rest,
+  }
 }
 
 function reportForgetting(

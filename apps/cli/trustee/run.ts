@@ -17,9 +17,9 @@ import { systemClock } from '../../../node/system/index.ts'
 import { joinLines, OfficeError, oneLine } from '../../office/base/index.ts'
 import { knownPeers, trustOf } from '../../office/network/index.ts'
 import { startTrustee } from '../../office/trustee/index.ts'
-import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
+import { sayDeclined } from '../prompter.ts'
 
 /**
  * Runs the trustee, prints one line when it is ready, and resolves when it has stopped gracefully. The
@@ -79,11 +79,8 @@ export async function runAllow(
   const allowed = await context.agrees(waiting.map(textOf).join('\n\n'), 'Allow this trustee to decrypt?')
   if (allowed) for (const decryption of waiting) await decryptions.allow(decryption, decryption.hash)
   const when = waiting.every(({ isEarly }) => isEarly) ? 'at the count' : 'within seconds, or when it starts'
-  context.say(
-    allowed
-      ? `\nAllowed. The trustee does its part ${when}.`
-      : `\nNothing was allowed.${yesAdvice(context, 'To allow it')}`,
-  )
+  if (allowed) context.say(`\nAllowed. The trustee does its part ${when}.`)
+  else sayDeclined(context, 'Nothing was allowed.', 'To allow it')
   context.end({ waiting, allowed })
 }
 
@@ -108,14 +105,15 @@ function patienceText(waiting: WaitingDecryption): string {
 
 function waitingText(waiting: WaitingDecryption): string {
   const { kind, election, name, voters, closedAt, hash, reason } = waiting
+  const title = `${oneLine(name)} (${election})`
   if (kind === 'ceremony')
     return [
-      `${oneLine(name)} (${election}): the key ceremony, which an earlier release of psephos began`,
+      `${title}: the key ceremony, which an earlier release of psephos began`,
       '  Allow it only if the election with this id has never opened. Check the id with its administrator. ' +
         'If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
     ].join('\n')
-  if (kind === 'tickets') return ticketsText(waiting)
-  if (waiting.isEarly) return `${oneLine(name)} (${election}): the coming count\n  ${markText(waiting)}`
+  if (kind === 'tickets') return ticketsText(title, waiting)
+  if (waiting.isEarly) return `${title}: the coming count\n  ${markText(waiting)}`
 
   const reasons: Partial<Record<typeof reason, string>> = {
     restored: `${markText(waiting)} Check the number of voters, too: your permission also lifts trusteeMinVoters.`,
@@ -127,7 +125,7 @@ function waitingText(waiting: WaitingDecryption): string {
     'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
       'The fewer voters there are, the more the result reveals about each of them.'
   return joinLines(
-    `${oneLine(name)} (${election}), closed at ${closedAt}`,
+    `${title}, closed at ${closedAt}`,
     `  voters whose votes are in the sum: ${voters}`,
     `  encrypted tally: ${hash}`,
     reason !== 'weights' && `  ${why}`,
@@ -135,25 +133,20 @@ function waitingText(waiting: WaitingDecryption): string {
   )
 }
 
-function ticketsText(waiting: WaitingDecryption): string {
-  const { election, name, closedAt, reason, cause, successors = [] } = waiting
-  const lines = [
-    `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
-  ]
-  if (reason === 'restored')
-    lines.push(
+function ticketsText(title: string, waiting: WaitingDecryption): string {
+  const { closedAt, reason, cause, successors = [] } = waiting
+  return joinLines(
+    `${title}: voters who voted on paper, to be struck off by their tickets`,
+    reason === 'restored' &&
       `  The trustee may have forgotten tickets that it opened after the exchange of ${closedAt}, because ` +
         `${describeRestoreMarkCause(cause)}. Two different batches together can reveal which credential is whose. ` +
         'Do not allow it if a strike may have begun in blocks that are now lost.',
-    )
-  if (reason === 'no-copy') lines.push(`  ${NO_COPY}`)
-  if (reason === 'missing-validator') lines.push(`  ${patienceText(waiting)}`)
-  if (successors.length > 0)
-    lines.push(
+    reason === 'no-copy' && `  ${NO_COPY}`,
+    reason === 'missing-validator' && `  ${patienceText(waiting)}`,
+    successors.length > 0 &&
       '  The validators state that these registrars have joined the election as successors. Check their ' +
         'keys with a registrar that you know. If the validators have invented these registrars, the ' +
         "validators could find out each voter's credential.",
-      ...successors.map((successor) => `    ${oneLine(successor.name)}: ${successor.publicKey}`),
-    )
-  return lines.join('\n')
+    ...successors.map((successor) => `    ${oneLine(successor.name)}: ${successor.publicKey}`),
+  )
 }

@@ -1,6 +1,6 @@
 /** `psephos trustee init`, `backup` and `restore`: create, back up and restore a trustee's keys. */
 
-import { shell, toHex } from '../../../core/base/index.ts'
+import { present, shell, toHex } from '../../../core/base/index.ts'
 import {
   decodeSeedAndMonthKey,
   decodeTrusteeBackup,
@@ -180,7 +180,7 @@ async function requireOldIsStopped(
     'stop the trustee on its old machine for good before it starts here: ' +
       `two machines with one seed contradict each other (trustee ${name}, ${publicKey})`,
   )
-  if (oldIsStopped === true) return
+  if (oldIsStopped) return
   const { terminal } = context
   if (!(terminal && (await askYesOrNo(terminal, 'Is the old trustee stopped for good?'))))
     throw new OfficeError(
@@ -200,9 +200,9 @@ async function chooseSeedProtection(
 ): Promise<KeyProtection | undefined> {
   const { directory } = target
   if (target.kind === 'new' || !target.isEncrypted) return chooseProtection(options, context, directory)
-  if (options.unencrypted === true)
+  if (options.unencrypted)
     throw usageError(`the keys in ${directory} are encrypted, so the seed must be too: drop --unencrypted`)
   const passphrase = await homePassphrase(options, context)()
   await requirePassphraseOf(directory, passphrase)
-  return { passphrase, ...(context.scryptN === undefined ? {} : { scryptN: context.scryptN }) }
+  return present({ passphrase, scryptN: context.scryptN })
 }

@@ -54,12 +54,9 @@ export function createBallotFiles(given?: string): BallotStore {
   }
 }
 
-async function unlessMissing<T>(act: Promise<T>): Promise<T | undefined> {
-  try {
-    return await act
-  } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined
-    if (code === 'ENOENT') return undefined
-    throw new OfficeError('file-unreadable', `the kept ballots cannot be read (${String(code)})`, error)
-  }
+function unlessMissing<T>(act: Promise<T>): Promise<T | undefined> {
+  return act.catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return undefined
+    throw new OfficeError('file-unreadable', `the kept ballots cannot be read (${error.code})`, error)
+  })
 }

@@ -16,7 +16,7 @@ import {
 import { present } from '../../../core/base/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
-import { indent, OfficeError, oneLine, readText, usageError } from '../../office/base/index.ts'
+import { indent, OfficeError, ofFile, oneLine, readText, usageError } from '../../office/base/index.ts'
 import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -59,9 +59,12 @@ export async function runChallengeCheck(
   if (!isOnline && opened.some(({ isOld }) => isOld))
     context.say('These validators have changed since, and could have forged the proof. Ask the network, too.')
   context.end({
-    challenges: opened.map(({ file, uuid, commitment, choices }) => {
-      return { file, election: uuid, commitment, choices }
-    }),
+    challenges: opened.map(({ file, uuid, commitment, choices }) => ({
+      file,
+      election: uuid,
+      commitment,
+      choices,
+    })),
     isElectionCertified: certifiedAt > 0,
   })
 }
@@ -132,17 +135,11 @@ function openChallenge(
     readonly election?: AnyElection
   },
 ): Opened {
-  const { trust, commitment, election } = checks
-  const verified = verifyChallenge(text, {
-    ...(trust && { trust }),
-    ...present({ commitment }),
-    ...(election && { election }),
-  })
-  if (!verified.ok) throw new OfficeError(verified.error.code, `${file}: ${verified.error.detail}`)
-
-  const { certifiedAt = Number.POSITIVE_INFINITY } = verified.value
+  const { trust } = checks
+  const verified = ofFile(file, verifyChallenge(text, present(checks)))
+  const { certifiedAt = Number.POSITIVE_INFINITY } = verified
   return {
-    ...verified.value,
+    ...verified,
     file,
     isOld: trust !== undefined && certifiedAt < checkpointHeadOrGenesis(trust).height,
   }

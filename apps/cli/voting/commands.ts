@@ -5,10 +5,12 @@ import { TIMEOUT_S_MAX } from '../limits.ts'
 
 export function defineVoting(program: Command): void {
   program
-    .command('vote')
+    .subcommand(
+      'vote',
+      'encrypt a ballot on this machine, send it to the network, and wait until it is final',
+    )
     .network()
     .summary('cast a ballot, and keep a receipt')
-    .description('encrypt a ballot on this machine, send it to the network, and wait until it is final')
     .argument('<uuid>')
     .requiredOption('--credential <file>', 'a file with the private credential, or - for standard input')
     .option(
@@ -36,7 +38,7 @@ export function defineVoting(program: Command): void {
       '--timeout <seconds>',
       'how long to wait for busy peers to show the election (default: three minutes), ' +
         'and then until the ballot is final (default: a minute, and up to ten while the peers are busy)',
-      { min: 1, max: TIMEOUT_S_MAX },
+      { max: TIMEOUT_S_MAX },
     )
     .explain(`
 At a terminal, the command shows the questions, takes the numbers or names of your answers, and repeats your
@@ -82,21 +84,18 @@ one receipt file. --answers and --challenge need the id of one.`)
     .runs(async () => (await import('./vote.ts')).runVote)
 
   const receipt = program
-    .command('receipt')
+    .subcommand('receipt', 'check a receipt offline, or ask whether the ballot still counts')
     .summary('check a receipt, or whether the ballot still counts')
-    .description('check a receipt offline, or ask whether the ballot still counts')
   receipt
-    .command('verify')
-    .description('check a receipt offline, with the genesis file and any checkpoint')
+    .subcommand('verify', 'check a receipt offline, with the genesis file and any checkpoint')
     .argument('<file>')
     .requiredOption('--genesis <file>', 'the genesis file of the network')
     .checkpoint()
     .examples('psephos receipt verify receipt.json --genesis genesis.json')
     .runs(async () => (await import('./receipts.ts')).runReceiptVerify)
   receipt
-    .command('check')
+    .subcommand('check', 'ask the network whether a ballot still counts')
     .network()
-    .description('ask the network whether a ballot still counts')
     .argument('<file-or-text>', 'a receipt, a tracker, or the text in the QR code of a vote')
     .option(
       '--election <uuid>',
@@ -117,13 +116,14 @@ evidence if a ballot goes missing.`)
     .runs(async () => (await import('./receipts.ts')).runReceiptCheck)
 
   const challenge = program
-    .command('challenge')
+    .subcommand('challenge', 'check ballots that were opened instead of cast')
     .summary('check that a device encrypts what it shows')
-    .description('check ballots that were opened instead of cast')
   challenge
-    .command('check')
+    .subcommand(
+      'check',
+      'repeat the encryption of a ballot that another device opened: was the device honest?',
+    )
     .network()
-    .description('repeat the encryption of a ballot that another device opened: was the device honest?')
     .argument('<file...>', 'the files that `vote --challenge` wrote')
     .option('--commitment <text>', 'what the device showed before you challenged the ballot')
     .explain(`

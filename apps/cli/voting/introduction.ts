@@ -61,21 +61,19 @@ function listNotices(record: ElectionRecord): readonly string[] {
   if (!takesBallots(record)) return []
 
   const changes = [originLines, courseLines, withdrawalLines].flatMap((of) => of(record, ENGLISH_CHANGES))
-  const notices = changes.map((line) => oneLine(line))
+
   const { leastBallots: count, oneBallot, returnCodes } = provisionsOf(record)
-  if (withdrawalsOf(record).length > 0)
-    notices.push(
+  return compact([
+    ...changes.map(oneLine),
+    withdrawalsOf(record).length > 0 &&
       'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
         'In a ranking, your later choices move up.',
-    )
-  if (count !== undefined) notices.push(ENGLISH_CHANGES.changes.provisions.leastBallots({ count }))
-  if (oneBallot) notices.push('You can cast only one ballot. You cannot change it afterwards.')
-  if (returnCodes)
-    notices.push(
+    count !== undefined && ENGLISH_CHANGES.changes.provisions.leastBallots({ count }),
+    oneBallot && 'You can cast only one ballot. You cannot change it afterwards.',
+    returnCodes &&
       'Keep your letter at hand: after casting, you compare check numbers with it. ' +
         'If you see none, or others, call the office before the vote ends.',
-    )
-  return notices
+  ])
 }
 
 /** Says who could read a ballot, and who decides which ballots count. Most elections need only two lines. */

@@ -27,6 +27,11 @@ import {
 
 type Display = Pick<CommandContext, 'show'>
 
+interface Dialogue extends Display {
+  /** Asks until `read` returns a choice. A text from `read` says what is wrong with the voter's input. */
+  askUntil(prompt: string, read: (text: string) => TypedChoice | string): Promise<TypedChoice>
+}
+
 /** An answer as the voter sees it. `answer` is its index in the draft; a list comes before its candidates. */
 export interface AnswerRow {
   readonly answer: number
@@ -50,13 +55,23 @@ export async function promptAnswers(
   rules?: ElectionRules,
   layouts: readonly QuestionLayout[] = [],
 ): Promise<readonly TypedChoice[]> {
+  const dialogue: Dialogue = {
+    show: context.show,
+    askUntil: async (prompt, read) => {
+      for (;;) {
+        const choice = read(await terminal.ask(prompt, 'shown'))
+        if (typeof choice !== 'string') return choice
+        context.show(oneLine(choice))
+      }
+    },
+  }
   const answers: TypedChoice[] = []
   for (const [i, question] of questions.entries()) {
     const position = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
     context.show(`\n${position}${oneLine(question.question)}`)
     const { notes = [], rows = rowsOf(question.answers.flat()) } = layouts[i] ?? {}
     for (const line of [...rulePreview(question, rules, i), ...notes]) context.show(line)
-    answers.push(await askQuestion(question, rules?.questions[i], rows, terminal, context))
+    answers.push(await askQuestion(question, rules?.questions[i], rows, dialogue))
   }
 
   context.show(questions.length > 1 ? '\nYour vote:' : '')
@@ -84,10 +99,9 @@ function askQuestion(
   question: AnyQuestion,
   rule: QuestionRule | undefined,
   rows: readonly AnswerRow[],
-  terminal: PromptTerminal,
-  context: Display,
+  context: Dialogue,
 ): Promise<TypedChoice> {
-  if (isNumbers(question)) return askNumbers(question, rows, terminal, context)
+  if (isNumbers(question)) return askNumbers(question, rows, context)
   if (isLists(question)) {
     const names = question.answers.flatMap((list) => list.slice(1))
     const labels = [...answerLabels(names)]
@@ -97,24 +111,20 @@ function askQuestion(
     ])
     for (const row of rows) showRow(lines[row.answer]!, row, context)
     const prompt = `Candidates of one list (${labelNoun(names)}s or names; the name of a list means all of it): `
-    return askUntil(prompt, (text) => readCandidates(question, text), terminal, context)
+    return context.askUntil(prompt, (text) => readCandidates(question, text))
   }
 
   showAnswers(question.answers, rows, context, rule)
   const range = ruleText(question).replace('vote blank', 'type blank')
-  return askUntil(
-    `${whatToType(question.answers)} (${range}): `,
-    (text) => readChoice(question, text),
-    terminal,
-    context,
+  return context.askUntil(`${whatToType(question.answers)} (${range}): `, (text) =>
+    readChoice(question, text),
   )
 }
 
 function askNumbers(
   question: NumbersQuestion,
   rows: readonly AnswerRow[],
-  terminal: PromptTerminal,
-  context: Display,
+  context: Dialogue,
 ): Promise<TypedChoice> {
   const { answers } = question
   const method = methodOf(toApiQuestion(question))
@@ -127,7 +137,7 @@ function askNumbers(
     const order = answerLabels(answers).slice(0, 2).reverse().join(', ')
     const example = `such as ${order}${method.hasEqualPlaces ? '; with = between equal ones' : ''}`
     const prompt = `${whatToType(answers)}, the best one first (${example}${orBlank}): `
-    return askUntil(prompt, (text) => readRanking(answers, method, text), terminal, context)
+    return context.askUntil(prompt, (text) => readRanking(answers, method, text))
   }
   if (method?.method === 'approval') {
     showAnswers(answers, rows, context)
@@ -136,9 +146,9 @@ function askNumbers(
       const choice = readChoice(marks, text)
       return typeof choice === 'string' ? choice : choice.slice(-answers.length)
     }
-    return askUntil(`${whatToType(answers)} (as many as you like${orBlank}): `, read, terminal, context)
+    return context.askUntil(`${whatToType(answers)} (as many as you like${orBlank}): `, read)
   }
-  return askGrades(answers, rows, method ?? UNKNOWN, terminal, context)
+  return askGrades(answers, rows, method ?? UNKNOWN, context)
 }
 
 /** The rules for a question whose counting method this release does not know. */
@@ -153,8 +163,7 @@ async function askGrades(
   answers: readonly string[],
   rows: readonly AnswerRow[],
   method: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'>,
-  terminal: PromptTerminal,
-  context: Display,
+  context: Dialogue,
 ): Promise<TypedChoice> {
   const { grades, most, isBlankAllowed } = method
   for (const [i, label] of typedGradeLabels(grades).entries())
@@ -171,14 +180,14 @@ async function askGrades(
       const grade = readGrade(method, text)
       return typeof grade === 'string' ? grade : [grade]
     }
-    const [grade] = await askUntil(`${oneLine(answer)} (${rule}): `, read, terminal, context)
+    const [grade] = await context.askUntil(`${oneLine(answer)} (${rule}): `, read)
     if (grade === undefined) return answers.map(() => 0)
     chosen[row.answer] = grade
   }
 
   if (isBlankAllowed || chosen.some((grade) => grade > 0)) return chosen
   context.show('A blank vote is not allowed. Give points to at least one answer.')
-  return askGrades(answers, rows, method, terminal, context)
+  return askGrades(answers, rows, method, context)
 }
 
 function rowsOf(answers: readonly string[]): readonly AnswerRow[] {
@@ -203,19 +212,6 @@ function showAnswers(
 
 function showRow(heading: string, { statement = '' }: AnswerRow, context: Display): void {
   for (const line of [heading, ...profileLines({ statement })]) context.show(line)
-}
-
-async function askUntil(
-  prompt: string,
-  read: (text: string) => TypedChoice | string,
-  terminal: PromptTerminal,
-  context: Display,
-): Promise<TypedChoice> {
-  for (;;) {
-    const choice = read(await terminal.ask(prompt, 'shown'))
-    if (typeof choice !== 'string') return choice
-    context.show(oneLine(choice))
-  }
 }
 
 function choiceText(question: AnyQuestion, choice: TypedChoice): string {

@@ -131,7 +131,7 @@ type BallotFields = Readonly<Record<string, unknown>> & { readonly ok: boolean; 
 /** Puts a ballot that does not count at the top, so that a script for single receipts does not miss it. */
 function fileFields(receipts: readonly BallotFields[]): BallotFields {
   const leading = receipts.find(({ counts }) => !counts) ?? receipts[0]!
-  return { ...leading, ...(receipts.length > 1 && { receipts }) }
+  return { ...leading, receipts: receipts.length > 1 ? receipts : undefined }
 }
 
 function checkFields({ standing, record, failure }: CheckedBallot): BallotFields {
@@ -143,10 +143,10 @@ function checkFields({ standing, record, failure }: CheckedBallot): BallotFields
     counts,
     isOnBoard,
     struckOff: isStruckOff,
-    ...(standing.isSealed && { isSealed: true }),
-    ...(replacedBy === undefined ? {} : { replacedBy }),
-    ...(standing.whyInvalid && { whyInvalid: standing.whyInvalid }),
-    ...(record.course?.successor !== undefined && { successor: record.course.successor }),
+    isSealed: standing.isSealed || undefined,
+    replacedBy,
+    whyInvalid: standing.whyInvalid,
+    successor: record.course?.successor,
     phase,
     status,
     height,
@@ -228,7 +228,7 @@ function sayStanding(
   const facts = compact([
     isStruckOff && 'It does not count, because its voter was struck off after voting on paper.',
     statusText(standing, record),
-    ...courseLines(record, ENGLISH_CHANGES).map((line) => oneLine(line)),
+    ...courseLines(record, ENGLISH_CHANGES).map(oneLine),
     ...notes,
   ])
 
@@ -241,16 +241,16 @@ function sayStanding(
 }
 
 function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: ElectionRecord): string {
-  const closesAt = closingOf(record)
+  const closing = localTime(closingOf(record))
   switch (status) {
     case 'on-hold':
     case 'closed':
-      return `The election closed on ${localTime(closesAt)}.`
+      return `The election closed on ${closing}.`
     case 'open':
       if (isStruckOff || whyInvalid || provisionsOf(record).oneBallot)
-        return `The election is open until ${localTime(closesAt)}.`
+        return `The election is open until ${closing}.`
       return (
-        `The election is open until ${localTime(closesAt)}: ` +
+        `The election is open until ${closing}: ` +
         'a later ballot of this credential would count in its place.'
       )
     case 'cancelled':
@@ -264,13 +264,13 @@ function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: E
       return 'The election has not opened yet.'
     case 'sorting':
       return (
-        `The election closed on ${localTime(closesAt)}, but voters who voted on paper may still be struck off. ` +
+        `The election closed on ${closing}, but voters who voted on paper may still be struck off. ` +
         'Check again when there is a result.'
       )
     case 'decrypting':
     case 'tallied':
     case 'declared':
-      return `The election closed on ${localTime(closesAt)}: its ballots can no longer change.`
+      return `The election closed on ${closing}: its ballots can no longer change.`
   }
 }
 

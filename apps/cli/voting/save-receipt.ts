@@ -22,8 +22,8 @@ export interface ReceiptOrder {
 }
 
 /** Whether a person reads the outcome. Such a voter gets a receipt without `--receipt`. */
-export function savesByDefault(context: Pick<CommandContext, 'isJson' | 'columns'>): boolean {
-  return !context.isJson && context.columns('stdout') !== undefined
+export function savesByDefault(context: Pick<CommandContext, 'isJson' | 'isForPerson'>): boolean {
+  return !context.isJson && context.isForPerson
 }
 
 /**

@@ -88,27 +88,24 @@ export function readCandidates(
   const chosen = new Set<number>()
   const named = new Set<number>()
   for (const part of splitAnswers(names, text, lists)) {
-    const list = lists.findIndex((name) => nameKey(name) === nameKey(part))
-    if (list >= 0) {
+    const typed = `"${part.trim()}"`
+    const [list, twin] = indexesOfName(lists, part)
+    if (list !== undefined) {
       if (hasOnlyLabels(names, part))
-        return (
-          `"${part.trim()}" is both a list and the ${noun} of a candidate. ` +
-          'Type the names of the candidates.'
-        )
-      if (lists.findLastIndex((name) => nameKey(name) === nameKey(part)) !== list)
-        return `Several lists have the name "${part.trim()}". Type the ${noun}s of the candidates.`
-      if (answers.flatMap(namesOn).filter((name) => nameKey(name) === nameKey(part)).length > 1)
-        return `"${part.trim()}" is both a list and a candidate. Type the ${noun}s of the candidates.`
+        return `${typed} is both a list and the ${noun} of a candidate. Type the names of the candidates.`
+      if (twin !== undefined)
+        return `Several lists have the name ${typed}. Type the ${noun}s of the candidates.`
+      if (indexesOfName(answers.flatMap(namesOn), part).length > 1)
+        return `${typed} is both a list and a candidate. Type the ${noun}s of the candidates.`
       named.add(list)
       continue
     }
 
-    const namesakes = names.filter((name) => nameKey(name) === nameKey(part)).length
-    if (namesakes > 1)
-      return `There are ${namesakes} candidates with the name "${part.trim()}". Type a ${noun}.`
+    const namesakes = indexesOfName(names, part).length
+    if (namesakes > 1) return `There are ${namesakes} candidates with the name ${typed}. Type a ${noun}.`
     const number = findAnswer(names, part)
     if (number === undefined)
-      return `There is no list or candidate "${part.trim()}". Type a ${noun}, or a whole name.`
+      return `There is no list or candidate ${typed}. Type a ${noun}, or a whole name.`
     chosen.add(number)
     named.add(places[number]!.list)
   }
@@ -134,9 +131,8 @@ export function readRanking(
   { hasEqualPlaces, isBlankAllowed }: Pick<QuestionMethod, 'hasEqualPlaces' | 'isBlankAllowed'>,
   text: string,
 ): TypedChoice | string {
-  if (isBlankAllowed && isBlank(answers, text)) return answers.map(() => 0)
-
   const places = answers.map(() => 0)
+  if (isBlankAllowed && isBlank(answers, text)) return places
   const parts = splitAnswers(answers, text)
   for (const [i, part] of parts.entries()) {
     const equal = findAnswer(answers, part) === undefined ? part.split(/[=＝]/) : [part]
@@ -210,13 +206,17 @@ function indexOfLabel(answers: readonly string[], text: string): number | undefi
   return position === 0 ? undefined : position - 1
 }
 
+function indexesOfName(answers: readonly string[], text: string): readonly number[] {
+  return [...answers.keys()].filter((i) => nameKey(answers[i]!) === nameKey(text))
+}
+
 function indexOfName(answers: readonly string[], text: string): number | undefined {
-  const alike = [...answers.keys()].filter((i) => nameKey(answers[i]!) === nameKey(text))
+  const alike = indexesOfName(answers, text)
   const named = alike.length > 1 ? alike.filter((i) => answers[i] === text.trim()) : alike
   return named.length === 1 ? named[0] : undefined
 }
 
 const unknownAnswerText = (answers: readonly string[], part: string): string =>
-  answers.filter((answer) => nameKey(answer) === nameKey(part)).length > 1
+  indexesOfName(answers, part).length > 1
     ? `Several answers have the name "${part.trim()}". Type a ${labelNoun(answers)}.`
     : `There is no answer "${part.trim()}". Type its ${labelNoun(answers)}, or its whole name.`

@@ -95,9 +95,8 @@ const ANSWERS_BYTES_MAX = 16_384
 
 export async function runVote(uuid: string, options: VoteOptions, context: CommandContext): Promise<void> {
   requireOneStdin(options.credential, options.answers, options.passphraseFile)
-  const { terminal } = context
   const given = options.answers === undefined ? undefined : await readAnswers(options.answers, context)
-  if (given === undefined && (terminal === undefined || options.credential === '-'))
+  if (given === undefined && (!context.terminal || options.credential === '-'))
     throw usageError(
       'give a file of answers with --answers; ' +
         'without it the command asks at a terminal, and needs the credential in a file',
@@ -119,7 +118,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
     // Reading the group first would cost each voter a round trip, and load the papers of all other wards.
     const outcome = await (isSeriesId(uuid) ? voteOnPapers : voteOnce)(connection, order, options, context)
     adviseCheck(outcome, context)
-    context.end({ ...outcome })
+    context.end(outcome)
   }
   const inLineMs = options.timeout && options.timeout * 1000
   await withVoterNetwork(options, context, vote, { shelf: createBallotFiles(options.keep), inLineMs }).catch(
@@ -207,9 +206,8 @@ async function voteOnce(
     return { ...outcome, ...(outcome.tracker && (await printCheckNumbers(check, outcome.tracker, context))) }
   } catch (error) {
     // An earlier ballot of this machine may have become final in the meantime.
-    const isTaken = isFailure(error, 'already-voted')
-    const finished = isTaken ? await finishEarlier(check, context) : undefined
-    if (finished === undefined) throw error
+    const finished = isFailure(error, 'already-voted') && (await finishEarlier(check, context))
+    if (!finished) throw error
     return finished
   }
 }
@@ -241,11 +239,12 @@ async function castOrChallenge(
   if (options.challenge !== undefined && (await isChallenged(prepared, context)))
     return endChallenged(uuid, prepared, options.challenge, context)
 
-  const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = provisionsOf(orFail(read).record)
+  const { record } = orFail(read)
+  const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = provisionsOf(record)
   const nameOf = (peer: string): string => oneLine(peerName(trust.genesis.validators, peer))
   const describe = (progress: CastProgress): string =>
     context.columns('stderr') === undefined ? logLineOf(progress) : screenLineOf(progress, nameOf)
-  const cast = await castBallot(prepared, orFail(read).record, replaces, { ...options, describe }, context)
+  const cast = await castBallot(prepared, record, replaces, { ...options, describe }, context)
   return endCast(uuid, cast, { ...options, isOnly, hasDigits, networkId: trust.networkId }, context)
 }
 
@@ -323,15 +322,17 @@ async function castBallot(
   try {
     const casting = prepared.cast(timeout && timeout * 1000, { onProgress, ignoreEarlier, replaces })
     const cast = await asResult(casting)
-    if (!cast.ok && cast.error.code === 'other-ballot')
+    if (cast.ok) return cast.value
+    const { code, detail } = cast.error
+    if (code === 'other-ballot')
       throw new OfficeError(
-        cast.error.code,
-        `${cast.error.detail}. To replace exactly that ballot, add ${await casting.catch(optionToReplace)}`,
+        code,
+        `${detail}. To replace exactly that ballot, add ${await casting.catch(optionToReplace)}`,
       )
-    if (!cast.ok && cast.error.code === 'earlier-not-final')
+    if (code === 'earlier-not-final')
       throw new OfficeError(
-        cast.error.code,
-        `${cast.error.detail}. To cast the new ballot anyway, add --ignore-earlier; ` +
+        code,
+        `${detail}. To cast the new ballot anyway, add --ignore-earlier; ` +
           'the earlier one may then override it',
       )
     return orFail(cast)
@@ -407,18 +408,17 @@ interface Ending extends ReceiptOrder, Pick<VoteOptions, 'onReceipt' | 'qr'> {
 
 async function endCast(
   uuid: string,
-  cast: CastBallot,
+  { tracker, height, receipt: proof }: CastBallot,
   options: Ending,
   context: CommandContext,
 ): Promise<VoteFields> {
-  const { tracker, height } = cast
   context.say(
     inPipe(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`),
     atTerminal('', 'Your ballot is final. Its tracker:', `  ${tracker}`),
   )
 
-  options.onReceipt?.(cast.receipt)
-  const receipt = options.onReceipt ? {} : await saveReceipt(cast.receipt, options, context)
+  options.onReceipt?.(proof)
+  const receipt = options.onReceipt ? {} : await saveReceipt(proof, options, context)
 
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
@@ -484,19 +484,17 @@ function logLineOf(progress: CastProgress, nameOf: (peer: string) => string = on
  * checked later.
  */
 export function parseAnswers(text: string): readonly (readonly number[])[] {
-  const wrong = (): OfficeError =>
-    new OfficeError(
-      'answers-invalid',
-      'the file of --answers must hold a JSON list with a list of numbers for each question, ' +
-        'such as [[1,0],[0,0,1]]; psephos vote --help says what they mean',
-    )
   const value = jsonOf(text)
-  if (!Array.isArray(value) || !value.every(isAnswer)) throw wrong()
-  return value
+  if (Array.isArray(value) && value.every(isAnswer)) return value
+  throw new OfficeError(
+    'answers-invalid',
+    'the file of --answers must hold a JSON list with a list of numbers for each question, ' +
+      'such as [[1,0],[0,0,1]]; psephos vote --help says what they mean',
+  )
 }
 
 function isAnswer(value: unknown): value is readonly number[] {
-  return Array.isArray(value) && value.every((item) => Number.isSafeInteger(item))
+  return Array.isArray(value) && value.every(Number.isSafeInteger)
 }
 
 /**
@@ -519,7 +517,7 @@ async function fetchLayouts(
     const order = appearance.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
     const rows = order.map((answer) => ({ answer, statement: profiles?.[i]?.[answer]?.statement }))
     return {
-      notes: [...questionNotes(appearance), ...(appearance.document || appearance.pictures ? [advice] : [])],
+      notes: questionNotes(appearance).concat(appearance.document || appearance.pictures ? advice : []),
       rows,
     }
   })

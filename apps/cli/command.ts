@@ -11,7 +11,7 @@ import {
 } from 'commander'
 import type { CommandContext } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
-import { listOptions } from './mapping-options.ts'
+import { addListOptions } from './mapping-options.ts'
 
 /** The function that runs a command. It takes the arguments in order, then the options, then the context. */
 type Body = (...args: never[]) => void | Promise<void>
@@ -48,9 +48,9 @@ export class Command extends Base {
     return new Command(name, this.#invoke)
   }
 
-  /** Adds a command below this one, and returns it. */
-  subcommand(name: string, description: string): Command {
-    return this.command(name).description(description)
+  /** Adds a command below this one, and returns it. Lists of commands show its `summary`, if it has one. */
+  subcommand(name: string, description: string, summary = ''): Command {
+    return this.command(name).description(description).summary(summary)
   }
 
   get subcommands(): readonly Command[] {
@@ -117,6 +117,11 @@ export class Command extends Base {
     )
   }
 
+  /** Adds the required option `--home`. */
+  home(text = "the node's home directory"): this {
+    return this.requiredOption('--home <dir>', text)
+  }
+
   /** Adds the option `--checkpoint`. */
   checkpoint(): this {
     return this.option(
@@ -147,8 +152,16 @@ export class Command extends Base {
     return this.addOption(passphraseOption(of))
   }
 
+  /** Adds the option `--page`. It takes one address each time, so that no argument is taken for a further one. */
+  votersPage(text: string): this {
+    return this.option('--page <address>', text, (value, before: readonly string[] = []) => [
+      ...before,
+      value,
+    ])
+  }
+
   listOfPeople(): this {
-    for (const option of listOptions()) this.addOption(option)
+    addListOptions(this)
     return this
   }
 
@@ -172,6 +185,11 @@ export class Command extends Base {
 
   question(text: string): this {
     return this.number('--question <n>', text, { max: 64 })
+  }
+
+  /** Adds `--yes` and `--timeout`, for a command that asks, signs, and waits until its transaction is final. */
+  signs(yesText?: string): this {
+    return this.yes(yesText).timeout()
   }
 
   timeout(): this {
@@ -205,7 +223,7 @@ export function withInner(command: Command): readonly Command[] {
   return [command, ...command.subcommands.flatMap(withInner)]
 }
 
-const LOG_LEVELS: readonly string[] = ['silent', 'error', 'warn', 'info', 'debug']
+export const LOG_LEVELS: readonly string[] = ['silent', 'error', 'warn', 'info', 'debug']
 
 function passphraseOption(of: string): Option {
   return new Option('--passphrase-file <file>', `a file with the passphrase ${of}, or - for standard input`)

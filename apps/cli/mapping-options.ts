@@ -1,6 +1,8 @@
 /** Defines the options that state the mapping of a table (`apps/office/importing/tables/mapping.ts`). */
-import { InvalidArgumentError, Option } from 'commander'
+
+import { InvalidArgumentError } from 'commander'
 import type { RowSelection } from '../office/importing/index.ts'
+import type { Command } from './command.ts'
 
 /** Maximum number of a row in a spreadsheet. */
 const ROW_MAX = 1 << 20
@@ -39,18 +41,13 @@ function parseWeightScale(typed: string): number {
   return Number(typed)
 }
 
-/** Returns the options that lists of voters and sheets of ballots share. */
-export function mappingOptions(): readonly Option[] {
-  return [
-    new Option('--mapping <file>', 'a saved mapping, which says what the rows and columns mean'),
-    new Option('--save-mapping <file>', 'write the mapping that was used to a new file'),
-    new Option('--heading-row <line>', 'the number of the line with the headings, or none').argParser(
-      parseLineNumber,
-    ),
-    new Option('--skip-rows <lines>', 'the numbers of the lines to leave out, such as 4,17-19').argParser(
-      parseLineNumbers,
-    ),
-  ]
+/** Adds the options that lists of voters and sheets of ballots share. */
+export function addMappingOptions(command: Command): Command {
+  return command
+    .option('--mapping <file>', 'a saved mapping, which says what the rows and columns mean')
+    .option('--save-mapping <file>', 'write the mapping that was used to a new file')
+    .option('--heading-row <line>', 'the number of the line with the headings, or none', parseLineNumber)
+    .option('--skip-rows <lines>', 'the numbers of the lines to leave out, such as 4,17-19', parseLineNumbers)
 }
 
 const COLUMNS = {
@@ -68,40 +65,35 @@ const COLUMNS = {
   country: 'the country',
 } as const
 
-/** Returns the options of a command that reads a list of people. */
-export function listOptions(): readonly Option[] {
+/** Adds the options of a command that reads a list of people. */
+export function addListOptions(command: Command): void {
   const joined = (typed: string, earlier?: string): string =>
     earlier === undefined ? typed : `${earlier}+${typed}`
-  const columns = Object.entries(COLUMNS).map(([field, text]) =>
-    new Option(`--${field}-column <column>`, text).argParser(joined),
-  )
 
-  return [
-    ...columns,
-    ...mappingOptions(),
-    new Option(
+  command.optionsGroup('Options for reading the list (a column is a heading, a letter, a number, or none):')
+  for (const [field, text] of Object.entries(COLUMNS))
+    command.option(`--${field}-column <column>`, text, joined)
+  addMappingOptions(command)
+    .option(
       '--only <column[=value]>',
       'take only the lines in which this column is filled, or has this value; repeat it for more values',
-    ).argParser(parseRowSelection),
-    new Option('--all-rows', 'confirm that no column selects lines, apart from that of --only'),
-    new Option(
+      parseRowSelection,
+    )
+    .option('--all-rows', 'confirm that no column selects lines, apart from that of --only')
+    .option(
       '--keep-rows <lines>',
       'lines that are voters, although they look like sums or notes',
-    ).argParser(parseLineNumbers),
-    new Option('--decimal-sign <sign>', 'the decimal sign in numbers of votes').choices(['.', ',']),
-    new Option('--weight-scale <n>', "the draft's weightScale, if this list has fewer decimals").argParser(
+      parseLineNumbers,
+    )
+    .choice('--decimal-sign <sign>', 'the decimal sign in numbers of votes', ['.', ','])
+    .option(
+      '--weight-scale <n>',
+      "the draft's weightScale, if this list has fewer decimals",
       parseWeightScale,
-    ),
-    new Option('--sheet <name>', 'the sheet of a workbook'),
-    new Option('--hidden-rows <what>', 'rows that a filter hides in a workbook').choices(['keep', 'skip']),
-    new Option('--encoding <name>', 'the encoding of a text file, such as windows-1252'),
-    new Option('--separator <sign>', 'the sign between the cells of a text file').choices([
-      ',',
-      ';',
-      '|',
-      '\t',
-    ]),
-  ].map((option) =>
-    option.helpGroup('Options for reading the list (a column is a heading, a letter, a number, or none):'),
-  )
+    )
+    .option('--sheet <name>', 'the sheet of a workbook')
+    .choice('--hidden-rows <what>', 'rows that a filter hides in a workbook', ['keep', 'skip'])
+    .option('--encoding <name>', 'the encoding of a text file, such as windows-1252')
+    .choice('--separator <sign>', 'the sign between the cells of a text file', [',', ';', '|', '\t'])
+    .optionsGroup('')
 }

@@ -101,10 +101,7 @@ export async function runCommandLine(
 
   let isDaemon = false
   program.hook('preAction', (_program, command) => {
-    requirePlatform(
-      `${fullName(command)}${command.opts().start === true ? ' --start' : ''}`,
-      process.platform,
-    )
+    requirePlatform(`${fullName(command)}${command.opts().start ? ' --start' : ''}`, process.platform)
     refuseTilde(command)
     isDaemon = DAEMONS.has(fullName(command))
   })
@@ -166,7 +163,13 @@ function createContext(
   answers: PromptOptions,
 ): CommandContext {
   const { passphraseFile, yes } = answers
-  const terminal = around.terminal && afterProgress(around.terminal, output)
+  // Erase the line of progress before each question.
+  const terminal: PromptTerminal | undefined = around.terminal && {
+    ask: (...question) => {
+      output.endProgress()
+      return around.terminal!.ask(...question)
+    },
+  }
   const environment = { ...around, ...output, terminal }
   const person = yes || output.isJson ? undefined : terminal
   return {
@@ -178,16 +181,6 @@ function createContext(
     },
     ask: person && ((question) => person.ask(question, 'shown')),
     ...createQuestions(person, yes === true, output),
-  }
-}
-
-/** Returns a terminal that erases the line of progress before each question. */
-function afterProgress(terminal: PromptTerminal, output: CommandOutput): PromptTerminal {
-  return {
-    ask: (...question) => {
-      output.endProgress()
-      return terminal.ask(...question)
-    },
   }
 }
 

@@ -13,9 +13,9 @@ export function defineAuditing(program: Command): void {
     .subcommand(
       'export',
       'write the Belenios archive of an election, whose last event a quorum has certified',
+      'save the archive of an election',
     )
     .network()
-    .summary('save the archive of an election')
     .argument('<uuid>', 'the election, or a poll or series: then --out names a directory')
     .requiredOption('--out <file>', 'the archive; if there is an earlier archive, the new one must extend it')
     .option('--hints', 'also write hints beside the archive (election.hints), with which an audit is faster')
@@ -29,9 +29,9 @@ When trustees have decrypted, the command also writes the proofs of their decryp
     .subcommand(
       'records',
       'print every act of an election in order: who did what, when, and the blocks that prove it',
+      'who did what and when, with proof; a report to keep',
     )
     .network()
-    .summary('who did what and when, with proof; a report to keep')
     .argument('<uuid>', 'the election, or a poll or series for all its parts in one report')
     .option('--html <file>', REPORT)
     .option('--declaration <file>', 'write one page for each declared result, with its proof (FILE.html)')
@@ -51,8 +51,8 @@ election, which a quorum certified, shows that none is missing. Ballots are only
     .subcommand(
       'audit',
       'verify every proof, every hash and the count of any Belenios archive (version 1, Ed25519)',
+      'check an archive: every proof, and the count',
     )
-    .summary('check an archive: every proof, and the count')
     .argument('<file>', 'an archive (.bel), or a dossier (.zip) for each archive in it')
     .number('--threads <n>', 'number of cores that verify (default: all)', { max: THREADS_MAX })
     .option('--proofs <file>', 'proofs of the decryptions (default: the .proofs file beside the archive)')
@@ -67,9 +67,12 @@ and no other party has to be trusted. An archive alone does not fully prove its 
     .runs(async () => (await import('./audit.ts')).runAudit)
 
   program
-    .subcommand('verify', 'fetch the certified record of an election, and run every check of audit on it')
+    .subcommand(
+      'verify',
+      'fetch the certified record of an election, and run every check of audit on it',
+      'export and audit in one step; check a dossier',
+    )
     .network()
-    .summary('export and audit in one step; check a dossier')
     .argument(
       '<uuid>',
       'the election; a poll or series for all its parts; or a dossier, declaration or archive',
@@ -96,8 +99,8 @@ If validators have joined or left, the command needs the network's checkpoint.js
     .subcommand(
       'compare',
       'check that a later archive extends an earlier one; name what is missing, changed or moved',
+      'what is missing or changed between two archives',
     )
-    .summary('what is missing or changed between two archives')
     .argument('<earlier>', 'a .bel archive')
     .argument('<later>', 'a .bel archive of the same election, taken later or by others')
     .explain(`

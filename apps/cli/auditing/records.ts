@@ -69,7 +69,7 @@ export async function runExport(
       const hasPaper = hasPaperBallots(recordFigures(record))
       const { spares, withdrawals } = provisionsOf(record)
       const { network } = context.given
-      const caveat = (text: string, advice: string) => [atTerminal(text), inPipe(text + advice)]
+      const caveat = (text: string, advice: string): string => (context.isForPerson ? text : text + advice)
       const audit = shell`psephos audit ${archive} ${optionArgs('--hints', hints[i])}`
 
       context.say(
@@ -82,12 +82,10 @@ export async function runExport(
         statusFile !== undefined &&
           `${statusFile}: what these ballots lack for a count. Keep it beside the archive.`,
         pollSize !== undefined && `${pollSize}: the number of electorates. Keep it beside the archive.`,
-        ...(hasPaper
-          ? caveat(LACKS_PAPER, shell` For the whole result: psephos election result ${id} ${network}`)
-          : []),
-        ...(spares || withdrawals || record.course?.eligible
-          ? caveat(LACKS_CHANGES, shell` To check them: psephos verify ${draft.uuid} ${network}`)
-          : []),
+        hasPaper &&
+          caveat(LACKS_PAPER, shell` For the whole result: psephos election result ${id} ${network}`),
+        Boolean(spares || withdrawals || record.course?.eligible) &&
+          caveat(LACKS_CHANGES, shell` To check them: psephos verify ${draft.uuid} ${network}`),
         inPipe(`Recount it: ${audit}`),
         i === archives.length - 1 &&
           atTerminal(i === 0 ? 'Recount it:' : 'Recount each archive like this one:', `  ${audit}`),

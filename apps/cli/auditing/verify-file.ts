@@ -29,6 +29,7 @@ import {
 import {
   compact,
   ENGLISH_VERDICTS,
+  joinLines,
   OfficeError,
   oneLine,
   resultText,
@@ -118,14 +119,14 @@ export async function runVerifyFile(
   )
   if (!forged)
     context.say(
-      ...(corrections.length === 0
-        ? [`Every word and figure in ${main.name} follows from that. No network was needed.`]
-        : [
+      corrections.length === 0
+        ? `Every word and figure in ${main.name} follows from that. No network was needed.`
+        : joinLines(
             `${main.name} is genuine, but its ${isVerdictCorrected ? 'verdict' : 'turnout'} is wrong. Rely on the ` +
               'result above. Release 0.7 counted struck-off voters for a quorum, instead of paper ballots.',
             ...corrections.flatMap(({ lines }) => lines),
             `To print the corrected declaration: ${shell`psephos records ${id} --declaration NEW.html --home DIR`}`,
-          ]),
+          ),
       ...matched.map(({ name, record }) =>
         record
           ? `${name} belongs to it${isAudited ? ', and passes the audit' : ''}.`

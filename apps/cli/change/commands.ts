@@ -6,17 +6,24 @@ const ID = 'the election, or the id of a poll or series for all its elections'
 
 export function defineChange(program: Command): void {
   const change = program
-    .subcommand('change', 'change a published election, as a registrar')
-    .summary('cancel an election, move its closing, or change its voters, as a registrar')
+    .subcommand(
+      'change',
+      'change a published election, as a registrar',
+      'cancel an election, move its closing, or change its voters, as a registrar',
+    )
     .explain(CHANGE_HELP)
+    .examples(
+      'psephos change cancel UUID --reason "A name is misspelt" --key registrar-1.key --home DIR',
+      'psephos change list UUID --home DIR',
+      'psephos change sign UUID REQUEST --key registrar-2.key --home DIR',
+    )
 
   const addSigningCommand = (name: string, description: string): Command =>
     change
       .subcommand(name, description)
       .networkWithKey("a registrar's private key")
       .argument('<uuid>', ID)
-      .yes()
-      .timeout()
+      .signs()
   const addRequestCommand = (name: string, description: string): Command =>
     addSigningCommand(name, description).option(
       '--reason <text>',
@@ -102,9 +109,4 @@ A poll or series changes as a whole or not at all, and a request expires after t
 \`retract\` also work for paper totals, releases, declarations and successors.
 
 Registrars can cancel any election. The draft must allow all other
-changes (\`psephos election draft --help\`). Without a terminal, a command signs only with --yes.
-
-Examples:
-  $ psephos change cancel UUID --reason "A name is misspelt" --key registrar-1.key --home DIR
-  $ psephos change list UUID --home DIR
-  $ psephos change sign UUID REQUEST --key registrar-2.key --home DIR`
+changes (\`psephos election draft --help\`). Without a terminal, a command signs only with --yes.`

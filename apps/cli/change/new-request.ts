@@ -21,14 +21,9 @@ export function runClosing(
   options: AskOptions & { readonly to?: string; readonly now?: boolean },
   context: CommandContext,
 ): Promise<void> {
-  const { to: typed, now = false } = options
-  if (now === (typed !== undefined)) throw usageError('give either --to TIME or --now')
-  return requestChange(
-    id,
-    options,
-    context,
-    typed === undefined ? { kind: 'close' } : { kind: 'move', to: typed },
-  )
+  const { to, now = false } = options
+  if (now === (to !== undefined)) throw usageError('give either --to TIME or --now')
+  return requestChange(id, options, context, to === undefined ? { kind: 'close' } : { kind: 'move', to })
 }
 
 export function runWithdraw(
@@ -53,10 +48,10 @@ function requestChange(
     const reported = await confirmAndSign(session, plan, context, options)
     if (reported.made && change.kind === 'close') {
       const { key, network } = context.given
-      const next = plan.requests.some(({ record }) => provisionsOf(record).release)
+      const [next, command] = plan.requests.some(({ record }) => provisionsOf(record).release)
         ? ['When all is ready, release the count:', shell`  psephos election release ${id} ${key} ${network}`]
         : ['To wait for the result:', shell`  psephos election result ${id} --wait ${network}`]
-      context.say(atTerminal(`Voting is closed. ${next.join('\n')}`))
+      context.say(atTerminal(`Voting is closed. ${next}`, command))
     }
     context.end({ ...reported, leftOut: leftOutJson(plan) })
   })

@@ -77,12 +77,13 @@ function listText(
 
   const others = listHalfSigned(record).flatMap((request) => {
     const { uuid } = record.draft
+    const { registrar } = context.given
     const command =
       request.kind === 'strikes'
-        ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract`
-        : shell`psephos change retract ${uuid} ${ROLL}`
-    const signer = shell`${context.given.registrar}`
-    return ['', requestText(request, genesis), indent(`To take your signature back: ${command} ${signer}`)]
+        ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract ${registrar}`
+        : shell`psephos change retract ${uuid} ${ROLL} ${registrar}`
+
+    return ['', requestText(request, genesis), indent(`To take your signature back: ${command}`)]
   })
 
   const waiting = [...asked, ...others]

@@ -46,10 +46,8 @@ function printSignCommand(outcomes: readonly AnyStatus[], context: CommandContex
 
   const { uuid } = waiting.record.draft
   const accepting = isDisclosureReason(waiting.request.reason) ? ' --accept-disclosure' : ''
-  const sign = shell`psephos change sign ${uuid} ${idOf(waiting)} ${context.given.registrar}`
-  context.say(
-    atTerminal('Another registrar can repeat your command, or sign the request:', `  ${sign}${accepting}`),
-  )
+  const sign = shell`  psephos change sign ${uuid} ${idOf(waiting)} ${context.given.registrar}`
+  context.say(atTerminal('Another registrar can repeat your command, or sign the request:', sign + accepting))
 }
 
 /** Returns the JSON of the elections that a plan does not reach. */

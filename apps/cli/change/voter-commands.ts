@@ -20,8 +20,7 @@ export function defineVoterChanges(change: Command): void {
         '--reason <text>',
         `the public reason, without names: "${reason}"; leave it out to join a request`,
       )
-      .yes()
-      .timeout()
+      .signs()
       .examples(`psephos change ${name} UUID "Ada Roe" --reason "${reason}" ${FILES}`)
 
   addVoterCommand(

@@ -34,8 +34,8 @@ const createRunner =
       const reported = await confirmAndSign(session, plan, context)
 
       const group = await fetchVoterGroup(session.client, id)
-      const entries = (await withRegistersOf(group, options.register, loadVoterRegister)).changes
-      const voterEntries = entries.filter(
+      const { changes } = await withRegistersOf(group, options.register, loadVoterRegister)
+      const voterEntries = changes.filter(
         (entry) => entry.person && personKey(entry.person) === personKey(person),
       )
       printEntries(voterEntries, context)

@@ -5,8 +5,11 @@ import type { Command } from '../command.ts'
 /** Defines the command. `createWhole` returns the program with all commands defined. */
 export function defineCompletion(program: Command, createWhole: () => Command): void {
   program
-    .subcommand('completion', 'print a script with which the Tab key completes commands, options and files')
-    .summary('let the Tab key complete commands and options')
+    .subcommand(
+      'completion',
+      'print a script with which the Tab key completes commands, options and files',
+      'let the Tab key complete commands and options',
+    )
     .addArgument(new Argument('<shell>', 'your shell').choices(['bash', 'zsh', 'fish']))
     .explain(`
 The Debian package installs the scripts for all three shells. Otherwise, add one line to your shell's settings:

@@ -1,9 +1,9 @@
 /** Defines the commands `count` and `print`. */
-import { InvalidArgumentError, Option } from 'commander'
+import { InvalidArgumentError } from 'commander'
 import { METHODS, MISTAKES } from '../../../core/election/counting/index.ts'
 import { FUNDINGS } from '../../office/counting/index.ts'
 import type { Command } from '../command.ts'
-import { mappingOptions } from '../mapping-options.ts'
+import { addMappingOptions } from '../mapping-options.ts'
 
 const SEATS_MAX = 256
 const ELECTORATES_MAX = 256
@@ -12,16 +12,18 @@ const VOTES_MAX = 999_999_999
 
 export function defineCounting(program: Command): void {
   const count = program
-    .subcommand('count', 'count ballots that rank or grade answers, and explain the result')
-    .summary('count rankings, grades or points by the method that you choose')
+    .subcommand(
+      'count',
+      'count ballots that rank or grade answers, and explain the result',
+      'count rankings, grades or points by the method that you choose',
+    )
     .argument('<file...>', 'spreadsheets, CSV, BLT, PrefLib, JSON or .bel archives; or one Pabulib .pb file')
     .choice('--method <name>', 'how to count; the files of psephos name their method themselves', METHODS)
     .number('--seats <n>', 'how many answers win (default: 1, or what the file says)', { max: SEATS_MAX })
-    .addOption(
-      new Option(
-        '--grades <names>',
-        'the grades, best first, such as "Good, Fair, Poor", or their number',
-      ).argParser(parseGrades),
+    .option(
+      '--grades <names>',
+      'the grades, best first, such as "Good, Fair, Poor", or their number',
+      parseGrades,
     )
     .number('--points <n>', 'score: the most points for an answer (default: no limit)', { max: POINTS_MAX })
     .choice(
@@ -29,11 +31,10 @@ export function defineCounting(program: Command): void {
       'in methods with rounds, what decides ties: only --tie-order (default), or first the votes in earlier rounds',
       ['order', 'earlier-rounds'],
     )
-    .addOption(
-      new Option(
-        '--tie-order <names>',
-        'all answers in the order in which they win ties, such as one drawn by lot; without it, a deciding tie stays open',
-      ).argParser(parseNames),
+    .option(
+      '--tie-order <names>',
+      'all answers in the order in which they win ties, such as one drawn by lot; without it, a deciding tie stays open',
+      parseNames,
     )
     .option('--withdraw <names>', 'answers that are left out of the count', appendNames)
     .option('--none-withdrawn', 'no candidate withdrew, although the draft allowed it')
@@ -59,9 +60,7 @@ export function defineCounting(program: Command): void {
     .option('--places <columns>', 'the columns that name answers, from first to last place', appendNames)
     .option('--leave-out <columns>', 'columns that are no part of a ballot', appendNames)
     .option('--copies <column>', 'the column that says how many equal ballots a row stands for', appendNames)
-  for (const option of mappingOptions()) count.addOption(option)
-
-  count
+  addMappingOptions(count)
     .question('the question of an archive, if several are ranked or graded')
     .option('--sheet <name>', 'the sheet of a workbook')
     .option('--encoding <name>', 'the encoding of a text file, such as windows-1252')
@@ -78,8 +77,11 @@ export function defineCounting(program: Command): void {
     .runs(async () => (await import('./count.ts')).runCount)
 
   program
-    .subcommand('print', 'write the ballots of a ranked or graded question, each on a page of its own')
-    .summary('print ranked or graded ballots, to count them by hand')
+    .subcommand(
+      'print',
+      'write the ballots of a ranked or graded question, each on a page of its own',
+      'print ranked or graded ballots, to count them by hand',
+    )
     .argument('<file>', 'a .bel archive of an election with a result')
     .requiredOption('--out <file>', 'an HTML file, which any browser prints')
     .question('the number of the question, if several are ranked or graded')

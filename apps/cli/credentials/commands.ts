@@ -22,12 +22,11 @@ export const OTHER_REGISTERS = [
 ] as const
 
 export function defineCredentials(program: Command): void {
-  const credentials = program
-    .subcommand(
-      'credentials',
-      "make, print and delete voters' private credentials; or collect the public parts of their own",
-    )
-    .summary('give the voters credentials, or collect their own')
+  const credentials = program.subcommand(
+    'credentials',
+    "make, print and delete voters' private credentials; or collect the public parts of their own",
+    'give the voters credentials, or collect their own',
+  )
   credentials
     .subcommand('generate', 'make a private credential for each voter, and the public roll (offline)')
     .requiredOption('--voters <file>', 'the list of voters: .xlsx, .ods, CSV or other text with columns')
@@ -39,7 +38,7 @@ export function defineCredentials(program: Command): void {
     )
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
-    .addOption(votersPage(LINKS))
+    .votersPage(LINKS)
     .number(
       '--spares <n>',
       'the number of spare codes (default: that of --draft, or one for 20 voters and at least 5)',
@@ -111,7 +110,7 @@ function defineTickets(credentials: Command): void {
     .requiredOption('--out <dir>', 'the directory, which gets another one for each exchange')
     .option('--skip <uuid...>', 'exchanges that are full, and get no letters')
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
-    .addOption(votersPage(LINKS))
+    .votersPage(LINKS)
     .yes('do it without asking whether the list was understood')
     .explain(`
 Each voter gets a letter for one exchange: that for the voter's number of votes or, if there are several, one
@@ -140,10 +139,8 @@ function defineLetters(credentials: Command): void {
     .argument('<dir>', 'the directory that `credentials generate` wrote')
     .requiredOption('--draft <file>', 'what your own `election show UUID --json` prints, or a draft')
     .requiredOption('--out <file>', 'the file for the letters: HTML, for any browser')
-    .addOption(
-      votersPage(
-        "the address of your voters' page, which the QR codes open; give a second one of another institution",
-      ),
+    .votersPage(
+      "the address of your voters' page, which the QR codes open; give a second one of another institution",
     )
     .option('--spares', 'write the numbered letters of the spare codes instead')
     .option('--key <file>', "the printer's private key, if the secret of the check numbers is encrypted")
@@ -243,17 +240,6 @@ directory first, because their check numbers cannot be computed afterwards.`)
     .runs(async () => (await import('./registrar.ts')).runForget)
 }
 
-/**
- * Creates the option `--page`, which can be repeated. It takes exactly one address each time, so that the
- * command's arguments are not parsed as further addresses.
- */
-export function votersPage(text: string): Option {
-  return new Option('--page <address>', text).argParser((value: string, before: readonly string[] = []) => [
-    ...before,
-    value,
-  ])
-}
-
 function defineEnrolment(credentials: Command): void {
   credentials
     .subcommand(
@@ -302,7 +288,7 @@ this election and this name only. Hand it in in such a way that the registrar kn
       'issue',
     ])
     .choice('--format <format>', 'the format of the lists that it writes (default: csv)', TABLE_FORMATS)
-    .addOption(votersPage(`with --missing issue: ${LINKS}`))
+    .votersPage(`with --missing issue: ${LINKS}`)
     .explain(`
 If an entry was altered, copied or handed in twice, or if its name is not on the list, the command names the
 file and the line and says what to do. Then it writes no roll. Without --missing issue, the same files give

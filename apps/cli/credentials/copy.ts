@@ -1,5 +1,6 @@
 /** Implements `psephos credentials copy`. */
 
+import { joinLines } from '../../office/base/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import { type CredentialsOptions, copyCodes, registerIn } from '../../office/register/index.ts'
 import { publishCommand } from '../advice.ts'
@@ -23,13 +24,13 @@ export async function runCopy(
       context,
     )
 
-    const keptLines = [
-      `${copied.voters - copied.newLetters.length} of ${copied.voters} voters keep their codes.`,
-      ...copied.newLetters.map((name) => `  ${name} needs a new letter`),
-    ]
-    const allNew = `With return codes, no old letter stays valid. ${context.stress(`All ${copied.voters} voters need new letters`)}.`
     context.say(
-      ...(copied.areAllNew ? [allNew] : keptLines),
+      copied.areAllNew
+        ? `With return codes, no old letter stays valid. ${context.stress(`All ${copied.voters} voters need new letters`)}.`
+        : joinLines(
+            `${copied.voters - copied.newLetters.length} of ${copied.voters} voters keep their codes.`,
+            ...copied.newLetters.map((name) => `  ${name} needs a new letter`),
+          ),
       `${options.out} is ${context.stress('private')}. Publish its roll:`,
       `  ${publishCommand(election, copied.roll, context.given)}`,
       'If the original had an accepted roll, the other registrars sign with --old-register.',

@@ -58,6 +58,7 @@ import { sayDeclined } from '../prompter.ts'
 import { withRemedy } from '../remedies.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmLetterVoters, confirmListInUse, confirmNewVoters } from '../voters.ts'
+import { countInWords } from '../wording.ts'
 import { describeSecret, type KeyOption, loadEncryptingKey, loadPrintersKey } from './printers-key.ts'
 
 type GenerateOptions = CredentialsOptions & KeyOption & { readonly draft?: string }
@@ -85,12 +86,9 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
   if (reserve !== undefined && made.reserveRoll !== undefined)
     notes.push(
       `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
-      ...(context.isForPerson
-        ? [`    publish it for ${reserve} only if the first exchange is abandoned`]
-        : [
-            '    publish it only if the first exchange is abandoned, with',
-            `    ${publishCommand(reserve, made.reserveRoll, context.given)}`,
-          ]),
+      context.isForPerson
+        ? `    publish it for ${reserve} only if the first exchange is abandoned`
+        : `    publish it only if the first exchange is abandoned, with\n    ${publishCommand(reserve, made.reserveRoll, context.given)}`,
     )
 
   context.say(
@@ -150,10 +148,10 @@ export async function runCollect(
     const faults = collected.faults.slice(0, ENROLMENT_ERRORS_MAX)
     context.say(...faults, faults.length < length && `... and ${length - faults.length} more`)
     context.end({ ok: false, faults, count: length })
-    const faultsText = length === 1 ? 'one fault' : `${length} faults`
+
     throw new OfficeError(
       'enrolments-invalid',
-      `${faultsText} in the entries, so no roll was written; correct them, then repeat the command`,
+      `${countInWords(length, 'fault')} in the entries, so no roll was written; correct them, then repeat the command`,
     )
   }
 
@@ -162,7 +160,7 @@ export async function runCollect(
   context.say(
     `${made.voters} of ${made.voters + made.omitted} voters are on the roll of election ${election}: ` +
       `${made.enrolled} enrolled, ${made.issued} with credentials made here.`,
-    ...(isShort ? ['', table(matchRows(made.matches)), ''] : []),
+    isShort && `\n${table(matchRows(made.matches))}\n`,
     'An entry does not prove who made it, and a file can show another name than it enrols.',
     'Before you publish or sign the roll, check in the table that each file enrols only its sender.',
     `  ${made.matchesFile}  ${context.stress('confidential')}: the table of the voters that each file enrols`,

@@ -4,8 +4,11 @@ import { DEMO_MINUTES_MAX, DEMO_VALIDATORS_MAX, DEMO_VOTERS_MAX } from '../limit
 
 export function defineDemo(program: Command): void {
   program
-    .subcommand('demo', 'run a whole election on this machine, on daemons of its own, and audit it')
-    .summary('a whole election on this machine, in one command')
+    .subcommand(
+      'demo',
+      'run a whole election on this machine, on daemons of its own, and audit it',
+      'a whole election on this machine, in one command',
+    )
     .number('--validators <n>', 'number of daemons', { max: DEMO_VALIDATORS_MAX, preset: 4 })
     .number('--voters <n>', 'number of voters on the roll', { max: DEMO_VOTERS_MAX, preset: 25 })
     .option('--election <file>', 'questions in YAML or JSON instead of the default one')
@@ -21,11 +24,7 @@ FILE is a list of questions in Belenios' form, or an object with name, descripti
   {"name":"Council","weights":true,"questions":[{"question":"Who?",\
 "answers":["Ada","Bo"],"blank":true,"min":1,"max":1}]}
 With "weights": true, the voters have the weights 1, 2, 3, 1, 2, 3, ...; a list gives the weight of each
-voter. Questions can also have lists, rankings or grades, as in a draft (psephos election draft --help).
-
-Examples:
-  $ psephos demo
-  $ psephos demo --open
-  $ psephos demo --validators 7 --voters 10 --json`)
+voter. Questions can also have lists, rankings or grades, as in a draft (psephos election draft --help).`)
+    .examples('psephos demo', 'psephos demo --open', 'psephos demo --validators 7 --voters 10 --json')
     .runs(async () => (await import('./demo.ts')).runDemo)
 }

@@ -131,7 +131,7 @@ async function runElection(stage: DemoStage): Promise<DemoOutcome> {
 
   const read = await awaitResult(stage, draft)
   const { record, height } = read
-  const { archive } = await withRetries(stage.context, async () => await connection.client.export(draft.uuid))
+  const { archive } = await withRetries(stage.context, () => connection.client.export(draft.uuid))
   const path = join(directory, ARCHIVE_NAME)
   await writeNewFile(path, archive, 0o644)
   await writeProofs(path, proofsFileOf(record))

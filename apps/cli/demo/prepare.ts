@@ -73,7 +73,7 @@ export async function holdInTime<T>(
     try {
       return await hold(draft)
     } catch (error) {
-      const { record } = await withRetries(context, async () => await connection.client.election(draft.uuid))
+      const { record } = await withRetries(context, () => connection.client.election(draft.uuid))
       const wasLate = !isBeforeClosing(record) || Date.now() >= draft.closesAt || isTransient(error)
       if (!wasLate || patience >= PATIENCE_MAX) throw error
       const what = hasEndedWithoutResult(record) ? 'its key and roll were ready' : 'all ballots were final'

@@ -82,9 +82,8 @@ export async function castBallots(
   )
 
   const choice = voters[last]?.choices[0] ?? []
-  const prepared = await withRetries(
-    context,
-    async () => await client.prepare(uuid, issued[last]?.credential ?? '', choice),
+  const prepared = await withRetries(context, () =>
+    client.prepare(uuid, issued[last]?.credential ?? '', choice),
   )
   const { receipt, tracker } = await withRetries(context, async () => {
     const leftMs = draft.closesAt - Date.now()
@@ -93,7 +92,7 @@ export async function castBallots(
   })
   context.show(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
 
-  const { archive } = await withRetries(context, async () => await client.export(uuid))
+  const { archive } = await withRetries(context, () => client.export(uuid))
   const firstIds = [...first.map(({ transaction }) => ballotId(transaction.ballot)), fromBase64(tracker)!]
   const further = again.map(({ voter, secret, transaction }) => ({
     ...transaction,
@@ -180,7 +179,7 @@ async function submitBallots(
   const { context, connection } = stage
   let reportedBallots = before
   const fetchTurnout = async (): Promise<ElectionRecord> => {
-    const { record } = await withRetries(context, async () => await connection.client.election(uuid))
+    const { record } = await withRetries(context, () => connection.client.election(uuid))
     if (record.ballots > reportedBallots) context.progress(`ballots: ${record.ballots} of ${total} final`)
     reportedBallots = Math.max(reportedBallots, record.ballots)
     return record

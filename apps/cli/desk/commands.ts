@@ -3,8 +3,11 @@ import type { Command } from '../command.ts'
 
 export function defineDesk(program: Command): void {
   program
-    .subcommand('desk', "open the clerk's desk: pages on this machine that lead through an election")
-    .summary('hold elections in your browser, without commands')
+    .subcommand(
+      'desk',
+      "open the clerk's desk: pages on this machine that lead through an election",
+      'hold elections in your browser, without commands',
+    )
     .argument('[folder]', 'the folder with your work (default: psephos-desk in your home directory)')
     .number('--port <port>', 'the port of this machine (default: any free one)', { min: 1024, max: 65_535 })
     .option('--open', 'show the desk in your browser')

@@ -6,8 +6,8 @@ export function defineDoctor(program: Command): void {
     .subcommand(
       'doctor',
       "check a node's name, ports, certificate, pages, protocol version, clock and backup",
+      'check a node from outside, and say what to mend',
     )
-    .summary('check a node from outside, and say what to mend')
     .argument('[url]', "the address of the node's pages. Default: the one in --home")
     .option('--network <id>', 'the network id that the institutions have published')
     .option('--home <dir>', "the node's home, for its address, its network and your tasks")

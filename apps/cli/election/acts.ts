@@ -27,8 +27,9 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const draft = plan.content.drafts[0]!
   const exchanges = plan.content.exchanges.map((drafts) => listedExchanges(drafts))
   const { uuid } = draft
+  const { network, registrar } = context.given
   const period = `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`
-  const show = shell`  psephos election show ${poll?.id ?? uuid} ${context.given.network}`
+  const show = shell`  psephos election show ${poll?.id ?? uuid} ${network}`
   const hasExchange = exchanges.length > 0
   const times = { opensAt: isoTime(draft.opensAt), closesAt: isoTime(draft.closesAt) }
 
@@ -75,7 +76,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       `Their trustees make the keys by themselves. ${running}`,
       'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. ' +
         'When all are decrypted, write the roll of the election:',
-      shell`  psephos roll exchange ${uuid} --out ./roll ${context.given.network}`,
+      shell`  psephos roll exchange ${uuid} --out ./roll ${network}`,
       inPipe('To see how far they are:', show),
     )
     return context.end({
@@ -88,16 +89,16 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   }
 
   const advice = printerAdvice(draft, context)
+
   const { folder, hasCodes } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
   const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
   const flags = ['--voters', voters, '--election', uuid, ...shown, '--out', folder]
-  const save =
-    advice.length > 0 && shell`  psephos election show ${uuid} --json ${context.given.network} > show.json`
+  const save = advice.length > 0 && shell`  psephos election show ${uuid} --json ${network} > show.json`
   const generate = shell`  psephos credentials generate ${flags} ${sparesArgs(record)}`
-  const publish = shell`  psephos roll publish ${uuid} ${roll} ${context.given.registrar}`
+  const publish = shell`  psephos roll publish ${uuid} ${roll} ${registrar}`
   const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
-  const copy = shell`  psephos credentials copy OLD-FOLDER ${flags} ${context.given.network}`
+  const copy = shell`  psephos credentials copy OLD-FOLDER ${flags} ${network}`
   const making = canKeepCodes
     ? [
         'To keep the old letters valid, make it from their folder of codes:',

@@ -3,9 +3,17 @@ import type { Command } from '../command.ts'
 
 export function defineElection(program: Command): void {
   const election = program
-    .subcommand('election', 'draft, list and show elections, and their results')
-    .summary('draft, list and show elections, and their results')
+    .subcommand(
+      'election',
+      'draft, list and show elections, and their results',
+      'draft, list and show elections, and their results',
+    )
     .explain(LIFE_OF_AN_ELECTION)
+    .examples(
+      'psephos election draft election.json --key ./town/administrator.key --home ./town/node-1',
+      'psephos election show UUID --home ./town/node-1',
+      'psephos election result UUID --genesis genesis.json --peer /dns4/vote.example.org/tcp/4001/p2p/12D3Koo...',
+    )
 
   election
     .subcommand(
@@ -17,8 +25,7 @@ export function defineElection(program: Command): void {
     .option('--voters <file>', 'the list of voters; warns if their weights could reveal how people voted')
     .listOfPeople()
     .option('--dry-run', 'only show the election in words')
-    .yes()
-    .timeout()
+    .signs()
     .explain(DRAFT_HELP)
     .runs(async () => (await import('./acts.ts')).runDraft)
   election
@@ -26,8 +33,7 @@ export function defineElection(program: Command): void {
     .networkWithKey("the private key of the draft's administrator")
     .argument('<uuid>', 'the election, or the id of a poll or series for all its elections')
     .requiredOption('--reason <text>', 'the public reason')
-    .yes()
-    .timeout()
+    .signs()
     .examples('psephos election withdraw UUID --reason "Wrong date" --key administrator.key --home DIR')
     .runs(async () => (await import('./correct.ts')).runWithdraw)
   election
@@ -85,9 +91,9 @@ export function defineElection(program: Command): void {
     .argument('<uuid>')
     .argument('<file>', 'JSON: {"ballots": 312, "result": [[200, 100]]}')
     .disclosure()
-    .yes()
-    .timeout()
+    .signs()
     .explain(PAPER_HELP)
+    .examples('psephos election paper UUID count.json --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./paper.ts')).runPaper)
   defineEnding(election)
 }
@@ -98,8 +104,7 @@ function defineEnding(election: Command): void {
       .command(name)
       .networkWithKey("a registrar's private key")
       .argument('<uuid>', 'the election, or the id of a poll or series for all its elections')
-      .yes()
-      .timeout()
+      .signs()
 
   addSigningCommand('release')
     .description('check the numbers of ballots and voters of a closed election, and let its count begin')
@@ -174,10 +179,7 @@ An election with rules, rankings or grades takes more fields:
 
 As many registrars as must sign the roll give this command, each with the count that they have seen. The
 totals are valid once these registrars agree. They cannot exceed the roll. A registrar who made a mistake
-gives the command again. Agreed totals stand until as many registrars state others after that agreement.
-
-Examples:
-  $ psephos election paper UUID count.json --key ./town/registrar-1.key --home ./town/node-1`
+gives the command again. Agreed totals stand until as many registrars state others after that agreement.`
 
 const LIFE_OF_AN_ELECTION = `
 The life of an election:
@@ -196,13 +198,7 @@ of them
   declared    the registrars have made the result final (\`declare\`)
   cancelled, abandoned, failed   there is no result; \`show\` says why, and \`copy\` holds the election again
 Trustees act by themselves as long as their processes run. If an election waits for trustees, \`show\` and
-\`psephos status\` name them.
-
-Examples:
-  $ psephos election draft election.json --key ./town/administrator.key --home ./town/node-1
-  $ psephos election show UUID --home ./town/node-1
-  $ psephos election result UUID --genesis genesis.json --peer \
-/dns4/vote.example.org/tcp/4001/p2p/12D3Koo...`
+\`psephos status\` name them.`
 
 const RESULT_HELP = `
 With --json, "decision" has the verdict, and "counts" the rounds or tables of rankings and grades.

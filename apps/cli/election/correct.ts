@@ -22,6 +22,7 @@ import {
 } from '../../office/acts/index.ts'
 import {
   compact,
+  joinLines,
   OfficeError,
   oneLine,
   requireFree,
@@ -129,7 +130,10 @@ export async function runCopy(
     const reads = group.selected
     requireCurrent(recordsIn(reads))
     const isElectorate = poll === undefined && (await client.wholeGroup(id)).kind === 'poll'
-    for (const { record } of reads) requireCorrectable(record)
+    for (const { record } of reads) {
+      const fault = whyUncorrectable(record)
+      if (fault !== undefined) throw new OfficeError('not-correctable', `${electionName(record)} ${fault}`)
+    }
 
     const { record } = reads[0]!
     const { next } = await client.genesis()
@@ -160,9 +164,9 @@ export async function runCopy(
       `${out} is a copy of ${id}. Nothing is published yet.`,
       atTerminal(
         `${check} ${trustees}`,
-        ...(keepsCodes
+        keepsCodes
           ? codesNotes(record, "the copy's roll")
-          : ['The old codes and log-ins are not valid for the copy.']),
+          : 'The old codes and log-ins are not valid for the copy.',
         votersNote,
         'The same administrator drafts the copy:',
         shell`  psephos election draft ${out} --key ADMINISTRATOR.key ${context.given.network}`,
@@ -171,12 +175,10 @@ export async function runCopy(
         `1. ${check}`,
         `   ${trustees}`,
         '2. The same administrator drafts it: psephos election draft',
-        ...(keepsCodes
-          ? [
-              '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).',
-              ...codesNotes(record, 'that roll').map((note) => `   ${note}`),
-            ]
-          : ['3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.']),
+        keepsCodes
+          ? '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).'
+          : '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
+        keepsCodes && codesNotes(record, 'that roll').replace(/^/gm, '   '),
         `4. ${votersNote}`,
         poll === undefined &&
           votersOnPaper(record) > 0 &&
@@ -197,19 +199,14 @@ const YAML_STYLE = {
   lineWidth: 0,
 } as const
 
-function codesNotes(original: ElectionRecord, roll: string): readonly string[] {
+function codesNotes(original: ElectionRecord, roll: string): string {
   const { returnCodes, maker } = provisionsOf(original)
-  return compact([
+  return joinLines(
     returnCodes
       ? 'Because of the return codes, all voters get new codes and new letters.'
       : `Old letters stay valid only if ${roll} is made from the same codes.`,
     maker && 'If the maker cannot do that, name another registrar under "maker".',
-  ])
-}
-
-function requireCorrectable(record: ElectionRecord): void {
-  const fault = whyUncorrectable(record)
-  if (fault !== undefined) throw new OfficeError('not-correctable', `${electionName(record)} ${fault}`)
+  )
 }
 
 function listCopyWarnings(

@@ -9,7 +9,7 @@ import type { GivenArgs } from '../advice.ts'
 export function declareAdvice(
   id: string,
   decisions: readonly DecidedElection[],
-  { network }: GivenArgs,
+  { registrar }: GivenArgs,
 ): readonly string[] {
   const provisional = decisions.filter(({ finality }) => finality?.status === 'provisional')
   const gaps = provisional
@@ -19,7 +19,7 @@ export function declareAdvice(
   if (gaps.includes('paper'))
     return ['The registrars must agree on the paper totals before they declare the result.']
   if (gaps.includes('uncertain')) {
-    const accepting = shell`  psephos election declare ${id} --accept-difference --reason TEXT --key REGISTRAR.key ${network}`
+    const accepting = shell`  psephos election declare ${id} --accept-difference --reason TEXT ${registrar}`
     const lacksBallots = provisional.some(
       ({ uncertain, questions }) => uncertain?.missing && questions.some(({ isUncertain }) => isUncertain),
     )
@@ -30,7 +30,7 @@ export function declareAdvice(
       ]
     return [
       'The registrars must count the missing paper ballots, such as a late letter, and sign new totals:',
-      shell`  psephos election paper UUID FILE --accept-disclosure --reason TEXT --key REGISTRAR.key ${network}`,
+      shell`  psephos election paper UUID FILE --accept-disclosure --reason TEXT ${registrar}`,
       'If the ballots cannot be found, the registrars can accept the difference in public:',
       accepting,
     ]
@@ -41,6 +41,6 @@ export function declareAdvice(
   return compact([
     hasTie && 'A tie is open, so the declaration needs --lot or --leave-tie.',
     'To make the result final, the registrars declare it:',
-    shell`  psephos election declare ${id} --key REGISTRAR.key ${network}`,
+    shell`  psephos election declare ${id} ${registrar}`,
   ])
 }

@@ -15,15 +15,12 @@ export async function runPaper(
   await withOffice('registrar', options, context, async (session) => {
     const plan = await planCountedTotals(session, uuid, file, await readInput(file, PAPER_COUNT_BYTES_MAX))
     const { record, isStated } = plan.parts[0]!
-    const json = isStated
-      ? printReport(TOTALS.report([record], plan, viewerOf(session)), context)
-      : (
-          await runAct(TOTALS, plan, session, context, {
-            isRoutine: true,
-            accepting: options,
-            input: plan.account,
-          })
-        ).json
+    if (isStated) return context.end(printReport(TOTALS.report([record], plan, viewerOf(session)), context))
+    const { json } = await runAct(TOTALS, plan, session, context, {
+      isRoutine: true,
+      accepting: options,
+      input: plan.account,
+    })
     context.end(json)
   })
 }

@@ -1,10 +1,15 @@
 /** Defines the commands `enrolment key`, `check`, `run`, `status`, `export`, `roll` and `forget`. */
+
 import type { Command } from '../command.ts'
+import { LOG_LEVELS } from '../command.ts'
 
 export function defineEnrolment(program: Command): void {
   const enrolment = program
-    .subcommand('enrolment', 'run an enrolment server, at which voters log in to get onto the roll')
-    .summary('let voters log in to get onto the roll')
+    .subcommand(
+      'enrolment',
+      'run an enrolment server, at which voters log in to get onto the roll',
+      'let voters log in to get onto the roll',
+    )
     .explain(HELP)
 
   enrolment
@@ -38,7 +43,7 @@ browser ends. The server need not run. The trial enrols no one.`)
     .runs(async () => (await import('./prepare.ts')).runCheck)
 
   addConfigOption(enrolment.subcommand('run', 'run the enrolment server until SIGINT or SIGTERM'))
-    .choice('--log-level <level>', 'how much to log', ['silent', 'error', 'warn', 'info', 'debug'])
+    .choice('--log-level <level>', 'how much to log', LOG_LEVELS)
     .explain(`
 When the server is open, it prints one line. Logs go to stderr: starts, stops, troubles, and once a day how
 many entries and refusals there were. They never name anybody. If you put a proxy before the server, switch

@@ -12,6 +12,7 @@ import { localTime, OfficeError, requireFree, usageError } from '../../office/ba
 import { readTime } from '../../office/importing/index.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { countInWords } from '../wording.ts'
 
 export async function runKey(
   uuid: string,
@@ -63,11 +64,10 @@ export async function runCheck(
   const problems = findings.filter(({ result }) => result === 'problem').length
   context.end({ ok: problems === 0, findings, claims: trial?.claims, userinfo: trial?.userinfo })
   if (problems > 0) {
-    const problemsText = problems === 1 ? 'one problem' : `${problems} problems`
     const isOnlyLogIn = problems === 1 && trial?.verdict.result === 'problem'
     const message = isOnlyLogIn
       ? 'the trial log-in failed'
-      : `${problemsText}; the server cannot work like this`
+      : `${countInWords(problems, 'problem')}; the server cannot work like this`
     throw new OfficeError('check-failed', message)
   }
 }

@@ -8,7 +8,7 @@ import { readSettings } from '../../enrolment/settings.ts'
 import { compact } from '../../office/base/index.ts'
 import { publishCommand } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
-import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
+import { atTerminal, type OutputPassage } from '../layout/layout.ts'
 import { sayDeclined } from '../prompter.ts'
 import { confirmListInUse, type VoterListOption } from '../voters.ts'
 
@@ -41,31 +41,21 @@ export async function runRoll(
     byLetter !== 0 && `${context.count(byLetter, 'other has', 'others have')} a letter.`,
     ...faults.map((fault) => `! ${faultText(fault)}`),
     ...rollsText(made, context),
-    ...(missing === undefined ? [] : missingText(missing, made, context)),
+    missing !== undefined && missingText(missing, made, context),
     atTerminal(...publishingText(made, context)),
   )
   context.end(made)
 }
 
-function missingText(
-  missing: string,
-  { election, isExchange }: MadeRolls,
-  context: CommandContext,
-): readonly OutputPassage[] {
+function missingText(missing: string, { election, isExchange }: MadeRolls, context: CommandContext): string {
   const letters = isExchange
     ? shell`psephos credentials tickets show.json --voters ${missing} --out LETTERS`
     : shell`psephos credentials generate --voters ${missing} --election ${election} --spares 0 --out LETTERS`
   const file = `  ${missing}  ${context.stress('confidential')}: who is on no roll. `
-  return [
-    inPipe(
-      `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:`,
-      `    ${letters}`,
-    ),
-    atTerminal(
-      `${file}If they get letters, make those from this file before you publish ` +
-        `(credentials ${isExchange ? 'tickets' : 'generate'}), and repeat this command with --letters.`,
-    ),
-  ]
+  return context.isForPerson
+    ? `${file}If they get letters, make those from this file before you publish ` +
+        `(credentials ${isExchange ? 'tickets' : 'generate'}), and repeat this command with --letters.`
+    : `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:\n    ${letters}`
 }
 
 function faultText({ desk: registrar, detail, people }: MergeWarning): string {
@@ -85,8 +75,10 @@ function rollsText(
       const condition = isReserve ? 'only if the first exchange is abandoned, ' : ''
       const file = `  ${roll}  public: ${count(voters, 'voter')}; publish it ${condition}`
       return [
-        inPipe(`${file}with`, `    ${publishCommand(election, roll, context.given)}`),
-        atTerminal(`${file}for ${election}`),
+        file +
+          (context.isForPerson
+            ? `for ${election}`
+            : `with\n    ${publishCommand(election, roll, context.given)}`),
         `  ${register}  ${stress('confidential')}: who has which entry of the roll; psephos roll strike needs it`,
       ]
     }),

@@ -18,8 +18,8 @@ export function defineTestnet(program: Command): void {
     .subcommand(
       'testnet',
       'create a network on this machine, with a sample election; with --start, also run it',
+      'create and run a network on this machine',
     )
-    .summary('create and run a network on this machine')
     .argument('<dir>', "the network's directory")
     .option('--start', 'run all nodes until Ctrl+C; if the directory has a test network, reopen it')
     .option('--sample', 'with --start, open the sample election, and cast two of its three ballots')
@@ -70,9 +70,9 @@ export function defineFounding(program: Command): void {
     .subcommand(
       'init',
       'make the keys, settings and card of an institution that founds a network with others',
+      "make an institution's keys and card",
     )
-    .summary("make an institution's keys and card")
-    .requiredOption('--home <dir>', 'the new home')
+    .home('the new home')
     .requiredOption('--name <name>', "the institution's name, as everybody will see it")
     .requiredOption('--listen <multiaddr...>', 'the addresses where the node listens')
     .option('--address <multiaddr...>', 'the addresses where others reach it (default: where it listens)')
@@ -90,8 +90,11 @@ psephos governance propose address --help`)
     .runs(async () => (await import('./genesis.ts')).runInit)
 
   const genesis = program
-    .subcommand('genesis', 'make the file that a network begins with from cards, show it, or join with it')
-    .summary('the file that a network begins with: make, show, join')
+    .subcommand(
+      'genesis',
+      'make the file that a network begins with from cards, show it, or join with it',
+      'the file that a network begins with: make, show, join',
+    )
     .explain(GENESIS_HELP)
 
   genesis
@@ -125,7 +128,7 @@ The same name and cards, in any order, give the same bytes on every machine. So 
       "give a home the genesis file, after checking that it has the home's own card unchanged",
     )
     .argument('<file>', 'the genesis file')
-    .requiredOption('--home <dir>', 'the home that `psephos init` made')
+    .home('the home that `psephos init` made')
     .option('--newcomer', 'the network is already running, and its validators will decide on the card')
     .checkpoint()
     .examples(
@@ -142,8 +145,11 @@ by telephone, and joins. psephos setup found does all these steps.`
 
 export function defineKeys(program: Command): void {
   const keys = program
-    .subcommand('keys', "make clerks' keys; replace an institution's keys; set, change or remove passphrases")
-    .summary('make and replace keys; passphrases')
+    .subcommand(
+      'keys',
+      "make clerks' keys; replace an institution's keys; set, change or remove passphrases",
+      'make and replace keys; passphrases',
+    )
     .explain(KEYS_HELP)
 
   keys
@@ -151,7 +157,11 @@ export function defineKeys(program: Command): void {
       'create',
       'make the key of an administrator or registrar, and their card for the genesis file',
     )
-    .addOption(officeOption('the office that the key is for').makeOptionMandatory())
+    .addOption(
+      new Option('--office <office>', 'the office that the key is for')
+        .choices(OFFICES)
+        .makeOptionMandatory(),
+    )
     .requiredOption('--name <name>', 'the name of the person or office, as everybody will see it')
     .requiredOption('--out <file>', 'the file for the key; its card goes beside it')
     .protection()
@@ -196,14 +206,13 @@ function defineRotation(keys: Command): void {
   const define = (name: string): Command =>
     keys
       .command(name)
-      .requiredOption('--home <dir>', "the node's home")
+      .home("the node's home")
       .option(
         '--peer <address...>',
         'web addresses or multiaddrs of peers to ask, instead of those of the home',
       )
       .passphrase('of the keys in the home')
-      .yes()
-      .timeout()
+      .signs()
 
   define('rotate')
     .description('give a running institution new keys, in its home and at its address')
@@ -230,15 +239,13 @@ effect, run it again. Without a terminal or --yes, it only previews. The node's 
     .runs(async () => (await import('./retire.ts')).runKeysRetire)
 }
 
-function officeOption(text: string): Option {
-  return new Option('--office <office>', text).choices(['administrator', 'registrar'])
-}
+const OFFICES = ['administrator', 'registrar']
 
 function addKeyOptions(command: Command): Command {
   return command
     .option('--home <dir>', "a node's or trustee's home, for all its keys")
     .option('--key <file>', 'one key outside a home')
-    .addOption(officeOption('the office of the one key'))
+    .choice('--office <office>', 'the office of the one key', OFFICES)
 }
 
 const KEYS_HELP = `

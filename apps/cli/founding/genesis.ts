@@ -112,50 +112,43 @@ export interface GenesisCreateOptions {
 }
 
 export async function runGenesisCreate(
-  options: GenesisCreateOptions,
+  { name, card, administrator, registrar, out, protocol }: GenesisCreateOptions,
   context: CommandContext,
 ): Promise<void> {
-  const cards = [
-    ...(await readCards(options.card, 'validator')),
-    ...(await readCards(options.administrator, 'administrator')),
-    ...(await readCards(options.registrar, 'registrar')),
-  ]
-  const genesis = orFail(foundNetwork(options.name, cards, Date.now(), { protocol: options.protocol }))
+  const cards: Card[] = []
+  for (const [office, paths] of Object.entries({ validator: card, administrator, registrar }))
+    for (const path of paths) cards.push(await readCardOf(office, path))
+  const genesis = orFail(foundNetwork(name, cards, Date.now(), { protocol }))
   const file = genesisFile(genesis)
-  await writeNewFile(options.out, file, 0o644)
+  await writeNewFile(out, file, 0o644)
   const networkId = networkIdOf(file)
 
   context.say(
-    `${options.out} begins the network:`,
+    `${out} begins the network:`,
     '',
     genesisText(genesis, networkId, context),
     '',
     'Send it to the other founders. ' +
       `Each of them looks at it${context.isForPerson ? ' with psephos genesis show' : ''}, ` +
       'compares the network id with the others by telephone, and joins:',
-    inPipe(shell`  psephos genesis show ${options.out}`),
-    shell`  psephos genesis join --home DIR ${options.out}`,
+    inPipe(shell`  psephos genesis show ${out}`),
+    shell`  psephos genesis join --home DIR ${out}`,
   )
-  context.end({ genesis: options.out, ...genesisJson(genesis, networkId) })
+  context.end({ genesis: out, ...genesisJson(genesis, networkId) })
 }
 
 export async function readCard(path: string): Promise<Card> {
   return ofFile(path, decodeCard(await readInput(path, MAX_CARD_BYTES)))
 }
 
-async function readCards(paths: readonly string[], office: Card['office']): Promise<readonly Card[]> {
-  const cards: Card[] = []
-  for (const path of paths) {
-    const card = await readCard(path)
-    if (card.office !== office)
-      throw new OfficeError(
-        'card-misplaced',
-        `${path}: "${card.name}" is ${card.office}, not ${office}; give cards of institutions with ` +
-          '--card, of administrators with --administrator, and of registrars with --registrar',
-      )
-    cards.push(card)
-  }
-  return cards
+async function readCardOf(office: string, path: string): Promise<Card> {
+  const card = await readCard(path)
+  if (card.office === office) return card
+  throw new OfficeError(
+    'card-misplaced',
+    `${path}: "${card.name}" is ${card.office}, not ${office}; give cards of institutions with ` +
+      '--card, of administrators with --administrator, and of registrars with --registrar',
+  )
 }
 
 export async function runGenesisShow(path: string, _options: object, context: CommandContext): Promise<void> {

@@ -124,12 +124,7 @@ function changePassphrase(
   const { home, key, office } = options
   if (home !== undefined)
     return setHomeKeysPassphrase(home, protection, homePassphrase({ ...options, home }, context))
-  return setKeyFilePassphrase(
-    key ?? '',
-    office ?? 'registrar',
-    protection,
-    context.passphrase(requireKeysLabel(options)),
-  )
+  return setKeyFilePassphrase(key!, office!, protection, context.passphrase(key!))
 }
 
 /** Returns a label for the keys that the options select. Fails if the options are missing or ambiguous. */

@@ -217,14 +217,14 @@ async function saveKeySet({ home, ask }: OpenedKeySets, keys: KeySet, seat: Gene
 }
 
 function listChanges({ seat, trustee }: Offices, next: JudgedKeySet): readonly OfficeChange[] {
-  const changes: OfficeChange[] = [
+  return compact<OfficeChange>([
     { office: 'validator', leaving: seat.publicKey, joining: { ...seat, publicKey: next.validator! } },
-  ]
-  if (trustee !== undefined) {
-    const joining = { name: trustee.name, publicKey: next.trustee!, addresses: [] }
-    changes.push({ office: 'trustee', leaving: trustee.publicKey, joining })
-  }
-  return changes
+    trustee && {
+      office: 'trustee',
+      leaving: trustee.publicKey,
+      joining: { name: trustee.name, publicKey: next.trustee!, addresses: [] },
+    },
+  ])
 }
 
 /** The same node goes on, so no operator needs the exact height. The change then applies as early as it can. */
@@ -351,16 +351,14 @@ function reportPending(
   context: CommandContext,
   changed = false,
 ): void {
-  const check =
-    'measure' in standing && standing.measure.kind === 'offices'
-      ? fingerprintOfChanges(standing.measure.changes)
-      : undefined
+  const measure = 'measure' in standing ? standing.measure : undefined
+  const check = measure?.kind === 'offices' ? fingerprintOfChanges(measure.changes) : undefined
   if (standing.is === 'proposed') {
     sayAdvice(context, outcomeText(standing.measure, state), `They call you for this fingerprint: ${check}`)
   } else
     sayAdvice(
       context,
-      `Decided: the node changes to its new keys${'measure' in standing ? ` by height ${standing.measure.from}` : ''}.`,
+      `Decided: the node changes to its new keys${measure ? ` by height ${measure.from}` : ''}.`,
       shell`Keep it running. This shows what comes next: psephos status --home ${home}`,
     )
   context.end({

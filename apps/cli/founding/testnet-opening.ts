@@ -12,7 +12,7 @@ import { type ElectionRecord, isUpcoming, statusOf, takesBallots } from '../../.
 import { pathExists } from '../../../node/home/index.ts'
 import { changePlan, planPublication, planRequests } from '../../office/acts/index.ts'
 import { confirmAndSign } from '../change/signing.ts'
-import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
+import { withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { runGenerate } from '../credentials/registrar.ts'
 import { reachHeight } from '../demo/stage.ts'
@@ -61,7 +61,15 @@ export function openSample(
 
     context.progress('the trustees are making its key')
     const ready = await waitUntil(client, (record) => statusOf(record) !== 'draft')
-    if (isUpcoming(ready) && ready.course?.awaitsOpening) await signOpening(ready, asRegistrar, quiet())
+    if (isUpcoming(ready) && ready.course?.awaitsOpening)
+      await withOffice('registrar', asRegistrar, quiet(), (session) => {
+        const requests = planRequests(
+          [{ record: ready, change: { kind: 'open' } }],
+          'The sample is ready',
+          session.key,
+        )
+        return confirmAndSign(session, changePlan(requests), quiet())
+      })
     const opened = await waitUntil(client, (record) => !isUpcoming(record))
     if (!takesBallots(opened)) return opened
 
@@ -82,17 +90,6 @@ const planByHand: typeof planPublication = (json, around) => {
   const closing = { earliest: around.now, latest: closesAt, reopenMs: 0, leastVoters: MIN_EARLY_VOTERS }
   const times = { opensAt: '+1d', closesAt: `+${SAMPLE_DAYS}d` }
   return planPublication({ ...fields, ...times }, { ...around, provisions: { opensByHand: true, closing } })
-}
-
-function signOpening(
-  record: ElectionRecord,
-  options: OfficeKeyOptions,
-  context: CommandContext,
-): Promise<unknown> {
-  return withOffice('registrar', options, context, (session) => {
-    const requests = planRequests([{ record, change: { kind: 'open' } }], 'The sample is ready', session.key)
-    return confirmAndSign(session, changePlan(requests), context)
-  })
 }
 
 async function waitUntil(

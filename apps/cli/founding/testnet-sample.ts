@@ -4,6 +4,7 @@
  * An election is abandoned if its roll is missing at the opening. So the sample has a fixed id: a script can
  * make the roll first, and then publish draft and roll at once.
  */
+
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
@@ -11,6 +12,7 @@ import { shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { pathExists } from '../../../node/home/index.ts'
 import { usageError, writeNewFile } from '../../office/base/index.ts'
+import type { OutputPassage } from '../layout/layout.ts'
 import type { Testnet } from './testnet.ts'
 
 export const SAMPLE_ID = 'MyFirstTownVote'
@@ -68,13 +70,13 @@ export async function requireUnchangedSample(testnet: Testnet): Promise<void> {
 export async function invitationLines(
   { directory, nodes }: Testnet,
   { draft }: ElectionRecord,
-): Promise<readonly string[]> {
+): Promise<readonly OutputPassage[]> {
   const letter = join('letters', 'voters', '1-Ada.txt')
   const page = nodes[0]?.pages
   const code = (await readFile(join(directory, letter), 'utf8')).trim()
   return [
     `"${draft.name}" is open. Ben and Cy have voted. Vote as Ada in ${page ? 'a browser:' : 'another terminal:'}`,
-    ...(page ? [`  ${letterLink(page, SAMPLE_ID, code)}`, 'or in another terminal:'] : []),
+    !!page && `  ${letterLink(page, SAMPLE_ID, code)}\nor in another terminal:`,
     shell`  cd ${directory} && export PSEPHOS_HOME=node-1`,
     shell`  psephos vote ${SAMPLE_ID} --credential ${letter}`,
   ]

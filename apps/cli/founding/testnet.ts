@@ -23,7 +23,6 @@ import {
   readHome,
 } from '../../../node/home/index.ts'
 import type { LogLevel } from '../../../node/system/index.ts'
-import type { PagesSettings } from '../../../node/web/index.ts'
 import {
   compact,
   makePrivateDirectory,
@@ -138,7 +137,9 @@ export async function createTestnet(
   const created: { readonly node: TestnetNode; readonly card: Card }[] = []
   for (let i = 0; i < options.validators; i++) {
     const nodePorts = ports.filter((_, index) => index % options.validators === i)
-    const settings = { logLevel, ...(sites.length > 0 && { pages: pagesSettings(sites, i) }) }
+    // The pages ask the other nodes, too.
+    const pages = sites[i] && { pages: { listen: new URL(sites[i]!).host, hosts: sites.toSpliced(i, 1) } }
+    const settings = { logLevel, ...pages }
     created.push(await createNode(join(directory, `node-${i + 1}`), nodePorts, settings, protection))
   }
   const nodes = created.map(({ node }) => node)
@@ -201,15 +202,6 @@ function siteAt(listen: string): string {
 }
 
 /**
- * Returns the web page settings for the node at index `index`. The settings tell the pages to query the other
- * nodes, too.
- */
-function pagesSettings(sites: readonly string[], index: number): PagesSettings {
-  const hosts = sites.filter((_, other) => other !== index)
-  return { listen: new URL(sites[index] ?? '').host, hosts }
-}
-
-/**
  * Picks one port per node for each service, in this order: TCP, WebSockets (if requested), HTTP, and web
  * pages (if requested).
  */
@@ -219,7 +211,7 @@ export async function choosePorts({
   websockets,
   pages,
 }: TestnetOptions): Promise<number[]> {
-  const count = (2 + Number(websockets === true) + Number(pages === true)) * validators
+  const count = (2 + (websockets ? 1 : 0) + (pages ? 1 : 0)) * validators
   if (basePort === undefined) return [...(await findFreePorts(count))]
   if (basePort + count - 1 > 65_535) throw usageError(`${count} ports from ${basePort} on go beyond 65535`)
   return Array.from({ length: count }, (_, i) => basePort + i)

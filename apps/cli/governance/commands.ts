@@ -1,5 +1,3 @@
-/** Defines the commands `governance list`, `show`, `propose` and `approve`. */
-import { Argument } from 'commander'
 import { type Command, wholeNumber } from '../command.ts'
 import { HEIGHT_MAX } from '../limits.ts'
 
@@ -8,8 +6,8 @@ export function defineGovernance(program: Command): void {
     .subcommand(
       'governance',
       'decide with the other validators on offices, parameters and upgrades of the protocol',
+      'decide with the other validators: who joins or leaves, upgrades',
     )
-    .summary('decide with the other validators: who joins or leaves, upgrades')
     .explain(GOVERNANCE_HELP)
 
   governance
@@ -28,8 +26,11 @@ export function defineGovernance(program: Command): void {
     .runs(async () => (await import('./governance.ts')).runGovernanceShow)
 
   const propose = governance
-    .subcommand('propose', 'propose a decision, and approve it, with the key of the validator in --home')
-    .summary('propose a decision')
+    .subcommand(
+      'propose',
+      'propose a decision, and approve it, with the key of the validator in --home',
+      'propose a decision',
+    )
     .explain(PROPOSE_HELP)
 
   propose
@@ -38,8 +39,7 @@ export function defineGovernance(program: Command): void {
     .argument('<card>', 'the card from `psephos init` or `psephos keys create`')
     .option('--in-place-of <name>', 'the name of the party that it replaces; for new keys, its own name')
     .number(...HEIGHT)
-    .yes()
-    .timeout()
+    .signs()
     .examples(
       'psephos governance propose join theatre.card.json --home ./city',
       'psephos governance propose join new-theatre.card.json --in-place-of "The theatre" --home ./city',
@@ -53,8 +53,7 @@ export function defineGovernance(program: Command): void {
     .argument('<name>', 'the name, as `governance show` lists it')
     .choice('--office <office...>', 'the offices to give up (default: validator and trustee)', offices)
     .number(...HEIGHT)
-    .yes()
-    .timeout()
+    .signs()
     .examples('psephos governance propose leave "The theatre" --home ./city')
     .runs(async () => (await import('./propose.ts')).runProposeLeave)
 
@@ -62,8 +61,7 @@ export function defineGovernance(program: Command): void {
     .subcommand('address', 'publish new addresses of your node; keeps its keys, and needs no approval')
     .network()
     .argument('[multiaddr...]', 'where others reach the node (default: from node.yaml)')
-    .yes('do not ask after the preview')
-    .timeout()
+    .signs('do not ask after the preview')
     .explain(ADDRESS_HELP)
     .examples(
       'psephos governance propose address --home ./city',
@@ -71,15 +69,13 @@ export function defineGovernance(program: Command): void {
     )
     .runs(async () => (await import('./propose-address.ts')).runProposeAddress)
 
-  const value = new Argument('<value>', 'milliseconds; for noticeBlocks, a number of blocks')
   propose
     .subcommand('parameter', 'change the value of a parameter of the genesis file')
     .network()
     .argument('<name>', 'the name in the genesis file, such as heartbeatMs')
-    .addArgument(value.argParser(wholeNumber(0, HEIGHT_MAX)))
+    .argument('<value>', 'milliseconds; for noticeBlocks, a number of blocks', wholeNumber(0, HEIGHT_MAX))
     .number(...HEIGHT)
-    .yes()
-    .timeout()
+    .signs()
     .examples('psephos governance propose parameter roundTimeoutCapMs 20000 --home ./city')
     .runs(async () => (await import('./propose.ts')).runProposeParameter)
 
@@ -88,8 +84,7 @@ export function defineGovernance(program: Command): void {
     .network()
     .requiredNumber('--protocol <version>', 'the new version: one above the present', { min: 2, max: 65_535 })
     .number(...HEIGHT)
-    .yes()
-    .timeout()
+    .signs()
     .explain(UPGRADE_HELP)
     .runs(async () => (await import('./propose.ts')).runProposeUpgrade)
 
@@ -107,8 +102,7 @@ export function defineGovernance(program: Command): void {
       '--check <fingerprint>',
       'for `psephos keys rotate`: the fingerprint that the institution reads to you',
     )
-    .yes()
-    .timeout()
+    .signs()
     .examples('psephos governance approve ID --home ./node')
     .runs(async () => (await import('./governance.ts')).runGovernanceApprove)
 }

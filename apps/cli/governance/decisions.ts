@@ -45,8 +45,9 @@ import {
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
 import type { Card } from '../../../node/home/index.ts'
-import { compact, includesBytes, indent, joinLines, localTime } from '../../office/base/index.ts'
+import { includesBytes, indent, joinLines, localTime } from '../../office/base/index.ts'
 import { type NetworkConnection, nameOf } from '../../office/network/index.ts'
+import { headed } from '../wording.ts'
 import { addressLines } from './addresses.ts'
 
 export interface GovernanceState {
@@ -313,15 +314,16 @@ export function governanceText(state: GovernanceState, home = 'DIR'): string {
       upgrade.version > knownTo &&
       `This release only knows versions up to ${knownTo}: install a newer one before that height.`,
   )
-  const coming = listComing(state)
-  return compact([
+  return [
     versions,
-    coming.length > 0 && 'Decided, and not in force yet:',
-    ...coming.map((amendment) => indent(comingText(amendment, state))),
+    ...headed(
+      'Decided, and not in force yet:',
+      listComing(state).map((amendment) => indent(comingText(amendment, state))),
+    ),
     ...listConvicted(state).map((conviction) => convictedText(conviction, home)),
     motions.length === 0 ? 'Nothing waits for approvals.' : 'Proposed, and waiting for approvals:',
     ...motions.map((openMotion) => indent(motionText(openMotion, state, home))),
-  ]).join('\n\n')
+  ].join('\n\n')
 }
 
 function comingText(amendment: Amendment, state: GovernanceState): string {

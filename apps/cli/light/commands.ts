@@ -5,9 +5,11 @@ import { HEIGHT_MAX, TRUSTING_DAYS_MAX } from '../limits.ts'
 const STORE = 'a directory for what is trusted, where the next run continues'
 
 export function defineLight(program: Command): void {
-  const light = program
-    .subcommand('light', 'follow a network by its headers, trusting no peer, only the signatures of a quorum')
-    .summary('follow the chain by its signatures alone')
+  const light = program.subcommand(
+    'light',
+    'follow a network by its headers, trusting no peer, only the signatures of a quorum',
+    'follow the chain by its signatures alone',
+  )
 
   addFollowOptions(
     light.subcommand(

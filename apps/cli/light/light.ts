@@ -56,6 +56,7 @@ import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
 import { peerName } from '../peer-names.ts'
+import { countInWords } from '../wording.ts'
 
 export interface LightOptions extends ConnectionOptions {
   /** The directory that stores verified headers. Without this option, nothing is stored. */
@@ -68,16 +69,22 @@ const DAY_MS = 86_400_000
 
 export async function runLightSync(options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ trust, store, client }) => {
-    context.progress(
-      `following the chain from ${describeStart(store, context.columns('stderr') === undefined ? FOR_SCRIPTS : FOR_PERSON)} on`,
-    )
+    const start = store.newest()
+    const wording = context.columns('stderr') === undefined ? FOR_SCRIPTS : FOR_PERSON
+    const origin =
+      start.height === 0 ? 'the genesis file' : `height ${start.height} of ${wording.time(start.time)}`
+    context.progress(`following the chain from ${origin} on`)
     const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
     await saveFork(store.fork() ?? store.settledFork(), options, context)
-    const result = orFail(followed)
-
-    const { head, from, peers, blocks, requests, bytes } = result
+    const { head, from, peers, blocks, requests, bytes } = orFail(followed)
     const now = Date.now()
-    warnOfDoubts(result, longestRestMs(store.at(head.height)?.header.version), now, context)
+    if (peers.length < 2)
+      context.warn('only one peer was asked; name a second one with --peer, so that the two can be compared')
+    if (now - head.time > longestRestMs(store.at(head.height)?.header.version) + STALE_AFTER_MS)
+      context.warn(
+        `the newest head is ${durationText(now - head.time)} old: ` +
+          'either the network makes no new blocks, or these peers withhold them; ask other peers with --peer',
+      )
 
     // Fetching the validators' names can fail even though the sync has succeeded. The output then uses the
     // names from the original genesis file, and shows the key of any validator that is not in that file.
@@ -131,7 +138,8 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
       if (head.blockId === last?.blockId) return
       heads++
       last = head
-      const line = watchLine(head, peers.length, isTerminal ? clockTime : isoTime)
+      const { height, time, blockId } = head
+      const line = `height ${height}  ${(isTerminal ? clockTime : isoTime)(time)}  ${blockId.slice(0, 16)}  by ${countInWords(peers.length, 'peer')}`
       context.show(isTerminal ? line : `${network}  ${line}`)
     }
 
@@ -355,21 +363,6 @@ async function saveFork(
   )
 }
 
-function warnOfDoubts(
-  { head, peers }: LightSyncResult,
-  restMs: number,
-  now: number,
-  context: CommandContext,
-): void {
-  if (peers.length < 2)
-    context.warn('only one peer was asked; name a second one with --peer, so that the two can be compared')
-  if (now - head.time > restMs + STALE_AFTER_MS)
-    context.warn(
-      `the newest head is ${durationText(now - head.time)} old: ` +
-        'either the network makes no new blocks, or these peers withhold them; ask other peers with --peer',
-    )
-}
-
 function headText(
   { height, time, blockId, validators }: TrustedHead,
   genesis: CertifiedGenesis,
@@ -395,15 +388,6 @@ function transactionsText({ transactions }: BlockDetails): string {
   return table([['kind', 'election', 'id or tracker'], ...rows])
 }
 
-function watchLine(
-  { height, time, blockId }: TrustedHead,
-  peers: number,
-  timeText: (ms: number) => string,
-): string {
-  const witnesses = peers === 1 ? 'one peer' : `${peers} peers`
-  return `height ${height}  ${timeText(time)}  ${blockId.slice(0, 16)}  by ${witnesses}`
-}
-
 function headJson({ height, time, blockId, validators }: TrustedHead): object {
   return { height, time: isoTime(time), block: blockId, validators: validators.map(toHex) }
 }
@@ -414,11 +398,6 @@ function forkText({ first, second }: ForkEvidence): string {
     'more than a third of the validators are faulty. ' +
     'Ask the institutions which chain continues, then follow it with their checkpoint or a new store'
   )
-}
-
-function describeStart(store: LightStore, wording: Wording): string {
-  const { height, time } = store.newest()
-  return height === 0 ? 'the genesis file' : `height ${height} of ${wording.time(time)}`
 }
 
 function unlessAborted(error: unknown): undefined {

@@ -7,9 +7,13 @@ export function defineLoad(program: Command): void {
     .subcommand(
       'load',
       'rehearse an election: cast prepared ballots at a fixed rate, and see what happens to them',
+      'rehearse: cast many ballots, on a test network',
     )
-    .summary('rehearse: cast many ballots, on a test network')
     .explain(LOAD_HELP)
+    .examples(
+      'psephos load prepare UUID --credentials ./letters/credentials.csv --out load.ballots --home ./town/node-1',
+      'psephos load run UUID --ballots load.ballots --rate 100 --seconds 30 --home ./town/node-1',
+    )
 
   load
     .subcommand('prepare', 'make ballots with random choices, one for each private credential, on all cores')
@@ -29,11 +33,18 @@ The election must have its key and its roll (phase frozen or open). Anybody who 
 
   withSchedule(load.subcommand('run', 'cast prepared ballots at a fixed rate: every ballot counts'))
     .explain(RUN_HELP)
+    .examples(
+      'psephos load run UUID --ballots load.ballots --rate 100 --seconds 30 --home ./town/node-1',
+      'psephos load run UUID --ballots load.ballots --skip 3500 --rate 200 --seconds 10 --home ./town/node-1 --json',
+    )
     .runs(async () => (await import('./load.ts')).runLoadRun)
 
   withSchedule(load.subcommand('crowd', 'let separate voters cast prepared ballots: every ballot counts'))
     .requiredOption('--pages <addresses>', "the addresses of the voters' page, with commas between them")
     .explain(CROWD_HELP)
+    .examples(
+      'psephos load crowd UUID --ballots load.ballots --rate 50 --pages https://a.example/,https://b.example/ --home ./town/node-1',
+    )
     .runs(async () => (await import('./separate-voters.ts')).runLoadCrowd)
 }
 
@@ -59,11 +70,7 @@ function withSchedule(command: Command): Command {
 
 const LOAD_HELP = `
 A load is a rehearsal, for a test network. The ballots are real: in any network every one of them counts. Each is
-a first ballot, so it is refused if its voter has voted.
-
-Examples:
-  $ psephos load prepare UUID --credentials ./letters/credentials.csv --out load.ballots --home ./town/node-1
-  $ psephos load run UUID --ballots load.ballots --rate 100 --seconds 30 --home ./town/node-1`
+a first ballot, so it is refused if its voter has voted.`
 
 const RUN_HELP = `
 Every ballot counts, so run this against a test network, in an election made for it.
@@ -79,11 +86,7 @@ each certified by a quorum. If that peer stops or has no new blocks, it reads fr
                                              untaken    still being offered then
 
 The ballots finalised per second and the times to finality are those of the window after the warm-up. Without --peer,
-all validators with known addresses take ballots. The exit code is 1 if ballots were lost or if none became final.
-
-Examples:
-  $ psephos load run UUID --ballots load.ballots --rate 100 --seconds 30 --home ./town/node-1
-  $ psephos load run UUID --ballots load.ballots --skip 3500 --rate 200 --seconds 10 --home ./town/node-1 --json`
+all validators with known addresses take ballots. The exit code is 1 if ballots were lost or if none became final.`
 
 const CROWD_HELP = `
 Every ballot counts, so run this against a test network, in an election made for it.
@@ -91,7 +94,4 @@ Every ballot counts, so run this against a test network, in an election made for
 The batches of "load run" cost a network much less than voters do. Here each ballot comes from a voter with connections
 of its own, who makes the requests of the voters' page, without its files. These voters check no proofs. They all have
 this machine's IP address, so a node gives them only one address's share of its queues. The exit code is 1 if a voter
-got no receipt.
-
-Examples:
-  $ psephos load crowd UUID --ballots load.ballots --rate 50 --pages https://a.example/,https://b.example/ --home ./town/node-1`
+got no receipt.`

@@ -10,9 +10,11 @@ const ADMINISTRATOR = "the administrator's private key"
 const NETWORK = '--home ./town/node-1'
 
 export function defineMeeting(program: Command): void {
-  const meeting = program
-    .subcommand('meeting', 'set up a meeting, and word, open and close its motions')
-    .summary('hold a meeting: many motions with one set of codes')
+  const meeting = program.subcommand(
+    'meeting',
+    'set up a meeting, and word, open and close its motions',
+    'hold a meeting: many motions with one set of codes',
+  )
   defineSetup(meeting)
 
   meeting
@@ -26,8 +28,7 @@ export function defineMeeting(program: Command): void {
     .option('--answers <text...>', 'the candidates, or other words for Yes, No and Abstain')
     .number('--seats <n>', 'elect so many of the answers', { max: 1000 })
     .option('--cannot-win <answer...>', 'with --seats: answers such as Abstain, which get no seat')
-    .yes()
-    .timeout()
+    .signs()
     .examples(
       'psephos meeting word ID "Raise the dues?" --majority "at least 2/3 of valid votes" --key KEY --home HOME',
       'psephos meeting word ID "Treasurer" --seats 1 --answers Ada Ben --key KEY --home HOME',
@@ -41,8 +42,7 @@ export function defineMeeting(program: Command): void {
     .networkWithKey(REGISTRAR)
     .argument(...ID)
     .option('--reason <text>', 'the public reason; leave it out to join a request that waits')
-    .yes()
-    .timeout()
+    .signs()
     .examples(`psephos meeting end ID --reason "Agenda done" --key registrar.key ${NETWORK}`)
     .runs(async () => (await import('./motions.ts')).runEnd)
   addDeclaring(
@@ -50,8 +50,7 @@ export function defineMeeting(program: Command): void {
       .command('declare')
       .networkWithKey(REGISTRAR)
       .argument(...ID)
-      .yes()
-      .timeout(),
+      .signs(),
   )
     .description('make the results of all counted motions final')
     .examples(`psephos meeting declare ID --key registrar.key ${NETWORK}`)
@@ -68,8 +67,7 @@ function defineSetup(meeting: Command): void {
     .subcommand('draft', 'publish a meeting, whose list of members then gets codes like any election')
     .networkWithKey(ADMINISTRATOR)
     .argument('<file>', 'the meeting as YAML or JSON')
-    .yes()
-    .timeout()
+    .signs()
     .explain(`
 The file needs the first three fields:
 
@@ -103,8 +101,7 @@ function defineActs(meeting: Command): void {
       .networkWithKey(REGISTRAR)
       .argument(...ID)
       .argument(...NUMBER)
-      .yes()
-      .timeout()
+      .signs()
       .explain('\nIt takes effect when as many registrars have run it as the roll of the meeting needed.')
       .examples(`psephos meeting ${name} ID 1 ${more}--key registrar.key ${NETWORK}`)
 

@@ -3,9 +3,12 @@ import type { Command } from '../command.ts'
 
 export function defineConfirmClock(program: Command): void {
   program
-    .subcommand('confirm-clock', "tell a running node that this machine's clock is right")
-    .summary('tell a waiting node that its clock is right')
-    .requiredOption('--home <dir>', "the node's home directory")
+    .subcommand(
+      'confirm-clock',
+      "tell a running node that this machine's clock is right",
+      'tell a waiting node that its clock is right',
+    )
+    .home()
     .yes()
     .explain(`
 After its start, a node signs nothing while it doubts its clock, and psephos status says why. If the clock is

@@ -6,9 +6,9 @@ export function defineNode(program: Command): void {
     .subcommand(
       'start',
       'run a daemon until SIGINT or SIGTERM: validator, trustee or observer, as its keys say',
+      'run a validator, trustee or observer',
     )
-    .summary('run a validator, trustee or observer')
-    .requiredOption('--home <dir>', "the node's home directory")
+    .home()
     .option('--observe', 'run without a vote, even if the home has keys')
     .option('--genesis <file>', 'with --observe: the genesis file, for the first start')
     .checkpoint()
@@ -44,9 +44,9 @@ signs nothing; stop the validator first.`)
     .subcommand(
       'status',
       'show height, peers, round, when validators were last heard, and what a node waits for',
+      'whether a node works, and which other nodes it is waiting for',
     )
     .network()
-    .summary('whether a node works, and which other nodes it is waiting for')
     .option('--can-stop', 'exit with 0 only if blocks and counts are known to go on without this node')
     .examples(
       'psephos status --home ./town/node-1',
@@ -56,9 +56,12 @@ signs nothing; stop the validator first.`)
     .runs(async () => (await import('./status.ts')).runStatus)
 
   program
-    .subcommand('top', 'show what status says, live in the terminal, until you press q')
+    .subcommand(
+      'top',
+      'show what status says, live in the terminal, until you press q',
+      'the same as status, live',
+    )
     .network()
-    .summary('the same as status, live')
     .option('--once', 'print one frame as text, and end')
     .explain(`
 Without a terminal, the command prints a frame every second as text.`)
@@ -71,9 +74,9 @@ export function defineRepair(program: Command): void {
     .subcommand(
       'repair',
       'show what is damaged or lost in a home, and repair it without forgetting what was signed',
+      'repair damaged or lost data',
     )
-    .summary('repair damaged or lost data')
-    .requiredOption('--home <dir>', "the node's home directory; stop its daemon, except for --confirm-block")
+    .home("the node's home directory; stop its daemon, except for --confirm-block")
     .yes()
     .option('--confirm-block <block>', 'confirm that no node has a later block than this one')
     .option('--peer <multiaddr...>', 'further nodes to ask for their chain, such as a live copy')
@@ -99,8 +102,11 @@ in any later block would be lost. docs/guides/recovery.md has all cases.`)
 
 export function defineConfig(program: Command): void {
   const config = program
-    .subcommand('config', "check a node's settings, and show the values in use")
-    .summary('check the settings, and show the values in use')
+    .subcommand(
+      'config',
+      "check a node's settings, and show the values in use",
+      'check the settings, and show the values in use',
+    )
     .explain(`
 The settings are in the file node.yaml in a node's home, each with a description. After a change:
   $ psephos config check --home DIR
@@ -122,7 +128,7 @@ that is missing or that others may read. It changes nothing. The exit code is 1 
       'show',
       'show every setting with its value, whether that is the default, and what the setting does',
     )
-    .requiredOption('--home <dir>', "a node's home")
+    .home("a node's home")
     .examples(
       'psephos config show --home ./town/node-1',
       "psephos config show --home ./town/node-1 --json | jq -r '.settings.listen.value[]'",
@@ -132,9 +138,12 @@ that is missing or that others may read. It changes nothing. The exit code is 1 
 
 export function defineBackup(program: Command): void {
   program
-    .subcommand('backup', "copy a node's home, while its daemon runs or not")
-    .summary('copy a home while its daemon runs')
-    .requiredOption('--home <dir>', "the node's home directory")
+    .subcommand(
+      'backup',
+      "copy a node's home, while its daemon runs or not",
+      'copy a home while its daemon runs',
+    )
+    .home()
     .option('--out <dir>', 'a directory that does not exist yet; gets the copy, whole or not at all')
     .option('--into <folder>', 'instead of --out: a folder, in which the copy is named after the time')
     .number('--keep <n>', 'with --into: afterwards, delete all but the newest n backups of this home', {
@@ -157,10 +166,13 @@ backup that has more blocks than the new one.`)
     .runs(async () => (await import('./backup.ts')).runBackup)
 
   program
-    .subcommand('restore', "make a node's home from a backup, and say how it gets back to work")
-    .summary('make a home from a backup')
+    .subcommand(
+      'restore',
+      "make a node's home from a backup, and say how it gets back to work",
+      'make a home from a backup',
+    )
     .argument('<backup>', 'the directory that psephos backup made')
-    .requiredOption('--home <dir>', 'the new home, which does not exist yet')
+    .home('the new home, which does not exist yet')
     .option('--peer <multiaddr...>', 'further nodes to ask for their chain, such as a live copy')
     .option('--without-chain', 'leave out the database, if it is damaged in the only backup')
     .explain(`
@@ -179,13 +191,15 @@ the backup, unless another node has them. docs/guides/recovery.md has all cases.
 
 function defineDatabase(program: Command): void {
   const db = program
-    .subcommand('db', "check, measure and compact a node's database")
-    .summary('check, measure and compact the database')
+    .subcommand(
+      'db',
+      "check, measure and compact a node's database",
+      'check, measure and compact the database',
+    )
     .explain(`
 Stop the daemon of the home first. To look at the database of a running node, make a copy of it: psephos
 backup, then psephos restore.`)
-  const command = (name: string, text: string): Command =>
-    db.subcommand(name, text).requiredOption('--home <dir>', "the node's home directory")
+  const command = (name: string, text: string): Command => db.subcommand(name, text).home()
 
   command('check', 'check everything: files, blocks, signatures, indexes and state')
     .explain(`

@@ -1,4 +1,5 @@
 /** `psephos config check` and `psephos config show`: check and show a node's settings. */
+
 import { isObject, present } from '../../../core/base/index.ts'
 import {
   applyDefaultSettings,
@@ -16,6 +17,7 @@ import { NodeError } from '../../../node/system/index.ts'
 import { loadAcmeRootCertificates, readAndCheckTlsCertificate } from '../../../node/web/index.ts'
 import { indent, OfficeError, oneLine, readInput, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
+import { countInWords } from '../wording.ts'
 
 /** Maximum size of a settings file. A character of UTF-8 has up to four bytes. */
 const SETTINGS_BYTES_MAX = 4 * MAX_SETTINGS_CHARACTERS
@@ -35,12 +37,14 @@ export async function runConfigCheck(
   for (const fault of faults) context.say(formatSettingError(fault, file))
   context.end({ ok: faults.length === 0, file, faults })
   if (faults.length > 0) {
-    const faultsText = faults.length === 1 ? 'one fault' : `${faults.length} faults`
     const effect =
       checked.settings !== undefined && faults.every(({ setting }) => setting?.startsWith('pages.'))
         ? 'a node starts, but its pages get no certificate'
         : 'a node does not start with this file, and a running node keeps its present settings'
-    throw new OfficeError('settings-invalid', `${faultsText} in ${file}; correct it: ${effect}`)
+    throw new OfficeError(
+      'settings-invalid',
+      `${countInWords(faults.length, 'fault')} in ${file}; correct it: ${effect}`,
+    )
   }
   context.say(`${file}: ${checked.warnings.length === 0 ? 'all is well' : 'a node starts with this file'}`)
 }

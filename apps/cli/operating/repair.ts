@@ -8,7 +8,6 @@ import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts
 import { MAX_PEER_ADDRESSES, memoizePassphraseProvider } from '../../../node/home/index.ts'
 import {
   CONSENT_EFFECT_MS,
-  type DataConditions,
   describeDataConditions,
   describeRepairSteps,
   describeSoundHome,
@@ -168,7 +167,8 @@ export function adviceFields({ lines, way, next, loss }: RepairAdvice): object {
 async function offerRepair(repair: Repair, home: string, context: CommandContext): Promise<void> {
   const { context: conditions, plan, advice } = repair
   const details = describeDataConditions(conditions)
-  const report = { found: statesOf(conditions), details }
+  const parts = Object.entries({ database: conditions.database, ...conditions.guards })
+  const report = { found: Object.fromEntries(parts.map(([name, { is }]) => [name, is])), details }
   const refuse = (refusal: RepairAdvice): never => {
     const { code, detail } = refusal.error!
     if (refusal.way.length > 0) sayAdvice(context, '', ...refusal.way)
@@ -198,9 +198,4 @@ async function offerRepair(repair: Repair, home: string, context: CommandContext
   const idle = plan.next === 'start' ? `\n${describeSoundHome(conditions)}` : ''
   sayAdvice(context, steps.length === 0 ? idle : `\nDone.${keptText}`, ...advice.way)
   context.end({ ...result, done: steps.length > 0, setAside })
-}
-
-/** Returns the state of each part of `data/` for `--json`: sound, missing, damaged, full or unchecked. */
-function statesOf({ database, guards }: DataConditions): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries({ database, ...guards }).map(([name, { is }]) => [name, is]))
 }

@@ -21,6 +21,7 @@ import {
   table,
   type Wording,
 } from '../../office/base/index.ts'
+import { headed } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 
 /** The validators' states in a pipe, where scripts read them. */
@@ -42,7 +43,7 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
   return joinLines(
     `${subjectText(report)} is ${healthLine(report, story)}. ${doingText(report)}`,
     ...storyLines(story),
-    ...section(taskLines(tasks)),
+    ...headed('', taskLines(tasks)),
     '',
     pairs([
       ['health', healthLine(report, story)],
@@ -65,11 +66,6 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
   )
 }
 
-/** Puts an empty line before lines, unless there are none. */
-export function section(lines: readonly string[]): readonly string[] {
-  return lines.length === 0 ? [] : ['', ...lines]
-}
-
 function tableSection(headings: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
   return rows.length === 0 ? [] : ['', table([headings, ...rows])]
 }
@@ -84,8 +80,8 @@ export function detailLines(report: StatusReport, { time }: Wording): readonly s
   const closed = report.closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, time(until)])
   return [
     ...tableSection(headings, rounds),
-    ...section(failures),
-    ...section(report.validators.flatMap(contradictionLine)),
+    ...headed('', failures),
+    ...headed('', report.validators.flatMap(contradictionLine)),
     ...tableSection(['election', 'phase', 'waits for its trustees'], waiting),
     ...tableSection(['closed election', 'its count waits because of', 'deadline'], closed),
   ]

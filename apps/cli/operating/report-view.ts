@@ -4,6 +4,7 @@ import { type OperatorTask, type Story, tellStory } from '../../../node/monitori
 import { FOR_PERSON, oneLine, pairs } from '../../office/base/index.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
+import { headed } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 import {
   agoText,
@@ -14,7 +15,6 @@ import {
   proofsLine,
   protocolText,
   releaseText,
-  section,
   subjectText,
   taskLines,
 } from './report-text.ts'
@@ -57,7 +57,7 @@ export function reportView(
     `This is ${subjectText(report)}. ${doingText(report)}`,
     '',
     ...storyView(tellStory(report, tasks)),
-    ...section(taskLines(tasks)),
+    ...headed('', taskLines(tasks)),
   ]
 }
 

@@ -20,10 +20,14 @@ const TIME = NUMBER.min(-8.64e15).max(8.64e15)
 /** Maximum number of surveyed servers. Commands compare each of them with each other. */
 const MAX_SERVERS = 2048
 
-const LOSS = z.looseObject({ count: NUMBER, agoMs: NUMBER }).optional()
+/** The schema of a list of objects, and that of an object that may be missing. Both keep unknown fields. */
+const rowsOf = (shape: z.ZodRawShape) => listOf(z.looseObject(shape))
+const partOf = (shape: z.ZodRawShape) => z.looseObject(shape).optional()
+
+const LOSS = partOf({ count: NUMBER, agoMs: NUMBER })
 const RETIREMENT = z.looseObject({
   count: NUMBER,
-  elections: listOf(z.looseObject({ uuid: TEXT, name: TEXT })),
+  elections: rowsOf({ uuid: TEXT, name: TEXT }),
 })
 const RELEASE = { release: TEXT.optional(), knownTo: NUMBER.optional() }
 
@@ -50,7 +54,7 @@ const REPORT = z.looseObject({
   role: z.enum(['validator', 'observer']),
   addresses: listOf(TEXT),
   blockTime: TIME,
-  peers: listOf(z.looseObject({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional(), ...RELEASE })),
+  peers: rowsOf({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional(), ...RELEASE }),
   validators: listOf(
     z
       .looseObject({
@@ -62,14 +66,12 @@ const REPORT = z.looseObject({
         state: z.enum(['up', 'not-voting', 'down', 'unknown']).optional(),
         pulseAgoMs: NUMBER.optional(),
         standsAt: NUMBER.optional(),
-        dialFailures: listOf(z.looseObject({ address: TEXT, reason: TEXT })).optional(),
-        lastHeard: z
-          .looseObject({
-            ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
-            kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
-          })
-          .optional(),
-        contradiction: z.looseObject({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }).optional(),
+        dialFailures: rowsOf({ address: TEXT, reason: TEXT }).optional(),
+        lastHeard: partOf({
+          ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
+          kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
+        }),
+        contradiction: partOf({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }),
       })
       // Release 0.9 reports no state.
       .transform((validator) => ({ state: validator.isSilent ? 'down' : 'up', ...validator })),
@@ -78,78 +80,65 @@ const REPORT = z.looseObject({
   tolerance: z.looseObject({
     text: TEXT,
     ...fields<Tolerance>(listOf(TEXT), 'weakPoints', 'unknowns', 'stopHarms'),
-    servers: listOf(
-      z.looseObject({
-        name: TEXT,
-        publicKey: TEXT.optional(),
-        isSeated: FLAG,
-        signs: TEXT,
-        ...fields<One<Tolerance['servers']>>(listOf(NUMBER), 'unlinked', 'unsure'),
-      }),
-    ).refine(({ length }) => length <= MAX_SERVERS),
+    servers: rowsOf({
+      name: TEXT,
+      publicKey: TEXT.optional(),
+      isSeated: FLAG,
+      signs: TEXT,
+      ...fields<One<Tolerance['servers']>>(listOf(NUMBER), 'unlinked', 'unsure'),
+    }).refine(({ length }) => length <= MAX_SERVERS),
   }),
   retirement: RETIREMENT.optional(),
   rotation: RETIREMENT.extend({ step: TEXT, from: NUMBER.optional() }).optional(),
   protocol: z.looseObject({
     version: NUMBER,
     knownTo: NUMBER,
-    upgrade: z
-      .looseObject({ ...fields<Upgrade>(NUMBER, 'version', 'from', 'blocksLeft', 'aboutMs'), isKnown: FLAG })
-      .optional(),
-  }),
-  motions: listOf(z.looseObject({ kind: TEXT, proposer: TEXT, until: NUMBER, isAwaited: FLAG })),
-  consensus: z
-    .looseObject({
-      ...fields<HeightReport>(NUMBER, 'height', 'round', 'proposer'),
-      phase: TEXT,
-      rounds: listOf(
-        z.looseObject({
-          round: NUMBER,
-          proposal: TEXT.optional(),
-          ...fields<One<HeightReport['rounds']>>(listOf(NUMBER), 'prepares', 'commits', 'roundChanges'),
-        }),
-      ),
-    })
-    .optional(),
-  lastHeight: z
-    .looseObject({ height: NUMBER, tookMs: NUMBER, rounds: NUMBER, late: listOf(TEXT) })
-    .optional(),
-  checks: listOf(
-    z.looseObject({
-      ...fields<One<StatusReport['checks']>>(TEXT, 'name', 'unit'),
-      ok: FLAG,
-      state: z.enum(['ok', 'warn', 'fail']),
-      value: NUMBER.optional(),
-      limit: NUMBER,
-      advice: TEXT.optional(),
+    upgrade: partOf({
+      ...fields<Upgrade>(NUMBER, 'version', 'from', 'blocksLeft', 'aboutMs'),
+      isKnown: FLAG,
     }),
-  ),
-  situations: listOf(z.looseObject({ code: TEXT, isWaiting: FLAG, text: TEXT })),
-  faults: z
-    .looseObject({
-      closedPorts: listOf(z.looseObject({ setting: TEXT, port: NUMBER, code: TEXT })),
-      droppedLogLines: LOSS,
-      refusedVisitors: LOSS,
-      isShortOfFiles: FLAG,
-      clockJump: z.looseObject({ byMs: NUMBER, isHeld: FLAG }).optional(),
-      clockDoubt: z.looseObject({ reason: TEXT, aheadMs: NUMBER }).optional(),
-    })
-    .optional(),
-  liveCopies: listOf(z.looseObject({ peerId: TEXT, state: TEXT })),
+  }),
+  motions: rowsOf({ kind: TEXT, proposer: TEXT, until: NUMBER, isAwaited: FLAG }),
+  consensus: partOf({
+    ...fields<HeightReport>(NUMBER, 'height', 'round', 'proposer'),
+    phase: TEXT,
+    rounds: rowsOf({
+      round: NUMBER,
+      proposal: TEXT.optional(),
+      ...fields<One<HeightReport['rounds']>>(listOf(NUMBER), 'prepares', 'commits', 'roundChanges'),
+    }),
+  }),
+  lastHeight: partOf({ height: NUMBER, tookMs: NUMBER, rounds: NUMBER, late: listOf(TEXT) }),
+  checks: rowsOf({
+    ...fields<One<StatusReport['checks']>>(TEXT, 'name', 'unit'),
+    ok: FLAG,
+    state: z.enum(['ok', 'warn', 'fail']),
+    value: NUMBER.optional(),
+    limit: NUMBER,
+    advice: TEXT.optional(),
+  }),
+  situations: rowsOf({ code: TEXT, isWaiting: FLAG, text: TEXT }),
+  faults: partOf({
+    closedPorts: rowsOf({ setting: TEXT, port: NUMBER, code: TEXT }),
+    droppedLogLines: LOSS,
+    refusedVisitors: LOSS,
+    isShortOfFiles: FLAG,
+    clockJump: partOf({ byMs: NUMBER, isHeld: FLAG }),
+    clockDoubt: partOf({ reason: TEXT, aheadMs: NUMBER }),
+  }),
+  liveCopies: rowsOf({ peerId: TEXT, state: TEXT }),
   awaitsConsent: FLAG.optional(),
   patienceMs: NUMBER.optional(),
   isUnchecked: FLAG.optional(),
-  nearLimits: listOf(z.looseObject({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER })),
+  nearLimits: rowsOf({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
   pool: z.looseObject(fields<StatusReport['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
   statuses: recordOf(NUMBER),
-  closedElections: listOf(z.looseObject({ uuid: TEXT, awaits: TEXT, until: TIME })),
-  waitingElections: listOf(
-    z.looseObject({
-      ...fields<One<StatusReport['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
-      missing: listOf(TEXT),
-    }),
-  ),
+  closedElections: rowsOf({ uuid: TEXT, awaits: TEXT, until: TIME }),
+  waitingElections: rowsOf({
+    ...fields<One<StatusReport['waitingElections']>>(TEXT, 'uuid', 'name', 'phase', 'waiting'),
+    missing: listOf(TEXT),
+  }),
   waiting: TEXT.optional(),
 })
 

@@ -6,6 +6,7 @@ import { type OperatorTask, tellStory } from '../../../node/monitoring/index.ts'
 import { count, printable, table } from '../../office/base/index.ts'
 import { type DisplayOptions, layOut, type OutputPassage } from '../layout/layout.ts'
 import { TOP_COLUMNS } from '../limits.ts'
+import { headed } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 import {
   agoText,
@@ -14,7 +15,6 @@ import {
   mempoolText,
   PIPE_STATES,
   roundRows,
-  section,
   storyLines,
   taskLines,
 } from './report-text.ts'
@@ -60,7 +60,7 @@ export function drawFrame(
     sumOf(lines, (line) => Math.max(1, Math.ceil(widthOf(line) / columns)))
   const sections = buildSections(report, trouble).map((section) => layOut(section, display))
 
-  let lines = sections.flatMap((section) => ['', ...section]).slice(1)
+  let lines = sections.flatMap((section) => headed('', section)).slice(1)
   for (let max = rows; max > 1 && rowsOf(lines) > rows; max--)
     lines = sections.flatMap((section) =>
       section.length <= max
@@ -90,7 +90,7 @@ export function pipeText(report: TopReport, trouble?: string): string {
   ]
 
   return sections
-    .flatMap(section)
+    .flatMap((lines) => headed('', lines))
     .slice(1)
     .flatMap((line) => wrap(printable(line), TOP_COLUMNS))
     .join('\n')

@@ -3,15 +3,21 @@ import type { Command } from '../command.ts'
 
 export function definePages(program: Command): void {
   const pages = program
-    .subcommand('pages', 'write the web pages for any server, or compare what servers send with this release')
-    .summary('the web pages on other servers: write them, compare them')
+    .subcommand(
+      'pages',
+      'write the web pages for any server, or compare what servers send with this release',
+      'the web pages on other servers: write them, compare them',
+    )
     .explain(`
 A node serves the pages by itself, with the setting "pages" in node.yaml. These commands are for other web
 servers, and for everybody who wants to compare a server's pages with the release. docs/guides/pages.md explains
 both.`)
   pages
-    .subcommand('export', 'write the pages and their settings into a directory that a web server publishes')
-    .summary('write the pages for any web server')
+    .subcommand(
+      'export',
+      'write the pages and their settings into a directory that a web server publishes',
+      'write the pages for any web server',
+    )
     .argument('<dir>', 'the directory, which may have other files, too')
     .genesis('the home of a node whose pages have the same nodes and office')
     .option('--host <address...>', 'web addresses of the nodes that the pages ask; name several institutions')
@@ -37,8 +43,8 @@ The pages contain the checkpoint of today. Export them again after each change o
     .subcommand(
       'check',
       'fetch the pages from web servers, and compare each file and header with this release',
+      'compare what web servers send with this release',
     )
-    .summary('compare what web servers send with this release')
     .argument('<url...>', "addresses of voters' pages")
     .explain(`
 Settings differ between networks. The command shows them, and compares them between the servers: all must

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
-import { count } from '../../office/base/index.ts'
+import { count, joinLines } from '../../office/base/index.ts'
 import { exportPages, type PagesExportOptions, planExport } from '../../office/hosting/index.ts'
 import type { CommandContext } from '../context.ts'
 import { sayDeclined } from '../prompter.ts'
@@ -15,9 +15,15 @@ export async function runPagesExport(
   const path = resolve(directory)
   const plan = await planExport(path, options, context)
   const { site, created, replaced, unchanged, others } = plan
-  const question = `Replace ${count(replaced.length, 'file')}?`
+  const origin = plan.hasPages
+    ? 'from an earlier export'
+    : 'not from psephos, because it has no pages there yet'
+  const preview = joinLines(
+    `These files in ${path} are ${origin}, and will be replaced:`,
+    ...replaced.map((name) => `  ${name}`),
+  )
   const done =
-    replaced.length === 0 || (await context.agrees(previewText(path, replaced, plan.hasPages), question))
+    replaced.length === 0 || (await context.agrees(preview, `Replace ${count(replaced.length, 'file')}?`))
   const end = (): void => context.end({ directory: path, site, created, replaced, unchanged, others, done })
   if (!done) {
     sayDeclined(context, 'Nothing was changed.', 'To replace the files')
@@ -44,12 +50,4 @@ export async function runPagesExport(
     shell`  psephos pages check ${options.address ?? 'ADDRESS'}`,
   )
   end()
-}
-
-function previewText(directory: string, replaced: readonly string[], hasPages: boolean): string {
-  const what = hasPages ? 'from an earlier export' : 'not from psephos, because it has no pages there yet'
-  return (
-    `These files in ${directory} are ${what}, and will be replaced:\n` +
-    `${replaced.map((name) => `  ${name}`).join('\n')}`
-  )
 }

@@ -1,30 +1,32 @@
 /** Defines the commands of `psephos roll`. */
 import type { Command } from '../command.ts'
-import { OTHER_REGISTERS, votersPage } from '../credentials/commands.ts'
+import { OTHER_REGISTERS } from '../credentials/commands.ts'
 
 const WITHOUT_ABANDONED = [
   '--without-abandoned',
   'go on without the voters of exchanges that have no ballots, or were abandoned together with their reserve',
 ] as const
-const DESPITE_EXCHANGE = [
-  '--despite-exchange',
-  'sign this roll even if it does not follow from the exchanges of the election',
-] as const
 
-const VOTERS = ['--voters <file>', 'your own list of voters, to compare the roll with'] as const
-const REGISTER = [
-  '--register <file...>',
-  'who has which credential of the roll, to compare the people: register.csv, or the entries of voters',
-] as const
-const OLD_REGISTER = [
-  '--old-register <file>',
-  'for a corrected copy: your register of the cancelled election, whose changes then apply to your list',
-] as const
-const MISSING = [
-  '--missing <what>',
-  'with --register: accept a roll that leaves out voters who did not enrol, and name them',
-  ['omit'],
-] as const
+/** Adds the options with which a registrar compares a roll with lists of people. */
+function addComparingOptions(command: Command): Command {
+  return command
+    .option('--voters <file>', 'your own list of voters, to compare the roll with')
+    .option(
+      '--register <file...>',
+      'who has which credential of the roll, to compare the people: register.csv, or the entries of voters',
+    )
+    .option(
+      '--old-register <file>',
+      'for a corrected copy: your register of the cancelled election, whose changes then apply to your list',
+    )
+    .option(...OTHER_REGISTERS)
+    .choice(
+      '--missing <what>',
+      'with --register: accept a roll that leaves out voters who did not enrol, and name them',
+      ['omit'],
+    )
+}
+
 const COMPARING = `
 A roll has no names. With --voters alone, only the number of voters of each weight is compared. With
 --register, too, the register must have exactly the credentials of the roll, and exactly the people of your
@@ -46,9 +48,11 @@ register, so --voters and --register are required, unless the maker gives the ro
 its codes.`
 
 export function defineRoll(program: Command): void {
-  const roll = program
-    .subcommand('roll', 'check, publish and co-sign the roll of an election')
-    .summary('publish and sign the list of who may vote')
+  const roll = program.subcommand(
+    'roll',
+    'check, publish and co-sign the roll of an election',
+    'publish and sign the list of who may vote',
+  )
   roll
     .subcommand(
       'exchange',
@@ -71,15 +75,13 @@ are at each step:
 Registrars know the owner of each ticket, but nobody knows whose credential is whose.`)
     .examples('psephos roll exchange UUID --out ./roll --voters voters.csv --home ./town/node-1')
     .runs(async () => (await import('./exchange.ts')).runExchange)
-  roll
-    .subcommand('check', 'check that a roll is valid and fits a list of voters, and show who has signed it')
-    .network()
+  addComparingOptions(
+    roll
+      .subcommand('check', 'check that a roll is valid and fits a list of voters, and show who has signed it')
+      .network(),
+  )
     .argument('<file>', 'the roll.json to check')
-    .option(...VOTERS)
-    .option(...REGISTER)
-    .option(...OLD_REGISTER)
-    .option(...OTHER_REGISTERS)
-    .choice(...MISSING)
+
     .listOfPeople()
     .option('--election <uuid>', 'the election on the chain to compare the roll with, and its exchanges')
     .option(...WITHOUT_ABANDONED)
@@ -122,8 +124,7 @@ The other registrars must then sign again.`)
     )
     .option('--retract', 'take your signature back for those of these voters who are not struck off yet')
     .listOfPeople()
-    .yes()
-    .timeout()
+    .signs()
     .explain(`
 Voters can be struck off from the time when the election is ready until its count begins. A
 voter is struck off when as many registrars as must sign the roll have given this command, each with a list
@@ -192,13 +193,7 @@ register, which comes from the maker of the codes.`)
 
 /** Adds the options of the commands that sign a roll. */
 function addSigningOptions(command: Command): Command {
-  return command
-    .networkWithKey("a registrar's private key")
-    .option(...VOTERS)
-    .option(...REGISTER)
-    .option(...OLD_REGISTER)
-    .option(...OTHER_REGISTERS)
-    .choice(...MISSING)
+  return addComparingOptions(command.networkWithKey("a registrar's private key"))
     .choice(
       '--earlier-paper <what>',
       "for a corrected copy: whether its original's paper ballots still count",
@@ -206,7 +201,10 @@ function addSigningOptions(command: Command): Command {
     )
     .yes('sign without asking')
     .listOfPeople()
-    .option(...DESPITE_EXCHANGE)
+    .option(
+      '--despite-exchange',
+      'sign this roll even if it does not follow from the exchanges of the election',
+    )
     .option(...WITHOUT_ABANDONED)
     .timeout()
 }
@@ -233,8 +231,7 @@ function defineUnstrike(roll: Command): void {
     .argument('<file>', 'who was struck off by mistake, in the form that `roll strike` reads')
     .option('--reason <text>', 'the public reason, without names; leave it out to join a request that waits')
     .listOfPeople()
-    .yes()
-    .timeout()
+    .signs()
     .explain(`
 As many registrars as must sign the roll give this command with the same voters, before the count begins. Then
 correct the station's list, because \`roll strike\` with the old one would strike these voters off again.
@@ -254,8 +251,7 @@ function defineCarry(roll: Command): void {
     .argument('<uuid>', 'the corrected copy')
     .requiredOption('--register <file>', 'your register of the copy')
     .requiredOption('--old-register <file>', 'your register of the original')
-    .yes()
-    .timeout()
+    .signs()
     .explain(`
 Signing a copy's roll also signs these strikes, if the copy then has its key and its roll. Otherwise give this
 command as soon as it has both, but only if the paper ballots of the original stay valid. As many registrars
@@ -275,9 +271,7 @@ function defineReturnKey(roll: Command): void {
     )
     .networkWithKey("the private key of the draft's first registrar")
     .argument('<dir>', 'the directory that `credentials generate` wrote')
-    .addOption(
-      votersPage("the address of your voters' page, to test the nodes that it asks; can be repeated"),
-    )
+    .votersPage("the address of your voters' page, to test the nodes that it asks; can be repeated")
     .timeout()
     .explain(`
 An election with return codes is abandoned at its opening unless it has this key. You can send it as soon as

@@ -46,7 +46,9 @@ export async function settleEarlierPaper(
 
   const fact = `${count(voters, 'voter')} voted on paper before the correction`
   // No register links the credentials of an exchange to people.
-  const answer = options.earlierPaper ?? (isExchanged ? undefined : await askAbout(fact, context))
+  let answer = options.earlierPaper
+  if (!isExchanged && context.ask)
+    answer ??= (await context.confirms([`${fact}.`], 'Do these ballots still count?')) ? 'count' : 'void'
   if (answer === 'void') return () => noteCarried(session, uuid, [])
   if (answer === undefined) {
     if (!isExchanged)
@@ -85,9 +87,4 @@ export async function settleEarlierPaper(
     const struck = await STRIKE.sign(coveredBy(roll, plan), session)
     printReport(STRIKE.report(struck, plan, viewerOf(session)), context)
   }
-}
-
-async function askAbout(fact: string, { ask, confirms }: CommandContext): Promise<string | undefined> {
-  if (ask === undefined) return undefined
-  return (await confirms([`${fact}.`], 'Do these ballots still count?')) ? 'count' : 'void'
 }

@@ -3,19 +3,19 @@
 import { shell } from '../../../core/base/index.ts'
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { planReturnKeys, type ReturnKeyStatus, returnKeyAct } from '../../office/acts/index.ts'
-import { OfficeError, oneLine } from '../../office/base/index.ts'
+import { joinLines, OfficeError, oneLine } from '../../office/base/index.ts'
 import { runAct } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { inPipe, type OutputPassage } from '../layout/layout.ts'
 
 /** Says how the first registrar sends the return key. */
-export function returnKeyAdvice(context: CommandContext): readonly string[] {
-  return [
+export function returnKeyAdvice(context: CommandContext): string {
+  return joinLines(
     `${context.stress('Without its return key, the election does not open')}. ` +
       'When the roll is accepted and the trustees have made their key, the first registrar sends it from the directory of the codes:',
     shell`  psephos roll return-key DIR ${context.given.registrar}`,
-  ]
+  )
 }
 
 /** Says who makes the codes of a new draft with return codes; nothing for other drafts. */
@@ -24,7 +24,7 @@ export function printerAdvice(draft: AccompaniedDraft, context: CommandContext):
   return [
     "With return codes, only the draft's first registrar can make the codes.",
     // A person reads this after signing the roll.
-    inPipe(...returnKeyAdvice(context)),
+    inPipe(returnKeyAdvice(context)),
   ]
 }
 

@@ -31,10 +31,10 @@ import { isReserveWithPaper, readRoll, rollOfPeople } from '../../office/registe
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { atTerminal, inPipe } from '../layout/layout.ts'
+import { inPipe } from '../layout/layout.ts'
 import { sayMeetingStep } from '../meeting/setup.ts'
 import { yesAdvice } from '../prompter.ts'
-import { comparisonLines, reportPapers, rollJson } from '../series/registrar.ts'
+import { comparisonText, reportPapers, rollJson } from '../series/registrar.ts'
 import { confirmAllotment, confirmListInUse, type VoterListOption } from '../voters.ts'
 import { type EarlierPaperOptions, settleEarlierPaper } from './earlier-paper.ts'
 import { returnKeyAdvice } from './return-key.ts'
@@ -60,14 +60,15 @@ export async function runCheck(
   const content = mayNamePapers(election) ? undefined : await readRoll(file)
   await withNetwork(options, context, async ({ client }) => {
     const plan = await planFile(client, election, file, { ...options, content }, context)
-    const { parts, details } = viewSubject(subjectOf(plan), { genesis: await client.genesis() })
+    const genesis = await client.genesis()
+    const { parts, details } = viewSubject(subjectOf(plan), { genesis })
     context.show(...adviseFiles(plan, context), ...englishLines([parts, details]))
     warnOfProblems(context, plan)
     if (isPaperGroup(plan.group)) return reportPapers(election, plan, context)
 
     const { record, roll, isExchanged } = plan.rolls[0]!
     const status = rollStatusOf(record, roll)
-    const signers = namesOf(await client.genesis(), 'registrar', status?.signers ?? [])
+    const signers = namesOf(genesis, 'registrar', status?.signers ?? [])
     const { registrarThreshold } = record.draft
     const sound = printSoundRoll(file, plan.rolls[0]!, context)
 
@@ -103,7 +104,7 @@ function printSoundRoll(
   const { roll, weights, compared, isExchanged } = checked
   const hash = toHex(roll.hash)
   const { voters, totalWeight } = rollOfPeople(roll)
-  context.say(`${file} is a sound roll, with the hash ${hash}.`, ...comparisonLines(checked, [checked]))
+  context.say(`${file} is a sound roll, with the hash ${hash}.`, comparisonText(checked, [checked]))
   return { voters, totalWeight, hash, weights, compared, isExchanged: isExchanged || undefined }
 }
 
@@ -164,21 +165,17 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
   const opening = provisionsOf(record).opensByHand
     ? ''
     : ` Voting opens: ${FOR_PERSON.time(openingOf(record))}.`
-  const outcome = accepted
-    ? [
-        atTerminal(`The roll of ${count(voters, 'voter')} is accepted.${opening}`),
-        inPipe(`The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`),
-      ]
-    : [
-        `The roll of election ${election} is complete; ${more} must sign it: ` +
-          shell`psephos roll sign ${election} FILE ${lists} ${context.given.registrar}`,
-      ]
-
+  const done = context.isForPerson
+    ? `The roll of ${count(voters, 'voter')} is accepted.${opening}`
+    : `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
   context.say(
-    ...outcome,
+    accepted
+      ? done
+      : `The roll of election ${election} is complete; ${more} must sign it: ` +
+          shell`psephos roll sign ${election} FILE ${lists} ${context.given.registrar}`,
     // A person who was asked has read these lines.
-    ...(context.ask ? [] : comparisonLines(checked, [checked])),
-    ...(awaitsKey ? returnKeyAdvice(context) : []),
+    !context.ask && comparisonText(checked, [checked]),
+    awaitsKey && returnKeyAdvice(context),
   )
   if (accepted) sayMeetingStep(record, context)
   context.end({

@@ -10,7 +10,7 @@ import {
   rollStatusOf,
   viewComparison,
 } from '../../office/acts/index.ts'
-import { say, table, usageError } from '../../office/base/index.ts'
+import { joinLines, say, table, usageError } from '../../office/base/index.ts'
 import { loadPapers } from '../../office/network/index.ts'
 import { type CredentialsOptions, generatePapers, rollOfPeople } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
@@ -66,8 +66,8 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
       ? 'These rolls are accepted.'
       : `${registrarThreshold} registrars must sign: ` +
           shell`psephos roll sign ${id} FILE --voters LIST ${context.given.registrar}`,
-    ...(context.ask ? [] : comparisonLines(all, papers)),
-    ...(papers.some(({ record }) => awaitsReturnKey(record)) ? returnKeyAdvice(context) : []),
+    !context.ask && comparisonText(all, papers),
+    papers.some(({ record }) => awaitsReturnKey(record)) && returnKeyAdvice(context),
   )
 
   const { voters, totalWeight } = rollOfPeople(all.roll)
@@ -91,10 +91,11 @@ export function rollJson({ record, roll }: CheckedRoll) {
 }
 
 /** Says how far a roll was compared with the registrar's list, and how to compare more. */
-export function comparisonLines(...roll: Parameters<typeof describeRoll>): readonly string[] {
+export function comparisonText(...roll: Parameters<typeof describeRoll>): string {
   const figures = describeRoll(...roll)
   const lines = englishLines([viewComparison(figures), figures.compared === 'people' && say.roll.limit])
-  return ['nothing', 'numbers'].includes(figures.compared)
-    ? [...lines, withRemedy('', 'compare-people')]
-    : lines
+  return joinLines(
+    ...lines,
+    ['nothing', 'numbers'].includes(figures.compared) && withRemedy('', 'compare-people'),
+  )
 }

@@ -44,7 +44,7 @@ export async function findDrift(
   const isEdited = hasNewSettings(plan) || token !== undefined
   const needsRestart = isRunning && (isEdited || (await listOutdatedSettings(home)).length > 0)
   const hasNewChoices = !isDeepStrictEqual(present(choices), stored)
-  const isStored = await isPassphraseStored(home, choices, options)
+  const isStored = await isPassphraseStored(home, choices.service, options)
   const folder = folderOf(choices)
 
   const differs: Readonly<Record<SetupChange, boolean>> = {

@@ -8,8 +8,8 @@ export function defineSetup(program: Command): void {
     .subcommand(
       'setup',
       'set up a node with keys, service, web pages and certificate, by questions or options',
+      'from an empty server to a running node',
     )
-    .summary('from an empty server to a running node')
     .addArgument(
       new Argument('[way]', 'how the node gets its network').choices(['found', 'join', 'alone', 'copy']),
     )
@@ -72,9 +72,9 @@ export function defineSetup(program: Command): void {
     .subcommand(
       'invite',
       'write an invitation for a clerk or an institution; it holds no secret and gives no office',
+      'invite a clerk or an institution',
     )
-    .summary('invite a clerk or an institution')
-    .requiredOption('--home <dir>', 'the home of your running node')
+    .home('the home of your running node')
     .option('--out <file>', 'the new file', 'invitation.json')
     .examples('psephos invite --home ./node --out invitation.json')
     .runs(async () => (await import('./invite.ts')).runInvite)
@@ -83,10 +83,10 @@ export function defineSetup(program: Command): void {
     .subcommand(
       'admit',
       'propose that a clerk or an institution joins, or approve it if it is proposed already',
+      'admit an invited clerk or institution',
     )
-    .summary('admit an invited clerk or institution')
     .argument('<file...>', "a clerk's reply or cards, or an institution's card")
-    .requiredOption('--home <dir>', 'the home of your validator')
+    .home('the home of your validator')
     .option('--check <number>', 'the fingerprint, as the sender reads it to you by telephone')
     .option('--in-place-of <name>', 'the name of the party that the sender replaces')
     .number('--within <seconds>', 'how long the other validators have to admit the sender, too', {
@@ -94,8 +94,7 @@ export function defineSetup(program: Command): void {
       preset: ADMISSION_S,
     })
     .passphrase('of the keys, if setup has not stored it')
-    .yes('do not ask after the preview')
-    .timeout()
+    .signs('do not ask after the preview')
     .explain(ADMIT_HELP)
     .examples('psephos admit reply.json --home ./node')
     .runs(async () => (await import('./admit.ts')).runAdmit)

@@ -107,7 +107,7 @@ export async function arrangeBackup(
   } else if (folder !== undefined && isNew) await makeFirstBackup(home, folder, context)
 
   if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return []
-  const lines = folder === undefined ? offerLines(home) : dailyLines(home, service, folder, context.self)
+  const lines = describeBackups(home, service, folder, context.self)
   const stored = findStoredFile(home, service) ?? passphrasePath(home, service)
   return [
     '',
@@ -125,19 +125,17 @@ async function makeFirstBackup(home: string, folder: string, context: CommandCon
   await ((await canOwnerBackUp(home, folder)) ? asHomeOwner(home, backUp) : backUp())
 }
 
-function offerLines(home: string): readonly string[] {
-  return [
-    'The keys cannot be made again, and setup has arranged no backup. For one every night, on another disk:',
-    shell`  psephos setup --home ${home} --backup FOLDER`,
-  ]
-}
-
-function dailyLines(
+function describeBackups(
   home: string,
   service: ServiceKind,
-  folder: string,
+  folder: string | undefined,
   self: readonly string[],
 ): readonly string[] {
+  if (folder === undefined)
+    return [
+      'The keys cannot be made again, and setup has arranged no backup. For one every night, on another disk:',
+      shell`  psephos setup --home ${home} --backup FOLDER`,
+    ]
   if (service === 'systemd') return [`The timer of systemd backs the home up into ${folder} every night.`]
 
   const passphrase = passphrasePath(home, service)

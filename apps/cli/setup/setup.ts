@@ -99,20 +99,22 @@ async function converge(
   options: SetupOptions,
   context: CommandContext,
 ): Promise<Outcome> {
-  const { home, choices, stored: storedChoices } = plan
+  const { home, choices } = plan
+  const { service, backup } = choices
+  const storedBackup = plan.stored?.backup
   const restarts = drift.changes.includes('restart') ? ['Setup restarts the node.'] : []
   if (drift.needsAgreement)
     await requireAgreement([...previewLines(plan), ...restarts], 'Set up the node in this way?', context)
 
   const stored = await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
-  const saveBackupChoice = (backup: string | undefined): Promise<void> =>
-    asHomeOwner(home, () => saveChoices(home, { ...choices, backup }))
-  await saveBackupChoice(storedChoices?.backup)
+  const saveBackupChoice = (chosen: string | undefined): Promise<void> =>
+    asHomeOwner(home, () => saveChoices(home, { ...choices, backup: chosen }))
+  await saveBackupChoice(storedBackup)
 
   const card = choices.way === 'copy' ? undefined : await loadOwnCard(home)
   // If the service's user could not run the node, put the earlier settings back.
-  if (choices.service === 'systemd')
+  if (service === 'systemd')
     await requireRunnable([...AS_SERVICE, ...context.self], plan, context).catch(async (error: unknown) => {
       await replaceSettings(plan, plan.before)
       throw error
@@ -122,10 +124,10 @@ async function converge(
   const { lines, ...step } = waiting ?? (await runNode(plan, drift, card, stored, context))
 
   // Store the choice first, because a restored home takes it from the backup.
-  if (plan.setsBackup) await saveBackupChoice(choices.backup)
-  const backupLines = await arrangeBackup(plan, choices.backup !== storedChoices?.backup, context).catch(
+  if (plan.setsBackup) await saveBackupChoice(backup)
+  const backupLines = await arrangeBackup(plan, backup !== storedBackup, context).catch(
     async (error: unknown) => {
-      await saveBackupChoice(storedChoices?.backup)
+      await saveBackupChoice(storedBackup)
       throw error
     },
   )
@@ -137,11 +139,11 @@ async function converge(
   const renewed = stored.isChanged ? (['passphrase'] as const) : []
   return {
     changes: unique([...drift.changes, ...renewed]),
-    needsRestart: drift.needsRestart && choices.service !== 'systemd',
+    needsRestart: drift.needsRestart && service !== 'systemd',
     passphraseFile: stored.path,
     passphraseStore: stored.store,
     ...(card && { cardFile: cardPath(home), check: fingerprintOfCards([card]) }),
-    pid: choices.service === 'background' ? await loadLastPid(home) : undefined,
+    pid: service === 'background' ? await loadLastPid(home) : undefined,
     ...step,
     backup: backupLines.join('\n').trim() || undefined,
     next: lines.join('\n'),
@@ -154,9 +156,10 @@ async function writeHome(
   context: CommandContext,
 ): Promise<StoredPassphrase> {
   const { home, choices, settings, before, token } = plan
-  if (choices.service === 'systemd') await createServiceUser(home)
+  const hasUnit = choices.service === 'systemd'
+  if (hasUnit) await createServiceUser(home)
   const store = (): Promise<StoredPassphrase> => storePassphrase(home, choices, options, context)
-  const stored = await (choices.service === 'systemd' ? store() : asHomeOwner(home, store, options))
+  const stored = await (hasUnit ? store() : asHomeOwner(home, store, options))
 
   if (before === undefined) {
     context.progress('making the keys')

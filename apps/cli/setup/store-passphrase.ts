@@ -84,7 +84,7 @@ export function choosesCommand(home: string, stored: SetupChoices, options: Setu
 /** Whether the passphrase or its command is stored as the options ask. */
 export async function isPassphraseStored(
   home: string,
-  { service }: SetupChoices,
+  service: ServiceKind,
   options: SetupOptions,
 ): Promise<boolean> {
   const { passphraseCommand: command, passphraseStore: store } = options
@@ -105,9 +105,8 @@ export async function storePassphrase(
   const { service } = choices
   const plain = passphrasePath(home, service)
   await makePrivateDirectory(dirname(plain))
-  const stored = choices.hasPassphraseCommand
-    ? await storeCommand(home, choices, options, context)
-    : await storeInFile(home, service, options, context)
+  const store = choices.hasPassphraseCommand ? storeCommand : storeInFile
+  const stored = await store(home, service, options, context)
 
   if (service === 'systemd') await setPassphraseFile(home, stored.path)
   for (const path of passphraseFiles(home, service))
@@ -118,22 +117,22 @@ export async function storePassphrase(
 /** Runs the command, and stores it if its passphrase opens the keys. */
 async function storeCommand(
   home: string,
-  choices: SetupChoices,
+  service: ServiceKind,
   options: SetupOptions,
   context: CommandContext,
 ): Promise<StoredPassphrase> {
-  const { service } = choices
   const plain = passphrasePath(home, service)
   const path = plain + COMMAND_SUFFIX
   const lines = [
     `The command in ${path} gives the passphrase. If its store loses it, only your copy opens the keys.`,
   ]
-  const isChanged = !(await isPassphraseStored(home, choices, options))
+  const isChanged = !(await isPassphraseStored(home, service, options))
   const given = { command: options.passphraseCommand!, owner: await findOtherOwner(home) }
   const { command, owner } = isChanged ? given : await loadCommand(path)
   const passphrase = await runPassphraseCommand(command, owner)
   await requireOpensKeys(home, passphrase)
-  if (!isChanged) return { path, store: 'command', isChanged, lines }
+  const stored = { path, store: 'command', isChanged, lines } as const
+  if (!isChanged) return stored
 
   await requireEncryptedKeys(home)
   const hasKeys = await pathExists(homeKeyFiles(home).network.path)
@@ -158,7 +157,7 @@ async function storeCommand(
     // Root's commands run it as the owner of its file. The service cannot reach the file's folder.
     await chown(draft, owner!.uid, owner!.gid)
   })
-  return { path, store: 'command', isChanged, lines }
+  return stored
 }
 
 /** Replaces a file, if `check` accepts a draft of it. */
@@ -305,9 +304,10 @@ async function requireCopy({ passphrase, path }: KnownPassphrase, context: Comma
     '',
     "This machine's TPM can encrypt the passphrase of the keys. A TPM can fail, so first copy the passphrase to",
     'another place, such as your password manager.',
-    ...(path === undefined
-      ? ['The passphrase:', { verbatim: `  ${passphrase}` }]
-      : [`It is in ${path}. Setup then deletes that file, and restarts the node.`]),
+    path === undefined
+      ? 'The passphrase:'
+      : `It is in ${path}. Setup then deletes that file, and restarts the node.`,
+    path === undefined && { verbatim: `  ${passphrase}` },
   )
   for (;;) {
     const question = 'Enter it from your copy, or nothing to do without the TPM: '

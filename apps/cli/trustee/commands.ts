@@ -4,13 +4,16 @@ import { POLL_S, POLL_S_MAX } from '../limits.ts'
 
 export function defineTrustee(program: Command): void {
   const trustee = program
-    .subcommand('trustee', 'set up, run, back up and move a trustee, and destroy its old keys')
-    .summary('be a trustee without running a validator')
+    .subcommand(
+      'trustee',
+      'set up, run, back up and move a trustee, and destroy its old keys',
+      'be a trustee without running a validator',
+    )
     .explain(TRUSTEE_HELP)
 
   trustee
     .subcommand('init', 'make the home and the card of a trustee that is not a validator')
-    .requiredOption('--home <dir>', 'the new home')
+    .home('the new home')
     .requiredOption('--name <name>', "the trustee's name, as drafts and auditors will see it")
     .requiredOption('--genesis <file>', 'the genesis file of the network')
     .checkpoint()
@@ -27,7 +30,7 @@ that it arrives unchanged.`)
 
   trustee
     .subcommand('run', 'run a trustee without a validator until SIGINT or SIGTERM')
-    .requiredOption('--home <dir>', "the trustee's home")
+    .home("the trustee's home")
     .option(
       '--peer <address...>',
       'web addresses or multiaddrs of peers to ask, instead of those of the home and its genesis file',
@@ -56,7 +59,7 @@ JSON line per entry.`)
   trustee
     .subcommand('allow', 'allow the trustee to decrypt a tally about which it asks, or list those tallies')
     .argument('[election]', 'the id of the election')
-    .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
+    .home("the trustee's home, which may also be a validator's")
     .yes()
     .explain(`
 The trustee asks if fewer voters have voted than trusteeMinVoters in node.yaml says, or if a live copy lacks
@@ -75,7 +78,7 @@ successor. The command shows the reason before you allow anything. It works whil
 function defineBackup(trustee: Command): void {
   trustee
     .subcommand('backup', "write a trustee's keys to one file, always encrypted")
-    .requiredOption('--home <dir>', 'a home with a trustee')
+    .home('a home with a trustee')
     .requiredOption('--out <file>', 'the file for the backup; must not exist yet')
     .passphrase('of the keys in the home, if they are encrypted')
     .option('--backup-passphrase-file <file>', 'a file with the passphrase of the backup, or - for stdin')
@@ -92,7 +95,7 @@ function defineRestore(trustee: Command): void {
   trustee
     .subcommand('restore', 'bring a trustee to this machine from its backup')
     .argument('<file>', 'the backup')
-    .requiredOption('--home <dir>', 'a new home, or one without a trustee')
+    .home('a new home, or one without a trustee')
     .option('--genesis <file>', 'the genesis file of the network, for a new home')
     .checkpoint()
     .option('--peer <multiaddr...>', "more peers, besides the genesis file's validators, for a new home")
@@ -129,7 +132,7 @@ function defineMonthKeys(trustee: Command): void {
       'month-keys',
       'give month keys to a trustee from release 0.9 or earlier; a new trustee has them',
     )
-    .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
+    .home("the trustee's home, which may also be a validator's")
     .requiredOption('--out <file>', 'the file for the new backup; must not exist yet')
   withKeyOptions(command)
     .explain(`
@@ -147,7 +150,7 @@ That one file serves all future elections; older backups do not. If the command 
 function defineForget(trustee: Command): void {
   const command = trustee
     .subcommand('forget', "destroy a trustee's keys of past months, or show which it could destroy")
-    .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
+    .home("the trustee's home, which may also be a validator's")
     .option('--before <month>', 'the first month to keep, in UTC: 2031-03 keeps March 2031')
     .option('--out <file>', 'the file for the new backup; must not exist yet')
     .option('--give-up <election...>', 'ids of elections that the network lacks, and that will never be held')

@@ -5,6 +5,7 @@ import { type ForgettingRecord, formatMonth } from '../../../node/home/index.ts'
 import type { Wording } from '../../office/base/index.ts'
 import { oneLine } from '../../office/base/index.ts'
 import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/trustee/index.ts'
+import { headed } from '../wording.ts'
 
 const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
   forgotten: 'The trustee loses its share of:',
@@ -16,17 +17,18 @@ const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
 
 export function planLines({ from, before, height, elections, givenUp, obstacles }: ForgetPlan): string[] {
   const kept = `${formatMonth(before)} and all later months are kept`
-  const groups = (Object.keys(HEADINGS) as readonly ShareOutcome[]).flatMap((fate) => {
-    const group = elections.filter((election) => election.fate === fate)
-    return group.length === 0 ? [] : ['', HEADINGS[fate], ...group.flatMap(electionLines)]
-  })
+  const groups = Object.entries(HEADINGS).flatMap(([fate, heading]) =>
+    headed(`\n${heading}`, elections.filter((election) => election.fate === fate).flatMap(electionLines)),
+  )
   return [
     `The trustee has the keys from ${formatMonth(from)} on; ${kept}.`,
     `Months are in UTC. The elections were read at height ${height}.`,
     ...(groups.length > 0 ? groups : ['', 'It has no share in any election.']),
     ...givenUp.map((uuid) => `You give up election ${uuid}, which the network does not have.`),
-    ...(obstacles.length > 0 ? ['', 'It cannot forget, because:'] : []),
-    ...obstacles.map(({ detail }) => `  ${detail}`),
+    ...headed(
+      '\nIt cannot forget, because:',
+      obstacles.map(({ detail }) => `  ${detail}`),
+    ),
   ]
 }
 
@@ -73,8 +75,8 @@ export function recordLines(
   const { trustee, before, at, backup, forgotten, keptBySeed } = record
   return [
     `At ${time(Date.parse(at))}, the trustee ${trustee.name} forgot its keys of the months before ${before}.`,
-    ...(forgotten.length > 0 ? ['This home has lost its share of:', ...forgotten.map(titleOf)] : []),
-    ...(keptBySeed.length > 0 ? ['Its seed still opens its share of:', ...keptBySeed.map(titleOf)] : []),
+    ...headed('This home has lost its share of:', forgotten.map(titleOf)),
+    ...headed('Its seed still opens its share of:', keptBySeed.map(titleOf)),
     `The record is ${path}. The new backup is ${backup}.`,
     '',
     'Start the node or trustee again, and make a new backup of its home with psephos backup.',

@@ -16,11 +16,11 @@ import {
 import { present } from '../../../core/base/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
+import type { Wording } from '../../office/base/index.ts'
 import { indent, OfficeError, ofFile, oneLine, readText, usageError } from '../../office/base/index.ts'
 import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { atTerminal, inPipe } from '../layout/layout.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
 
 export interface ChallengeCheckOptions extends ConnectionOptions {
@@ -39,7 +39,8 @@ export async function runChallengeCheck(
   options: ChallengeCheckOptions,
   context: CommandContext,
 ): Promise<void> {
-  if (files.length > 1 && options.commitment !== undefined)
+  const { genesis, checkpoint, commitment } = options
+  if (files.length > 1 && commitment !== undefined)
     throw usageError('--commitment belongs to one ballot; give only the file of that ballot')
   if (files.length > CHALLENGES_MAX) throw usageError(`at most ${CHALLENGES_MAX} files at once`)
 
@@ -47,15 +48,15 @@ export async function runChallengeCheck(
     files.map(async (file) => ({ file, text: await readText(file, CHALLENGE_BYTES_MAX) })),
   )
   const isOnline = options.home !== undefined || options.peer !== undefined
+  const trust = isOnline || genesis === undefined ? undefined : await readTrust(genesis, checkpoint)
   const opened = isOnline
     ? await withVoterNetwork(options, context, (connection) => checkOnline(texts, options, connection))
-    : await checkOffline(texts, options)
+    : texts.map((challenge) => openChallenge(challenge, { trust, commitment }))
   requireFresh(opened)
 
   for (const challenge of opened) sayChallenge(challenge, context)
   const certifiedAt = Math.min(...opened.map((challenge) => challenge.certifiedAt ?? 0))
-  const certified = certifiedText(isOnline, certifiedAt)
-  context.say(atTerminal(certified), inPipe(certified.replace('was not checked', 'was NOT checked')))
+  context.say(certifiedText(isOnline, certifiedAt, context))
   if (!isOnline && opened.some(({ isOld }) => isOld))
     context.say('These validators have changed since, and could have forged the proof. Ask the network, too.')
   context.end({
@@ -69,7 +70,7 @@ export async function runChallengeCheck(
   })
 }
 
-function certifiedText(isOnline: boolean, certifiedAt: number): string {
+function certifiedText(isOnline: boolean, certifiedAt: number, { stress }: Wording): string {
   if (isOnline)
     return (
       'The election and its key are those that a quorum of the validators certified, ' +
@@ -82,7 +83,7 @@ function certifiedText(isOnline: boolean, certifiedAt: number): string {
       'Only the network can tell whether the ballot was cast anyway (--peer ADDRESS).'
     )
   return (
-    'Whether the device had the right election and key was not checked. ' +
+    `Whether the device had the right election and key was ${stress('not')} checked. ` +
     'To check it, give the genesis file (--genesis FILE), or ask the network.'
   )
 }
@@ -90,14 +91,6 @@ function certifiedText(isOnline: boolean, certifiedAt: number): string {
 interface ChallengeText {
   readonly file: string
   readonly text: string
-}
-
-async function checkOffline(
-  texts: readonly ChallengeText[],
-  { genesis, checkpoint, commitment }: ChallengeCheckOptions,
-): Promise<readonly Opened[]> {
-  const trust = genesis === undefined ? undefined : await readTrust(genesis, checkpoint)
-  return texts.map((challenge) => openChallenge(challenge, { trust, commitment }))
 }
 
 async function checkOnline(

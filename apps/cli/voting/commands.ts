@@ -8,9 +8,9 @@ export function defineVoting(program: Command): void {
     .subcommand(
       'vote',
       'encrypt a ballot on this machine, send it to the network, and wait until it is final',
+      'cast a ballot, and keep a receipt',
     )
     .network()
-    .summary('cast a ballot, and keep a receipt')
     .argument('<uuid>')
     .requiredOption('--credential <file>', 'a file with the private credential, or - for standard input')
     .option(
@@ -83,9 +83,11 @@ one receipt file. --answers and --challenge need the id of one.`)
     )
     .runs(async () => (await import('./vote.ts')).runVote)
 
-  const receipt = program
-    .subcommand('receipt', 'check a receipt offline, or ask whether the ballot still counts')
-    .summary('check a receipt, or whether the ballot still counts')
+  const receipt = program.subcommand(
+    'receipt',
+    'check a receipt offline, or ask whether the ballot still counts',
+    'check a receipt, or whether the ballot still counts',
+  )
   receipt
     .subcommand('verify', 'check a receipt offline, with the genesis file and any checkpoint')
     .argument('<file>')
@@ -115,9 +117,11 @@ evidence if a ballot goes missing.`)
     )
     .runs(async () => (await import('./receipts.ts')).runReceiptCheck)
 
-  const challenge = program
-    .subcommand('challenge', 'check ballots that were opened instead of cast')
-    .summary('check that a device encrypts what it shows')
+  const challenge = program.subcommand(
+    'challenge',
+    'check ballots that were opened instead of cast',
+    'check that a device encrypts what it shows',
+  )
   challenge
     .subcommand(
       'check',

@@ -12,10 +12,9 @@ import {
   type Standing,
   splitReceipts,
   type TrustRoot,
-  type VerifiedReceipt,
   verifyReceipt,
 } from '../../../client/index.ts'
-import { fromBase64, isoTime, shell } from '../../../core/base/index.ts'
+import { isoTime, shell } from '../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -114,11 +113,11 @@ async function checkBallot(
 ): Promise<CheckedBallot> {
   const { client, trust } = connection
   const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
-  const { uuid, ballotId } = receipt === undefined ? await find() : ballotOf(receipt)
+  const found = receipt ? undefined : await find()
   const proved = orFail(
-    await asResult(text === undefined ? client.ballotStatus(uuid, ballotId) : client.receiptStatus(text)),
+    await asResult(found ? client.ballotStatus(found.uuid, found.ballotId) : client.receiptStatus(text!)),
   )
-  const { record } = orFail(await asResult(client.election(uuid)))
+  const { record } = orFail(await asResult(client.election(found?.uuid ?? receipt!.election)))
 
   const isOld =
     text !== undefined && !proved.isOnBoard && isOfFormerValidators(text, { trust, light: client.light })
@@ -152,10 +151,6 @@ function checkFields({ standing, record, failure }: CheckedBallot): BallotFields
     height,
     time: isoTime(standing.time),
   }
-}
-
-function ballotOf({ election, tracker }: VerifiedReceipt): FoundBallot {
-  return { uuid: election, ballotId: fromBase64(tracker, 32) ?? new Uint8Array(32) }
 }
 
 type FullStanding = Standing & { readonly status: ElectionStatus }
@@ -296,14 +291,18 @@ export async function runReceiptVerify(
       `  ${tracker}`,
       '',
       `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
-      ...(counts
-        ? [`At that height it was the ballot that counts for its credential${weighted}.`]
-        : [atTerminal(UNCOUNTED), inPipe(`${UNCOUNTED} To see why, run ${check}`)]),
+      counts
+        ? `At that height it was the ballot that counts for its credential${weighted}.`
+        : UNCOUNTED + (context.isForPerson ? '' : ` To see why, run ${check}`),
     )
   }
   const verdict = verdictLines(hasOld, trust, 'ask the network:')
-  const advice = verdict.length > 1 ? [] : ['To see whether it counts now:']
-  context.say(atTerminal('', ...verdict, ...advice, { verbatim: `  ${check}` }))
+
+  context.say(
+    atTerminal('', ...verdict, verdict.length === 1 && 'To see whether it counts now:', {
+      verbatim: `  ${check}`,
+    }),
+  )
 
   const receipts = verified.map(({ election, tracker, weight, height, time, counts, isOld = false }) => {
     const needsCheck = isOld || trust.checkpoint === undefined

@@ -20,6 +20,7 @@ import {
 import { completeCommands, repeatOptions } from './advice.ts'
 import type { Prompter } from './prompter.ts'
 import { withRemedy } from './remedies.ts'
+import { keysIn } from './wording.ts'
 /**
  * Reads the genesis file and the peers' addresses for the network that the options identify. If the options
  * give a node's home, that node's addresses come first in `peers`, and are also returned as `ownPeers`.
@@ -100,7 +101,7 @@ async function loadOwnAddresses(
   prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<readonly string[]> {
   const ownPeerId =
-    peerId ?? (await loadHomeWithKeys(directory, prompter.passphrase(`the keys in ${directory}`))).peerId
+    peerId ?? (await loadHomeWithKeys(directory, prompter.passphrase(keysIn(directory)))).peerId
   return omitWebSocketsIfPossible(settings.listen)
     .filter((address) => !/\/tcp\/0(?:\/|$)/.test(address))
     .map((address) => address.replace('/ip4/0.0.0.0/', '/ip4/127.0.0.1/').replace('/ip6/::/', '/ip6/::1/'))

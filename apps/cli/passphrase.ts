@@ -12,6 +12,7 @@ import type { CommandContext } from './context.ts'
 import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'
 import { findCommandFile, loadCommand, runPassphraseCommand } from './passphrase-command.ts'
 import { decryptWithTpm, isTpmFile } from './tpm.ts'
+import { keysIn } from './wording.ts'
 
 export interface ProtectionOptions {
   readonly passphraseFile?: string
@@ -85,7 +86,7 @@ export async function chooseProtection(
   }
   if (passphraseFile === undefined && context.terminal === undefined)
     throw usageError('give --passphrase-file FILE (- for stdin) to encrypt the new keys, or --unencrypted')
-  return loadNewPassphrase(passphraseFile, `the keys in ${directory}`, context)
+  return loadNewPassphrase(passphraseFile, keysIn(directory), context)
 }
 
 export function requireOneStdin(...files: readonly (string | undefined)[]): void {

@@ -4,21 +4,15 @@ import { usageError } from '../office/base/index.ts'
 import { type Command, fullName, withInner } from './command.ts'
 
 /** What to do instead of the commands that people know from other programs. */
-const INSTEAD: ReadonlyMap<string, string> = new Map([
-  ['psephos version', 'type psephos --version'],
-  [
-    'psephos stop',
+const INSTEAD: Readonly<Record<string, string>> = {
+  'psephos version': 'type psephos --version',
+  'psephos stop':
     'stop a node with Ctrl+C, with systemctl stop psephos@NAME, or in the background with kill $(cat HOME/node.pid)',
-  ],
-  [
-    'psephos logs',
+  'psephos logs':
     'a node logs to its terminal, to journalctl -u psephos@NAME, or in the background to HOME/node.log',
-  ],
-  [
-    'psephos election close',
+  'psephos election close':
     'an election closes at its time. To close it sooner, see psephos change closing --help',
-  ],
-])
+}
 
 /**
  * Refuses a value that begins with `~/`, which would name a folder `~`. A shell leaves it so after `=` and in
@@ -73,14 +67,15 @@ export function describeMistake(
 
   if (isMissing || error.code === 'commander.unknownCommand') {
     const word = command.args.find((arg) => arg !== 'help')
-    const instead = INSTEAD.get(`${fullName(command)} ${word}`)
-    if (instead !== undefined) return `unknown command '${word}'; ${instead}`
-
-    const meant = withInner(command).filter(
-      (subcommand) => subcommand !== command && subcommand.name() === word,
-    )
-    if (meant.length > 0) return `unknown command '${word}'; type ${meant.map(fullName).join(', or ')}`
-    if (isMissing && word !== undefined) return `unknown command '${word}'; ${seeHelp}`
+    const meant = withInner(command)
+      .slice(1)
+      .filter((subcommand) => subcommand.name() === word)
+    const advice =
+      INSTEAD[`${fullName(command)} ${word}`] ??
+      (meant.length > 0
+        ? `type ${meant.map(fullName).join(', or ')}`
+        : isMissing && word !== undefined && seeHelp)
+    if (advice) return `unknown command '${word}'; ${advice}`
   }
   if (isMissing)
     return `a command is missing: ${command.commands.map((subcommand) => subcommand.name()).join(', ')}; ${seeHelp}`

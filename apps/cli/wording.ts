@@ -9,3 +9,8 @@ export function countInWords(number: number, noun: string): string {
 export function headed(heading: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [heading, ...lines]
 }
+
+/** Names the keys of a home, for the question about their passphrase. */
+export function keysIn(home: string): string {
+  return `the keys in ${home}`
+}

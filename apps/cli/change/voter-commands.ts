@@ -6,7 +6,11 @@ const ID = "the election, the id of several ballot papers, or a meeting's roster
 const REGISTER = 'the register with which you signed the roll; for ballot papers, registers.zip'
 
 export function defineVoterChanges(change: Command): void {
-  const addVoterCommand = (name: string, description: string, reason: string): Command =>
+  const addVoterCommand = (
+    name: 'replace' | 'proxy' | 'add' | 'remove',
+    description: string,
+    reason: string,
+  ): Command =>
     change
       .subcommand(name, description)
       .networkWithKey("a registrar's private key")
@@ -22,26 +26,23 @@ export function defineVoterChanges(change: Command): void {
       )
       .signs()
       .examples(`psephos change ${name} UUID "Ada Roe" --reason "${reason}" ${FILES}`)
+      .runs(async () => (await import('./voters.ts')).createRunner(name))
 
   addVoterCommand(
     'replace',
     'revoke a lost or stolen code with its ballot, and give the voter a spare',
     'Lost',
-  ).runs(async () => (await import('./voters.ts')).runReplace)
-  addVoterCommand('proxy', "revoke a code with its ballot, and give the voter's proxy a spare", 'Proxy').runs(
-    async () => (await import('./voters.ts')).runProxy,
   )
+  addVoterCommand('proxy', "revoke a code with its ballot, and give the voter's proxy a spare", 'Proxy')
   addVoterCommand('add', 'give a spare code to a person who is missing on the list of voters', 'Forgotten')
     .option('--number <text>', 'the voter number; all registrars must type the same name and number')
     .option('--weight <n>', "the voter's number of votes, as on the list of voters (default: 1)")
     .option('--paper <name...>', 'for several ballot papers: the names of all that the voter gets')
-    .runs(async () => (await import('./voters.ts')).runAdd)
-  addVoterCommand('remove', "revoke a voter's code with its ballot, for good", 'Ineligible')
-    .option(
-      '--motions <file>',
-      "while a meeting's motion is open: motions.json (default: beside the register)",
-    )
-    .runs(async () => (await import('./voters.ts')).runRemove)
+
+  addVoterCommand('remove', "revoke a voter's code with its ballot, for good", 'Ineligible').option(
+    '--motions <file>',
+    "while a meeting's motion is open: motions.json (default: beside the register)",
+  )
 
   change
     .subcommand('voters', 'list the changes of voters with their names, and the spare letters to hand out')

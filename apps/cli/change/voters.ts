@@ -25,7 +25,8 @@ type Options = OfficeKeyOptions & NamedVoterChange
 
 type Run = (id: string, voter: string, options: Options, context: CommandContext) => Promise<void>
 
-const createRunner =
+/** Returns the function that runs the command of one kind of change. */
+export const createRunner =
   (kind: VoterDecision['kind']): Run =>
   (id, voter, options, context) =>
     withOffice('registrar', options, context, async (session) => {
@@ -48,11 +49,6 @@ const createRunner =
         )
       context.end({ ...reported, voter: labelOf(person), letter: hasLetter ? plan.spare : undefined })
     })
-
-export const runReplace: Run = createRunner('replace')
-export const runProxy: Run = createRunner('proxy')
-export const runAdd: Run = createRunner('add')
-export const runRemove: Run = createRunner('remove')
 
 export function runVoters(
   id: string,

@@ -338,9 +338,10 @@ export async function runForget(
   const plan = await planForgetting(directory, ended === undefined)
   const files = plan.files.length
   const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)
-  if (done) await forgetCredentials(plan)
-  if (done) context.say(`\n${context.count(files, 'file was', 'files were')} deleted.`)
-  else sayDeclined(context, 'Nothing was deleted.', 'To delete the files')
+  if (done) {
+    await forgetCredentials(plan)
+    context.say(`\n${context.count(files, 'file was', 'files were')} deleted.`)
+  } else sayDeclined(context, 'Nothing was deleted.', 'To delete the files')
   context.say(plan.remedy && withRemedy('', plan.remedy, { directory }))
   context.end({ done, files })
 }

@@ -62,9 +62,8 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     return context.end({ poll: id, ...times, electorates, weights })
   }
 
-  const running = `Make sure that they are running: ${allTrustees(draft)
-    .map(({ name }) => name)
-    .join(', ')}.`
+  const trustees = allTrustees(draft).map(({ name }) => name)
+  const running = `Make sure that they are running: ${trustees.join(', ')}.`
   if (hasExchange) {
     const views = exchanges[0]!
     context.say(

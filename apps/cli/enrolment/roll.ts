@@ -55,7 +55,8 @@ function missingText(missing: string, { election, isExchange }: MadeRolls, conte
   return context.isForPerson
     ? `${file}If they get letters, make those from this file before you publish ` +
         `(credentials ${isExchange ? 'tickets' : 'generate'}), and repeat this command with --letters.`
-    : `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:\n    ${letters}`
+    : `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:` +
+        `\n    ${letters}`
 }
 
 function faultText({ desk: registrar, detail, people }: MergeWarning): string {

@@ -1,5 +1,3 @@
-/** Reads what the network says about a home's key sets, for `psephos keys rotate` and `retire`. */
-import type { Client } from '../../../client/index.ts'
 import { equalBytes, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -58,7 +56,9 @@ export interface JudgedKeySet {
   readonly madeAt: number
 }
 
-export interface OpenedKeySets {
+export interface OpenedKeySets<Options = KeySetsOptions> {
+  readonly options: Options
+  readonly context: CommandContext
   readonly home: Home
   readonly ask: PassphraseProvider
   readonly connection: NetworkConnection
@@ -68,10 +68,10 @@ export interface OpenedKeySets {
 }
 
 /** Locks and opens a home's keys, tidies up after a killed command, and runs `use` with a certified state. */
-export async function withKeySets(
-  options: KeySetsOptions,
+export async function withKeySets<Options extends KeySetsOptions>(
+  options: Options,
   context: CommandContext,
-  use: (opened: OpenedKeySets) => Promise<void>,
+  use: (opened: OpenedKeySets<Options>) => Promise<void>,
 ): Promise<void> {
   const { directory } = await readHome(options.home)
   const ask = memoizePassphraseProvider(homePassphrase(options, context))
@@ -85,7 +85,7 @@ export async function withKeySets(
         const madeAt = number === 0 ? 0 : Date.parse((await readCard(cardPath(directory, number))).made)
         sets.push(judgeKeySet({ number, keys, madeAt }, state))
       }
-      await use({ home, ask, connection, state, sets })
+      await use({ options, context, home, ask, connection, state, sets })
     })
   })
 }
@@ -106,13 +106,9 @@ export function isSameKey(first: Uint8Array | undefined, second: Uint8Array | un
 }
 
 /** Gives the running node these sets in place of its present ones. Returns whether it has taken them. */
-export function handOver(
-  home: Home,
-  sets: readonly JudgedKeySet[],
-  { timeout }: DecideOptions,
-): Promise<boolean> {
+export function handOver({ home, options }: OpenedKeySets, sets: readonly JudgedKeySet[]): Promise<boolean> {
   const offered = sets.map(({ keys }) => keys)
-  return handOverKeySets(home, offered, Math.min(1000 * timeout, MAX_HAND_OVER_MS))
+  return handOverKeySets(home, offered, Math.min(1000 * options.timeout, MAX_HAND_OVER_MS))
 }
 
 /** An election that needs a trustee's key. */
@@ -126,9 +122,8 @@ export interface KeyNeed {
 
 /** Lists the elections that need a trustee's key. `giveUp` has the ids of those that will never be held. */
 export async function fetchKeyNeeds(
-  { client, home }: { readonly client: Client; readonly home: Home },
+  { connection: { client }, home, context }: OpenedKeySets,
   trustee: Uint8Array,
-  context: CommandContext,
   giveUp: readonly string[] = [],
 ): Promise<readonly KeyNeed[]> {
   const records = new Map<string, ElectionRecord>()

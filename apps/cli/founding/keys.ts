@@ -28,6 +28,7 @@ import {
   requireOneStdin,
 } from '../passphrase.ts'
 import { homePassphrase, updatePassphrase } from '../setup/stored-passphrase.ts'
+import { keysIn } from '../wording.ts'
 import { readCard } from './genesis.ts'
 
 export interface KeysCreateOptions extends ProtectionOptions {
@@ -129,7 +130,7 @@ function changePassphrase(
 
 /** Returns a label for the keys that the options select. Fails if the options are missing or ambiguous. */
 function requireKeysLabel({ home, key, office }: KeysOptions): string {
-  if (home !== undefined && key === undefined && office === undefined) return `the keys in ${home}`
+  if (home !== undefined && key === undefined && office === undefined) return keysIn(home)
   if (key !== undefined && office !== undefined && home === undefined) return key
   throw usageError('name the keys: --home DIR, or --key FILE with --office administrator or registrar')
 }

@@ -39,7 +39,7 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
     const lines: string[] = []
     const unneeded: JudgedKeySet[] = []
     for (const set of sets) {
-      const reasons = await explainKeeping(set, opened, options, context)
+      const reasons = await explainKeeping(set, opened)
       const name = `The keys of the validator ${toHex(set.validator ?? new Uint8Array()).slice(0, 12)}`
       if (reasons.length === 0) unneeded.push(set)
       lines.push(...(reasons.length === 0 ? ['are not needed'] : reasons).map((text) => `${name} ${text}.`))
@@ -68,9 +68,8 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
     // The node drops them first, so that it cannot accept a seat for a key that is gone.
     if (
       !(await handOver(
-        home,
+        opened,
         sets.filter((set) => !unneeded.includes(set)),
-        options,
       ))
     )
       context.warn('the node has not answered. If it runs, restart it, because it still has these keys')
@@ -90,10 +89,9 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
 /** Lists why a set stays. A key that a later set has too is no reason: a killed command has copied it here. */
 async function explainKeeping(
   set: JudgedKeySet,
-  { home, sets, state, connection: { client } }: OpenedKeySets,
-  { giveUp }: RetireOptions,
-  context: CommandContext,
+  opened: OpenedKeySets<RetireOptions>,
 ): Promise<readonly string[]> {
+  const { sets, state, options } = opened
   const isOnlyHere = (role: 'validator' | 'trustee'): boolean =>
     !sets.some((other) => other.number > set.number && isSameKey(other[role], set[role]))
 
@@ -108,6 +106,6 @@ async function explainKeeping(
   const trustees = [...state.genesis.next.trustees, ...state.decided.trustees]
   if (trustees.some(({ publicKey }) => isSameKey(publicKey, trustee)))
     return ["include the present trustee's"]
-  const needs = await fetchKeyNeeds({ client, home }, trustee, context, giveUp)
+  const needs = await fetchKeyNeeds(opened, trustee, options.giveUp)
   return needs.map(({ text }) => `stay, because the election ${text}`)
 }

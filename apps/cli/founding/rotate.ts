@@ -27,7 +27,6 @@ import {
   deriveTrusteePublicKey,
   deriveTrusteeSigningKey,
   generateNodeKeys,
-  type Home,
   homeKeyFiles,
   type KeySet,
   loadBackupFolderFromSetup,
@@ -91,8 +90,8 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     const sets = opened.sets.map((set) => judgeByOwnMotions(set, state, opened, seated))
     const pending = sets.slice(1).findLast(({ standing }) => 'measure' in standing)
     if (pending !== undefined) {
-      await requireHandOver(home, sets, options)
-      return reportPending(pending, state, options, context)
+      await requireHandOver(opened, sets)
+      return reportPending(opened, pending, state)
     }
 
     const newest = sets.at(-1)!
@@ -114,7 +113,7 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     const next = isFresh ? newest : createKeySet(opened)
     const measure = buildMeasure(listChanges(offices, next), state, options.at)
     const folder = await findBackupFolder(options)
-    const preview = await previewRotation(opened, offices, measure, folder, options, context)
+    const preview = await previewRotation(opened, offices, measure, folder)
     if (options.at === undefined) requireNoRival(offices, state)
     if (!(await context.agrees(preview.join('\n'), 'Change the keys?'))) {
       sayDeclined(context, 'Nothing was changed.', 'To do it')
@@ -122,13 +121,13 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
     }
 
     if (!isFresh) await saveKeySet(opened, next.keys, offices.seat)
-    await requireHandOver(home, isFresh ? sets : [...sets, next], options)
-    await backUpKeySet(opened, next.number, folder, options, context)
+    await requireHandOver(opened, isFresh ? sets : [...sets, next])
+    await backUpKeySet(opened, next.number, folder)
 
     if (!signer) return askOthersToPropose(cardPath(home.directory, next.number), context)
     const wish = { measure, timing: options.at === undefined ? 'latest' : 'exact' } as const
     const { state: after } = await pursue(opened.connection, signer, state, wish, options)
-    reportPending(judgeByOwnMotions(next, after, opened, seated), after, options, context, true)
+    reportPending(opened, judgeByOwnMotions(next, after, opened, seated), after, true)
   })
 }
 
@@ -256,18 +255,16 @@ async function findBackupFolder({ home, backup }: RotateOptions): Promise<string
 
 /** Describes the rotation. Refuses one that would shut the trustee out of a key ceremony, unless it is urgent. */
 async function previewRotation(
-  { home, connection, state, sets }: OpenedKeySets,
+  opened: OpenedKeySets<RotateOptions>,
   { seat, trustee }: Offices,
   measure: Measure,
   folder: string,
-  { at }: RotateOptions,
-  context: CommandContext,
 ): Promise<readonly string[]> {
-  const { client } = connection
-  const needs = trustee ? await fetchKeyNeeds({ client, home }, trustee.publicKey, context) : []
+  const { state, sets, options } = opened
+  const needs = trustee ? await fetchKeyNeeds(opened, trustee.publicKey) : []
   const ceremony = needs.find(({ isCeremony }) => isCeremony)
   const { next, height } = state.genesis
-  if (ceremony !== undefined && at === undefined)
+  if (ceremony !== undefined && options.at === undefined)
     throw new OfficeError(
       'key-needed',
       `the election ${ceremony.text}, and the old key could take no part after the change. Wait for it. ` +
@@ -296,12 +293,8 @@ async function previewRotation(
   ])
 }
 
-async function requireHandOver(
-  home: Home,
-  sets: readonly JudgedKeySet[],
-  options: RotateOptions,
-): Promise<void> {
-  if (await handOver(home, sets, options)) return
+async function requireHandOver(opened: OpenedKeySets, sets: readonly JudgedKeySet[]): Promise<void> {
+  if (await handOver(opened, sets)) return
   throw new OfficeError(
     'node-not-running',
     'the node has not taken the new keys. Start it, or restart it if it runs an earlier release. ' +
@@ -310,11 +303,9 @@ async function requireHandOver(
 }
 
 async function backUpKeySet(
-  { home: { directory }, ask }: OpenedKeySets,
+  { home: { directory }, ask, options, context }: OpenedKeySets,
   number: number,
   folder: string,
-  { passphraseFile: file }: RotateOptions,
-  context: CommandContext,
 ): Promise<void> {
   const { validator, trusteeSeed } = homeKeyFiles(directory, number)
   if (
@@ -328,7 +319,13 @@ async function backUpKeySet(
   context.progress('backing up the home')
   const now = Date.now()
   const out = join(folder, formatDatedBackupName(now))
-  await backupHome({ home: directory, out, now, passphrase: { ask, file }, release: context.version })
+  await backupHome({
+    home: directory,
+    out,
+    now,
+    passphrase: { ask, file: options.passphraseFile },
+    release: context.version,
+  })
   context.say(`\n${out} has the old and the new keys. Earlier backups lack the new ones.`)
 }
 
@@ -345,10 +342,9 @@ async function askOthersToPropose(cardFile: string, context: CommandContext): Pr
 }
 
 function reportPending(
+  { options, context }: OpenedKeySets,
   { standing, validator }: JudgedKeySet,
   state: GovernanceState,
-  { home }: RotateOptions,
-  context: CommandContext,
   changed = false,
 ): void {
   const measure = 'measure' in standing ? standing.measure : undefined
@@ -359,7 +355,7 @@ function reportPending(
     sayAdvice(
       context,
       `Decided: the node changes to its new keys${measure ? ` by height ${measure.from}` : ''}.`,
-      shell`Keep it running. This shows what comes next: psephos status --home ${home}`,
+      shell`Keep it running. This shows what comes next: psephos status --home ${options.home}`,
     )
   context.end({
     step: standing.is === 'proposed' ? 'proposed' : 'decided',

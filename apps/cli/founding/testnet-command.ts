@@ -19,7 +19,8 @@ import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { TESTNET_DEFAULTS } from '../limits.ts'
 import { loadNewPassphrase } from '../passphrase.ts'
 import { isFree } from '../ports.ts'
-import { keepersLines } from '../watching.ts'
+import { keepersLine } from '../watching.ts'
+import { keysIn } from '../wording.ts'
 import { choosePorts, createTestnet, loadTestnet, type Testnet, type TestnetOptions } from './testnet.ts'
 import {
   invitationLines,
@@ -111,7 +112,7 @@ async function reopenNetwork(
 
   let passphrase: string | undefined
   const ask = memoizePassphraseProvider(async () => {
-    passphrase = await context.passphrase(`the keys in ${directory}`)()
+    passphrase = await context.passphrase(keysIn(directory))()
     return passphrase
   })
   for (const { path, purpose } of nodes.map(({ home }) => homeKeyFiles(home).network))
@@ -145,18 +146,14 @@ async function runNodes(
       log: logOf(node),
       pid: daemons.pids[i]!,
     }))
-    const tableWith = (column: 'metrics' | 'dashboard'): string =>
-      table([
-        ['node', 'pages', column, 'process'],
-        ...running.map((node) => [node.name, node.pages ?? 'off', node[column] ?? 'off', `${node.pid}`]),
-      ])
+    const column = context.isForPerson ? 'dashboard' : 'metrics'
+    const rows = running.map((node) => [node.name, node.pages ?? 'off', node[column] ?? 'off', `${node.pid}`])
     const advice = await prepareSample(testnet, opensSample, unlock, context)
     context.say(
       '',
-      inPipe(tableWith('metrics')),
-      atTerminal(tableWith('dashboard')),
+      table([['node', 'pages', column, 'process'], ...rows]),
       '',
-      atTerminal(...keepersLines(nodes[0]?.pages)),
+      atTerminal(keepersLine(nodes[0]?.pages)),
       `Logs: ${shortPath(logOf({ name: '', home: join(directory, 'node-*') }))}`,
       passphrase === undefined && 'The keys are unencrypted, so use this network only for tests.',
       '',
@@ -186,7 +183,7 @@ async function prepareSample(
     const record = testnet.isNew || context.isJson ? undefined : await fetchSampleRecord(testnet, context)
     const advice = await sampleAdvice(testnet, unlock, record)
     if (record !== undefined) return advice
-    return [inPipe(...advice), atTerminal('To get a sample election, start the network with --sample.')]
+    return context.isForPerson ? ['To get a sample election, start the network with --sample.'] : advice
   }
 
   const { openSample } = await import('./testnet-opening.ts')
@@ -204,12 +201,12 @@ async function fetchSampleRecord(
   const peers = testnet.nodes.map(({ address }) => address)
   // Hide the warning of an old head, which is normal after a pause.
   const reporter = { signal, warn: () => {} }
-  try {
-    return (await withClient(testnet, peers, reporter, ({ client }) => client.election(SAMPLE_ID))).record
-  } catch (error) {
-    if (isFailure(error) && !signal().aborted) return undefined
-    throw error
-  }
+  const read = await withClient(testnet, peers, reporter, ({ client }) => client.election(SAMPLE_ID)).catch(
+    (error: unknown) => {
+      if (!isFailure(error) || signal().aborted) throw error
+    },
+  )
+  return read?.record
 }
 
 async function describeNetwork(

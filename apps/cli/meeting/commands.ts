@@ -95,7 +95,7 @@ It has no names and no codes, but it shows which ballots of different motions co
 }
 
 function defineActs(meeting: Command): void {
-  const addAct = (name: string, description: string, more: string): Command =>
+  const addAct = (name: 'sign' | 'open' | 'close' | 'cancel', description: string, more: string): Command =>
     meeting
       .subcommand(name, description)
       .networkWithKey(REGISTRAR)
@@ -104,17 +104,21 @@ function defineActs(meeting: Command): void {
       .signs()
       .explain('\nIt takes effect when as many registrars have run it as the roll of the meeting needed.')
       .examples(`psephos meeting ${name} ID 1 ${more}--key registrar.key ${NETWORK}`)
+      .runs(async () => (await import('./motions.ts')).createRunner(name))
 
-  addAct('sign', "show a motion's wording, and sign its roll", '--motions motions.json ')
-    .requiredOption(...MOTIONS)
-    .runs(async () => (await import('./motions.ts')).runSign)
-  addAct('open', 'sign a motion if necessary, and open its vote', '--motions motions.json ')
-    .requiredOption(...MOTIONS)
-    .runs(async () => (await import('./motions.ts')).runOpen)
-  addAct('close', 'close the vote on a motion, and wait for the verdict', '')
-    .disclosure()
-    .runs(async () => (await import('./motions.ts')).runClose)
-  addAct('cancel', 'cancel a motion, so that its ballots are never counted', '--reason Amended ')
-    .requiredOption('--reason <text>', 'the public reason, which each registrar must give in the same words')
-    .runs(async () => (await import('./motions.ts')).runCancel)
+  addAct('sign', "show a motion's wording, and sign its roll", '--motions motions.json ').requiredOption(
+    ...MOTIONS,
+  )
+
+  addAct('open', 'sign a motion if necessary, and open its vote', '--motions motions.json ').requiredOption(
+    ...MOTIONS,
+  )
+
+  addAct('close', 'close the vote on a motion, and wait for the verdict', '').disclosure()
+
+  addAct(
+    'cancel',
+    'cancel a motion, so that its ballots are never counted',
+    '--reason Amended ',
+  ).requiredOption('--reason <text>', 'the public reason, which each registrar must give in the same words')
 }

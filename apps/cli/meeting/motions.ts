@@ -80,14 +80,10 @@ export async function runEnd(id: string, options: OfficeKeyOptions, context: Com
   await (await import('../change/new-request.ts')).runCancel(id, options, context)
 }
 
-export const runSign = createRunner('sign')
-export const runOpen = createRunner('open')
-export const runClose = createRunner('close')
-export const runCancel = createRunner('cancel')
-
 type ActOptions = OfficeKeyOptions & DisclosureOptions & { readonly motions?: string }
 
-function createRunner(
+/** Returns the function that runs the command of one act. */
+export function createRunner(
   act: MotionAct,
 ): (id: string, number: string, options: ActOptions, context: CommandContext) => Promise<void> {
   return (id, number, options, context) =>

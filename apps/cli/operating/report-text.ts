@@ -4,7 +4,7 @@
  */
 
 import { proposerOf } from '../../../consensus/index.ts'
-import { durationText, isoTime, listText } from '../../../core/base/index.ts'
+import { durationText, listText } from '../../../core/base/index.ts'
 import {
   type OperatorTask,
   type PeerRelease,
@@ -21,6 +21,7 @@ import {
   table,
   type Wording,
 } from '../../office/base/index.ts'
+import { withoutPeerIds } from '../peer-names.ts'
 import { headed } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 
@@ -48,22 +49,31 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
     pairs([
       ['health', healthLine(report, story)],
       ['network', `${report.network} (${report.networkId})`],
-      ['height', `${report.height}, ${isoTime(report.blockTime)}`],
-      ['block', report.blockId],
-      ['state root', report.stateRoot],
-      ['release', report.release],
-      ['protocol', protocolText(report.protocol)],
-      ['proofs verified', proofsLine(report)],
-      ['peer id', report.peerId],
-      ['addresses', report.addresses.join(' ')],
-      ['pool', mempoolText(report)],
-      ['elections', electionsLine(report)],
+      ...factRows(report, FOR_SCRIPTS),
     ]),
     '',
     validatorsTable(report),
     ...detailLines(report, FOR_SCRIPTS),
     ...tableSection(['peer', 'height', 'release', 'address'], peers),
   )
+}
+
+/** Lists the node's block, release, addresses and work. */
+export function factRows(report: StatusReport, wording: Wording): readonly (readonly [string, string])[] {
+  const addresses = report.addresses.join(' ')
+  const proofs = proofsLine(report)
+  return [
+    ['height', `${report.height}, ${wording.time(report.blockTime)}`],
+    ['block', report.blockId],
+    ['state root', report.stateRoot],
+    ['release', report.release],
+    ['protocol', protocolText(report.protocol, wording)],
+    wording.isForPerson ? ['proofs', `verified: ${proofs}`] : ['proofs verified', proofs],
+    ['peer id', report.peerId],
+    ['addresses', wording.isForPerson ? withoutPeerIds(addresses) : addresses],
+    ['pool', mempoolText(report)],
+    ['elections', electionsLine(report)],
+  ]
 }
 
 function tableSection(headings: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
@@ -193,7 +203,7 @@ export function healthLine({ checks }: StatusReport, { state }: Story): string {
   return state === 'warn' || state === 'fail' ? 'ready, but needs attention' : 'ready'
 }
 
-export function proofsLine({ proofsVerifiedTo, height }: StatusReport): string {
+function proofsLine({ proofsVerifiedTo, height }: StatusReport): string {
   const left = height - proofsVerifiedTo
   return left <= 0
     ? 'all, by this node'

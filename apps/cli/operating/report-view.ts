@@ -10,10 +10,7 @@ import {
   agoText,
   detailLines,
   doingText,
-  electionsLine,
-  mempoolText,
-  proofsLine,
-  protocolText,
+  factRows,
   releaseText,
   subjectText,
   taskLines,
@@ -33,20 +30,7 @@ export function reportView(
   ])
 
   return [
-    pairs([
-      ['network', report.network],
-      ['network id', report.networkId],
-      ['height', `${report.height}, ${FOR_PERSON.time(report.blockTime)}`],
-      ['block', report.blockId],
-      ['state root', report.stateRoot],
-      ['release', report.release],
-      ['protocol', protocolText(report.protocol, FOR_PERSON)],
-      ['proofs', `verified: ${proofsLine(report)}`],
-      ['peer id', report.peerId],
-      ['addresses', withoutPeerIds(report.addresses.join(' '))],
-      ['pool', mempoolText(report)],
-      ['elections', electionsLine(report)],
-    ]),
+    pairs([['network', report.network], ['network id', report.networkId], ...factRows(report, FOR_PERSON)]),
     ...(peers.length === 0
       ? []
       : ['', { rows: [['peer', 'height', 'release', 'address'], ...peers.sort()] }]),

@@ -2,6 +2,7 @@
  * `psephos start --home DIR`: runs a daemon until it receives SIGINT or SIGTERM. With `--observe`, the daemon
  * does not vote on blocks.
  */
+
 import { toHex } from '../../../core/base/index.ts'
 import {
   applyDefaultSettings,
@@ -17,6 +18,7 @@ import { createDaemonLog } from '../daemon-log.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
+import { keysIn } from '../wording.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 
 export interface DaemonOptions extends PromptOptions {
@@ -89,7 +91,7 @@ export async function prepareDaemon(
   const input = options.stopWithStdin ? context.stdin[Symbol.asyncIterator]() : undefined
   const home = await (input && options.passphraseFile === '-'
     ? open(() =>
-        loadPresentPassphrase('-', `the keys in ${options.home}`, {
+        loadPresentPassphrase('-', keysIn(options.home), {
           ...context,
           stdin: readFirstLine(input),
         }),

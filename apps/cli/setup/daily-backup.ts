@@ -140,12 +140,9 @@ function describeBackups(
 
   const passphrase = passphrasePath(home, service)
 
+  const words = ['--home', home, '--into', folder, '--keep', DAILY_BACKUPS_MAX]
   // Cron has a short PATH, and reads % as the end of the command.
-  const line =
-    shell`${self} backup --home ${home} --into ${folder} --keep ${DAILY_BACKUPS_MAX} --passphrase-file ${passphrase}`.replaceAll(
-      '%',
-      '\\%',
-    )
+  const line = shell`${self} backup ${words} --passphrase-file ${passphrase}`.replaceAll('%', '\\%')
   return [
     `The first backup is in ${folder}. For one every night, add this line with crontab -e:`,
     `  0 3 * * * ${line}`,

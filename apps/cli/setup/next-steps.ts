@@ -16,7 +16,7 @@ import { compact } from '../../office/base/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
 import { changesIn } from '../governance/decisions.ts'
 import { isListedAt } from '../peer-names.ts'
-import { keepersLines } from '../watching.ts'
+import { keepersLine } from '../watching.ts'
 import { invitationLines } from './invite.ts'
 import { ALONE, type SetupPlan } from './plan.ts'
 import { publicAddresses } from './settings.ts'
@@ -62,7 +62,7 @@ export function watchingLines({ settings, choices }: SetupPlan): readonly string
     httpListen === undefined
       ? 'For a dashboard, repeat this command with --http-listen 127.0.0.1:9700.'
       : `Your dashboard: http://${httpListen.replace(/^(?:0\.0\.0\.0|\[::\]):/, 'localhost:')}/`
-  return [...keepersLines(pages?.address ?? choices.address), dashboard]
+  return compact([keepersLine(pages?.address ?? choices.address), dashboard])
 }
 
 export function cardsStep(plan: SetupPlan): NextStep {

@@ -80,12 +80,7 @@ export async function runSetup(
 /** The fields of the JSON object that differ between a dry run and a real one. */
 type Outcome = Pick<Drift, 'changes' | 'needsRestart'> & Readonly<Record<string, unknown>>
 
-function describe(
-  plan: SetupPlan,
-  { changes, needsRestart }: Drift,
-
-  context: CommandContext,
-): Outcome {
+function describe(plan: SetupPlan, { changes, needsRestart }: Drift, context: CommandContext): Outcome {
   if (changes.length === 0) context.say('Setup would change nothing.')
   else
     context.say(...previewLines(plan), '', `Setup would change: ${changes.join(', ')}. This was a dry run.`)

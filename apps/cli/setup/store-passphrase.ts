@@ -31,6 +31,7 @@ import { findOtherOwner } from '../operating/owner.ts'
 import { loadNewPassphrase, loadPresentPassphrase } from '../passphrase.ts'
 import { COMMAND_SUFFIX, isCommandFile, loadCommand, runPassphraseCommand } from '../passphrase-command.ts'
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX, TpmLockoutError } from '../tpm.ts'
+import { keysIn } from '../wording.ts'
 import type { PassphraseStore, ServiceKind, SetupChoices, SetupOptions } from './options.ts'
 import { canPrompt } from './prompts.ts'
 import {
@@ -146,7 +147,7 @@ async function storeCommand(
   // Another passphrase may be the only way to open earlier backups.
   const isOther =
     before === plain
-      ? (await loadPresentPassphrase(plain, `the keys in ${home}`, context)) !== passphrase
+      ? (await loadPresentPassphrase(plain, keysIn(home), context)) !== passphrase
       : isTpmFile(before ?? '') && !hasKeys
   if (isOther)
     throw new OfficeError('file-exists', `${before} has another passphrase; rename it, and run this again`)
@@ -221,13 +222,12 @@ async function findPassphrase(
   givenFile: string | undefined,
   context: CommandContext,
 ): Promise<KnownPassphrase> {
-  const of = `the keys in ${home}`
   const key = homeKeyFiles(home).network
   const hasKeys = await pathExists(key.path)
   const storedPassphrase = stored && (await readStored(home, stored, context))
   if (stored && storedPassphrase) {
     if (givenFile === undefined) return { passphrase: storedPassphrase, path: stored, hasCopy: false }
-    if ((await loadPresentPassphrase(givenFile, of, context)) !== storedPassphrase)
+    if ((await loadPresentPassphrase(givenFile, keysIn(home), context)) !== storedPassphrase)
       throw new OfficeError(
         'file-exists',
         `${stored} has another passphrase; leave out --passphrase-file. ` +
@@ -243,10 +243,11 @@ async function findPassphrase(
   if (hasKeys) {
     // Open a key first, so that a wrong passphrase is not stored.
     await loadKey(key.path, key.purpose, async () => {
-      entered = await loadPresentPassphrase(givenFile, of, context)
+      entered = await loadPresentPassphrase(givenFile, keysIn(home), context)
       return entered
     })
-  } else if (givenFile !== undefined) entered = (await loadNewPassphrase(givenFile, of, context)).passphrase
+  } else if (givenFile !== undefined)
+    entered = (await loadNewPassphrase(givenFile, keysIn(home), context)).passphrase
   const passphrase = entered ?? randomBytes(RANDOM_BYTES).toString('base64url')
   return { passphrase, path: undefined, hasCopy: entered !== undefined }
 }
@@ -255,7 +256,7 @@ async function findPassphrase(
 async function readStored(home: string, path: string, context: CommandContext): Promise<string | undefined> {
   const isPlain = path.endsWith('.passphrase')
   try {
-    const passphrase = await loadPresentPassphrase(path, `the keys in ${home}`, context)
+    const passphrase = await loadPresentPassphrase(path, keysIn(home), context)
     if (!isPlain) await requireOpensKeys(home, passphrase)
     return passphrase
   } catch (error) {

@@ -21,6 +21,7 @@ import { PASSPHRASE_PAUSE_MS_MAX } from '../limits.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
 import { COMMAND_SUFFIX, findCommandFile, isCommandFile } from '../passphrase-command.ts'
 import { encryptWithTpm, isTpmFile, TPM_SUFFIX, TpmLockoutError } from '../tpm.ts'
+import { keysIn } from '../wording.ts'
 import { loadChoices, type ServiceKind } from './options.ts'
 
 /** Returns the file for the passphrase in plain text. */
@@ -69,7 +70,7 @@ export async function withHomePassphrase<T>(
   context: CommandContext,
   open: (ask: PassphraseProvider, isKept: boolean) => Promise<T>,
 ): Promise<T> {
-  const of = `the keys in ${home}`
+  const of = keysIn(home)
   const [path] = passphraseFile === undefined ? await findReadableFiles(home) : []
   const load = (file?: string): Promise<string> =>
     retryMs > 0 && file !== undefined && findCommandFile(file)
@@ -102,7 +103,7 @@ async function retryCommand(
   const until = performance.now() + retryMs
   for (let pauseMs = 1000; ; pauseMs = Math.min(2 * pauseMs, PASSPHRASE_PAUSE_MS_MAX)) {
     try {
-      const passphrase = await loadPresentPassphrase(file, `the keys in ${home}`, context)
+      const passphrase = await loadPresentPassphrase(file, keysIn(home), context)
       await requireOpensKeys(home, passphrase)
       return passphrase
     } catch (error) {

@@ -235,38 +235,28 @@ function sayStanding(
   )
 }
 
+const NOT_OPENED = 'The election has not opened yet.'
+
 function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: ElectionRecord): string {
   const closing = localTime(closingOf(record))
-  switch (status) {
-    case 'on-hold':
-    case 'closed':
-      return `The election closed on ${closing}.`
-    case 'open':
-      if (isStruckOff || whyInvalid || provisionsOf(record).oneBallot)
-        return `The election is open until ${closing}.`
-      return (
-        `The election is open until ${closing}: ` +
-        'a later ballot of this credential would count in its place.'
-      )
-    case 'cancelled':
-      return 'The ballot does not count.'
-    case 'abandoned':
-      return 'The election was abandoned: no ballot of it is counted.'
-    case 'failed':
-      return 'The count has failed: the election has no result.'
-    case 'draft':
-    case 'frozen':
-      return 'The election has not opened yet.'
-    case 'sorting':
-      return (
-        `The election closed on ${closing}, but voters who voted on paper may still be struck off. ` +
-        'Check again when there is a result.'
-      )
-    case 'decrypting':
-    case 'tallied':
-    case 'declared':
-      return `The election closed on ${closing}: its ballots can no longer change.`
+  const closed = `The election closed on ${closing}`
+  const isLast = isStruckOff || whyInvalid || provisionsOf(record).oneBallot
+  const final = `${closed}: its ballots can no longer change.`
+  const texts: Record<ElectionStatus, string> = {
+    draft: NOT_OPENED,
+    frozen: NOT_OPENED,
+    open: `The election is open until ${closing}${isLast ? '.' : ': a later ballot of this credential would count in its place.'}`,
+    'on-hold': `${closed}.`,
+    closed: `${closed}.`,
+    sorting: `${closed}, but voters who voted on paper may still be struck off. Check again when there is a result.`,
+    decrypting: final,
+    tallied: final,
+    declared: final,
+    cancelled: 'The ballot does not count.',
+    abandoned: 'The election was abandoned: no ballot of it is counted.',
+    failed: 'The count has failed: the election has no result.',
   }
+  return texts[status]
 }
 
 const UNCOUNTED = 'At that height it did not count for the credential in the receipt.'

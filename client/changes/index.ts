@@ -1,3 +1,4 @@
+/** Puts an election's provisions and changes into words, in any language and for all screens. */
 export * from './agreed-acts.ts'
 export * from './count.ts'
 export * from './lines.ts'

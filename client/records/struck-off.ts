@@ -35,6 +35,6 @@ export async function readStruckOff(reader: ChainReader, uuid: string): Promise<
   throw new PsephosError(
     'untrusted-answer',
     `the peers show ${struckOff.size} voters who are struck off, but the certified record counts ` +
-      `${certified?.struck};name other peers`,
+      `${certified?.struck}; name other peers`,
   )
 }

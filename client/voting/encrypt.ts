@@ -1,3 +1,15 @@
+/**
+ * Encrypts a voter's answers. If the election has no questions with lists, rankings or grades, the ballot
+ * gets an accelerator: extra data that lets nodes verify it faster.
+ *
+ * A ballot's length does not reveal the answers. Curve points have a fixed length, and scalars, which are
+ * written in decimal, vary in length only at random.
+ *
+ * One timing leak remains. A ranking or a set of grades is encoded as a curve point, and the time to find
+ * that point depends on the answers (`core/election/numbers/points.ts`). The time varies by microseconds with
+ * the WebAssembly kernel, and by milliseconds in a page that could not load the kernel. If the voter casts
+ * the ballot straight after encrypting it, an eavesdropper who sees when it is sent could measure that time.
+ */
 import type { Random } from '../../core/crypto/index.ts'
 import {
   type AnyElection,

@@ -26,7 +26,8 @@ export function missingPartError(cause: unknown): PageError {
   return new PageError('no-peer', 'a part of the page did not arrive', cause)
 }
 
-/** Returns the code of an error that `psephos/client` or the page threw. Returns undefined for any other
+/**
+ * Returns the code of an error that `psephos/client` or the page threw. Returns undefined for any other
  * error.
  */
 export function codeOf(error: unknown): PsephosErrorCode | undefined {

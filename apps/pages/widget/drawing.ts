@@ -1,3 +1,4 @@
+/** Draws the content of `<psephos-result>` from the parts of the observers' page. */
 import type { CertifiedGenesis, GroupResult } from '../../../client/index.ts'
 import { decide, type VerdictLocale } from '../../../client/verdict/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'

@@ -25,7 +25,7 @@ export interface RecountPage {
   readonly frame: PageFrame
   readonly network: () => Promise<ObserverNetwork>
   /** Draws an error, and a button that tries again. */
-  problem: (error: unknown) => PageScreen
+  readonly problem: (error: unknown) => PageScreen
   /** The election to recount. If it is absent, visitors can only recount a file. */
   readonly record?: ElectionRecord | undefined
 }

@@ -21,6 +21,7 @@ import { oneLine } from '../base/format/text.ts'
 import { readTime } from '../importing/tables/times.ts'
 import { nameKey } from '../importing/voters/names.ts'
 import { nameOf } from '../network/party-names.ts'
+import { uuidsOf } from '../network/queries/records.ts'
 import { requireCurrent } from '../network/require-version.ts'
 import type { SigningSession } from '../network/session.ts'
 import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
@@ -116,12 +117,7 @@ export interface NamedDeclaration {
 export async function planNamedDeclaration(
   { client, key }: SigningSession,
   id: string,
-  {
-    reason,
-    lot = [],
-    leaveTie: leavesTies = false,
-    acceptDifference: acceptsDifference = false,
-  }: NamedDeclaration,
+  { reason, lot = [], leaveTie: leavesTies, acceptDifference: acceptsDifference }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
   const group = await readWithPoll(client, await client.group(id))
   requireCurrent(selectedRecords(group))
@@ -150,14 +146,9 @@ export async function planNamedSignature(
   if (!plan.revocation) return plan
 
   // The signer has named this request, which does not ask for the removal.
-  const [first, ...others] = currentRecords(asked)
-  const released = first && others.length === 0 ? first.draft.uuid : id
-  throw new Refusal(
-    'change-invalid',
-    `nothing was signed. ${problemLine(plan.problems[0]!)}`,
-    'release-instead',
-    { id: released },
-  )
+  const [only, other] = uuidsOf(currentRecords(asked))
+  const message = `nothing was signed. ${problemLine(plan.problems[0]!)}`
+  throw new Refusal('change-invalid', message, 'release-instead', { id: only && !other ? only : id })
 }
 
 /** Refuses a release that a waiting cancellation would undo. */

@@ -42,7 +42,6 @@ export function planSignature(
 
   const parts = signable(statuses, signer)
   const plan = changePlan(parts)
-  const records = recordsIn(parts)
   const act = parts[0]!.request.change
   if (act.kind === 'unstrike')
     throw new Refusal(
@@ -89,7 +88,7 @@ export function planSignature(
     isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
   )
 
-  const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
+  const declared = group.kind === 'poll' ? group : narrowGroup(group, recordsIn(parts))
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
   return {
     ...plan,
@@ -113,9 +112,6 @@ export function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup
   const selected = selectedRecords(group)
   const { whole, request } = requestsCalled(id, selected)[0]!
   const { kind } = request.change
-  const isJoint = whole !== undefined
-  if (group.kind === 'poll' && (isJoint || kind === 'withdraw') && isOfAllElectorates(kind, group))
-    return group
-  if (!isJoint) return narrowGroup(group, selected)
-  return narrowGroup(group, recordsIn(requestsCalled(id, currentRecords(group))))
+  if (group.kind === 'poll' && (whole || kind === 'withdraw') && isOfAllElectorates(kind, group)) return group
+  return narrowGroup(group, whole ? recordsIn(requestsCalled(id, currentRecords(group))) : selected)
 }

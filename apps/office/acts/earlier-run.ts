@@ -7,13 +7,13 @@ import {
   isPlanChange,
   isSameRegistrarAct,
   madeChanges,
-  registrarSeatOf,
   resultFigures,
 } from '../../../core/ledger/index.ts'
 import { recordsIn } from '../network/queries/records.ts'
 import {
   type AnyRequested,
   type AnyStatus,
+  hasSigned,
   ID_DIGITS,
   idOf,
   outcomeOf,
@@ -21,6 +21,7 @@ import {
 } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
 import type { AnyPlan } from './requests/plan.ts'
+import { registrarIndex } from './requests/requests.ts'
 
 /**
  * Returns how the requests of a plan stand, if the chain has its act in all elections: each is made as it was
@@ -41,9 +42,8 @@ export async function fetchEarlierOutcomes(
     outcomes.push(outcome)
   }
 
-  const hasSeat = ({ record }: AnyStatus): boolean => registrarSeatOf(record, key.publicKey) >= 0
-  const isSigned = ({ record, signers }: AnyStatus): boolean =>
-    signers.includes(registrarSeatOf(record, key.publicKey))
+  const hasSeat = ({ record }: AnyStatus): boolean => registrarIndex(record, key) >= 0
+  const isSigned = (outcome: AnyStatus): boolean => hasSigned(outcome, key)
   const isDone = (outcome: AnyStatus): boolean =>
     outcome.state === 'made' || (outcome.state === 'waiting' && (isSigned(outcome) || !hasSeat(outcome)))
   if (act !== 'retraction') return outcomes.every(isDone) ? outcomes : undefined

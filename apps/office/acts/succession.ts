@@ -28,7 +28,7 @@ import { PROMPT_REQUEST_MS } from '../base/limits.ts'
 import { includesBytes } from '../base/lists.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { nameOf } from '../network/party-names.ts'
-import { recordsIn } from '../network/queries/records.ts'
+import { draftNames, recordsIn } from '../network/queries/records.ts'
 import { type AnyPlan, type ChangePlan, changePlan } from './requests/plan.ts'
 import {
   checkedReason,
@@ -192,13 +192,12 @@ export function viewSuccession({ genesis }: Viewer, { office, requests, leftOut 
     // A trustee with new keys keeps its name.
     const sayHolder = (key: Uint8Array): Text =>
       joinTexts([nameOf(genesis, change.office, key), say.successor.key({ key: toHex(key).slice(0, 16) })])
-    const names = parts.map(({ record }) => record.draft.name)
     return [
       {
         facts: [
           [(_, { changes }) => changes.kinds.succeed[change.office], sayHolder(change.joining)],
           [say.successor.leaving, sayHolder(change.leaving)],
-          seats.size > 1 && [say.request.appliesTo, joinTexts(names, ', ')],
+          seats.size > 1 && [say.request.appliesTo, joinTexts(draftNames(recordsIn(parts)), ', ')],
         ],
       },
       office === 'administrator' && say.successor.standIn,

@@ -17,6 +17,7 @@ import { say } from '../base/diagnostics/message.ts'
 import type { Remedy } from '../base/diagnostics/refusal.ts'
 import { canShowTimesIn, machineTimeZone } from '../base/format/local-time.ts'
 import { oneLine } from '../base/format/text.ts'
+import { compact } from '../base/lists.ts'
 import { namesOf } from '../network/party-names.ts'
 import type { SignatureProgress } from '../network/queries/signatures.ts'
 import type { SigningSession } from '../network/session.ts'
@@ -163,7 +164,7 @@ export function wordParts(part: Part, locale: ViewLocale): readonly WordedPart[]
   if ('table' in part) return [{ table: part.table.map((row) => row.map(word)) }]
   if ('folded' in part) return [{ folded: word(part.folded), parts: wordParts(part.parts, locale) }]
   if ('facts' in part) {
-    const facts = part.facts.filter((fact) => fact !== false)
+    const facts = compact(part.facts)
     return facts.length === 0 ? [] : [{ facts: facts.map(([label, value]) => [word(label), word(value)]) }]
   }
   if (!('list' in part)) return mergeFacts(part.flatMap((inner) => wordParts(inner, locale)))
@@ -211,11 +212,11 @@ function wordSigning(
   const count = missing - (awaited.length - others.length)
   const named = (keys: readonly Uint8Array[]): string => wordText(sayRegistrars(viewer, keys), locale)
 
-  const signing: [string, string][] = []
-  if (signed.length > 0) signing.push([t.signed, named(signed)])
-  if (count > 0) signing.push([t.awaited({ count, isSome: count < others.length }), named(others)])
-  if (deadline !== undefined)
-    signing.push([t.deadline, locale.format.timeWithZone(deadline, locale.timeZone)])
+  const signing = compact<readonly [string, string]>([
+    signed.length > 0 && [t.signed, named(signed)],
+    count > 0 && [t.awaited({ count, isSome: count < others.length }), named(others)],
+    deadline !== undefined && [t.deadline, locale.format.timeWithZone(deadline, locale.timeZone)],
+  ])
   const finality = joinTexts([say.signing[count > 0 ? 'finalLater' : 'finalNow'], forGood])
   return { signing, finality: canBeUndone ? undefined : wordText(finality, locale) }
 }

@@ -6,7 +6,6 @@ import { toHex } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasEndedWithoutResult,
-  madeChanges,
   provisionsOf,
   revocationOf,
 } from '../../../core/ledger/index.ts'
@@ -17,6 +16,7 @@ import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { isFailure, OfficeError, usageError } from '../base/error.ts'
 import { makePrivateDirectory, requireFree, unwritable } from '../base/files/read-write.ts'
 import type { VotersFile } from '../importing/voters/voters-file.ts'
+import { revocationsSince } from '../register/codes/changes/later-changes.ts'
 import { labelOf, quotedNames } from '../register/codes/compare.ts'
 import { pointAt } from '../register/codes/credentials.ts'
 import { loadAllCodes } from '../register/codes/credentials-file.ts'
@@ -101,7 +101,7 @@ export function requireUnrevoked(
   records: readonly ElectionRecord[],
 ): void {
   for (const record of records) {
-    if (!madeChanges(record).some(({ request }) => 'credential' in request.change)) continue
+    if (revocationsSince(record, 0).length === 0) continue
 
     const { points } = pointsFor(record.draft.uuid, codes)
     const revoked = voters.filter((_, i) => revocationOf(record, pointAt(points, i)) !== undefined)

@@ -1,11 +1,18 @@
 /** Checks that the network knows the key of an administrator or registrar in this role. */
 
-import type { CertifiedGenesis } from '../../../client/index.ts'
+import type { CertifiedElection, CertifiedGenesis } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { holdersOf, type Party } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  holdersOf,
+  type Party,
+  signTransaction,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
 import { loadKey, requireNonPracticeKey } from '../../../node/home/index.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
+import type { Remedy } from '../base/diagnostics/remedy.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError } from '../base/error.ts'
 import type { NetworkConnection } from './connection.ts'
@@ -45,42 +52,24 @@ export async function openSession(
   if (isTooOld(connection.trust.genesis.protocolVersion ?? 1))
     requireCurrentNetwork(await connection.client.governance())
   const genesis = await connection.client.genesis()
-  refuseOtherOffice({ office, privateKey, path }, genesis)
+  const publicKey = publicKeyOf(privateKey)
+
+  const other = office === 'registrar' ? 'administrator' : 'registrar'
+  const holder = findHolder(genesis.everyone(other), publicKey)
+  if (holder && !findHolder(genesis.everyone(office), publicKey))
+    throw foreignKeyError(path, office, `: it is the key of the ${other} "${holder.name}"`)
 
   const decided = holdersOf(genesis.at(Number.POSITIVE_INFINITY), office)
-  const { name, publicKey } = requireHolder(
-    privateKey,
-    path,
-    [...genesis.everyone(office), ...decided],
-    office,
-  )
+  const { name } = requireHolder(publicKey, path, [...genesis.everyone(office), ...decided], office)
   if (genesis.nameOf(office, publicKey) === undefined)
     throw new OfficeError(
       `unknown-${office}`,
       `"${name}" is admitted, but not in office yet: try again later`,
     )
-  if (!holdersOf(genesis.next, office).some((holder) => equalBytes(holder.publicKey, publicKey)))
-    throw new Refusal(
-      `unknown-${office}`,
-      `the key in ${path} belongs to no ${office} of this network: the validators have removed "${name}"`,
-      'name-successor',
-    )
+  if (!findHolder(holdersOf(genesis.next, office), publicKey))
+    throw foreignKeyError(path, office, `: the validators have removed "${name}"`, 'name-successor')
 
   return { ...connection, ...waiting, genesis, key: { publicKey, privateKey }, keyFile: path }
-}
-
-/** Fails with its holder's name if a key belongs only to the other office. */
-function refuseOtherOffice({ office, privateKey, path }: OfficeKey, genesis: CertifiedGenesis): void {
-  const publicKey = publicKeyOf(privateKey)
-  const holderIn = (held: SigningOffice): Party | undefined =>
-    genesis.everyone(held).find((party) => equalBytes(party.publicKey, publicKey))
-  const other = office === 'registrar' ? 'administrator' : 'registrar'
-  const holder = holderIn(other)
-  if (holder !== undefined && holderIn(office) === undefined)
-    throw new OfficeError(
-      `unknown-${office}`,
-      `the key in ${path} belongs to no ${office} of this network: it is the key of the ${other} "${holder.name}"`,
-    )
 }
 
 /** Loads an unencrypted private key and finds the party that it belongs to. */
@@ -90,24 +79,49 @@ export async function loadPartyKey(
   office: SigningOffice,
 ): Promise<{ readonly party: Party; readonly privateKey: Uint8Array }> {
   const privateKey = await loadKey(path, office)
-  return { party: requireHolder(privateKey, path, parties, office), privateKey }
+  return { party: requireHolder(publicKeyOf(privateKey), path, parties, office), privateKey }
 }
 
 /**
- * Finds the party that a private key belongs to. `path` is the key's file, and is used only in the error
+ * Finds the party that a key belongs to. `path` is the key's file, and is used only in the error
  * message.
  */
 function requireHolder(
-  privateKey: Uint8Array,
+  publicKey: Uint8Array,
   path: string,
   parties: readonly Party[],
   office: SigningOffice,
 ): Party {
-  const publicKey = toHex(publicKeyOf(privateKey))
-  const party = parties.find((candidate) => toHex(candidate.publicKey) === publicKey)
-  if (party !== undefined) return party
-  throw new OfficeError(
+  const party = findHolder(parties, publicKey)
+  if (party) return party
+  throw foreignKeyError(path, office, `; its public key is ${toHex(publicKey)}`)
+}
+
+function findHolder(parties: readonly Party[], publicKey: Uint8Array): Party | undefined {
+  return parties.find((party) => equalBytes(party.publicKey, publicKey))
+}
+
+function foreignKeyError(path: string, office: SigningOffice, detail: string, remedy?: Remedy): Refusal {
+  return new Refusal(
     `unknown-${office}`,
-    `the key in ${path} belongs to no ${office} of this network; its public key is ${publicKey}`,
+    `the key in ${path} belongs to no ${office} of this network${detail}`,
+    remedy,
   )
+}
+
+/** Signs a transaction with the officer's key. */
+export function signAs(
+  { trust, key }: Pick<SigningSession, 'trust' | 'key'>,
+  body: Parameters<typeof signTransaction>[1],
+): Transaction {
+  return signTransaction(trust.networkId, body, key.privateKey)
+}
+
+/** Waits until an election's record satisfies `isDone`, or else until the election exists. */
+export function awaitElection(
+  { client, timeoutS }: Pick<SigningSession, 'client' | 'timeoutS'>,
+  uuid: string,
+  isDone: (record: ElectionRecord) => boolean = () => true,
+): Promise<CertifiedElection> {
+  return client.waitFor(uuid, isDone, timeoutS * 1000)
 }

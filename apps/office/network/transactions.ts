@@ -1,6 +1,6 @@
 /** Sends transactions and waits until they are final. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { asResult, type CertifiedElection, summariseSubmission } from '../../../client/index.ts'
+import { asResult, type CertifiedElection, type Client, summariseSubmission } from '../../../client/index.ts'
 import type { ElectionRecord, Transaction } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../base/error.ts'
 import { POLL_INTERVAL_MS, PROPAGATION_MS } from '../base/limits.ts'
@@ -74,7 +74,7 @@ export async function sendAndWait(
   timeoutS: number,
 ): Promise<CertifiedElection> {
   await send(connection, transactions)
-  return await connection.client.waitFor(uuid, isDone, timeoutS * 1000)
+  return connection.client.waitFor(uuid, isDone, timeoutS * 1000)
 }
 
 /**
@@ -90,4 +90,13 @@ export async function pollUntil<T>(read: () => Promise<T>, isThere: (value: T) =
     last = await read()
   }
   return last
+}
+
+/** Like {@link pollUntil}, for the record of an election. */
+export function pollRecord(
+  client: Client,
+  uuid: string,
+  isThere: (record: ElectionRecord) => boolean,
+): Promise<ElectionRecord> {
+  return pollUntil(async () => (await client.election(uuid)).record, isThere)
 }

@@ -9,7 +9,7 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   awaitsCount,
@@ -27,11 +27,11 @@ import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
+import { includesBytes, unique } from '../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
 import { recordsIn } from '../../network/queries/records.ts'
-import { waitingRequests } from '../../network/queries/request-status.ts'
+import { type AnyRequested, hasSigned, waitingRequests } from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
 import { buildChange, chooseLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
@@ -41,12 +41,7 @@ import { type ElectionCodes, isLive, type VoterRegister } from '../../register/c
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
-import {
-  type ProposedChange,
-  planRequests,
-  type RequestSigner,
-  registrarIndex,
-} from '../requests/requests.ts'
+import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
 import { fetchAffectedMotions, fetchMotionRemovals, type LoadMotionRolls } from './motion-removals.ts'
 import { viewVoterChange } from './view.ts'
 
@@ -136,7 +131,7 @@ async function chooseCodes(
     throw new Refusal('change-invalid', say.spares.fixed)
 
   const group = await fetchPapersAround(client, register.elections[0]!.record)
-  if (group !== undefined) requireAllPapers(group, register)
+  if (group) requireAllPapers(group, register)
   const missed = group ? endedPaperWarnings(group) : []
 
   const withCode = live.filter((codes) => register.currentCode(person, codes))
@@ -156,7 +151,7 @@ async function chooseCodes(
     throw new Refusal('change-invalid', say.spares.fixed)
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
-    if (group !== undefined) requireCompatible(group, register, elections, person)
+    if (group) requireCompatible(group, register, elections, person)
   }
 
   let { weight = 1n } = decision
@@ -171,8 +166,7 @@ async function chooseCodes(
   if (held !== undefined) problems.push({ code: 'has-spare', message: say.spares.held({ number: held }) })
   if (kind === 'remove') return { elections, problems, removed: weight }
 
-  const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
-  const spare = await chooseLetter(client, register, { person, weight, begun, elections, seatIn })
+  const spare = await chooseLetter(client, register, { person, weight, begun, elections, signer })
   if (spare === undefined)
     throw new Refusal(
       'change-invalid',
@@ -219,20 +213,15 @@ function requireAllPapers({ id, name }: PaperGroup, { registers }: VoterRegister
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
 function requireCompatible(
   group: PaperGroup,
-  { registers, tagOf }: VoterRegister,
+  register: VoterRegister,
   chosen: readonly ElectionCodes[],
   person: ListedPerson,
 ): void {
-  const tag = toHex(tagOf(person))
+  const { papers, cancelled = [] } = register.registers
   // A cancelled paper counts, because its copy takes over its voters.
-  const held = [...registers.papers, ...(registers.cancelled ?? [])]
+  const held = [...papers, ...cancelled]
     .map(({ read }) => read)
-    .filter(({ record }) =>
-      madeChanges(record).some(
-        ({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag,
-      ),
-    )
-
+    .filter(({ record }) => madeChanges(record).some(addsPerson(register, person)))
   const numbers = [...held, ...chosen].flatMap(({ record }) => memberOf(group, record)?.number ?? [])
   const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
@@ -249,13 +238,12 @@ function requireSamePapers(
   person: ListedPerson,
   signer: RequestSigner,
 ): void {
-  const tag = toHex(register.tagOf(person))
   const requests = register.elections
     .filter((codes) => !codes.firsts.has(personKey(person)))
     .flatMap((codes) =>
       waitingRequests([codes.record])
-        .filter(({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag)
-        .map(({ signers }) => ({ codes, isOwn: signers.includes(registrarIndex(codes.record, signer)) })),
+        .filter(addsPerson(register, person))
+        .map((status) => ({ codes, isOwn: hasSigned(status, signer) })),
     )
 
   const asked = unique(requests.map(({ codes }) => codes))
@@ -267,8 +255,15 @@ function requireSamePapers(
 
 /** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
 function requireNew({ people, added, tagOf }: VoterRegister, person: ListedPerson, hasCode: boolean): void {
-  const tag = toHex(tagOf(person))
-  if (hasCode && added.some((added) => toHex(tagOf(added)) === tag)) return
+  if (hasCode && includesBytes(added.map(tagOf), tagOf(person))) return
   const known = lookalikesIn(people)(person)
   if (known !== undefined) throw new Refusal('change-invalid', say.spares.onList({ name: labelOf(known) }))
+}
+
+function addsPerson(
+  { tagOf }: VoterRegister,
+  person: ListedPerson,
+): (asked: Pick<AnyRequested, 'request'>) => boolean {
+  const tag = tagOf(person)
+  return ({ request: { change } }) => change.kind === 'add' && equalBytes(change.person, tag)
 }

@@ -36,11 +36,8 @@ export async function fetchAffectedMotions(
   const open = motions.filter(({ record }) => takesBallots(record))
   if (kind === 'remove' || open[0] === undefined) return open
 
-  const name = nameOf(open[0])
-  throw new Refusal('motion-open', say.spares.motionOpen({ name }))
+  throw new Refusal('motion-open', say.spares.motionOpen({ name: oneLine(open[0].record.draft.name) }))
 }
-
-const nameOf = ({ record }: MeetingMotion): string => oneLine(record.draft.name)
 
 /** Returns the removals in these motions that go with a removal from their roster. */
 export async function fetchMotionRemovals(
@@ -50,11 +47,14 @@ export async function fetchMotionRemovals(
   loadRolls?: LoadMotionRolls,
 ): Promise<readonly ProposedChange<VoterChange>[]> {
   if (motions[0] === undefined || change.kind !== 'remove') return []
-  const name = nameOf(motions[0])
   const line = (await loadRolls?.(roster))?.find(({ credential }) =>
     equalBytes(credential, change.credential),
   )
-  if (line === undefined) throw new Refusal('motions-unfit', say.spares.needsMotions({ name }))
+  if (line === undefined)
+    throw new Refusal(
+      'motions-unfit',
+      say.spares.needsMotions({ name: oneLine(motions[0].record.draft.name) }),
+    )
 
   const removals: ProposedChange<VoterChange>[] = []
   for (const { record, number } of motions) {

@@ -13,6 +13,7 @@ import { type ListedPerson, PersonDirectory } from '../../importing/voters/direc
 import { cleanName, nameKey, voterNameError } from '../../importing/voters/names.ts'
 import { weightIn } from '../../importing/voters/weights.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
+import { draftNames, recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { notePerson } from '../../register/codes/changes/added.ts'
 import { MOTIONS_FILE, type MotionRolls, motionRollsIn } from '../../register/codes/motion-rolls.ts'
@@ -45,7 +46,7 @@ export async function planNamedVoterChange(
   const { voters, doubts } = await withRegistersOf(group, options.register, async (registers) => {
     const papers = [...registers.papers, ...(registers.cancelled ?? [])]
     const doubts = await checkOwnRegisters(session, papers)
-    if (typed !== undefined) await notePerson(registers, typed)
+    if (typed) await notePerson(registers, typed)
     return { voters: await loadVoterRegister(registers), doubts }
   })
 
@@ -138,13 +139,13 @@ export function requireNameless(reason: string | undefined, { name }: ListedPers
 }
 
 function choosePapers({ elections }: VoterRegister, { paper = [] }: NamedVoterChange): readonly string[] {
-  const drafts = elections.map(({ record }) => record.draft)
-  if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
-  const chosen = drafts.filter(({ name }) => paper.includes(name))
-  if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
-
-  const names = drafts.map(({ name }) => name)
-  throw new Refusal('usage', "Name the voter's ballot papers.", 'choose-papers', { names })
+  const records = recordsIn(elections)
+  if (records.length === 1 && paper.length === 0) return uuidsOf(records)
+  const chosen = records.filter(({ draft }) => paper.includes(draft.name))
+  if (chosen.length > 0 && chosen.length === paper.length) return uuidsOf(chosen)
+  throw new Refusal('usage', "Name the voter's ballot papers.", 'choose-papers', {
+    names: draftNames(records),
+  })
 }
 
 function chooseWeight({ weightScale }: VoterRegister, { weight: typed = '1' }: NamedVoterChange): bigint {

@@ -28,7 +28,6 @@ import {
   isBeforeCount,
   isMeetingMotion,
   isSameRegistrarAct,
-  madeChanges,
   membershipOf,
   memberUuid,
   openingOf,
@@ -42,8 +41,9 @@ import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { unique } from '../../base/lists.ts'
-import { recordsIn } from '../../network/queries/records.ts'
+import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
+import { revocationsSince } from '../../register/codes/changes/later-changes.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
 import type { ActPlan, Disclosure, PlannedAct } from '../plan.ts'
 import { MAX_FEW_BALLOTS } from './limits.ts'
@@ -62,10 +62,6 @@ interface Consequence {
   readonly hasSurplus?: boolean
   /** Whether the verdict is withheld, and the agreed totals lack ballots of struck-off voters. */
   readonly isDecisive?: boolean
-}
-
-interface DiscardedBallot {
-  readonly name: string
 }
 
 /**
@@ -125,21 +121,21 @@ function findAcceptingReason({ record, act, reason }: PlannedAct): string | unde
 /** Words one kind of harm for all the elections that have it. */
 function toProblem(code: Consequence['code'], consequences: readonly Consequence[]): Problem {
   const records = recordsIn(consequences)
-  const names = unique(records.map(({ draft }) => draft.name))
+  const names = unique(draftNames(records))
   const voters = unique(consequences.flatMap((consequence) => consequence.voters ?? []).map(oneLine))
 
   const message = say.consequences[code]({
     names,
     voters,
     count: sumOf(consequences, ({ ballots = 0 }) => ballots),
-    least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
+    least: Math.max(...records.map(leastToDecrypt)),
     isByWeight: consequences.some(({ isByWeight }) => isByWeight),
     hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
     isDecisive: consequences.some(({ isDecisive }) => isDecisive),
     isMovable: records.every(canMoveClosing),
   })
   // The safer choice is a later closing or a cancellation.
-  const canChange = code === 'ballots-cancelled' || code === 'ballots-too-few' || code === 'count-revealing'
+  const canChange = ['ballots-cancelled', 'ballots-too-few', 'count-revealing'].includes(code)
   return {
     code,
     message,
@@ -159,12 +155,12 @@ function leadsToCount({ act }: PlannedAct): boolean {
   return act.kind === 'release' || act.kind === 'close' || (act.kind === 'move' && act.to < act.from)
 }
 
-/** Fetches the online ballots that a strike or a revocation takes out of the count. */
+/** Fetches a name for each online ballot that a strike or a revocation takes out of the count. */
 async function fetchDiscardedBallots(
   client: Client,
   { record, act }: PlannedAct,
   reporter?: LookUpReporter,
-): Promise<readonly DiscardedBallot[]> {
+): Promise<readonly string[]> {
   const revoked = 'credential' in act ? [{ name: '', key: act.credential }] : []
   const voters = act.kind === 'strike' ? act.voters : revoked
   if (record.voted === 0) return []
@@ -173,15 +169,14 @@ async function fetchDiscardedBallots(
   const standings = await lookUpVoters(client, record, keys, reporter)
 
   // A list can name a voter twice, so the ballots are collected by their trackers.
-  const ballots = new Map<string, DiscardedBallot>()
+  const ballots = new Map<string, string>()
   for (const [i, standing] of standings.entries())
-    if (standing.isOnRoll && standing.tracker !== undefined)
-      ballots.set(standing.tracker, { name: voters[i]?.name ?? '' })
+    if (standing.isOnRoll && standing.tracker !== undefined) ballots.set(standing.tracker, voters[i]!.name)
   return [...ballots.values()]
 }
 
 /** Lists the cast ballots that stop counting. */
-function listLostBallots(planned: PlannedAct, discarded: readonly DiscardedBallot[]): readonly Consequence[] {
+function listLostBallots(planned: PlannedAct, discarded: readonly string[]): readonly Consequence[] {
   const { record, act } = planned
   if (act.kind === 'cancel') {
     const online = record.reconciliation?.sealed?.ballots ?? record.voted
@@ -190,10 +185,11 @@ function listLostBallots(planned: PlannedAct, discarded: readonly DiscardedBallo
   }
 
   const lost: Consequence[] = []
-  const voters = discarded.map(({ name }) => name)
   if (discarded.length > 0 && !planned.isBallotNamed)
     lost.push(
-      act.kind === 'strike' ? { code: 'ballots-struck', record, voters } : { code: 'has-ballot', record },
+      act.kind === 'strike'
+        ? { code: 'ballots-struck', record, voters: discarded }
+        : { code: 'has-ballot', record },
     )
 
   const voted = record.voted - discarded.length
@@ -209,7 +205,7 @@ function isShort(record: ElectionRecord, voted: number): boolean {
 /** Whether the number of ballots after the act has a fault, and this act causes it or makes it final. */
 function causesFault(
   planned: PlannedAct,
-  discarded: readonly DiscardedBallot[],
+  discarded: readonly string[],
   hasFault: (ballots: number) => boolean,
 ): boolean {
   const { record, act } = planned
@@ -222,14 +218,12 @@ function causesFault(
 /** Fetches the running votes in which a revoked code stays valid. */
 async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Promise<readonly Consequence[]> {
   const { record, missedPapers = [] } = planned
-  const meeting = isMeetingMotion(record) && leadsToCount(planned) ? membershipOf(record) : undefined
-  if (meeting !== undefined) {
+  const meeting = isMeetingMotion(record) && leadsToCount(planned) && membershipOf(record)
+  if (meeting) {
     // A revocation misses a motion that opens between its signatures, or if an earlier release has signed it.
     const roster = await client.election(memberUuid(meeting.id, 0))
     const countRevocations = (election: ElectionRecord): number =>
-      madeChanges(election).filter(
-        ({ time, request }) => 'credential' in request.change && time >= openingOf(record),
-      ).length
+      revocationsSince(election, openingOf(record)).length
     const isRevoked = countRevocations(roster.record) > countRevocations(record)
     return isRevoked ? [{ code: 'code-stays-valid', record }] : []
   }
@@ -238,10 +232,7 @@ async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Prom
 }
 
 /** Says if the act makes the count wait for the trustees' operators, because it has too few ballots. */
-function listNeededPermission(
-  planned: PlannedAct,
-  discarded: readonly DiscardedBallot[],
-): readonly Consequence[] {
+function listNeededPermission(planned: PlannedAct, discarded: readonly string[]): readonly Consequence[] {
   const { record } = planned
   // The ledger seals or refuses too few ballots, so the trustees never see them.
   const needsPermission = (ballots: number): boolean =>

@@ -16,6 +16,7 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
+import { recordsIn } from '../../network/queries/records.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
 import { MAX_WEIGHT_LOOKUPS } from './limits.ts'
 import type { PaperStatement } from './secrecy.ts'
@@ -40,7 +41,7 @@ export interface PaperHistory {
 export async function fetchPaperHistory(client: Client, record: ElectionRecord): Promise<PaperHistory> {
   const history = await fetchStatements(client, record.draft.uuid)
   const earlier = [...history.earlier]
-  const originals = (await readOriginals(client, record)).map((read) => read.record)
+  const originals = recordsIn(await readOriginals(client, record))
   for (const original of originals) {
     const statements = (await fetchStatements(client, original.draft.uuid)).earlier
     const isRearranged = hasMovedAnswers(original, record)
@@ -59,13 +60,11 @@ export async function fetchPaperHistory(client: Client, record: ElectionRecord):
 
 /** Whether a copy has other places for its choices. A corrected spelling moves nothing. */
 function hasMovedAnswers(original: ElectionRecord, copy: ElectionRecord): boolean {
-  const [before, after] = [original, copy].map(({ draft }) =>
-    draft.questions.flatMap(({ answers }) => answers.flat()),
-  )
-  const [shape, newShape] = [original, copy].map(({ draft }) => draft.questions.map(choiceCount).join())
-  const isElsewhere = (answer: string, i: number): boolean =>
-    answer !== before?.[i] && before?.includes(answer) === true
-  return shape !== newShape || before?.length !== after?.length || after?.some(isElsewhere) === true
+  const answersOf = ({ draft }: ElectionRecord) => draft.questions.flatMap(({ answers }) => answers.flat())
+  const shapeOf = ({ draft }: ElectionRecord) => draft.questions.map(choiceCount).join()
+  const [before, after] = [answersOf(original), answersOf(copy)]
+  const isElsewhere = (answer: string, i: number): boolean => answer !== before[i] && before.includes(answer)
+  return shapeOf(original) !== shapeOf(copy) || before.length !== after.length || after.some(isElsewhere)
 }
 
 async function fetchStatements(client: Client, uuid: string): Promise<Omit<PaperHistory, 'agreed'>> {
@@ -109,7 +108,7 @@ function extractTotals(transaction: Transaction, uuid: string): PaperTotals {
 export async function fetchWeightFacts(
   client: Client,
   record: ElectionRecord,
-  maxLookUps: number = MAX_WEIGHT_LOOKUPS,
+  maxLookUps?: number,
 ): Promise<WeightFacts> {
   const { acts } = await client.acts(record.draft.uuid)
   // The ledger takes no signature under a release that is made, so the last one has made it.
@@ -128,7 +127,7 @@ export async function fetchOnlineWeights(
   reporter?: LookUpReporter,
   maxLookUps: number = MAX_WEIGHT_LOOKUPS,
 ): Promise<readonly number[]> {
-  if (record.roll?.isWeighted !== true) return []
+  if (!record.roll?.isWeighted) return []
   const roll = await fetchUnequalRoll(client, await client.acts(record.draft.uuid))
   if (roll === undefined) return []
 
@@ -152,7 +151,7 @@ async function fetchUnequalRoll(
   client: Client,
   { read: { record }, acts }: History,
 ): Promise<readonly RollEntry[] | undefined> {
-  if (record.roll?.isWeighted !== true) return undefined
+  if (!record.roll?.isWeighted) return undefined
   const [hash, registrar] = [toHex(record.roll.hash), toHex(record.roll.registrar)]
   const parts = acts.filter(
     ({ kind, roll, by }) => kind === 'rollChunk' && roll?.hash === hash && by?.publicKey === registrar,

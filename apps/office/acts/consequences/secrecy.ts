@@ -8,7 +8,7 @@
  * - A miscount that late ballots cover up is not noticed. An observer who knows of it can learn more.
  * - The observer knows no vote in advance. Voters who pool their own votes learn more.
  */
-import { sumOf } from '../../../../core/base/index.ts'
+import { addTo, sumOf } from '../../../../core/base/index.ts'
 import { weightGroups, weightsEndangerVotes } from '../../../../core/election/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { MAX_FEW_BALLOTS, MAX_SUBSET_SUM_BITS, MAX_UNANIMOUS_BALLOTS } from './limits.ts'
@@ -84,9 +84,8 @@ function weightsEndangerRecount(corrections: readonly number[], weights: readonl
 function withoutWeights(weights: readonly number[], others: readonly number[]): readonly number[] {
   const left = new Map(weightGroups(others).map(({ weight, voters }) => [weight, voters]))
   return weights.filter((weight) => {
-    const voters = left.get(weight) ?? 0
-    left.set(weight, voters - 1)
-    return voters <= 0
+    addTo(left, weight, -1)
+    return left.get(weight)! < 0
   })
 }
 
@@ -96,8 +95,7 @@ function computeFigures({ totals: { ballots, counts, details }, struck }: PaperS
     for (const { numbers, count } of details?.numbers[question] ?? [])
       for (const [answer, number] of numbers.entries()) {
         const isBlank = answer === 0 && numbers.every((other) => other === 0)
-        const mark = `${answer} ${number}`
-        if (number > 0 || isBlank) marks.set(mark, (marks.get(mark) ?? 0) + count)
+        if (number > 0 || isBlank) addTo(marks, `${answer} ${number}`, count)
       }
     return { marks, invalid: Number(details?.invalid[question] ?? 0) }
   })
@@ -108,7 +106,7 @@ function computeFigures({ totals: { ballots, counts, details }, struck }: PaperS
 
 function subtractMarks(question: QuestionFigures, earlier: QuestionFigures | undefined): QuestionFigures {
   const marks = new Map(question.marks)
-  for (const [mark, votes] of earlier?.marks ?? []) marks.set(mark, (marks.get(mark) ?? 0) - votes)
+  for (const [mark, votes] of earlier?.marks ?? []) addTo(marks, mark, -votes)
   return { marks, invalid: question.invalid - (earlier?.invalid ?? 0) }
 }
 
@@ -152,7 +150,7 @@ function forcesChoice(
   groups: WeightGroups,
   canEnumerate: boolean,
 ): boolean {
-  const whole = sumOf(groups.map(({ weight, voters }) => weight * voters))
+  const whole = sumOf(groups, ({ weight, voters }) => weight * voters)
   return groups.some((group) => {
     const sums = canEnumerate ? computeSumsWithoutVoter(groups, group) : undefined
     const canOthersGive = (votes: number): boolean =>

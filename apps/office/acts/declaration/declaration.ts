@@ -20,8 +20,9 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { compact } from '../../base/lists.ts'
-import { obstacleTo, waitingActs } from '../../network/queries/request-status.ts'
-import { type ChangePlan, changePlan, withLeftOut } from '../requests/plan.ts'
+import { recordsIn } from '../../network/queries/records.ts'
+import { waitingActs } from '../../network/queries/request-status.ts'
+import { type ChangePlan, changePlan, findLeftOut, withLeftOut } from '../requests/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../requests/requests.ts'
 import { narrowGroup } from '../requests/subjects.ts'
 import { contestsOf, type DeclaredContest, type DrawnLots } from './contests.ts'
@@ -30,9 +31,9 @@ import { viewDeclaration } from './view.ts'
 export interface DeclarationInput {
   readonly lots?: DrawnLots
   /** Whether the ties without a lot are to stay open for ever. */
-  readonly leavesTies?: boolean
+  readonly leavesTies?: boolean | undefined
   /** Whether verdicts are to stand although uncertain ballots could change them. It needs a reason. */
-  readonly acceptsDifference?: boolean
+  readonly acceptsDifference?: boolean | undefined
   /** A public remark. Default: that of a waiting request, or else none. */
   readonly reason?: string | undefined
   /** Set if voters have not been told in time that their ballots are cast. Only a desk sends that mailing. */
@@ -56,34 +57,32 @@ export function planDeclaration(
   signer: RequestSigner,
   input: DeclarationInput = {},
 ): DeclarationPlan {
-  const { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() } = input
+  const { lots, leavesTies, acceptsDifference, reason, now = Date.now() } = input
   const current = currentRecords(group)
-  const members = current.filter(
-    (record) => current.length === 1 || !(isRoster(record) || hasEndedWithoutResult(record)),
-  )
+  const members = current.filter((record) => current.length === 1 || isDeclarable(record))
   const open = members.filter((record) => statusOf(record) !== 'declared')
 
-  const leftOut = open.flatMap((record) => {
-    const why = obstacleTo(record, buildDeclaration(record, []), now)
-    return why === undefined ? [] : [{ record, why }]
-  })
+  const leftOut = findLeftOut(
+    open.map((record) => ({ record, change: buildDeclaration(record, []) })),
+    now,
+  )
   const [first] = leftOut
   if (members.length === 0) throw rejectionError(current[0]!, 'there is no result to declare')
-  if (first !== undefined && (group.kind === 'poll' || leftOut.length === open.length))
+  if (first && (group.kind === 'poll' || leftOut.length === open.length))
     throw rejectionError(first.record, first.why)
 
-  const ready = current.filter((record) => !leftOut.some((omitted) => omitted.record === record))
+  const ready = current.filter((record) => !recordsIn(leftOut).includes(record))
   const contests = contestsOf(narrowGroup(group, ready), lots, ready)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
-  if (uncertain !== undefined && !acceptsDifference) throw differenceError(uncertain, group)
+  if (uncertain && !acceptsDifference) throw differenceError(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
-  if (tied !== undefined && !leavesTies) throw tieError(tied)
+  if (tied && !leavesTies) throw tieError(tied)
 
   const wishes = contests.flatMap(({ records, lots: drawn, isUncertain }) =>
     records.map((record) => ({ record, change: buildDeclaration(record, drawn, isUncertain) })),
   )
   const requests = planRequests(wishes, reason, signer, now)
-  if (uncertain !== undefined && requests.some(({ request }) => request.reason === ''))
+  if (uncertain && requests.some(({ request }) => request.reason === ''))
     throw new Refusal('usage', 'Accepting the difference needs a public reason.', 'give-reason')
 
   return withLeftOut(
@@ -100,7 +99,7 @@ export function planDeclaration(
 function buildDeclaration(
   record: ElectionRecord,
   lots: readonly Lot[],
-  acceptsDifference = false,
+  acceptsDifference?: boolean,
 ): DeclarationAct {
   return {
     kind: 'declare',
@@ -134,7 +133,7 @@ function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusa
     `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict.`,
     ...uncertainLines(decision, ENGLISH_VERDICTS),
     records.some(agreedTotals) && 'Correct any wrong paper totals.',
-    ...(lacking ? ['First count the missing paper ballots, such as a late letter.'] : []),
+    lacking && 'First count the missing paper ballots, such as a late letter.',
   ])
   const values = { lacking, voidable: isVoidable(contest) && id }
   return new Refusal('difference-open', sentences.join(' '), 'accept-difference', values)

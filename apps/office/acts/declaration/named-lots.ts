@@ -6,6 +6,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { nameKey } from '../../importing/voters/names.ts'
+import { namesInLot } from '../requests/outcome.ts'
 import { contestsOf, type DrawnLots } from './contests.ts'
 
 /** Reads the names of a lot. They order one tie after the other. */
@@ -46,9 +47,7 @@ export function requireDeclaredLot(group: ElectionGroup, names: readonly string[
   // Each electorate of a poll has the same lots.
   const members = contestsIn(group).flatMap((contest) => contest.slice(0, 1))
   const drawn = currentRecords({ members }).flatMap(({ draft, ending }) =>
-    (ending?.declaration?.lots ?? []).flatMap(({ question, order }) =>
-      order.map((answer) => [draft.questions[question]!.answers[answer]!].flat()[0]!),
-    ),
+    (ending?.declaration?.lots ?? []).flatMap((lot) => namesInLot(draft, lot)),
   )
   if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
 

@@ -81,7 +81,7 @@ function headOf({ election, logo }: ShownBallot, name = election.draft.name): Wo
 
 function listTranslations({ election, booklet }: ShownBallot): readonly Translation[] {
   return [companionOf(election).translations, booklet?.translations]
-    .flatMap((translations) => Object.entries(translations ?? {}))
+    .flatMap((translations = {}) => Object.entries(translations))
     .flatMap(([language, pairs]) => Object.entries(pairs).map((pair) => [language, ...pair] as const))
 }
 
@@ -111,9 +111,7 @@ export function wordQuestions(
       grades,
       document: document && { name: document.name, bytes: document.file.bytes, address: documentAt?.(i) },
       // The rule of a multiple-choice question already says whether a blank vote is allowed.
-      notes: [isBlankAllowed === false && t.noBlank, randomOrder && t.randomOrder].flatMap(
-        (note) => note || [],
-      ),
+      notes: compact([isBlankAllowed === false && t.noBlank, randomOrder && t.randomOrder]),
       answers: lists
         ? lists.map(([list, ...candidates]) => ({ ...list!, candidates }))
         : exchangeIn([question])

@@ -8,7 +8,7 @@ import { briefTime } from '../../base/format/local-time.ts'
 import { pairs } from '../../base/format/text.ts'
 import { englishLines } from '../view-lines.ts'
 import { viewBallots } from './ballot.ts'
-import { provisionsPreview } from './preview.ts'
+import { asElection, provisionsPreview } from './preview.ts'
 
 export interface CardOptions {
   readonly timeZone: string
@@ -31,10 +31,10 @@ export function electionCard(
     ...rows,
   ])
   return [
-    ...englishLines(viewBallots([{ election: { ...draft, draft } }])),
+    ...englishLines(viewBallots([{ election: asElection(draft) }])),
     '',
     ...pairs([...named]).split('\n'),
-    ...provisionsPreview({ ...draft, draft }, timeZone),
+    ...provisionsPreview(asElection(draft), timeZone),
     ...unusualFacts(custody),
     ...custodyLines(custody).dangers.map((danger) => `warning: ${danger}`),
   ]
@@ -61,7 +61,7 @@ function trusteesText({ mandatory, members, threshold }: Custody): string {
   const names = (holders: Custody['members']): string =>
     holders.map((holder) => holderText(holder)).join(', ')
   const some = threshold >= members.length ? names(members) : `any ${threshold} of ${names(members)}`
-  const needed = [names(mandatory), some].filter((text) => text !== '').join(' and ')
+  const needed = [names(mandatory), some].filter(Boolean).join(' and ')
   return `${needed} could read ballots${mandatory.length + threshold > 1 ? ' together' : ''}`
 }
 

@@ -16,6 +16,7 @@ import type { ChangePlan } from '../requests/plan.ts'
 import type { Part, View, Viewer } from '../view.ts'
 import { areDifferencesPlain, viewDifferences } from './differences.ts'
 import type { PublicationPlan } from './plan.ts'
+import { asElection } from './preview.ts'
 import { hasLetters, viewDrafts, viewDraftsBackground } from './view.ts'
 
 /** The steps that one signature covers. The first two are hashes of plans. */
@@ -42,9 +43,10 @@ export function viewCorrection(
 ): View {
   const t = say.correction
   const original = originals[0]!
-  const copies = publication.content.drafts.map((draft) => ({ ...draft, draft }))
+  const copies = publication.content.drafts.map(asElection)
   const copy = copies[0]!.draft
   const whole = viewDrafts(publication)
+  const background = viewDraftsBackground(publication)
   const isPlain = hasLetters(publication) && areDifferencesPlain(originals, copies)
   const signatures = ending?.act === 'change' ? signaturesUnder(ending.requests, now) : undefined
   const effects = [
@@ -67,9 +69,7 @@ export function viewCorrection(
       copy.opensAt > openingOf(original) && t.postponed,
       ending && { facts: [[t.reason, ending.requests[0]!.request.reason]] },
     ],
-    details: isPlain
-      ? { folded: say.terms.title, parts: [whole, viewDraftsBackground(publication)] }
-      : viewDraftsBackground(publication),
+    details: isPlain ? { folded: say.terms.title, parts: [whole, background] } : background,
     // The deadline is the time at which a waiting request lapses. After the last signature, none waits.
     signatures: signatures && signatures.missing <= 1 ? { ...signatures, deadline: undefined } : signatures,
   }

@@ -3,6 +3,7 @@ import { custodyLines } from '../../../../client/custody/index.ts'
 import { asResult, type Client, type Custody } from '../../../../client/index.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { listProblems } from '../../base/diagnostics/problem.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { oneLine } from '../../base/format/text.ts'
 
@@ -21,15 +22,11 @@ export function custodyProblems({ alone, outsideSuffice, loneValidator }: Custod
         standing === 'network' ? oneLine(name) : holders[standing]({ name: oneLine(name) }),
       )
       .join(', ')
-  const problems: readonly (Problem | false)[] = [
-    alone.length > 0 && { code: 'lone-trustee', message: say.custody.alone({ names }) },
-    outsideSuffice && { code: 'outside-trustees', message: say.custody.outside },
-    loneValidator !== undefined && {
-      code: 'lone-validator',
-      message: say.custody.lone({ name: loneValidator }),
-    },
-  ]
-  return problems.filter((problem) => problem !== false)
+  return listProblems({
+    'lone-trustee': alone.length > 0 && say.custody.alone({ names }),
+    'outside-trustees': outsideSuffice && say.custody.outside,
+    'lone-validator': loneValidator !== undefined && say.custody.lone({ name: loneValidator }),
+  })
 }
 
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */

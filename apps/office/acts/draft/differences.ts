@@ -11,6 +11,7 @@ import {
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { compact } from '../../base/lists.ts'
 import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../importing/drafts/differences.ts'
+import { draftNames } from '../../network/queries/records.ts'
 import type { Part, ViewLocale } from '../view.ts'
 import { ENGLISH_VIEWS } from '../view-lines.ts'
 import { describeDecision, describeRule } from './ballot.ts'
@@ -47,7 +48,7 @@ export function listDifferences(
     ]
 
   return byElectorate(
-    copies.map(({ draft }) => draft.name),
+    draftNames(copies),
     copies.map((copy, i) => listRows(originals[i]!, copy, { ...locale, name: String })),
     (row) => JSON.stringify(row),
     (row, name) => ({ ...row, label: `${name}: ${row.label}` }),

@@ -4,7 +4,6 @@ import { asResult, readOriginals } from '../../../../client/index.ts'
 import { equalBytes, ok, toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import {
-  type AccompaniedDraft,
   draftedAt,
   type ElectionRecord,
   type Genesis,
@@ -15,12 +14,13 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
-import { hashToUuid, serialiseDraft } from '../../importing/drafts/exchange-drafts.ts'
+import { hashToUuid } from '../../importing/drafts/exchange-drafts.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { readTime } from '../../importing/tables/times.ts'
+import { canHaveResult, recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { electionName } from '../requests/requests.ts'
-import { type PlanContext, type PublicationPlan, planPublication } from './plan.ts'
+import { findOwnRecord, hasDraft, type PlanContext, type PublicationPlan, planPublication } from './plan.ts'
 
 /** How far the time from which `+2m` has counted can be from the block that has the draft. */
 const PLANNING_MS = 3_600_000
@@ -44,16 +44,14 @@ export async function planDraftOnce(
 
   const name = timeless.ok && timeless.value.content.drafts[0]!.name
   const stated = typeof json.uuid === 'string' && isUuid(json.uuid) ? json.uuid : undefined
-  const namesakes = context.liveElections?.filter((one) => one.name === name && !hasEndedWithoutResult(one))
+  const namesakes = context.liveElections?.filter((one) => one.name === name && canHaveResult(one))
   for (const uuid of stated ? [stated] : (namesakes ?? []).map((one) => one.uuid)) {
-    const latest = await context.findRecord(uuid)
-    if (!latest || !equalBytes(latest.administrator, context.administrator)) continue
+    const latest = await findOwnRecord(uuid, context)
+    if (!latest) continue
 
     // While a corrected copy runs, the file of its original does not stand for a new election.
-    for (const { record } of [
-      { record: latest },
-      ...(stated ? [] : await readOriginals(session.client, latest)),
-    ]) {
+    const originals = stated ? [] : await readOriginals(session.client, latest)
+    for (const record of [latest, ...recordsIn(originals)]) {
       const now = findPlanningTime(json, record)
       // Once the count has begun, a file without dates and id stands for the next election.
       if (!stated && now > 0 && !isBeforeCount(latest)) continue
@@ -63,7 +61,11 @@ export async function planDraftOnce(
         genesis: await fetchDraftGenesis(record, session),
         newUuid: () => record.draft.uuid,
       })
-      if (plan.ok && isRecordOf(record, plan.value.content.drafts[0]!, context))
+      if (
+        plan.ok &&
+        equalBytes(record.administrator, context.administrator) &&
+        hasDraft(record, plan.value.content.drafts[0]!)
+      )
         return ok({ ...plan.value, warnings: [] })
     }
   }
@@ -104,8 +106,8 @@ export async function fetchPublishedRecords(
 ): Promise<readonly ElectionRecord[] | undefined> {
   const found: ElectionRecord[] = []
   for (const draft of [...drafts, ...exchanges.flat()]) {
-    const record = await context.findRecord(draft.uuid)
-    if (!record || !isRecordOf(record, draft, context) || missingPieces(record) > 0) return undefined
+    const record = await findOwnRecord(draft.uuid, context)
+    if (!record || !hasDraft(record, draft) || missingPieces(record) > 0) return undefined
     found.push(record)
   }
 
@@ -120,14 +122,4 @@ export async function fetchPublishedRecords(
     )
   for (const line of ended) reporter.warn(line)
   return records
-}
-
-function isRecordOf(
-  record: ElectionRecord,
-  draft: AccompaniedDraft,
-  { administrator }: PlanContext,
-): boolean {
-  return (
-    equalBytes(record.administrator, administrator) && serialiseDraft(record.draft) === serialiseDraft(draft)
-  )
 }

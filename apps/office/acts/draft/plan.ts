@@ -2,7 +2,14 @@
 
 import * as z from 'zod'
 import { type Custody, custodyOf } from '../../../../client/index.ts'
-import { type CodedError, equalBytes, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import {
+  type CodedError,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  sumBigInts,
+} from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
@@ -14,8 +21,10 @@ import {
   provisionsOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
+import { compact } from '../../base/lists.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
 import {
   defaultTermsOf,
@@ -59,11 +68,11 @@ import { scaleOf } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { requireCurrent } from '../../network/require-version.ts'
-import { weightWarning } from '../../register/codes/weight-report.ts'
+import { weightsOf, weightWarning } from '../../register/codes/weight-report.ts'
 import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../plan.ts'
 import { custodyProblems } from './custody.ts'
-import { rulesIn } from './preview.ts'
+import { asElection, rulesIn } from './preview.ts'
 import {
   findNamesakes,
   namesakeWarnings,
@@ -141,7 +150,11 @@ export async function planPublication(
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
   requireCurrent(original ? [original] : [])
   const file = withRelease(json, original)
-  const reading = { ...context, written: file, vacantSeats: listVacantSeats(original, context) }
+  const reading = {
+    ...context,
+    written: file,
+    vacantSeats: original ? listVacantSeats(original, context) : [],
+  }
   const read = await readElections(withDefaults(file, context, original), reading)
   let elections = await readEarlierRun(file, read, reading)
   // An earlier run can have had another list of voters, or none.
@@ -176,13 +189,13 @@ function findQuorumFault(
   { content, poll, papers }: PublicationPlan,
   context: PlanContext,
 ): Planned<never> | undefined {
-  const { list, listed = list?.voters.map(({ weight }) => weight), listedScale } = context
+  const { list, listed = list && weightsOf(list.voters), listedScale } = context
   if (listed === undefined || poll) return undefined
   const places = papers && list && allot(papers.series, list).places
   return content.drafts
     .map((draft, i) => {
       const weights = places?.[i]?.map((k) => listed[k]!) ?? listed
-      const totalWeight = weights.reduce((sum, weight) => sum + weight, 0n)
+      const totalWeight = sumBigInts(weights)
       return checkQuorum(rulesIn(draft), { voters: weights.length, totalWeight }, listedScale)
     })
     .find((check) => !check.ok)
@@ -227,28 +240,22 @@ async function readEarlierRun(json: unknown, usual: Planned, context: Reading): 
   if (!written.ok) return undefined
   const { drafts, schedules } = written.value
 
-  const findOwn = async (uuid: string): Promise<ElectionRecord | undefined> => {
-    const record = await context.findRecord(uuid)
-    return record && equalBytes(record.administrator, context.administrator) ? record : undefined
-  }
-  const isRecordOf = (draft: AccompaniedDraft, record?: ElectionRecord): boolean =>
-    record !== undefined &&
-    serialiseDraft(record.draft) === serialiseDraft({ ...draft, uuid: record.draft.uuid })
-
   const draft = drafts[0]!
   // Exchanges are published first. Only an id that follows from the content shows whose they are.
-  if (schedules && draft.uuid !== first && (await findOwn(exchangeUuid(draft.uuid, 0)))) return written
+  if (schedules && draft.uuid !== first && (await findOwnRecord(exchangeUuid(draft.uuid, 0), context)))
+    return written
   const live = new Set(context.liveElections?.map(({ uuid }) => uuid))
   const sent = drafts.find(({ uuid }) => live.has(uuid)) ?? draft
-  const earlier = await findOwn(sent.uuid)
-  return (draft.uuid === first ? isRecordOf(sent, earlier) : earlier) ? written : undefined
+  const earlier = await findOwnRecord(sent.uuid, context)
+  return earlier && (draft.uuid !== first || hasDraft(earlier, { ...sent, uuid: earlier.draft.uuid }))
+    ? written
+    : undefined
 }
 
 /** Lets a copy wait for its release if it must, unless its file says otherwise. */
 function withRelease(json: unknown, original: ElectionRecord | undefined): unknown {
   if (!original || !mustCopyAwaitRelease(original)) return json
-  const file = CORRECTS.parse(json)
-  return { ...(json as object), release: file.release ?? 'true' }
+  return { ...(json as object), release: CORRECTS.parse(json).release ?? 'true' }
 }
 
 function findMakerProblems(
@@ -256,18 +263,14 @@ function findMakerProblems(
   draft: AccompaniedDraft,
   { offices }: PlanContext,
 ): readonly Problem[] {
-  if (!changesMaker(original, { ...draft, draft })) return []
+  if (!changesMaker(original, asElection(draft))) return []
   const holder = nameOf(offices, 'registrar', original.roll!.registrar)
   const maker = nameOf(offices, 'registrar', draft.registrars[0]!)
   return [{ code: 'other-maker', field: ['maker'], message: (t) => t.maker.changed({ holder, maker }) }]
 }
 
 /** Returns the removed registrars of a copy's original, if the copy can name them. */
-function listVacantSeats(
-  original: ElectionRecord | undefined,
-  { genesis }: PlanContext,
-): readonly Uint8Array[] {
-  if (original === undefined) return []
+function listVacantSeats(original: ElectionRecord, { genesis }: PlanContext): readonly Uint8Array[] {
   return registrarsOf(original).filter(
     (key) => !genesis.registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
   )
@@ -287,13 +290,9 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     ...(schedules[i] ? exchangeProblems(schedules[i], drafts[i]!, timeZone) : []),
     ...labelProblems(listLabels(drafts[i]!.questions), translations),
   ])
-  const named = (problem: Problem, name: string): Problem => ({
-    ...problem,
-    message: (t) => `${name}: ${problem.message(t)}`,
-  })
   const namesakes = findNamesakes(drafts, json, context.liveElections)
   // People vote in a meeting while it lasts, however soon or short that is.
-  const isMeeting = isRoster({ ...first, draft: first })
+  const isMeeting = isRoster(asElection(first))
 
   return {
     ...more,
@@ -302,7 +301,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     elections: drafts.map(({ uuid }) => uuid),
     content: { drafts, exchanges: schedules.map((schedule, i) => exchangeDrafts(drafts[i]!, schedule)) },
     problems: [
-      ...byElectorate(names, ofEach, problemLine, named),
+      ...joinProblems(names, ofEach),
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
       ...findCommonProblems(first, timeZone, context),
       ...findListProblems(context.list, first, papers),
@@ -341,17 +340,20 @@ function findCommonProblems(
   timeZone: string,
   { now }: PlanContext,
 ): readonly Problem[] {
-  const problems: Problem[] = []
-  if (isMidnight(draft.closesAt, timeZone))
-    problems.push({ code: 'midnight', field: ['closesAt'], message: (t) => t.publish.midnight })
-  if (provisionsOf({ ...draft, draft }).returnCodes && isSoonForReturnKey(now, draft.opensAt))
-    problems.push({
+  const isKeyLate = provisionsOf(asElection(draft)).returnCodes && isSoonForReturnKey(now, draft.opensAt)
+  return compact<Problem>([
+    isMidnight(draft.closesAt, timeZone) && {
+      code: 'midnight',
+      field: ['closesAt'],
+      message: say.publish.midnight,
+    },
+    isKeyLate && {
       code: 'return-key-late',
       field: ['opensAt'],
-      message: (t) => t.publish.returnKey,
+      message: say.publish.returnKey,
       remedy: 'send-key-early',
-    })
-  return problems
+    },
+  ])
 }
 
 function findListProblems(
@@ -360,8 +362,10 @@ function findListProblems(
   papers: PlannedPapers | undefined,
 ): readonly Problem[] {
   if (list === undefined) return []
-  const weights = list.voters.map(({ weight }) => weight)
-  const revealing = weightWarning(weights, { scale: scaleOf(list.voters), election: { ...draft, draft } })
+  const revealing = weightWarning(weightsOf(list.voters), {
+    scale: scaleOf(list.voters),
+    election: asElection(draft),
+  })
   const doubts = papers ? allot(papers.series, list).doubts : []
   return [
     ...(revealing ? [{ code: 'weights', message: revealing }] : []),
@@ -436,15 +440,12 @@ async function addExchanges(
   fields: readonly ExchangeFields[],
   context: PlanContext & { readonly weightScale: number },
 ): Promise<Planned> {
-  const { genesis, administrator, findRecord } = context
-  const findExchange = async (number: number): Promise<ElectionDraft | undefined> => {
-    const record = await findRecord(exchangeUuid(plan.drafts[0]!.uuid, number))
-    return record && equalBytes(record.administrator, administrator) ? record.draft : undefined
-  }
+  const findExchange = async (number: number): Promise<ElectionDraft | undefined> =>
+    (await findOwnRecord(exchangeUuid(plan.drafts[0]!.uuid, number), context))?.draft
   const drafted = await findExchange(0)
 
   const elections = plan.drafts.map((election, i) => ({ election, exchange: fields[i]! }))
-  const settings = { ...context, parameters: genesis.parameters, timeZone: timeZoneOf(plan.json) }
+  const settings = { ...context, parameters: context.genesis.parameters, timeZone: timeZoneOf(plan.json) }
   let plans = planExchanges(elections, { ...settings, drafted })
   if (plans.ok && drafted) {
     const reserve = await findExchange(plans.value[0]!.sizes.length)
@@ -452,4 +453,28 @@ async function addExchanges(
       plans = planExchanges(elections, { ...settings, drafted, draftedReserve: reserve })
   }
   return plans.ok ? ok({ ...plan, schedules: plans.value }) : plans
+}
+
+/** Finds an election of the administrator who plans. */
+export async function findOwnRecord(
+  uuid: string,
+  { findRecord, administrator }: PlanContext,
+): Promise<ElectionRecord | undefined> {
+  const record = await findRecord(uuid)
+  return record && equalBytes(record.administrator, administrator) ? record : undefined
+}
+
+export function hasDraft(record: ElectionRecord, draft: ElectionDraft): boolean {
+  return serialiseDraft(record.draft) === serialiseDraft(draft)
+}
+
+/** Like {@link byElectorate}, for problems. */
+export function joinProblems(
+  names: readonly string[] | undefined,
+  problemLists: readonly (readonly Problem[])[],
+): readonly Problem[] {
+  return byElectorate(names, problemLists, problemLine, (problem, name) => ({
+    ...problem,
+    message: (t) => `${name}: ${problem.message(t)}`,
+  }))
 }

@@ -30,7 +30,7 @@ import { compact } from '../../base/lists.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {
-  return companionOf({ ...draft, draft }).rules
+  return companionOf(asElection(draft)).rules
 }
 
 /** Returns the lines about an election's series, the election that it corrects, and its provisions. */
@@ -80,7 +80,7 @@ export function withCosts(answers: readonly string[], rule: QuestionRule | undef
  * below its name.
  */
 export function answerLines(question: AnyQuestion, rule?: QuestionRule): readonly string[] {
-  if (exchangeIn([question]) !== undefined) return []
+  if (exchangeIn([question])) return []
   if (!isLists(question))
     return withCosts(question.answers.flat(), rule).map((answer) => `   - ${oneLine(answer)}`)
   return question.answers.flatMap(([list = '', ...candidates]) => [
@@ -106,7 +106,7 @@ const METHOD_NAMES: Readonly<Record<CountingMethod, string>> = {
  * Says how voters fill in a question that takes a number for each answer, and how their ballots are counted.
  */
 function countingText(question: NumbersQuestion): string {
-  if (exchangeIn([question]) !== undefined) return 'each voter hands in one, which nobody can link to a name'
+  if (exchangeIn([question])) return 'each voter hands in one, which nobody can link to a name'
   const stated = statedMethod(question)
   if (stated === undefined) return 'give each answer a number; no known method counts them'
 
@@ -136,4 +136,9 @@ export function ruleText(question: AnyQuestion): string {
 /** Returns a question's tie-breaking rules as indented lines, to print below the question. */
 export function tieLines(question: AnyQuestion): readonly string[] {
   return tieRules(question, PLAIN_ENGLISH).map((line) => `   ${oneLine(line)}`)
+}
+
+/** Returns a draft in the form in which a record has its draft and companion. */
+export function asElection(draft: AccompaniedDraft): AccompaniedDraft & { readonly draft: AccompaniedDraft } {
+  return { ...draft, draft }
 }

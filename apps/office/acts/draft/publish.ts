@@ -25,14 +25,16 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
-import { serialiseDraft } from '../../importing/drafts/exchange-drafts.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { saveTranslations } from '../../importing/drafts/translations.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { weightsOf } from '../../register/codes/weight-report.ts'
 import type { ApprovedPlan } from '../plan.ts'
 import type { PlanContext, PublicationPlan } from './plan.ts'
+import { hasDraft } from './plan.ts'
 import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
 import { sendFiles } from './send-files.ts'
 
@@ -50,7 +52,7 @@ export async function fetchPlanContext(
     liveElections: elections,
     drafted: total,
     list,
-    listed: list?.voters.map(({ weight }) => weight),
+    listed: list && weightsOf(list.voters),
     listedScale: list?.weightScale,
     hasUnequalWeights: list && hasUnequalWeights(list.voters),
     now: Date.now(),
@@ -69,8 +71,7 @@ export async function requireUnusedUuid(plan: PublicationPlan, session: SigningS
   const record = await fetchOwnRecord(session, uuid)
   const { name } = record.draft
   if (hasEndedWithoutResult(record)) throw new Refusal('election-exists', t.ended({ name }), 'new-uuid')
-  if (plan.content.exchanges.length > 0) return
-  if (serialiseDraft(record.draft) !== serialiseDraft(draft))
+  if (plan.content.exchanges.length === 0 && !hasDraft(record, draft))
     throw new Refusal('election-exists', t.differs({ name }), 'new-uuid')
 }
 
@@ -107,7 +108,7 @@ export async function storeTranslations(
   const paths: (string | undefined)[] = []
   for (const [i, file] of (papers?.files ?? [json]).entries())
     if (readDescription(content.drafts[i]!.description).file) paths.push(await saveTranslations(file, home))
-  return paths.filter((path) => path !== undefined)
+  return compact(paths)
 }
 
 /** Returns the uuids that need not be sent again. */
@@ -164,7 +165,7 @@ function requireSameDraft(
   if (papers && hasEndedWithoutResult(record))
     throw new Refusal('election-exists', t.ended({ name: draft.name }), 'new-nonce')
   requireUncancelled(record)
-  if (serialiseDraft(record.draft) === serialiseDraft(draft)) return
+  if (hasDraft(record, draft)) return
   const message = t.differs({ name: draft.name })
   throw poll || papers
     ? new Refusal('election-exists', t.rename({ text: message }))

@@ -6,7 +6,6 @@ import {
   type AccompaniedDraft,
   draftBody,
   type ElectionRecord,
-  signTransaction,
   statusOf,
   type TransactionOf,
   transactionId,
@@ -16,6 +15,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure, OfficeError } from '../../base/error.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { awaitElection, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import { sendFiles } from './send-files.ts'
 
@@ -44,10 +44,8 @@ async function sendTogether(
   session: SigningSession,
   drafts: readonly AccompaniedDraft[],
 ): Promise<readonly CertifiedElection[]> {
-  const { trust, key, client, timeoutS } = session
   const signed = drafts.map(
-    (draft) =>
-      signTransaction(trust.networkId, draftBody(draft, key.publicKey), key.privateKey) as SignedDraft,
+    (draft) => signAs(session, draftBody(draft, session.key.publicKey)) as SignedDraft,
   )
   await send(session, signed).catch(async (error: unknown) => {
     if (isFailure(error, 'election-exists')) await requireUntaken(session, signed)
@@ -55,9 +53,9 @@ async function sendTogether(
   })
 
   const final: CertifiedElection[] = []
-  for (const [i, { uuid }] of drafts.entries()) {
-    const election = await client.waitFor(uuid, () => true, timeoutS * 1000)
-    requireOwn(election.record, signed[i]!)
+  for (const sent of signed) {
+    const election = await awaitElection(session, sent.draft.uuid)
+    requireOwn(election.record, sent)
     requireUncancelled(election.record)
     final.push(election)
   }

@@ -9,11 +9,11 @@ import {
   missingPieces,
   pieceName,
   pieceNumbers,
-  signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { ignoring, OfficeError, orFail } from '../../base/error.ts'
 import { PIECES_AT_ONCE } from '../../importing/drafts/appearance/limits.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { awaitElection, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 
 /** Sends the pieces that an election lacks, and waits until all are final. */
@@ -21,11 +21,11 @@ export async function sendFiles(
   session: SigningSession,
   { uuid, files = [] }: AccompaniedDraft,
 ): Promise<CertifiedElection> {
-  const { client, trust, key, timeoutS, reporter } = session
-  const waitFor = async (isDone: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
-    orFail(await asResult(client.waitFor(uuid, isDone, timeoutS * 1000)).then(withAdvice))
+  const { key, reporter } = session
+  const waitFor = async (isDone?: (record: ElectionRecord) => boolean): Promise<CertifiedElection> =>
+    orFail(withAdvice(await asResult(awaitElection(session, uuid, isDone))))
 
-  let read = await waitFor(() => true)
+  let read = await waitFor()
   if (missingPieces(read.record) === 0) return read
 
   const contents = new Map(files.flatMap(piecesOf).map((content) => [pieceName(content), content]))
@@ -46,9 +46,7 @@ export async function sendFiles(
         throw new OfficeError('files-missing', `election ${uuid} was drafted with other files; withdraw it`)
       const body = { kind: 'filePiece', uuid, administrator: key.publicKey, index, content } as const
       // An interrupted run can have sent the piece. The record shows whether that is true.
-      await send(session, [signTransaction(trust.networkId, body, key.privateKey)]).catch(
-        ignoring('piece-exists'),
-      )
+      await send(session, [signAs(session, body)]).catch(ignoring('piece-exists'))
     }
 
     read = await waitFor((record) => !lackedBy(record).some((piece) => batch.includes(piece)))

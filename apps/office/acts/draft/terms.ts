@@ -86,8 +86,8 @@ export function viewPowers(
       const { withdrawals, oneBallot, returnCodes } = provisionsOf(election)
       return [withdrawals && t.withdrawals, oneBallot && t.oneBallot, returnCodes && t.returnCodes]
     })
-    const own = first.flatMap((fact) =>
-      fact ? [[wordText(fact[0], locale), wordText(fact[1], locale)] as const] : [],
+    const own = compact(first).map(
+      ([label, value]): Fact => [wordText(label, locale), wordText(value, locale)],
     )
     return compact([{ facts: [...own, ...facts] }, list.length > 0 && { list }])
   }
@@ -102,7 +102,7 @@ function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly F
   const { earliest = closesAt, latest = closesAt, reopenMs = 0, leastVoters = 0 } = closing ?? {}
   const isMeeting = isRoster(election)
 
-  const facts: readonly (Fact | false)[] = [
+  return compact<Fact>([
     [t.opens, time(opensAt)],
     [t.closes, `${time(closingOf(election))} · ${duration(closingOf(election) - opensAt)}`],
     latest > closesAt && [t.latest, time(latest)],
@@ -113,13 +113,12 @@ function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly F
     spares !== undefined && [t.spares, spares < MAX_SPARES ? `${spares}` : t.yesNo[0]!],
     paper !== undefined && !isMeeting && [t.paper, t.yesNo[paper ? 0 : 1]!],
     leastBallots !== undefined && !isMeeting && [t.leastBallots, `${leastBallots}`],
-    release === true && !reconcile && [t.release, duration(maxWaitBeforeCountMsOf(election))],
+    release && !reconcile && [t.release, duration(maxWaitBeforeCountMsOf(election))],
     [
       t.registrars,
       `${locale.name(`${registrarThreshold}/${registrars.length}`)} · ${names(custody.registrars.map(locale.name))}`,
     ],
-  ]
-  return facts.filter((fact) => fact !== false)
+  ])
 }
 
 /** Tells a registrar what the terms of published elections do not show at a glance. */

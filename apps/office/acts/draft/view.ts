@@ -4,7 +4,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { unique } from '../../base/lists.ts'
+import { compact, unique } from '../../base/lists.ts'
 import { bookletIn } from '../../importing/drafts/appearance/text.ts'
 import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
@@ -12,6 +12,7 @@ import { joinTexts, type Part, type UnreportedAct, type View } from '../view.ts'
 import { viewBallots } from './ballot.ts'
 import { viewDifferences } from './differences.ts'
 import { byElectorate, type PublicationPlan } from './plan.ts'
+import { asElection } from './preview.ts'
 import { signPublication } from './publish.ts'
 import { type Terms, timeWriter, viewBackground, viewPowers } from './terms.ts'
 
@@ -29,7 +30,7 @@ export const RESUMPTION: typeof PUBLICATION = {
 function viewPublication(plan: PublicationPlan): View {
   const t = say.publication
   const { poll, original, content } = plan
-  const first = { ...content.drafts[0]!, draft: content.drafts[0]! }
+  const first = asElection(content.drafts[0]!)
   const isMeeting = companionOf(first).series?.kind === 'meeting'
   return {
     title: t.title,
@@ -42,7 +43,7 @@ function viewPublication(plan: PublicationPlan): View {
 /** Returns the terms of each draft, with the look that the very bytes of the plan give it. */
 function listTerms({ content, custodies, documentAt, allotted }: PublicationPlan): readonly Terms[] {
   return content.drafts.map((draft, i, drafts) => {
-    const election = { ...draft, draft }
+    const election = asElection(draft)
     const bytes = findFile(draft.files ?? [], companionOf(election).appearance?.organiser?.logo)
     const logo = bytes && decodePicture(bytes)
     const before = drafts.slice(0, i).flatMap(({ questions }) => questions).length
@@ -109,15 +110,15 @@ function viewEnrolment(plan: PublicationPlan, { election }: Terms): Part {
         t.size({ voters, isWeighted: sizes.length > 1, weight: votesText(weight, weightScale) }),
       ),
     )
-    const list = [
+    const list = compact([
       t.before({ time: time(first?.opensAt ?? opensAt) }),
       first && t.exchange({ from: time(first.opensAt), to: time(first.closesAt) }),
       reserve && t.reserve({ time: time(reserve.opensAt) }),
       first && t.roll({ time: time(opensAt) }),
       ...byElectorate(poll?.names, sizes, String, (line, name) => `${locale.name(name)}: ${line}`),
-      first && poll && sizes.every(({ length }) => length === 1) ? t.oneVoteEach : undefined,
-      first ? undefined : t.whoSees,
-    ].filter((step) => step !== undefined)
+      first && poll && sizes.every(({ length }) => length === 1) && t.oneVoteEach,
+      !first && t.whoSees,
+    ])
     return [first ? t.hidden : t.logIn, { folded: t.steps, parts: [{ list }] }]
   }
 }

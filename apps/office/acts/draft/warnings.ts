@@ -13,9 +13,10 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { listRuntimeWarnings } from '../../../../node/system/index.ts'
 import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
-import { someOf } from '../../base/diagnostics/message.ts'
+import { say, someOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { clockAt, isMidnight, isUtc } from '../../base/format/local-time.ts'
+import { compact } from '../../base/lists.ts'
 import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import type { ExchangePlan } from '../../importing/drafts/exchange-plan.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
@@ -50,8 +51,8 @@ export function namesakeWarnings(namesakes: readonly ElectionSummary[], draft: E
   if (namesake === undefined) return []
 
   const advice = `the other election is ${namesake.uuid}`
-  if (twin) return [{ code: 'drafted-twice', message: (t) => t.publish.draftedTwice, advice }]
-  return [{ code: 'same-name', message: (t) => t.publish.sameName, advice }]
+  if (twin) return [{ code: 'drafted-twice', message: say.publish.draftedTwice, advice }]
+  return [{ code: 'same-name', message: say.publish.sameName, advice }]
 }
 
 /** Warns of electorates that one registrar would run alone, although the network has a second. */
@@ -88,25 +89,20 @@ export function timeWarnings(
   // The plan has problems of their own for an early exchange, and for an end at midnight.
   const hasEarlyExchange = schedules.some(({ first }) => isKeyGapLong(first.opensAt, opensAt))
 
-  const checks = [
-    ['short', closesAt - opensAt < POLLING_DAY_MS],
+  const isAtNight =
+    new Date(clockAt(closesAt, timeZone)).getUTCHours() < MORNING_HOUR && !isMidnight(closesAt, timeZone)
+  const doubts = compact([
+    closesAt - opensAt < POLLING_DAY_MS && 'short',
     // Voters can enrol as soon as the draft is published.
-    ['key-gap', enrols && !hasEarlyExchange && isKeyGapLong(now, opensAt)],
-    [
-      'night',
-      new Date(clockAt(closesAt, timeZone)).getUTCHours() < MORNING_HOUR && !isMidnight(closesAt, timeZone),
-    ],
-  ] as const
-
-  const doubts = checks.filter(([, isTrue]) => isTrue)
+    enrols && !hasEarlyExchange && isKeyGapLong(now, opensAt) && 'key-gap',
+    isAtNight && 'night',
+  ] as const)
   if (doubts.length === 0) return []
-  return [
-    { code: 'times-unusual', message: (t) => joinSentences(doubts.map(([key]) => t.publish.times[key])) },
-  ]
+  return [{ code: 'times-unusual', message: (t) => joinSentences(doubts.map((key) => t.publish.times[key])) }]
 }
 
 /** Warns if this machine may not know the current rules of the draft's time zone. */
 export function zoneWarnings(timeZone: string, now: number): Problem[] {
   const old = !isUtc(timeZone) && listRuntimeWarnings(now).find(({ code }) => code === 'old-time-zones')
-  return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
+  return old ? [{ code: old.code, message: say.publish.oldTimeZones, advice: old.advice }] : []
 }

@@ -31,6 +31,7 @@ import {
 } from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { awaitElection } from '../../network/session.ts'
 import { acceptedRoll, MOTIONS_FILE } from '../../register/codes/motion-rolls.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { sendDrafts } from '../draft/send-drafts.ts'
@@ -61,7 +62,7 @@ export interface MotionPlan
 /** Returns a motion that is still on the floor: the one with this number, or else the current one. */
 export function motionOnFloor({ motions }: MeetingProceedings, number?: number): MeetingMotion {
   const motion = number === undefined ? currentMotion(motions) : motions[number - 1]
-  if (motion !== undefined && isOnFloor(motion)) return motion
+  if (motion && isOnFloor(motion)) return motion
   const what = motion === undefined ? 'there is no such motion' : `motion ${motion.number} is over`
   throw new Refusal('motion-moved-on', what, 'show-meeting')
 }
@@ -152,7 +153,7 @@ export function requireMotionAllowed({ act, meeting, motion, roll }: MotionPlan)
   if (unusual !== '')
     throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
   if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
-  if (record.roll !== undefined && rollStatusOf(record, roll)?.accepted !== true)
+  if (record.roll && !rollStatusOf(record, roll)?.accepted)
     throw new OfficeError(
       'motion-outdated',
       `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
@@ -205,8 +206,7 @@ async function startMotion(plan: MotionPlan, session: SigningSession): Promise<v
   if (record.roll === undefined) return
 
   if (isDraft(record)) {
-    const hasKey = (now: ElectionRecord): boolean => !isDraft(now)
-    record = (await session.client.waitFor(record.draft.uuid, hasKey, session.timeoutS * 1000)).record
+    record = (await awaitElection(session, record.draft.uuid, (now) => !isDraft(now))).record
   }
   requireChangeAllowed(record, 'open', plan.meeting.roster.time)
   await requestOnMotion(plan, session, record, 'open')

@@ -29,6 +29,7 @@ import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { readDraft } from '../../importing/drafts/draft-file.ts'
 import { checkQuorum } from '../../importing/drafts/eligible.ts'
 import { readRuled } from '../../importing/drafts/rules.ts'
@@ -155,7 +156,7 @@ export function listUnusualTerms(
   const { provisions, translations, corrects, rules, appearance } = companionOf(record)
   // An earliest closing after the wording could keep the registrars from closing the motion.
   const wordedAt = Math.min(provisions?.closing?.earliest ?? 0, draftedAt(record))
-  return [
+  return compact([
     questions.length !== 1 && 'several questions',
     questions.some(isNumbers) && 'rankings or grades',
     name !== motionName(number, questions[0]!.question) && 'a name that differs from its wording',
@@ -166,7 +167,7 @@ export function listUnusualTerms(
     rules?.eligible !== undefined && 'its own number of eligible voters',
     !isDeepStrictEqual(appearance, motionAppearance(roster)) && 'another appearance than the meeting',
     corrects !== undefined && 'a link to another election',
-  ].filter((term) => term !== false)
+  ])
 }
 
 /** A trustee whose home was restored decrypts only elections that could not have closed before that. */

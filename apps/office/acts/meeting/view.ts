@@ -17,6 +17,7 @@ import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts
 import type { ChangeStatus } from '../../network/queries/request-status.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { wordQuestions } from '../draft/ballot.ts'
+import { asElection } from '../draft/preview.ts'
 import { type Part, sayRegistrars, type UnreportedAct, type Viewer } from '../view.ts'
 import { type MotionAct, type MotionPlan, signMotion, signWording, type WordingPlan } from './acts.ts'
 import { buildMotionDraft } from './drafts.ts'
@@ -26,7 +27,7 @@ export const WORDING: UnreportedAct<WordingPlan, MeetingMotion> = {
     const draft = buildMotionDraft(meeting, content.wording)
     return {
       title: say.motion.word,
-      parts: [viewWording({ ...draft, draft }), viewReplaced(meeting)],
+      parts: [viewWording(asElection(draft)), viewReplaced(meeting)],
       canBeUndone: true,
     }
   },

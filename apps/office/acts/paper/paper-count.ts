@@ -11,12 +11,13 @@ import {
   registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { FOR_PERSON } from '../../base/format/wording.ts'
 import { sheetOf } from '../../counting/ballots/paper-figures.ts'
 import { loadTotalsDetails, readPaperCount } from '../../counting/ballots/paper-files.ts'
+import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { type AnyRequested, idOf, waitingActs } from '../../network/queries/request-status.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import {
@@ -27,7 +28,7 @@ import {
 } from '../../network/queries/totals-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
-import { byElectorate } from '../draft/plan.ts'
+import { joinProblems } from '../draft/plan.ts'
 import { reopeningProblems } from '../requests/reopening.ts'
 import { planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
@@ -137,20 +138,14 @@ export async function planCountedTotals(
 
 /** Joins the plans of ballot papers. A warning that all of them share appears once. */
 export function joinTotals(parts: readonly TotalsPlan[]): JointTotalsPlan {
-  const named = (problem: Problem, name: string): Problem => ({
-    ...problem,
-    message: (t) => `${name}: ${problem.message(t)}`,
-  })
   return {
     act: 'totals',
     office: 'registrar',
     elections: parts.flatMap(({ elections }) => elections),
     content: parts.map(({ content }) => content),
-    problems: byElectorate(
-      parts.map(({ record }) => record.draft.name),
+    problems: joinProblems(
+      draftNames(recordsIn(parts)),
       parts.map(({ problems }) => problems),
-      problemLine,
-      named,
     ),
     warnings: parts[0]?.warnings ?? [],
     acts: parts.flatMap(({ acts = [] }) => acts),
@@ -193,6 +188,6 @@ async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise
   const { record, time } = await session.client.election(plan.elections[0]!)
   const reason = plan.disclosure?.elections.includes(record.draft.uuid) ? plan.disclosure.reason : undefined
   const next = findNextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time), reason)
-  if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
+  if (next && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
   return next ? (await sendRequests(session, [next.asked], next.isRetraction))[0]!.record : record
 }

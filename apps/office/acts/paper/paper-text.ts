@@ -20,6 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
+import { FOR_PERSON } from '../../base/format/wording.ts'
 import { namesOf } from '../../network/party-names.ts'
 import {
   statedTotals,
@@ -30,16 +31,10 @@ import {
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
 export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, time = 0): object | undefined {
-  const { paper, tickets } = record
-  const opening = tickets && {
-    named: tickets.named,
-    waiting: tickets.waiting,
-    absent: tickets.absent,
-    opened: tickets.opened,
-  }
+  const { paper } = record
+  const opening = ticketsView(record)
   const stated = statedTotals(record, time)
-  if (!usesPaper(record, time) || (paper === undefined && stated.length === 0))
-    return opening && { tickets: opening }
+  if (!usesPaper(record, time) || (paper === undefined && stated.length === 0)) return opening
 
   const totals = agreedTotals(record)
   const registrars = namesOf(genesis, 'registrar', registrarsOf(record))
@@ -48,7 +43,7 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
     struck: paper?.struck ?? 0,
     withdrawn: withdrawnOnPaper(record),
     leftOut: (paper?.leftOut ?? 0) - (record.changes?.leftOut ?? 0),
-    ...(opening && { tickets: opening }),
+    ...opening,
     ...(totals && totalsView(totals)),
     stated: stated.map((statement) => ({
       registrar: registrars[statement.registrar],
@@ -75,20 +70,15 @@ function totalsView({ ballots, counts, details }: PaperTotals): object {
   return { ballots, result: toIntegers(counts), ...more }
 }
 
-/** Returns `1 voter is`, or `2 voters are`. */
-function votersAre(voters: number): string {
-  return voters === 1 ? '1 voter is' : `${voters} voters are`
-}
-
 /** Describes the votes on paper, if there are any. Requests that have expired by `time` are left out. */
 export function paperText(record: ElectionRecord, wording: Wording, time = 0): string | undefined {
   const { paper, draft } = record
-  if (!usesPaper(record, time) && provisionsOf(record).paper !== true) return undefined
+  if (!usesPaper(record, time) && !provisionsOf(record).paper) return undefined
 
   const { struck = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
   const struckOff =
-    `${votersAre(struck)} struck off, because they voted on paper. ` +
+    `${FOR_PERSON.count(struck, 'voter is', 'voters are')} struck off, because they voted on paper. ` +
     `${withdrawnOnPaper(record)} of them had also cast an electronic ballot, which does not count.`
   const subject = undecided === 1 ? 'voter is' : 'voters are'
   const waiting =
@@ -150,4 +140,11 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
     ? counted
     : `${counted} ${wording.count(count('challenging'), 'registrar states', 'registrars state')} other totals, ` +
         `which count only if ${registrarThreshold} agree on them.`
+}
+
+/** Returns the field `tickets` of the JSON; undefined if no ticket was named. */
+export function ticketsView({ tickets }: ElectionRecord): object | undefined {
+  if (!tickets) return undefined
+  const { named, waiting, absent, opened } = tickets
+  return { tickets: { named, waiting, absent, opened } }
 }

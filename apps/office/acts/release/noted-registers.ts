@@ -8,6 +8,7 @@ import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { hasStableCode } from '../../base/error.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
@@ -43,7 +44,7 @@ async function loadNotedVoters(
     isCorrectedElectionCopy(record),
   )
   const files: string[] = []
-  for (const id of [group.id, ...copies.map(({ record }) => record.draft.uuid)]) {
+  for (const id of [group.id, ...uuidsOf(recordsIn(copies))]) {
     const words = await loadNote(session, 'paths', id)
     if (words === undefined) return undefined
     files.push(words.join(' '))

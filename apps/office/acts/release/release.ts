@@ -29,8 +29,9 @@ import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { recordsIn } from '../../network/queries/records.ts'
-import { obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
+import { compact } from '../../base/lists.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { hasSigned, obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
 import {
   fetchMissedRevocations,
   type MissedRevocation,
@@ -39,8 +40,8 @@ import {
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
-import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
-import { planRequests, type RequestSigner, registrarIndex } from '../requests/requests.ts'
+import { type AnyPlan, changePlan, findLeftOut, withLeftOut } from '../requests/plan.ts'
+import { planRequests, type RequestSigner } from '../requests/requests.ts'
 import { viewRelease } from './view.ts'
 
 export interface ReleasePlan extends AnyPlan {
@@ -104,7 +105,7 @@ export async function loadReleaseFacts<Voter>(
   const voters = hasCopiedPaper
     ? await registers.loadVoters(id, (warning) => registerWarnings.push(warning))
     : undefined
-  const known = voters?.elections.map(({ record }) => record.draft.uuid) ?? []
+  const known = uuidsOf(recordsIn(voters?.elections))
   const isComplete = group.every(
     (record) => hasEndedWithoutResult(record) || known.includes(record.draft.uuid),
   )
@@ -156,12 +157,8 @@ export function planRelease(
   const wishes = members
     .filter((record) => record.ending?.release === undefined && !hasCountBegun(record))
     .map((record) => ({ record, change: { kind: 'release', figures: releaseFigures(record) } as const }))
-  const leftOut = wishes.flatMap(({ record, change }) => {
-    const why = obstacleTo(record, change, now)
-    return why === undefined ? [] : [{ record, why }]
-  })
-  const possible = wishes.filter(({ record }) => !leftOut.some((omitted) => omitted.record === record))
-
+  const leftOut = findLeftOut(wishes, now)
+  const possible = wishes.filter(({ record }) => !recordsIn(leftOut).includes(record))
   const isHopeless = leftOut.length === members.length
   const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
   return withLeftOut(checkRelease(changePlan(requests), options), leftOut)
@@ -174,7 +171,7 @@ export function planRevocation(
 ): ReleasePlan {
   const removals = missed.map((ballot) => {
     const requests = planRequests([ballot], ballot.reason, signer, now)
-    const isSigned = outcomeOf(requests[0]!, now).signers.includes(registrarIndex(ballot.record, signer))
+    const isSigned = hasSigned(outcomeOf(requests[0]!, now), signer)
     return { ...ballot, requests, isSigned }
   })
   const unsigned = removals.filter(({ isSigned }) => !isSigned)
@@ -185,12 +182,11 @@ export function planRevocation(
     field: [next.record.draft.uuid],
     message: say.ending.revoked({ name: labelOf(next.person) }),
   }
-  const plan = changePlan(requests)
   return {
-    ...plan,
+    ...changePlan(requests),
     acts: [{ record: next.record, act: next.change, isBallotNamed: true }],
     problems: [problem, ...hurdles.map((message) => ({ code: 'hurdle-lowered', message, isAdvisory: true }))],
-    warnings: [...registerWarnings, ...(plan.warnings ?? [])],
+    warnings: registerWarnings,
     view: () => ({
       title: say.totals.release,
       action: say.request.sign,
@@ -210,7 +206,7 @@ export function earlierPaperVoters(copy: WithCompanion, originals: readonly Elec
   return Math.max(reconciliationOf(original).struckOff, earlierPaperVoters(original, originals))
 }
 
-/** Adds the problems and warnings of a release to its plan. */
+/** Gives a plan of requests the problems, warnings and view of a release. */
 export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePlan {
   const {
     group = [],
@@ -244,7 +240,7 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
   return {
     ...plan,
     problems,
-    warnings: [...registerWarnings, ...(plan.warnings ?? []), ...warnings],
+    warnings: [...registerWarnings, ...warnings],
     view: (viewer, final) => viewRelease(final, group, viewer),
   }
 }
@@ -297,32 +293,27 @@ function findUnfinishedWork(
 ): readonly Problem[] {
   const { uuid } = record.draft
   const name = oneLine(record.draft.name)
-  const missing = uncarried?.get(uuid)?.length
-  const count =
-    missing === undefined
-      ? countUnfinishedVoterStrikes(record, (originalUuid) =>
-          originals.find(({ draft }) => draft.uuid === originalUuid),
-        )
-      : undecidedStrikes(record)
+  const missing = uncarried?.get(uuid)?.length ?? 0
+  const count = uncarried?.has(uuid)
+    ? undecidedStrikes(record)
+    : countUnfinishedVoterStrikes(record, (id) => originals.find(({ draft }) => draft.uuid === id))
   const isCutOff = waitingActs([record], now).some(
     ({ request }) => !['release', 'totals', 'succeed'].includes(request.change.kind),
   )
 
-  const problems: Problem[] = []
-  if (count > 0)
-    problems.push({
+  return compact([
+    count > 0 && {
       code: 'strikes-unfinished',
       field: [uuid, count],
       message: say.ending.strikes({ name, count }),
-    })
-  if (missing)
-    problems.push({
+    },
+    missing > 0 && {
       code: 'strikes-uncarried',
       field: [uuid, missing],
       message: say.ending.uncarried({ name, count: missing }),
-    })
-  if (isCutOff) problems.push({ code: 'request-waits', field: [uuid], message: say.ending.request({ name }) })
-  return problems
+    },
+    isCutOff && { code: 'request-waits', field: [uuid], message: say.ending.request({ name }) },
+  ])
 }
 
 /** Returns a problem if an election's paper ballots and strikes differ in number or weight. */

@@ -11,6 +11,7 @@ import { currentRecords, type ElectionGroup, findShortMembers } from '../../../.
 import { awaitsCount, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { usageError } from '../../base/error.ts'
+import { draftNames } from '../../network/queries/records.ts'
 import { awaits, requestsOf, type SignatureRequest } from '../../network/queries/requests.ts'
 import { signaturesUnder } from '../../network/queries/signatures.ts'
 import { changePlan, planChange } from '../requests/plan.ts'
@@ -55,20 +56,20 @@ export function planCountOfOthers(
   group: ElectionGroup,
   reason: string,
   signer: RequestSigner,
-  options: Omit<ReleaseOptions, 'reason'> = {},
+  options: Omit<ReleaseOptions, 'reason'>,
 ): ReleasePlan {
   const papers = findHeldUpPapers(group)
   if (papers === undefined)
     throw usageError('no ballot paper with too few ballots holds up the count of others')
 
   const release = planRelease(papers.others, signer, { group: currentRecords(group), ...options })
-  if (release.revocation !== undefined) return release
+  if (release.revocation) return release
 
   const cancellation = planChange(papers.short, { kind: 'cancel' }, reason, signer)
   return {
     ...changePlan([...cancellation.requests, ...release.requests]),
     problems: [...cancellation.problems, ...release.problems],
-    warnings: [...(cancellation.warnings ?? []), ...(release.warnings ?? [])],
+    warnings: release.warnings ?? [],
     leftOut: [...cancellation.leftOut, ...release.leftOut],
     view: ({ now }) => ({
       title: say.release.others,
@@ -92,5 +93,5 @@ export function wordShortages(group: ElectionGroup, { short }: HeldUpPapers, loc
 }
 
 function wordNames(records: readonly ElectionRecord[], { format, name }: ChangeLocale): string {
-  return format.names(records.map(({ draft }) => name(draft.name)))
+  return format.names(draftNames(records).map(name))
 }

@@ -16,6 +16,8 @@ import {
   membershipOf,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
+import { unique } from '../../base/lists.ts'
+import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -54,19 +56,19 @@ export const REQUEST_ACT: Act<AnyPlan, readonly AnyStatus[], RequestReport> = {
 
 function viewRequest(plan: AnyPlan, viewer: Viewer): View {
   const { act, office, requests } = plan
-  const subject = [...new Set(requests.map(({ record }) => record))]
+  const subject = unique(recordsIn(requests))
   if (settledOutcomes(plan))
     return { title: () => 'Nothing is left to sign', subject, parts: [], canBeUndone: true }
 
   const { title = say.request.sign, parts, ...own } = plan.view?.(viewer, plan) ?? viewChange(plan)
-  const reasons = [...new Set(requests.map(({ request }) => request.reason))].filter(Boolean)
+  const reasons = unique(requests.map(({ request }) => request.reason)).filter(Boolean)
   return {
     title,
     subject,
     parts: [
       parts,
       { facts: reasons.map((reason) => [say.request.reason, reason]) },
-      act === 'change' && [...new Set(requests.flatMap(findRivals))].map((id) => say.request.rival({ id })),
+      act === 'change' && unique(requests.flatMap(findRivals)).map((id) => say.request.rival({ id })),
     ],
     signatures:
       act === 'change' && office === 'registrar' ? signaturesUnder(requests, viewer.now) : undefined,
@@ -110,7 +112,7 @@ function viewChange(plan: AnyPlan): Partial<View> {
     ...(act === 'correct' && { action: say.request.acts.cancel }),
     parts: [
       isOfVoting && act !== 'correct' && names,
-      [...new Set(acts.map((one) => say.request.effects[one === 'shorten' ? 'move' : one]))],
+      unique(acts.map((one) => say.request.effects[one === 'shorten' ? 'move' : one])),
       listSubjects(plan),
       isOfVoting && { facts: [[say.request.voted, joinTexts(turnouts, ', ')]] },
       requests.some((part) => outcomeOf(part).signers.length > 0) && say.request.ownCheck,
@@ -121,12 +123,11 @@ function viewChange(plan: AnyPlan): Partial<View> {
 
 /** Names the elections of a plan if their vote has several, and says if the plan leaves some of those out. */
 export function listSubjects({ requests }: AnyPlan): Part {
-  const records = requests.map(({ record }) => record)
+  const records = recordsIn(requests)
   const parts = Math.max(...records.map(countParts))
-  const names = records.map(({ draft }) => draft.name)
   return [
     (records.length > 1 || parts > 1 || records.some(isCorrectedElectionCopy)) && {
-      facts: [[say.request.appliesTo, joinTexts(names, ', ')]],
+      facts: [[say.request.appliesTo, joinTexts(draftNames(records), ', ')]],
     },
     requests[0]!.request.change.kind in say.request.acts && records.length < parts && say.request.someParts,
   ]

@@ -5,15 +5,11 @@ import { type Client, currentRecords } from '../../../../client/index.ts'
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { lowerHurdles } from '../../../../client/verdict/index.ts'
 import { sumBigInts, sumOf } from '../../../../core/base/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  eligibleOf,
-  hasEndedWithoutResult,
-} from '../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, eligibleOf } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { canHaveResult } from '../../network/queries/records.ts'
 import { readGroupForActs } from './subjects.ts'
 
 /** Returns a line for each such quorum and majority. Those of a poll are shares of all its electorates. */
@@ -26,10 +22,7 @@ export async function fetchLoweredHurdles(
   if (rules === undefined || !dependsOnEligible(rules)) return []
 
   const group = await readGroupForActs(client, record.draft.uuid)
-  const contest =
-    group.kind === 'poll'
-      ? currentRecords(group).filter((electorate) => !hasEndedWithoutResult(electorate))
-      : [record]
+  const contest = group.kind === 'poll' ? currentRecords(group).filter(canHaveResult) : [record]
   const rolls = contest.map(eligibleOf)
   const roll = {
     ...eligibleOf(record)!,

@@ -3,7 +3,7 @@
 import { changeText } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { groupBy, isoTime, toHex } from '../../../../core/base/index.ts'
-import { isPlanChange, type WholeAct } from '../../../../core/ledger/index.ts'
+import { type ElectionDraft, isPlanChange, type Lot, type WholeAct } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, toIntegers } from '../../base/format/text.ts'
@@ -38,10 +38,10 @@ function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: 
     case 'totals':
       return [`Paper ballots: ${act.totals.ballots}`]
     case 'declare': {
-      const lots = act.lots.map(({ question, order }) => {
-        const names = order.map((answer) => [draft.questions[question]?.answers[answer]].flat()[0])
-        return `Lot for question ${question + 1}, in the order of winning: ${names.join(', ')}`
-      })
+      const lots = act.lots.map(
+        (lot) =>
+          `Lot for question ${lot.question + 1}, in the order of winning: ${namesInLot(draft, lot).join(', ')}`,
+      )
       return act.acceptsDifference ? ['It accepts the uncertain ballots.', ...lots] : lots
     }
     case 'succeed': {
@@ -112,12 +112,20 @@ export function outcomeJson(outcome: AnyStatus, genesis: Names) {
 }
 
 function changeJson(change: WholeAct): { readonly kind: string; readonly [field: string]: unknown } {
-  if (change.kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
-  if (change.kind === 'totals')
-    return { kind: change.kind, ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }
-  if (change.kind === 'unstrike')
-    return { kind: change.kind, voters: change.voters.map(toHex), tickets: change.tickets.map(toHex) }
-  const fields = Object.entries(change)
-  const plain = fields.map(([key, value]) => [key, value instanceof Uint8Array ? toHex(value) : value])
-  return { kind: change.kind, ...Object.fromEntries(plain) }
+  const { kind } = change
+  if (kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
+  if (kind === 'totals')
+    return { kind, ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }
+  if (kind === 'unstrike')
+    return { kind, voters: change.voters.map(toHex), tickets: change.tickets.map(toHex) }
+  const plain = Object.entries(change).map(([key, value]) => [
+    key,
+    value instanceof Uint8Array ? toHex(value) : value,
+  ])
+  return { kind, ...Object.fromEntries(plain) }
+}
+
+/** Returns the names of the answers that a lot orders. */
+export function namesInLot({ questions }: ElectionDraft, { question, order }: Lot): readonly string[] {
+  return order.map((answer) => [questions[question]?.answers[answer]].flat()[0]!)
 }

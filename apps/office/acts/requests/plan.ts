@@ -5,7 +5,7 @@
 
 import { isMeetingRoll } from '../../../../client/changes/index.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { groupBy, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -34,10 +34,12 @@ import { OfficeError, usageError } from '../../base/error.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { describeDecisions } from '../../network/queries/later-decisions.ts'
-import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
+import { canHaveResult, recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
   type AnyStatus,
+  groupByRequest,
+  hasSigned,
   idOf,
   isChange,
   obstacleTo,
@@ -89,26 +91,24 @@ export function changePlan<A extends WholeAct = PlanChange>(
   requests: readonly RequestedChange<A>[],
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
-  requireCurrent(recordsIn(requests))
-  if (act === 'change' && findEndedMeeting(requests)) requireMotionsOver(recordsIn(requests))
-  const hasCallers = requests.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
-  const earlierEnd: Problem = { code: 'earlier-end', message: say.returnCodes.earlierEnd }
+  const records = recordsIn(requests)
+  requireCurrent(records)
+  const signed = act === 'change' ? requests : []
+  if (findEndedMeeting(signed)) requireMotionsOver(records)
+  const hasCallers = signed.filter(hastensCount).some(({ record }) => provisionsOf(record).returnCodes)
 
   return {
     act,
     office: act === 'draft-withdrawal' ? 'administrator' : 'registrar',
-    elections: requests.map(({ record }) => record.draft.uuid),
+    elections: uuidsOf(records),
     content: requests.map(({ record, request: { change, reason } }) => [
       requestId({ parts: [{ uuid: record.draft.uuid, act: change }], reason, expiresAt: 0 }),
       // After the closing, the same request reopens the voting or starts the count.
       isPlanChange(change) && awaitsCount(record),
       ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
     ]),
-    problems: act === 'change' && hasCallers ? [earlierEnd] : [],
-    acts:
-      act === 'change'
-        ? requests.map(({ record, request }) => ({ record, act: request.change, reason: request.reason }))
-        : [],
+    problems: hasCallers ? [{ code: 'earlier-end', message: say.returnCodes.earlierEnd }] : [],
+    acts: signed.map(({ record, request }) => ({ record, act: request.change, reason: request.reason })),
     requests,
     leftOut: [],
     fulfilled: [],
@@ -161,18 +161,19 @@ export function planChange(
   if (wanted.length === 0)
     return { ...changePlan([]), fulfilled: wishes.map((wish) => ({ ...wish, ...findFulfilment(wish)! })) }
 
-  const leftOut = wanted.flatMap((wish) => {
-    const { record, change } = wish
-    const fault = faultOfChange(record, change, Date.now())
-    if (fault !== undefined && !canDoWithout(wish))
-      throw rejectionError(
-        record,
-        wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault,
-      )
-    return fault === undefined ? [] : [{ record, why: fault }]
-  })
+  const now = Date.now()
+  const [fault] = findLeftOut(
+    wanted.filter((wish) => !canDoWithout(wish)),
+    now,
+  )
+  if (fault)
+    throw rejectionError(
+      fault.record,
+      wishes.length > 1 ? `${fault.why}. So none of the elections was changed` : fault.why,
+    )
 
-  const possible = wanted.filter(({ record }) => !leftOut.some((omitted) => omitted.record === record))
+  const leftOut = findLeftOut(wanted, now)
+  const possible = wanted.filter(({ record }) => !recordsIn(leftOut).includes(record))
   const requests = planRequests(possible.length > 0 ? possible : wanted, reason, signer)
   return withLeftOut(changePlan(requests), leftOut)
 }
@@ -226,9 +227,7 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
 
 /** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
 function splitIntoRequests<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
-  const wholes = [
-    ...groupBy(parts, (part) => (part.whole ? toHex(part.whole.id) : part.record.draft.uuid)).values(),
-  ]
+  const wholes = groupByRequest(parts)
   if (wholes.some((parts) => parts.length < (parts[0]!.whole?.elections ?? 1)))
     throw new Refusal('usage', 'This request names further elections.', 'give-group')
   return wholes.sort((a, b) => b.length - a.length)
@@ -250,7 +249,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
       { kind: change.kind },
     )
   const member = group.members.find(({ read }) => read.record === parts[0]!.record)
-  if (change.kind === 'open' && group.kind === 'meeting' && member !== undefined)
+  if (change.kind === 'open' && group.kind === 'meeting' && member)
     throw new Refusal(
       'usage',
       'This request opens a motion, whose codes must still be valid.',
@@ -262,7 +261,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
   if (change.kind === 'cancel') requireVoidable(recordsIn(signed), records)
 
   const leftOut = records
-    .filter((record) => !hasEndedWithoutResult(record) && !signed.some((part) => part.record === record))
+    .filter((record) => canHaveResult(record) && !recordsIn(signed).includes(record))
     .filter(
       (record) => !madeChanges(record).some(({ request }) => isSameRegistrarAct(request.change, change)),
     )
@@ -275,8 +274,7 @@ export function signable<T extends AnyStatus>(statuses: readonly T[], signer: Re
   const open = statuses.filter(({ state }) => state !== 'made')
 
   const lapsed = open.find(({ state }) => state === 'lapsed')
-  if (lapsed !== undefined || open.length === 0)
-    throw new OfficeError('change-invalid', lapseLine(lapsed ?? statuses[0]!))
+  if (lapsed || open.length === 0) throw new OfficeError('change-invalid', lapseLine(lapsed ?? statuses[0]!))
 
   // Equal changes of different elections have one id. The signer gets the widest of their requests.
   const widest = splitIntoRequests(open).find((parts) =>
@@ -289,7 +287,7 @@ export function signable<T extends AnyStatus>(statuses: readonly T[], signer: Re
 /** Plans to take a signature back, whatever the request asks for. */
 export function planRetraction(records: Records, id: string, signer: RequestSigner): AnyPlan {
   const signed = splitIntoRequests(requestsCalled(id, records)).filter((parts) =>
-    parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))),
+    parts.some((part) => hasSigned(part, signer)),
   )
   if (signed.length === 0) throw new OfficeError('change-invalid', 'this request has no signature of yours')
   return changePlan(signed.flat(), 'retraction')
@@ -298,9 +296,7 @@ export function planRetraction(records: Records, id: string, signer: RequestSign
 /** Plans the administrator's withdrawal of those drafts that have not ended. */
 export function planDraftWithdrawal(records: Records, reason: string, signer: RequestSigner): ChangePlan {
   const request = { change: { kind: 'cancel' }, reason: checkedReason(reason), expiresAt: 0 } as const
-  const requests = records
-    .filter((record) => !hasEndedWithoutResult(record))
-    .map((record) => ({ record, request }))
+  const requests = records.filter(canHaveResult).map((record) => ({ record, request }))
   for (const { record } of requests) requireWithdrawable(record, signer)
   return changePlan(requests, 'draft-withdrawal')
 }
@@ -375,4 +371,12 @@ export function lapseLine(asked: AnyStatus): string {
 
   const fault = obstacleTo(asked.record, asked.request.change, Date.now()) ?? 'no signature under it holds'
   return `Request ${idOf(asked)} has changed nothing: ${fault}.`
+}
+
+/** Returns the elections in which a wish is impossible, with the reasons. */
+export function findLeftOut(wishes: readonly ProposedChange<WholeAct>[], now: number): AnyPlan['leftOut'] {
+  return wishes.flatMap(({ record, change }) => {
+    const why = obstacleTo(record, change, now)
+    return why === undefined ? [] : { record, why }
+  })
 }

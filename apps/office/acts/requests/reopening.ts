@@ -8,6 +8,7 @@ import {
 import { quotedList } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { draftNames } from '../../network/queries/records.ts'
 
 /** Returns the closed elections of a group that have too few ballots, while a reopening can bring more. */
 export function reopenableAmong(records: readonly ElectionRecord[], now: number): readonly ElectionRecord[] {
@@ -20,7 +21,7 @@ export function reopenableAmong(records: readonly ElectionRecord[], now: number)
 
 /** Says which reopenings the first agreed paper totals of a group would rule out. */
 export function reopeningProblems(records: readonly ElectionRecord[], now: number): readonly Problem[] {
-  const names = reopenableAmong(records, now).map(({ draft }) => oneLine(draft.name))
+  const names = draftNames(reopenableAmong(records, now)).map(oneLine)
   if (names.length === 0) return []
   return [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ names: quotedList(t, names) }) }]
 }

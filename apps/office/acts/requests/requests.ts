@@ -1,6 +1,6 @@
 /** Chooses the requests that a registrar signs for an act, in one election or in several at once. */
 
-import { equalBytes, groupBy, toHex, utf8 } from '../../../../core/base/index.ts'
+import { equalBytes, sumOf, utf8 } from '../../../../core/base/index.ts'
 import { isPlainLine } from '../../../../core/election/rules/index.ts'
 import {
   administratorOf,
@@ -25,6 +25,8 @@ import { recordsIn } from '../../network/queries/records.ts'
 import {
   type AnyStatus,
   awaitedBy,
+  groupByRequest,
+  hasSigned,
   isSameRequested,
   obstacleTo,
   pendingIn,
@@ -64,7 +66,7 @@ export function planRequests<A extends WholeAct>(
   for (const wish of wishes) requirePossible(wish, now)
 
   const joined = findWaitingRequest(wishes, stated, signer, now)
-  if (joined !== undefined) return joined
+  if (joined) return joined
 
   if (stated === undefined && doesActNeedPublicReason(change))
     throw new Refusal('usage', `${electionName(record)}: no request for this change waits.`, 'give-reason')
@@ -92,12 +94,11 @@ function findWaitingRequest<A extends WholeAct>(
   )
 
   const countMissing = (parts: readonly AnyStatus[]): number =>
-    parts.reduce((sum, { record, missing, signers }) => {
-      const seat = registrarIndex(record, signer)
-      return sum + Math.max(0, seat < 0 || signers.includes(seat) ? missing : missing - 1)
-    }, 0)
-  const requests = groupBy(alike, ({ whole }) => toHex(whole!.id))
-  return [...requests.values()]
+    sumOf(parts, (part) => {
+      const canSign = registrarIndex(part.record, signer) >= 0 && !hasSigned(part, signer)
+      return Math.max(0, part.missing - Number(canSign))
+    })
+  return groupByRequest(alike)
     .filter((parts) => parts.length === wishes.length)
     .sort((a, b) => countMissing(a) - countMissing(b))[0]
 }
@@ -108,9 +109,7 @@ export function newRequest<A extends WholeAct>(
   reason: string,
   earliest: number,
 ): readonly RequestedChange<A>[] {
-  const parts = wishes
-    .map(({ record, change }) => ({ uuid: record.draft.uuid, act: change }))
-    .sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
+  const parts = partsOf(wishes)
 
   for (let expiresAt = earliest; ; expiresAt++) {
     const id = requestId({ parts, reason, expiresAt })
@@ -172,4 +171,11 @@ export function rejectionError(record: ElectionRecord, fault: string, remedy?: R
 /** Names an election. The uuid comes first, so no name can pose as it. */
 export function electionName({ draft }: ElectionRecord): string {
   return `${draft.uuid} "${oneLine(draft.name)}"`
+}
+
+/** Returns the parts of a request, as the ledger takes them. */
+export function partsOf(wishes: readonly ProposedChange<WholeAct>[]): { uuid: string; act: WholeAct }[] {
+  return wishes
+    .map(({ record, change }) => ({ uuid: record.draft.uuid, act: change }))
+    .sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
 }

@@ -1,11 +1,6 @@
 /** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
 
-import {
-  type ElectionRecord,
-  isDraft,
-  isNamedCodeMaker,
-  registrarSeatOf,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isDraft, isNamedCodeMaker } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { includesBytes } from '../../base/lists.ts'
@@ -15,7 +10,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import type { Act } from '../view.ts'
-import { type RequestSigner, rejectionError } from './requests.ts'
+import { type RequestSigner, registrarIndex, rejectionError } from './requests.ts'
 import { signImmediateAct } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
@@ -76,7 +71,7 @@ async function signRollRetraction(
   const { client, key, timeoutS } = session
   for (const uuid of plan.elections) {
     const read = await client.election(uuid)
-    const step = read.record.safeguards!.signatureSteps[registrarSeatOf(read.record, key.publicKey)]!
+    const step = read.record.safeguards!.signatureSteps[registrarIndex(read.record, key)]!
     const retraction = signImmediateAct(session, read, { kind: 'roll', step }, true)
 
     const isGone = (record: ElectionRecord): boolean => signedRollOf(record, key) === undefined

@@ -4,7 +4,6 @@
  * A call can be repeated after an interruption, because it sends only the signatures that are missing.
  */
 
-import { groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   type Act,
   type ElectionRecord,
@@ -12,9 +11,7 @@ import {
   isRequestSpent,
   MAX_REQUEST_MS,
   type Request,
-  registrarSeatOf,
   type Strike,
-  signTransaction,
   supportersOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -25,6 +22,7 @@ import {
   type AnyRequested,
   agreementOn,
   type ChangeStatus,
+  groupByRequest,
   obstacleTo,
   outcomeOf,
   pendingOf,
@@ -32,8 +30,9 @@ import {
   retractorsOf,
 } from '../../network/queries/request-status.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { awaitElection, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
-import { rejectionError } from './requests.ts'
+import { partsOf, registrarIndex, rejectionError } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
 
@@ -45,9 +44,8 @@ export function timeAfter(blockTime: number): number {
   return Math.min(Math.max(blockTime, Date.now()), blockTime + CLOCK_AHEAD_MS)
 }
 
-function signRequest({ trust, key }: Author, request: Request, isRetraction: boolean): Transaction {
-  const body = { kind: 'request', registrar: key.publicKey, request, isRetraction } as const
-  return signTransaction(trust.networkId, body, key.privateKey)
+function signRequest(author: Author, request: Request, isRetraction: boolean): Transaction {
+  return signAs(author, { kind: 'request', registrar: author.key.publicKey, request, isRetraction })
 }
 
 /**
@@ -76,14 +74,13 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
   isRetraction = false,
 ): Promise<readonly ChangeStatus<A>[]> {
   for (const signing of signings)
-    if (
-      !isRetraction &&
-      retractorsOf(signing).includes(registrarSeatOf(signing.record, session.key.publicKey))
-    )
+    if (!isRetraction && retractorsOf(signing).includes(registrarIndex(signing.record, session.key)))
       throw rejectionError(signing.record, 'you have retracted from this request; ask for the change again')
 
   const open = signings.filter((signing) => !isDone(signing, session, isRetraction))
-  const transactions = signTransactions(session, signings, open, isRetraction)
+  const transactions = groupByRequest(signings)
+    .filter((parts) => parts.some((part) => open.includes(part)))
+    .map((parts) => signRequest(session, joinParts(parts), isRetraction))
   if (transactions.length > 0)
     await send(session, transactions).catch((error) => rethrowPartial(error, transactions.length))
 
@@ -94,23 +91,10 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
   return signings.map((signing) => outcomes.get(signing)!)
 }
 
-/** Returns the transactions for those requests of `signings` that have a part in `open`. */
-function signTransactions(
-  author: Author,
-  signings: readonly AnyRequested[],
-  open: readonly AnyRequested[],
-  isRetraction: boolean,
-): readonly Transaction[] {
-  const requests = groupBy(signings, ({ record, whole }) => (whole ? toHex(whole.id) : record.draft.uuid))
-  return [...requests.values()]
-    .filter((parts) => parts.some((part) => open.includes(part)))
-    .map((parts) => signRequest(author, joinParts(parts), isRetraction))
-}
-
 function joinParts(parts: readonly AnyRequested[]): Request {
   const { reason, expiresAt } = parts[0]!.request
-  const named = parts.map(({ record, request }) => ({ uuid: record.draft.uuid, act: request.change }))
-  return { parts: named.sort((a, b) => (a.uuid < b.uuid ? -1 : 1)), reason, expiresAt }
+  const wishes = parts.map(({ record, request }) => ({ record, change: request.change }))
+  return { parts: partsOf(wishes), reason, expiresAt }
 }
 
 /** Whether the registrar has nothing to send for this election. */
@@ -119,7 +103,7 @@ function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): 
   if (isAdminStandInForRegistrars(record, request.change, vacant, key.publicKey))
     return agreementOn(signing) !== undefined
 
-  const seat = registrarSeatOf(record, key.publicKey)
+  const seat = registrarIndex(record, key)
   if (seat < 0 || agreementOn(signing) !== undefined || (whole && isRequestSpent(record, whole.id)))
     return true
 
@@ -137,10 +121,10 @@ async function awaitOutcome<A extends AnyRequested['request']['change']>(
   const isOvertaken = (record: ElectionRecord): boolean =>
     !isRetraction && obstacleTo(record, signing.request.change, timeAfter(session.genesis.time)) !== undefined
 
-  const { record, time } = await session.client.waitFor(
+  const { record, time } = await awaitElection(
+    session,
     signing.record.draft.uuid,
     (now) => isDone({ ...signing, record: now }, session, isRetraction) || isOvertaken(now),
-    session.timeoutS * 1000,
   )
   return outcomeOf({ ...signing, record }, time)
 }

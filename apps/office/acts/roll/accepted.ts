@@ -2,7 +2,8 @@
  * Checks the register of an accepted roll without a list of voters, for a registrar who has lost its files.
  * A roll has no names, so only the fingerprint that a named maker has signed shows that none were swapped.
  */
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+
+import { equalBytes } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -16,7 +17,7 @@ import {
 import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
 import { compareSpares, isAsMakerSigned } from '../../register/codes/signed-roll.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
-import { withFingerprint } from './maker.ts'
+import { hasOneLineEach, withFingerprint } from './maker.ts'
 
 export interface AcceptedRegister {
   readonly roll: RollFile
@@ -61,10 +62,8 @@ async function loadRollRegister(uuid: string, roll: RollFile, path: string): Pro
   if (lines.some(({ isSecret }) => isSecret))
     throw new OfficeError('register-secret', "the file has the voters' secret codes; ask for register.csv")
 
-  const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
-  const fits =
-    lines.length === roll.voters && rollEntries(roll).every(({ credential }) => listed.has(toHex(credential)))
-  if (!fits || (register.hasSeal && register.proven()?.uuid !== uuid)) throw unsignedError(uuid)
+  if (!hasOneLineEach(lines, rollEntries(roll)) || (register.hasSeal && register.proven()?.uuid !== uuid))
+    throw unsignedError(uuid)
   compareSpares(roll, [register])
   return register
 }

@@ -11,6 +11,7 @@ import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
 import { unique } from '../../base/lists.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
+import { canHaveResult } from '../../network/queries/records.ts'
 import { isShortExchange } from '../../register/rolls/exchange/compare.ts'
 import { groupsWithoutExchange, votesWithoutExchange } from '../../register/rolls/exchange/weights.ts'
 
@@ -59,7 +60,7 @@ export function findExchangeLosses(
   rolls: MadeRolls = [],
 ): readonly Problem[] {
   const t = say.roll.problems
-  const living = held.filter((record) => !hasEndedWithoutResult(record))
+  const living = held.filter(canHaveResult)
   const short = living.filter(isShortExchange).map((record) => {
     const { draft } = record
     const zone = companionOf(record).timeZone ?? machineTimeZone()

@@ -6,7 +6,7 @@
 
 import type { Client } from '../../../../client/index.ts'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
+import { type RollEntry, rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
   findNamedCodeMaker,
@@ -18,12 +18,18 @@ import {
 import { pathExists } from '../../../../node/home/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { listProblems } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { nameOf } from '../../network/party-names.ts'
-import { pollUntil } from '../../network/transactions.ts'
+import { pollRecord } from '../../network/transactions.ts'
 import { credentialsIn } from '../../register/codes/credentials-file.ts'
-import { linesIn, type RegisterFile, readRegisterFile } from '../../register/codes/register.ts'
+import {
+  linesIn,
+  type RegisterEntry,
+  type RegisterFile,
+  readRegisterFile,
+} from '../../register/codes/register.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
 import { rollStatusOf } from './roll-transactions.ts'
@@ -54,10 +60,13 @@ export function withFingerprint(roll: RollFile, uuid: string, registers: readonl
 function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): boolean {
   const sealed = register.proven()
   const entries = rollEntries(roll)
-  if (sealed?.uuid !== uuid || sealed.isWeighted !== roll.isWeighted || sealed.roll !== rollDigest(entries))
-    return false
+  const isSealed =
+    sealed?.uuid === uuid && sealed.isWeighted === roll.isWeighted && sealed.roll === rollDigest(entries)
+  return isSealed && hasOneLineEach(linesIn(register), entries)
+}
 
-  const lines = linesIn(register)
+/** Whether a register has exactly one line for each entry of a roll. */
+export function hasOneLineEach(lines: readonly RegisterEntry[], entries: readonly RollEntry[]): boolean {
   const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
   return lines.length === entries.length && entries.every(({ credential }) => listed.has(toHex(credential)))
 }
@@ -110,10 +119,9 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
     if (registrar === undefined ? isUnsigned : isNamedCodeMaker(record, registrar)) return
   }
 
-  const read = async (): Promise<ElectionRecord> => (await client.election(record.draft.uuid)).record
   // The maker's signature follows its roll, and may not have reached these peers yet.
   const now = lacksCodeMakerRollSignature(record)
-    ? await pollUntil(read, (latest) => !lacksCodeMakerRollSignature(latest))
+    ? await pollRecord(client, record.draft.uuid, (latest) => !lacksCodeMakerRollSignature(latest))
     : record
 
   if (lacksCodeMakerRollSignature(now)) throw await fetchNotMakerError(election)
@@ -145,10 +153,14 @@ export function replacementProblems(
   )
   const replaced = open.filter(({ record, roll }) => !roll || !rollStatusOf(record, roll)?.signers.length)
 
-  const problems: Problem[] = []
-  if (replaced.some(({ record }) => record.rolls.some(({ signers }) => signers.length > 1)))
-    problems.push({ code: 'signatures-lapse', message: say.maker.lapses })
-  if (open.some(({ record, roll }) => rollsLeft(record) === 1 && (!roll || isNewRoll(record, roll))))
-    problems.push({ code: 'last-roll', message: say.maker.lastRoll })
-  return problems
+  const dropsSignatures = replaced.some(({ record }) =>
+    record.rolls.some(({ signers }) => signers.length > 1),
+  )
+  const isLast = open.some(
+    ({ record, roll }) => rollsLeft(record) === 1 && (!roll || isNewRoll(record, roll)),
+  )
+  return listProblems({
+    'signatures-lapse': dropsSignatures && say.maker.lapses,
+    'last-roll': isLast && say.maker.lastRoll,
+  })
 }

@@ -15,7 +15,6 @@ import {
   printerOf,
   provisionsOf,
   returnKeyBody,
-  signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { say, textOf } from '../../base/diagnostics/message.ts'
@@ -26,7 +25,8 @@ import { returnCodesError } from '../../importing/drafts/return-codes.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
-import { pollUntil, sendAndWait } from '../../network/transactions.ts'
+import { signAs } from '../../network/session.ts'
+import { pollRecord, sendAndWait } from '../../network/transactions.ts'
 import {
   belongsTo,
   isSharedBy,
@@ -101,7 +101,7 @@ export async function requirePrintersRoll(
   const { uuid, registrars } = record.draft
   if (isPrinter(record, publicKey)) {
     const returnSecret = (await loadReturnSecrets(directory)).find(({ election }) => election === uuid)
-    if (returnSecret !== undefined && (await belongsTo(returnSecret, roll.hash)))
+    if (returnSecret && (await belongsTo(returnSecret, roll.hash)))
       return requireOwner(returnSecret, publicKey)
     throw new Refusal(
       'return-secret-missing',
@@ -112,9 +112,8 @@ export async function requirePrintersRoll(
 
   const hasSigned = (now: ElectionRecord): boolean =>
     rollStatusOf(now, roll)?.signers.some((signer) => isPrinter(now, signer)) === true
-  const read = async (): Promise<ElectionRecord> => (await client.election(uuid)).record
   // The printer's signature follows its roll, and may not have reached these peers yet.
-  if (rollStatusOf(record, roll) !== undefined && hasSigned(await pollUntil(read, hasSigned))) return
+  if (rollStatusOf(record, roll) && hasSigned(await pollRecord(client, uuid, hasSigned))) return
   const [printer] = namesOf(await client.genesis(), 'registrar', registrars)
   throw new Refusal('not-printer', say.roll.errors.notPrinter({ name: printer! }))
 }
@@ -197,17 +196,15 @@ async function sendKey(
   session: SigningSession,
 ): Promise<void> {
   const { uuid, name } = read.record.draft
-  const { publicKey, privateKey } = session.key
   session.reporter.progress(`sending the return key of "${oneLine(name)}"`)
-  if (!isPrinter(read.record, publicKey))
+  if (!isPrinter(read.record, session.key.publicKey))
     throw new OfficeError(
       'not-printer',
       `only the first registrar of ${uuid} can send its return key; use that registrar's key`,
     )
 
-  const { networkId } = session.trust
   const secret = secretOf(returnSecret, session.key)
-  const key = signTransaction(networkId, returnKeyBody(networkId, read, secret, systemRandom), privateKey)
+  const key = signAs(session, returnKeyBody(session.trust.networkId, read, secret, systemRandom))
   const { record } = await sendAndWait(session, uuid, [key], (now) => !awaitsReturnKey(now), session.timeoutS)
   if (lacksReturnKey(record))
     throw new OfficeError('refused', `election ${uuid} ended before its return key was final`)

@@ -13,6 +13,7 @@ import { requireEligible } from '../../importing/drafts/eligible.ts'
 import { rescale } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import type { VotersFile } from '../../importing/voters/voters-file.ts'
+import { fetchExchanges } from '../../network/queries/records.ts'
 import { correctList, loadOriginalRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
 import type { VoterMark } from '../../register/codes/compare.ts'
 import {
@@ -32,6 +33,7 @@ import {
 import { letterCounts, type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { compareSpares, requireSpares } from '../../register/codes/signed-roll.ts'
+import { weightsOf } from '../../register/codes/weight-report.ts'
 import {
   otherExchanges,
   type RollSigner,
@@ -95,6 +97,8 @@ interface ComparedRoll extends RollFile {
   readonly file: string
 }
 
+const NO_PEOPLE = { unlisted: [], people: [], lines: [], registers: [] }
+
 /** Compares a roll with the list of voters and the registers, and throws if they do not match. */
 export async function compareWithList(
   roll: ComparedRoll,
@@ -103,11 +107,11 @@ export async function compareWithList(
   collector: ProblemCollector,
 ): Promise<RollComparison> {
   const { file, hash } = roll
-  if (target !== undefined) requireSpares(roll, target.record, collector.under('no-spares'))
+  if (target) requireSpares(roll, target.record, collector.under('no-spares'))
   const expected = await fetchExpectedVoters(target, options, collector.under('original-voters'))
   const list = expected && rescale(expected, roll.weightScale)
 
-  const { register: files = [], despiteExchange = false, signer } = options
+  const { register: files = [], despiteExchange, signer } = options
   const path = options.list?.path
   if (path === undefined && files.length > 0)
     throw new Refusal('usage', 'a register can only be compared with your own list of voters', 'add-voters')
@@ -117,15 +121,15 @@ export async function compareWithList(
 
   if (path === undefined || list === undefined) {
     requireEligibleUnlisted(roll, target)
-    return { roll, compared: 'nothing', unlisted: [], people: [], lines: [], registers: [] }
+    return { roll, compared: 'nothing', ...NO_PEOPLE }
   }
   if (files.length === 0) {
     compareNumbers(file, rollOfPeople(roll), path, list)
-    return { roll, compared: 'numbers', unlisted: [], people: [], lines: [], registers: [] }
+    return { roll, compared: 'numbers', ...NO_PEOPLE }
   }
 
   const entries = rollEntries(rollOfPeople(roll))
-  if (target !== undefined) await requireNoExchanges(target, entries.length)
+  if (target) await requireNoExchanges(target, entries.length)
   const record = target?.record
   const uuid = record?.draft.uuid ?? ''
   const loaded: RegisterFile[] = []
@@ -133,7 +137,7 @@ export async function compareWithList(
   const peopleByFile = loaded.map(({ people }) => people)
 
   const exchange = record && exchangeIn(record.draft.questions)
-  const others = target === undefined ? [] : await otherExchanges(target.client, target.record)
+  const others = target ? await otherExchanges(target.client, target.record) : []
   const { own: registers, given } = splitRegisters(peopleByFile, hash, others, list, signer)
   const spares = compareSpares(roll, loaded)
   const compared = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
@@ -156,8 +160,9 @@ export async function compareWithList(
     tickets: entries.map(({ credential }) => toHex(credential)),
   }
   const groups = { others, given, list, signer, despiteExchange }
-  const comparedRolls =
-    holders === undefined ? [] : await requireOneGroupEach(holders, groups, collector.under('other-groups'))
+  const comparedRolls = holders
+    ? await requireOneGroupEach(holders, groups, collector.under('other-groups'))
+    : []
 
   noteGaps(compared, collector)
   // Anybody could have written a register without a valid seal.
@@ -188,10 +193,7 @@ async function requireAllEligible(
   const exchange = target && exchangeIn(target.record.draft.questions)
   if (target === undefined || (exchange === undefined && omitted.length === 0)) return
   const { record } = exchange ? await target.client.election(exchange.election) : target
-  requireEligible(
-    record,
-    list.map(({ weight }) => weight),
-  )
+  requireEligible(record, weightsOf(list))
 }
 
 /** A roll without spares may have only those who enrolled. Only a list of voters shows that it has all. */
@@ -270,7 +272,7 @@ function requireOwnRoll(
  * register for such a roll must be forged.
  */
 async function requireNoExchanges({ client, record: { draft } }: RollTarget, voters: number): Promise<void> {
-  const exchanges = await client.exchanges(await client.election(draft.uuid))
+  const exchanges = await fetchExchanges(client, draft.uuid)
   if (!canBeExchanged(heldExchanges(exchanges), voters)) return
   throw new Refusal(
     'register-unfit',

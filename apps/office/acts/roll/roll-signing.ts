@@ -40,9 +40,10 @@ import {
   requireSameTerms,
 } from '../../network/queries/papers.ts'
 import { warnOfDescriptions } from '../../network/queries/polls.ts'
+import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
-import { pollUntil } from '../../network/transactions.ts'
+import { pollRecord } from '../../network/transactions.ts'
 import { findRevivedVoters, type OldFiles } from '../../register/codes/changes/copy.ts'
 import { hasRevokedSince } from '../../register/codes/changes/later-changes.ts'
 import { labelOf, quotedNames } from '../../register/codes/compare.ts'
@@ -184,7 +185,7 @@ export async function planRolls(
   return {
     act: 'roll',
     office: 'registrar',
-    elections: rolls.map(({ record }) => record.draft.uuid),
+    elections: uuidsOf(recordsIn(rolls)),
     content: { publishes, rolls: rolls.map(({ roll }) => signedPart(roll)) },
     problems,
     group,
@@ -268,8 +269,9 @@ async function checkMemberRoll(
   collector: ProblemCollector,
 ): Promise<CheckedRoll> {
   const { registrar, publishes, id } = input
-  const record = await pollUntil(
-    async () => (await client.election(uuid)).record,
+  const record = await pollRecord(
+    client,
+    uuid,
     (now) =>
       !registrar ||
       publishes ||
@@ -281,14 +283,15 @@ async function checkMemberRoll(
   requireTakes(record, accepted, input)
   const roll = await withScale(client, record, accepted, input)
 
+  const directory = dirname(roll.file)
   const papers = isCorrectedElectionCopy(record) ? undefined : input.around
   const makersElection = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
   if (makersElection) await requireMakerFirst(makersElection, roll, input)
   requireEnoughVoters(record, rollOfPeople(roll).voters)
   await requireFitForReturnCodes(client, record)
 
-  if (registrar !== undefined) {
-    await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
+  if (registrar) {
+    await requirePrintersRoll(client, record, { roll, directory }, registrar)
     if (id === uuid && papers) requireSameTerms(requirePapers(papers))
     await warnOfDescriptions(client, uuid, collector.under('descriptions'))
     await requireReserveNeeded(client, record)
@@ -298,17 +301,19 @@ async function checkMemberRoll(
   const isExchanged = await checkExchanges(client, record, roll, input, collector)
   const comparison = await compareWithList(roll, { client, record }, input, collector)
 
-  const ownFiles = { directory: dirname(roll.file), register: input.ownRegister }
-  const fingerprinted = makersElection
-    ? await withOwnRegister(makersElection, comparison.roll, ownFiles)
-    : comparison.roll
-  if (makersElection) await requireMakersRegister(makersElection, fingerprinted)
+  let fingerprinted = comparison.roll
+  if (makersElection) {
+    fingerprinted = await withOwnRegister(makersElection, fingerprinted, {
+      directory,
+      register: input.ownRegister,
+    })
+    await requireMakersRegister(makersElection, fingerprinted)
+  }
 
   // Do not warn about weights for an exchange, because its result contains no votes.
-  const isExchange = exchangeIn(record.draft.questions) !== undefined
   const weights = warnOfWeights(
     rollOfPeople(roll),
-    isExchange ? { warn: () => {} } : collector.under('weights'),
+    exchangeIn(record.draft.questions) ? { warn: () => {} } : collector.under('weights'),
     papers && limitedPaperName(papers.series, memberOf(papers, record)!.number),
     record,
   )
@@ -372,7 +377,7 @@ function requireTakes(
  */
 function requireEnoughVoters(record: ElectionRecord, voters: number): void {
   const { leastBallots = 0, paper } = provisionsOf(record)
-  if (paper !== true && record.roll === undefined && voters < leastBallots)
+  if (!paper && record.roll === undefined && voters < leastBallots)
     throw new Refusal('roll-too-short', say.ending.fewVoters({ voters, least: leastBallots }))
 }
 
@@ -386,7 +391,7 @@ async function checkExchanges(
 ): Promise<boolean> {
   const { uuid } = record.draft
   const reporter = collector.under('exchanges')
-  if (input.despiteExchange === true) {
+  if (input.despiteExchange) {
     requireOwnTickets(record, roll)
     reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false

@@ -9,13 +9,14 @@ import {
   provisionsOf,
   registrarSeatOf,
   rollChunk,
-  signTransaction,
   signTransactionBy,
   type Transaction,
   withStep,
 } from '../../../../core/ledger/index.ts'
 import { ignoring, isFailure } from '../../base/error.ts'
+import { includesBytes } from '../../base/lists.ts'
 import type { SigningSession } from '../../network/session.ts'
+import { awaitElection, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { isAsMakerSigned, isSignedBy, signedFields } from '../../register/codes/signed-roll.ts'
@@ -43,17 +44,17 @@ export async function despiteCopies<T>(
 ): Promise<T> {
   const countOthersSteps = async (): Promise<number> => {
     const { record } = await client.election(uuid)
-    const { roll, safeguards } = record
-    if (roll !== undefined) return 0
-    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== registrarSeatOf(record, publicKey))
-    return sumOf(steps)
+    if (record.roll) return 0
+    return sumOf(
+      (record.safeguards?.rollSteps ?? []).filter((_, i) => i !== registrarSeatOf(record, publicKey)),
+    )
   }
 
   for (let before = await countOthersSteps(); ;) {
     try {
       return await work()
     } catch (error) {
-      const now = isFailure(error) && LOST.includes(error.code) ? await countOthersSteps() : 0
+      const now = isFailure(error, ...LOST) ? await countOthersSteps() : 0
       if (now <= before) throw error
       before = now
     }
@@ -107,12 +108,8 @@ async function sendChunks(client: Client, chunks: readonly Transaction[]): Promi
 }
 
 /** Signs a roll that is complete on the chain, and waits until the signature is final. */
-export async function signRoll(
-  { client, trust, key, timeoutS }: Sender,
-  uuid: string,
-  roll: RollFile,
-): Promise<ElectionRecord> {
-  const { publicKey, privateKey } = key
+export async function signRoll(sender: Sender, uuid: string, roll: RollFile): Promise<ElectionRecord> {
+  const { publicKey } = sender.key
   const body = {
     kind: 'rollSignature',
     uuid,
@@ -120,20 +117,15 @@ export async function signRoll(
     rollHash: roll.hash,
     ...signedFields(roll),
   } as const
-  const { record: before } = await client.election(uuid)
-  const transaction = signTransaction(trust.networkId, withStep(before, body), privateKey)
-
   const hasSigned = (record: ElectionRecord): boolean => {
-    const standing = rollStatusOf(record, roll)
-    return (
-      standing?.accepted === true ||
-      standing?.signers.some((signer) => equalBytes(signer, publicKey)) === true
-    )
+    const status = rollStatusOf(record, roll)
+    return status !== undefined && (status.accepted || includesBytes(status.signers, publicKey))
   }
+  const { record: before } = await sender.client.election(uuid)
   if (hasSigned(before)) return before
 
-  await send({ client }, [transaction]).catch(ignoring('already-signed'))
-  return (await client.waitFor(uuid, hasSigned, timeoutS * 1000)).record
+  await send(sender, [signAs(sender, withStep(before, body))]).catch(ignoring('already-signed'))
+  return (await awaitElection(sender, uuid, hasSigned)).record
 }
 
 /** The status of a published roll on the chain. */
@@ -152,7 +144,7 @@ export function rollStatusOf(record: ElectionRecord, file: RollFile): RollStatus
   const { hash, fingerprint } = file
   const { roll: accepted, rolls } = record
   const isSameRegister = fingerprint === undefined || isAsMakerSigned(record, file)
-  if (accepted !== undefined && equalBytes(accepted.hash, hash))
+  if (accepted && equalBytes(accepted.hash, hash))
     return isSameRegister ? { accepted: true, signers: accepted.signers } : undefined
   const complete = rolls.find((roll) => equalBytes(roll.hash, hash) && roll.received === roll.chunks)
   // All signatures under a maker's roll name what the maker's names.

@@ -2,16 +2,11 @@
 
 import { dirname, join } from 'node:path'
 import { allRecords, type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
-import {
-  draftedAt,
-  type ElectionRecord,
-  firstCredential,
-  isCorrectedElectionCopy,
-} from '../../../../core/ledger/index.ts'
+import { draftedAt, type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { OfficeError } from '../../base/error.ts'
+import { ignoring, OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { unique } from '../../base/lists.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { fetchPapersAround } from '../../network/queries/papers.ts'
 import { recordsIn } from '../../network/queries/records.ts'
@@ -21,7 +16,7 @@ import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/c
 import { labelOf } from '../../register/codes/compare.ts'
 import { registersIn } from '../../register/codes/forget.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
-import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
+import { firstKey, struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { noteCarried } from '../release/carried-notes.ts'
 import { checkOwnRegisters } from '../release/noted-registers.ts'
@@ -52,11 +47,8 @@ async function loadAnyOriginalRegister(
 ): Promise<VoterRegister> {
   const originals = recordsIn(await readOriginals(client, copy))
   for (const earlier of originals.filter(isCorrectedElectionCopy).reverse()) {
-    const register = await loadEndedRegister(client, earlier, files).catch((error: unknown) => {
-      if (error instanceof OfficeError && error.code === 'register-unfit') return undefined
-      throw error
-    })
-    if (register !== undefined) return register
+    const register = await loadEndedRegister(client, earlier, files).catch(ignoring('register-unfit'))
+    if (register) return register
   }
   return loadEndedRegister(client, copy, files)
 }
@@ -86,7 +78,7 @@ async function fetchRestoredPeople(
     const register = path === undefined ? undefined : await loadVoterRegister(singleRegister(record, path))
     const struck = (await struckKeys(client, uuid)).credentials
     for (const key of (await takenBackKeys(client, record, later)).credentials) {
-      const first = toHex(firstCredential(record, fromHex(key)!))
+      const first = firstKey(record, key)
       if (struck.has(first)) continue
       const person = register?.elections[0]?.owners.get(first)
       if (person === undefined)
@@ -112,15 +104,13 @@ export async function fetchCarriedStrikes(
   const { uuid } = record.draft
   const present = await loadVoterRegister(singleRegister(copy, files.register))
 
-  const firsts = [...(await client.struckOff(uuid))].map((key) =>
-    toHex(firstCredential(record, fromHex(key)!)),
-  )
+  const firsts = unique([...(await client.struckOff(uuid))].map((key) => firstKey(record, key)))
 
   const takenBack = firsts.length > 0 ? await fetchRestoredPeople(client, copy, former, files) : new Set()
 
   const voters: CarriedVoter[] = []
   const absent: string[] = []
-  for (const first of new Set(firsts)) {
+  for (const first of firsts) {
     const person = owners.get(first)
     if (person === undefined)
       throw new OfficeError(
@@ -135,7 +125,7 @@ export async function fetchCarriedStrikes(
     else voters.push({ name: labelOf(person), credential, person })
   }
 
-  const restored = new Set(firsts).size - voters.length - absent.length
+  const restored = firsts.length - voters.length - absent.length
   return { original: await client.election(uuid), voters, absent, restored }
 }
 

@@ -2,8 +2,7 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { firstCredential } from '../../../../core/ledger/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -20,6 +19,7 @@ import {
 } from '../../register/codes/voter-register.ts'
 import { withGroupRegisters } from '../../register/rolls/series/people.ts'
 import { withoutUnusedRegisters } from '../../register/rolls/unused-registers.ts'
+import { firstKey } from '../../register/turnout/double-votes.ts'
 import type { PaperOptions, PaperVoter } from '../../register/turnout/paper-voters.ts'
 import type { ActPlan } from '../plan.ts'
 import { type MarkedList, requireNoLostBallots } from './marked-list.ts'
@@ -126,7 +126,7 @@ async function markEarlier(
   for (const election of originals) {
     const { read, acts } = await client.records(election.read.record.draft.uuid)
     const keys = acts.flatMap(({ struck = [] }) => struck)
-    const named = new Set(keys.map((key) => toHex(firstCredential(read.record, fromHex(key)!))))
+    const named = new Set(keys.map((key) => firstKey(read.record, key)))
     const isEarlier = ({ credential }: PaperVoter) =>
       named.has(toHex(credentialIn(election, credential) ?? credential))
     voters = voters.map((voter) => (isEarlier(voter) ? { copies: {}, ...voter } : voter))

@@ -24,7 +24,7 @@ export async function checkRegisters(
   {
     key,
     register: files = [],
-    despiteRegister = false,
+    despiteRegister,
     readRegister = readRegisterFile,
   }: {
     readonly key: string

@@ -16,6 +16,7 @@ import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { PROPAGATION_MS } from '../../base/limits.ts'
 import { uniqueBytes } from '../../base/lists.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
+import { fetchExchanges } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { send, UnconfirmedRejectionError } from '../../network/transactions.ts'
 import { heldExchanges } from '../../register/codes/fixed-registers.ts'
@@ -73,13 +74,11 @@ async function strikeOff(
 
   const countLists = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
-  const listDistinctKeys = (strikes: readonly StruckVoter[]): readonly Uint8Array[] =>
-    uniqueBytes(strikes.map(({ key }) => key))
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
   const valid = credentials.filter((strike) => !removed.includes(strike))
   const lists = [
-    ...chunkVotersIntoStrikeActs(before, publicKey, 'strike', listDistinctKeys(valid)),
-    ...chunkVotersIntoStrikeActs(before, publicKey, 'ticketStrike', listDistinctKeys(tickets)),
+    ...chunkVotersIntoStrikeActs(before, publicKey, 'strike', distinctKeys(valid)),
+    ...chunkVotersIntoStrikeActs(before, publicKey, 'ticketStrike', distinctKeys(tickets)),
   ]
 
   const leftOut: LeftOut[] = removed.map((strike) => ({ ...strike, code: 'unknown-credential' }))
@@ -122,7 +121,7 @@ async function strikeOff(
     session.reporter.progress(`list ${i + 1} of ${lists.length} is final`)
   }
 
-  if (doubt !== undefined) throw doubt
+  if (doubt) throw doubt
   return { record: election.record, lists: sent, leftOut }
 }
 
@@ -141,8 +140,7 @@ async function sendKnownVoters(
     if (!isFailure(error, ...UNKNOWN_VOTER_CODES)) throw error
   }
 
-  const { client } = session
-  const held = heldExchanges(await client.exchanges(await client.election(uuid))).filter(hasResult)
+  const held = heldExchanges(await fetchExchanges(session.client, uuid)).filter(hasResult)
   const known: Uint8Array[] = []
   const unknown: Uint8Array[] = []
   for (const key of list.voters) {
@@ -159,7 +157,7 @@ async function sendKnownVoters(
 function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): readonly string[] {
   return held.flatMap(({ draft }) => {
     const stated = exchangeIn(draft.questions)
-    return stated !== undefined && groupOf(ticket, stated.groups) === stated.group ? [draft.uuid] : []
+    return stated && groupOf(ticket, stated.groups) === stated.group ? [draft.uuid] : []
   })
 }
 
@@ -227,4 +225,8 @@ async function areNeedless(
 
 function isAlreadyStruck(error: unknown): boolean {
   return isFailure(error, 'already-struck') && !(error instanceof UnconfirmedRejectionError)
+}
+
+export function distinctKeys(strikes: readonly StruckVoter[]): readonly Uint8Array[] {
+  return uniqueBytes(strikes.map(({ key }) => key))
 }

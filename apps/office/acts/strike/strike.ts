@@ -48,6 +48,7 @@ import { canBeExchanged, heldExchanges } from '../../register/codes/fixed-regist
 import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
 import type { CopyDecisions, PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { ticketsView } from '../paper/paper-text.ts'
 import type { ActPlan, ApprovedPlan, PlannedAct } from '../plan.ts'
 import {
   type Act,
@@ -123,9 +124,11 @@ export async function planStrikeRetraction(
     const names = election.unmatched?.join(', ')
     if (names) problems.push({ code: 'people-unmatched', message: say.papers.unmatched({ paper, names }) })
     if (!concerned.includes(election) || open.includes(election)) continue
-    if (isDraft(recordOf(election)))
-      problems.push({ code: 'paper-not-ready', message: say.papers.notReady({ paper }) })
-    else problems.push({ code: 'paper-closed', message: say.papers.closed({ paper }) })
+    problems.push(
+      isDraft(recordOf(election))
+        ? { code: 'paper-not-ready', message: say.papers.notReady({ paper }) }
+        : { code: 'paper-closed', message: say.papers.closed({ paper }) },
+    )
   }
 
   const records = open.map(recordOf)
@@ -172,14 +175,14 @@ async function lookUpKeys(
   client: Client,
   election: RegisterElection,
   voters: readonly PaperVoter[],
-  reporter: Pick<Reporter, 'progress'> = { progress: () => {} },
+  reporter?: Reporter,
 ): Promise<Strikes> {
   const { draft, roll } = recordOf(election)
   const exchanges = await client.exchanges(election.read)
   const held = heldExchanges(exchanges).filter(hasResult)
   const isExchanged = canBeExchanged(heldExchanges(exchanges), roll?.voters ?? 0)
 
-  const reportProgress = throttleProgress(reporter)
+  const reportProgress = reporter && throttleProgress(reporter)
   const credentials: StruckVoter[] = []
   const tickets: StruckVoter[] = []
   for (const [i, voter] of voters.entries()) {
@@ -204,14 +207,12 @@ async function lookUpKeys(
     // A bare public key can be both this voter's ticket and a credential that another voter handed in. In
     // that case, strike it off both as a ticket and as a credential.
     let ticket: Uint8Array | undefined
-    if (credential !== undefined || others.length > 0)
+    if (credential || others.length > 0)
       for (const exchange of held) ticket ??= await findOnRoll(exchange.draft.uuid)
 
-    if (credential !== undefined || exchanges.length === 0)
-      credentials.push({ voter, key: credential ?? first })
-    if (ticket !== undefined || (credential === undefined && exchanges.length > 0))
-      tickets.push({ voter, key: ticket ?? first })
-    reportProgress(() => `${i + 1} of ${voters.length} voters looked up`)
+    if (credential || exchanges.length === 0) credentials.push({ voter, key: credential ?? first })
+    if (ticket || (!credential && exchanges.length > 0)) tickets.push({ voter, key: ticket ?? first })
+    reportProgress?.(() => `${i + 1} of ${voters.length} voters looked up`)
   }
   return { credentials, tickets }
 }
@@ -340,14 +341,6 @@ function reportStrikes(
       `${undecided} more will be once ${registrarThreshold} registrars have named them, each from a checked list.`,
     )
 
-  const opening = tickets && {
-    tickets: {
-      named: tickets.named,
-      waiting: tickets.waiting,
-      absent: tickets.absent,
-      opened: tickets.opened,
-    },
-  }
   // The record counts only the made strikes as named.
   const counts = {
     lists,
@@ -357,7 +350,7 @@ function reportStrikes(
     undecided,
     registrarThreshold,
   }
-  return { lines, json: { voters: voters.length, ...counts, ...opening } }
+  return { lines, json: { voters: voters.length, ...counts, ...ticketsView(record) } }
 }
 
 export const STRIKE_RETRACTION: Act<StrikePlan, readonly StrikeOutcome[]> = {

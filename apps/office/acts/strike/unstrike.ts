@@ -12,7 +12,6 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { uniqueBytes } from '../../base/lists.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import type { RequestedChange } from '../../network/queries/request-status.ts'
 import type { RegisterElection } from '../../register/codes/voter-register.ts'
@@ -21,6 +20,7 @@ import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { listSubjects } from '../requests/act.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
+import { distinctKeys } from './send.ts'
 import { listVoters, planStrikeRetraction } from './strike.ts'
 
 export type UnstrikePlan = ChangePlan<Unstrike>
@@ -53,7 +53,7 @@ export async function planUnstrike(
         key: kind === 'tickets' ? key : firstCredential(record, key),
       })).filter(({ key }) => struck[kind].has(toHex(key)))
       for (const { voter } of strikes) struckVoters.add(voter)
-      return uniqueBytes(strikes.map(({ key }) => key))
+      return distinctKeys(strikes)
     }
     const change = findOrCreateUnstrikeAct(record, listStruckKeys('credentials'), listStruckKeys('tickets'))
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })

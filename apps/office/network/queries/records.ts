@@ -1,5 +1,7 @@
 /** Picks the records of elections out of what holds them. */
+import type { CertifiedExchange, Client } from '../../../../client/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, type WithStatus } from '../../../../core/ledger/index.ts'
 
 export function recordsIn(holders: readonly { readonly record: ElectionRecord }[] = []): ElectionRecord[] {
   return holders.map(({ record }) => record)
@@ -7,4 +9,18 @@ export function recordsIn(holders: readonly { readonly record: ElectionRecord }[
 
 export function uuidsOf(records: readonly Pick<ElectionRecord, 'draft'>[]): string[] {
   return records.map(({ draft }) => draft.uuid)
+}
+
+export function draftNames(records: readonly Pick<ElectionRecord, 'draft'>[]): string[] {
+  return records.map(({ draft }) => draft.name)
+}
+
+/** Whether an election has a result, or can still get one. */
+export function canHaveResult(record: WithStatus): boolean {
+  return !hasEndedWithoutResult(record)
+}
+
+/** Reads the exchanges of the election with this uuid. */
+export async function fetchExchanges(client: Client, uuid: string): Promise<readonly CertifiedExchange[]> {
+  return client.exchanges(await client.election(uuid))
 }

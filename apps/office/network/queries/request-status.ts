@@ -3,7 +3,7 @@
  * version 4 on, and all other acts of several registrars from version 5 on.
  */
 import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { equalBytes, sha256Hex, toHex, utf8 } from '../../../../core/base/index.ts'
+import { equalBytes, groupBy, sha256Hex, toHex } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
   type ChangeRequest,
@@ -20,6 +20,7 @@ import {
   maxWaitBeforeCountMsOf,
   type PlanChange,
   provisionsOf,
+  registrarSeatOf,
   registrarsOf,
   statusOf,
   successionsOf,
@@ -64,7 +65,7 @@ export function requestId({ change, reason, expiresAt }: ChangeRequest): string 
   const fields = Object.entries(change).map(
     ([key, value]) => `${key}=${value instanceof Uint8Array ? toHex(value) : value}`,
   )
-  return sha256Hex(utf8(JSON.stringify([fields.sort(), reason, expiresAt]))).slice(0, ID_DIGITS)
+  return sha256Hex(JSON.stringify([fields.sort(), reason, expiresAt])).slice(0, ID_DIGITS)
 }
 
 /** Returns the id by which people name a request for any act. */
@@ -254,15 +255,25 @@ export function registrarNames(
   genesis: Pick<CertifiedGenesis, 'nameOf'>,
   time: number = Infinity,
 ): readonly string[] {
-  const then = requests && {
-    ...requests,
-    successions: requests.successions.filter((succession) => succession.time < time),
-  }
-  const keys = registrarsOf({ draft, ...(then && { requests: then }) })
+  const successions = requests?.successions.filter((succession) => succession.time < time)
+  const keys = registrarsOf(successions ? { draft, requests: { ...requests!, successions } } : { draft })
   return seats.map((seat) => nameOf(genesis, 'registrar', keys[seat]!))
 }
 
 /** Names the status for people. */
 export function statusText(election: WithStatus): string {
   return statusOf(election).replace('-', ' ')
+}
+
+/** Whether a registrar's signature under a request holds. */
+export function hasSigned(
+  { record, signers }: AnyStatus,
+  { publicKey }: { readonly publicKey: Uint8Array },
+): boolean {
+  return signers.includes(registrarSeatOf(record, publicKey))
+}
+
+/** Splits parts into their requests. */
+export function groupByRequest<T extends AnyRequested>(parts: readonly T[]): (readonly T[])[] {
+  return [...groupBy(parts, ({ record, whole }) => (whole ? toHex(whole.id) : record.draft.uuid)).values()]
 }

@@ -149,3 +149,7 @@ function describeRisk(
     before: most.percent,
   })
 }
+
+export function weightsOf(voters: readonly { readonly weight: bigint }[]): bigint[] {
+  return voters.map(({ weight }) => weight)
+}

@@ -29,8 +29,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
   const struck = { credentials: new Set(await client.struckOff(uuid)), tickets: new Set<string>() }
   const { record } = await client.election(uuid)
   // A register has the first credential of a voter whose code was replaced.
-  for (const key of [...struck.credentials])
-    struck.credentials.add(toHex(firstCredential(record, fromHex(key)!)))
+  for (const key of [...struck.credentials]) struck.credentials.add(firstKey(record, key))
   if (record.tickets === undefined) return struck
 
   const history = await client.records(uuid)
@@ -60,7 +59,7 @@ export async function takenBackKeys(
     acts.flatMap(({ request }) =>
       request && ids.has(request.id) ? ((request[field] ?? []) as string[]) : [],
     )
-  const credentials = keysIn('voters').flatMap((key) => [key, toHex(firstCredential(record, fromHex(key)!))])
+  const credentials = keysIn('voters').flatMap((key) => [key, firstKey(record, key)])
   return { credentials: new Set(credentials), tickets: new Set(keysIn('tickets')) }
 }
 
@@ -102,4 +101,9 @@ export async function lookUpVoters(
     standings.push(...(await client.voters(record.draft.uuid, batch)))
   }
   return standings
+}
+
+/** Returns the first credential of the voter who has this one. Both are in hexadecimal. */
+export function firstKey(record: ElectionRecord, key: string): string {
+  return toHex(firstCredential(record, fromHex(key)!))
 }

@@ -96,7 +96,7 @@ async function fetchLaterRevocations(
   return revocations.sort((a, b) => a.made.time - b.made.time)
 }
 
-function revocationsSince(record: ElectionRecord, since: number): readonly MadeChange[] {
+export function revocationsSince(record: ElectionRecord, since: number): readonly MadeChange[] {
   return madeChanges(record).filter(({ time, request }) => time >= since && 'credential' in request.change)
 }
 

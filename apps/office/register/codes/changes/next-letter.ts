@@ -1,8 +1,9 @@
 /** Chooses the spare letter that a person gets. All of the person's ballot papers give out the same one. */
 import type { Client } from '../../../../../client/index.ts'
-import type { ElectionRecord, VoterChange } from '../../../../../core/ledger/index.ts'
+import type { VoterChange } from '../../../../../core/ledger/index.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
-import { waitingRequests } from '../../../network/queries/request-status.ts'
+import { hasSigned, waitingRequests } from '../../../network/queries/request-status.ts'
+import type { SigningKey } from '../../../network/session.ts'
 import type { SpareLine } from '../register.ts'
 import { type ElectionCodes, isLive, isUnusedOn, numberOn, type VoterRegister } from '../voter-register.ts'
 
@@ -23,8 +24,8 @@ interface Progress {
 interface LetterRequest extends Omit<Progress, 'held'> {
   readonly person: ListedPerson
   readonly weight: bigint
-  /** Returns the seat of the registrar who will sign. */
-  readonly seatIn: (record: ElectionRecord) => number
+  /** The registrar who will sign. */
+  readonly signer: Pick<SigningKey, 'publicKey'>
 }
 
 /** Says how far a change has come in the elections that need it. */
@@ -85,20 +86,16 @@ export function buildChange(
 function chooseSpare(
   register: VoterRegister,
   spares: readonly SpareLine[],
-  { person, seatIn }: LetterRequest,
+  { person, signer }: LetterRequest,
 ): number | undefined {
   const claims = register.elections.flatMap((codes) =>
-    waitingRequests([codes.record]).flatMap(({ request: { change }, signers }) => {
+    waitingRequests([codes.record]).flatMap((status) => {
+      const { change } = status.request
       if (!('spare' in change)) return []
       const claimant = register.personIn(codes, change)
       const isSame = claimant !== undefined && personKey(claimant) === personKey(person)
-      return [
-        {
-          number: numberOn(codes, change.spare),
-          isSame,
-          bars: register.elections.length > 1 || signers.includes(seatIn(codes.record)),
-        },
-      ]
+      const bars = register.elections.length > 1 || hasSigned(status, signer)
+      return { number: numberOn(codes, change.spare), isSame, bars }
     }),
   )
 

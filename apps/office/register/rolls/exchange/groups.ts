@@ -242,7 +242,7 @@ export interface OtherGroups {
   readonly list: readonly ListedVoter[]
   readonly signer: RollSigner | undefined
   /** If true, a person in two groups causes a warning instead of an error. */
-  readonly despiteExchange: boolean
+  readonly despiteExchange: boolean | undefined
 }
 
 /**

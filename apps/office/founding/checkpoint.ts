@@ -16,7 +16,7 @@ import {
   presentIds,
   type TrustRoot,
 } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { type Genesis, validatorsRoot } from '../../../core/ledger/index.ts'
 import { checkpointPath, loadCheckpointIntoTrustRoot } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
@@ -56,7 +56,7 @@ export async function fetchDictatedTrust(
 
 /** Whether these validators are not those with which a client starts. */
 export function hasOtherValidators(trust: TrustRoot, keys: readonly Uint8Array[]): boolean {
-  return toHex(validatorsRoot(keys)) !== toHex(validatorsRoot(checkpointHeadOrGenesis(trust).validators))
+  return !equalBytes(validatorsRoot(keys), validatorsRoot(checkpointHeadOrGenesis(trust).validators))
 }
 
 /**
@@ -73,12 +73,9 @@ export async function newerCheckpoint({
   if (checkpoint === undefined || floor === undefined || !offices?.ok) return undefined
 
   const { validators }: Genesis = offices.value.at(floor.header.height + 1)
-  const areThose =
-    toHex(validatorsRoot(validators.map((validator) => validator.publicKey))) ===
-    toHex(floor.header.nextValidatorsRoot)
-  return areThose
-    ? { ...checkpoint, addresses: validators.map((validator) => validator.addresses) }
-    : undefined
+  const root = validatorsRoot(validators.map(({ publicKey }) => publicKey))
+  if (!equalBytes(root, floor.header.nextValidatorsRoot)) return undefined
+  return { ...checkpoint, addresses: validators.map(({ addresses }) => addresses) }
 }
 
 /**

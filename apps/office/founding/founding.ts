@@ -45,7 +45,7 @@ export function foundNetwork(
   network: string,
   cards: readonly Card[],
   now: number,
-  { parameters = DEFAULT_PARAMETERS, protocol = NEWEST_VERSION, allowsVacancies = false }: Choices = {},
+  { parameters = DEFAULT_PARAMETERS, protocol = NEWEST_VERSION, allowsVacancies }: Choices = {},
 ): Result<Genesis, FoundingRejection> {
   const twice = findRepetition(cards)
   if (twice !== undefined) return refuse('card-repeated', twice)
@@ -54,7 +54,7 @@ export function foundNetwork(
     if (!age.ok) return age
   }
 
-  const sorted = [...cards].sort(byName)
+  const sorted = cards.toSorted(byName)
   const validators = sorted.filter((card): card is ValidatorCard => card.office === 'validator')
   const offices = (office: OfficeCard['office']): readonly Party[] => {
     const holders = sorted.filter((card) => card.office === office)
@@ -130,11 +130,10 @@ const hasKey = ({ publicKey }: Party, key: string): boolean => toHex(publicKey) 
  * does not depend on the locale.
  */
 function byName(a: Card, b: Card): number {
-  const [x, y] = [a, b].map(({ name }) =>
-    name.replace(/\d+/g, (digits) => digits.padStart(MAX_NAME_LENGTH, '0')),
-  )
-  if (x === y) return a.name < b.name ? -1 : 1
-  return (x ?? '') < (y ?? '') ? -1 : 1
+  const sortKey = ({ name }: Card): string =>
+    name.replace(/\d+/g, (digits) => digits.padStart(MAX_NAME_LENGTH, '0'))
+  const isFirst = sortKey(a) === sortKey(b) ? a.name < b.name : sortKey(a) < sortKey(b)
+  return isFirst ? -1 : 1
 }
 
 function findRepetition(cards: readonly Card[]): string | undefined {

@@ -19,7 +19,7 @@ import { parseGenesis } from '../../../core/ledger/index.ts'
 import { isWebAddress, normaliseWebAddress } from '../../../network/index.ts'
 import { MAX_ADDRESS_LENGTH } from '../../../node/home/index.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../base/limits.ts'
-import { unique } from '../base/lists.ts'
+import { compact, unique } from '../base/lists.ts'
 import { genesisPeers } from '../network/connection.ts'
 
 export interface Invitation {
@@ -63,7 +63,7 @@ export function invitationPeers({ genesis, page, peers }: Invitation): readonly 
   const named = normaliseWebAddress(page ?? '')
   const founders = [...listValidatorPageUrls(founding.validators), ...genesisPeers(founding)]
   // Try web addresses first, because the firewalls of offices often block other ports.
-  return unique([...founders, ...(named ? [named] : []), ...peers]).sort(
+  return unique([...founders, ...compact([named]), ...peers]).sort(
     (a, b) => Number(isWebAddress(b)) - Number(isWebAddress(a)),
   )
 }

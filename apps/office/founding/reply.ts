@@ -7,6 +7,7 @@ import {
   ok,
   type Result,
   refuse,
+  sha256Hex,
   toHex,
   unicodeJson,
   utf8,
@@ -40,7 +41,7 @@ export function decodeReply(
 
 /** Returns eight groups of four digits that cover all that the cards say, in any order of the cards. */
 export function fingerprintOfCards(cards: readonly Card[]): string {
-  const hashes = cards.map((card) => toHex(sha256(encodeCardSigningBytes(card)))).sort()
-  const hash = sha256(utf8(`psephos/check-number/1|${hashes.join()}`))
+  const hashes = cards.map((card) => sha256Hex(encodeCardSigningBytes(card))).sort()
+  const hash = sha256(`psephos/check-number/1|${hashes.join()}`)
   return toHex(hash.subarray(0, CHECK_BYTES)).replace(/.{4}(?!$)/g, '$& ')
 }

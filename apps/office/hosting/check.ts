@@ -110,7 +110,7 @@ async function compare(
   }
 
   const checkpoint = site.hasCheckpoint && (await fetchContent(CHECKPOINT_FILE, CHECKPOINT_BYTES_MAX))
-  const { changes, ...shown } = verifyChanges(genesis, checkpoint)
+  const shown = verifyChanges(genesis, checkpoint)
 
   const files = await loadReleasedFiles({ site, genesis, checkpoint, address: base.href })
   const faults = await compareFiles([...files.values()], base, signal, onFile)
@@ -125,9 +125,7 @@ async function compare(
   const ownName = await loadOwnRelease()
   const isOther = manifest !== undefined && release !== ownName
   return {
-    ...present({ release }),
-    site,
-    ...(changes && { changes }),
+    ...present({ release, site, changes: shown.changes }),
     differences: isOther ? [otherRelease(release, ownName), ...differences] : differences,
   }
 }
@@ -181,8 +179,8 @@ function compareFile({ name, content, headers }: SiteFile, answer: PageFileRespo
  * an id is the hash of the genesis file.
  */
 export function findContradictions(reports: readonly ServerReport[]): readonly string[] {
-  const known = reports.flatMap(({ address, site }) => (site === undefined ? [] : [{ address, site }]))
-  if (new Set(known.map(({ site }) => site.network)).size < 2) return []
-  const networks = known.map(({ address, site }) => `${address} has ${site.network}`)
+  const known = reports.filter(({ site }) => site)
+  if (new Set(known.map(({ site }) => site!.network)).size < 2) return []
+  const networks = known.map(({ address, site }) => `${address} has ${site!.network}`)
   return [`the servers are of different networks: ${networks.join('; ')}`]
 }

@@ -1,6 +1,7 @@
 /** Describes the differences between a server's pages and a release, and their consequences for visitors. */
 import { groupBy, listText } from '../../../core/base/index.ts'
 import { count } from '../base/format/text.ts'
+import { compact } from '../base/lists.ts'
 import type { HeaderError } from './headers.ts'
 
 /** A difference from the release, with the files that it affects. */
@@ -46,22 +47,21 @@ export function groupMismatches(files: readonly FileMismatch[]): readonly Releas
   const missing = namesOf('missing')
   const other = namesOf('other')
 
-  const differences: ReleaseDifference[] = []
-  if (other.length > 0)
-    differences.push({
+  return compact<ReleaseDifference>([
+    other.length > 0 && {
       what: 'content',
       files: other,
       text:
         `${count(other.length, 'file')} with another content: ${listText(other)}. ` +
         'Visitors run another program than this release',
-    })
-  if (missing.length > 0)
-    differences.push({
+    },
+    missing.length > 0 && {
       what: 'missing',
       files: missing,
       text: `${count(missing.length, 'file')} missing: ${listText(missing)}. The pages may not work`,
-    })
-  return [...differences, ...headerDifferences(files)]
+    },
+    ...headerDifferences(files),
+  ])
 }
 
 function headerDifferences(files: readonly FileMismatch[]): readonly ReleaseDifference[] {

@@ -7,7 +7,7 @@ import {
   encodeCheckpointFile,
   lastCheckpointChangeOf,
 } from '../../../client/index.ts'
-import { equalBytes, listText, toHex, utf8 } from '../../../core/base/index.ts'
+import { equalBytes, listText, present, toHex, utf8 } from '../../../core/base/index.ts'
 import { genesisPath, readHome } from '../../../node/home/index.ts'
 import {
   chooseOtherNodeWebAddresses,
@@ -68,10 +68,10 @@ export async function planExport(
   const files = await loadReleasedFiles({ site, ...network, address: options.address })
   const path = options.address === undefined ? '/' : new URL(options.address).pathname.replace(/\/*$/, '/')
 
-  const present = await readNames(directory)
+  const found = await readNames(directory)
   const contents = new Map([...files].map(([name, { content }]) => [name, content]))
   for (const [name, text] of buildServerFiles(files, path)) {
-    const isForeign = present.has(name) && !(await isOwn(join(directory, name)))
+    const isForeign = found.has(name) && !(await isOwn(join(directory, name)))
     if (isForeign)
       reporter.warn(
         `${join(directory, name)} is not from psephos and stays: add what is in ${name}.psephos to it`,
@@ -80,18 +80,18 @@ export async function planExport(
   }
 
   const names = [...contents.keys()]
-  const existing = names.filter((name) => present.has(name))
+  const existing = names.filter((name) => found.has(name))
   const replaced: string[] = []
   for (const name of existing)
     if (!(await hasContent(join(directory, name), contents.get(name)!))) replaced.push(name)
   return {
     contents,
-    hasPages: present.has(MANIFEST_FILE),
+    hasPages: found.has(MANIFEST_FILE),
     site,
-    created: names.filter((name) => !present.has(name)),
+    created: names.filter((name) => !found.has(name)),
     replaced,
     unchanged: existing.filter((name) => !replaced.includes(name)),
-    others: [...present].filter((name) => !contents.has(name)),
+    others: [...found.difference(contents)],
   }
 }
 
@@ -136,7 +136,7 @@ async function loadSite(
   const { networkId } = trust
 
   const ownHosts = compact([
-    nodePages?.address !== undefined && nodePages.address,
+    nodePages?.address,
     ...(nodePages
       ? chooseOtherNodeWebAddresses(nodePages, { validators: checkpointOrGenesisValidators(trust) })
       : []),
@@ -152,14 +152,8 @@ async function loadSite(
   if (hosts.length === 0)
     throw wrongSetting('host', 'the pages need nodes to ask, best of several institutions')
 
-  const site = {
-    network: toHex(networkId),
-    hosts,
-    ...(office && { office }),
-    ...(enrolment && { enrolment }),
-  }
   return {
-    site,
+    site: present({ network: toHex(networkId), hosts, office, enrolment }),
     genesis,
     checkpoint: lastCheckpointChangeOf(trust) && encodeCheckpointFile(networkId, trust.checkpoint!),
   }

@@ -55,8 +55,8 @@ export async function fetchPageFile(
     for (let redirects = 0; ; redirects++) {
       const answer = await ask(url, bytesMax, limit)
       const location = isRedirect(answer.status) ? answer.headers.get('location') : null
-      if (location === null || !URL.canParse(location, url.href) || redirects === REDIRECTS_MAX) return answer
-      const next = new URL(location, url)
+      const next = location !== null && URL.parse(location, url)
+      if (!next || redirects === REDIRECTS_MAX) return answer
       if (next.origin !== url.origin) return { ...answer, elsewhere: next }
       url = next
     }
@@ -87,7 +87,7 @@ async function ask(url: URL, bytesMax: number, signal: AbortSignal): Promise<Pag
 
   const decoder = DECODERS.get(headers.get('content-encoding')?.toLowerCase() ?? '')
   // An error of either stream ends the reading below.
-  const body = decoder === undefined ? response : pipeline(response, decoder(), () => {})
+  const body = decoder ? pipeline(response, decoder(), () => {}) : response
   return { status, headers, url, content: await readAtMost(body, bytesMax) }
 }
 

@@ -22,7 +22,7 @@ import { readStructured } from '../importing/tables/yaml-or-json.ts'
 import type { SigningSession } from '../network/session.ts'
 import { requireAllotment } from '../register/rolls/series/allot.ts'
 import type { OfficeOptions } from './api.ts'
-import { checkArgument, checkId, TIME } from './arguments.ts'
+import { checkArgument, checkId, checkOptions, OPTIONAL_TEXT, TEXT, TEXTS, TIME } from './arguments.ts'
 import type { Administrator } from './drafts.ts'
 import { offerAct, openOfficer } from './officer.ts'
 import { createSuccessorPlanner } from './registrar.ts'
@@ -30,25 +30,24 @@ import { offerRequest } from './request.ts'
 import { buildVoterList } from './voters.ts'
 
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
-const TEXT = z.string().optional()
-const NAMES = z.array(z.string()).optional()
+
 const WRITTEN = z.strictObject({
-  question: z.string(),
-  description: TEXT,
-  answers: NAMES,
+  question: TEXT,
+  description: OPTIONAL_TEXT,
+  answers: TEXTS.optional(),
   seats: z.int().positive().optional(),
-  cannotWin: NAMES,
-  majority: TEXT,
-  quorum: TEXT,
+  cannotWin: TEXTS.optional(),
+  majority: OPTIONAL_TEXT,
+  quorum: OPTIONAL_TEXT,
 })
-const DRAFTING = z.strictObject({ voters: z.unknown().optional(), directory: z.string().default('.') })
+const DRAFTING = z.strictObject({ voters: z.unknown().optional(), directory: TEXT.default('.') })
 
 export async function openAdministrator(options: OfficeOptions): Promise<Administrator> {
   const officer = await openOfficer('administrator', options)
   const offerDraft =
     (planFile: typeof planDraftOnce): Administrator['planDraft'] =>
     async (draft, drafting = {}) => {
-      const { voters, directory } = checkArgument('options', DRAFTING, drafting)
+      const { voters, directory } = checkOptions(DRAFTING, drafting)
       const json = normaliseDraft(draft)
       const list = voters === undefined ? undefined : buildVoterList(voters)
       const files = await officer.run(() => loadDraftFiles(json, directory))
@@ -114,7 +113,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
       )
     },
     planWithdrawal: async (id, more) => {
-      const { reason } = checkArgument('options', z.strictObject({ reason: z.string() }), more)
+      const { reason } = checkOptions(z.strictObject({ reason: TEXT }), more)
       checkId(id)
       return offerRequest(officer, async ({ client, key }) =>
         planDraftWithdrawal(selectedRecords(await client.wholeGroup(id)), reason, key),

@@ -3,6 +3,16 @@ import * as z from 'zod'
 import { toDotPath } from 'zod/v4/core'
 import { usageError } from '../base/error.ts'
 
+export const TEXT = z.string()
+export const TEXTS = z.array(TEXT)
+export const OPTIONAL_TEXT = TEXT.optional()
+/** Unlike {@link OPTIONAL_TEXT}, it refuses an explicit `undefined`. */
+export const OMISSIBLE_TEXT = TEXT.exactOptional()
+export const FLAG = z.boolean().optional()
+
+export const REASON = z.strictObject({ reason: OPTIONAL_TEXT })
+export const DISCLOSING = REASON.extend({ acceptDisclosure: FLAG })
+
 const NO_TIME = 'give a text, a valid Date, or whole milliseconds since 1970'
 
 /** A time, as the text that a draft file would have. */
@@ -32,5 +42,10 @@ export function checkArgument<T>(name: string, schema: z.ZodType<T>, value: unkn
 
 /** Fails with `usage` unless the id of an election, a poll or a series is a text. */
 export function checkId(id: unknown): string {
-  return checkArgument('id', z.string(), id)
+  return checkArgument('id', TEXT, id)
+}
+
+/** Like {@link checkArgument}, for the options of a method. */
+export function checkOptions<T>(schema: z.ZodType<T>, options: unknown): T {
+  return checkArgument('options', schema, options)
 }

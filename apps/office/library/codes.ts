@@ -1,8 +1,7 @@
 /** Keeps the files of `makeCodes` whole through a crash, and reads their codes again. */
 
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdtempDisposable, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -18,9 +17,8 @@ import { makePrivateDirectory, requireFree, unwritable } from '../base/files/rea
 import type { VotersFile } from '../importing/voters/voters-file.ts'
 import { revocationsSince } from '../register/codes/changes/later-changes.ts'
 import { labelOf, quotedNames } from '../register/codes/compare.ts'
-import { pointAt } from '../register/codes/credentials.ts'
 import { loadAllCodes } from '../register/codes/credentials-file.ts'
-import { pointsFor } from '../register/codes/issue.ts'
+import { codesByCredential, pointAt, pointsFor } from '../register/codes/issue.ts'
 import { hasOtherRoll, readRoll } from '../register/codes/roll.ts'
 import { withProblems } from '../register/rolls/problem-collector.ts'
 
@@ -32,16 +30,10 @@ const FINISHED = '.finished-codes'
 /** Adds all files that `fill` writes to a directory, or none. Fails if one of their names is taken. */
 export async function fillAtomically(out: string, fill: (draft: string) => Promise<unknown>): Promise<void> {
   await makePrivateDirectory(out)
-  const draft = await mkdtemp(join(out, UNFINISHED)).catch(unwritable(out))
-
-  try {
-    await fill(draft)
-    for (const name of await readdir(draft)) await requireFree(join(out, name))
-    await moveDurably(draft, join(out, FINISHED)).catch(unwritable(out))
-  } finally {
-    await rm(draft, { recursive: true, force: true })
-  }
-
+  await using draft = await mkdtempDisposable(join(out, UNFINISHED)).catch(unwritable(out))
+  await fill(draft.path)
+  for (const name of await readdir(draft.path)) await requireFree(join(out, name))
+  await moveDurably(draft.path, join(out, FINISHED)).catch(unwritable(out))
   await finishFilling(out)
 }
 
@@ -83,8 +75,7 @@ export async function loadEarlierCodes(
       compareWithList(roll, undefined, { list, register, unproven: 'refuse' }, findings),
     )
 
-    const { credentials, points } = pointsFor(id, await loadAllCodes(out))
-    const codeOf = new Map(credentials.map((code, i) => [toHex(pointAt(points, i)), code]))
+    const codeOf = codesByCredential(id, await loadAllCodes(out))
     const codes = people.flatMap(({ credential }) => codeOf.get(credential) ?? [])
     if (codes.length === list.voters.length) return (await hasOtherRoll(id, out, records)) ? undefined : codes
   } catch (error) {

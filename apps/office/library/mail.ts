@@ -8,32 +8,31 @@ import { planMailing } from '../mail/mailing.ts'
 import { loadSecretFile, MAILING_SERVER } from '../mail/settings.ts'
 import { MAILINGS } from '../mail/text.ts'
 import type { Registrar } from './api.ts'
-import { checkArgument, checkId } from './arguments.ts'
+import { checkId, checkOptions, OMISSIBLE_TEXT, OPTIONAL_TEXT, TEXT, TEXTS } from './arguments.ts'
 import { type Officer, requireAccepted, SIGNING } from './officer.ts'
 
-const TEXT = z.string().exactOptional()
 const MAILING = z.strictObject({
   mailing: z.enum(MAILINGS),
-  directory: z.string(),
-  otherRegisters: z.array(z.string()).exactOptional(),
+  directory: TEXT,
+  otherRegisters: TEXTS.exactOptional(),
   server: MAILING_SERVER,
-  password: z.string().optional(),
-  addresses: TEXT,
-  page: TEXT,
-  contact: TEXT,
-  language: TEXT,
-  subject: TEXT,
-  text: TEXT,
+  password: OPTIONAL_TEXT,
+  addresses: OMISSIBLE_TEXT,
+  page: OMISSIBLE_TEXT,
+  contact: OMISSIBLE_TEXT,
+  language: OMISSIBLE_TEXT,
+  subject: OMISSIBLE_TEXT,
+  text: OMISSIBLE_TEXT,
   round: z.int().min(1).max(100).exactOptional(),
-  voter: TEXT,
-  address: TEXT,
+  voter: OMISSIBLE_TEXT,
+  address: OMISSIBLE_TEXT,
   again: z.boolean().exactOptional(),
 })
 
 export function createMailPlanner(officer: Officer): Registrar['planMailing'] {
   return (id, options) =>
     officer.run(async (session) => {
-      const input = checkArgument('options', MAILING, options)
+      const input = checkOptions(MAILING, options)
       const password = input.password ?? (await loadSecretFile(input.server.passwordFile))
       if (input.server.user && !password) throw usageError('give "password", or "passwordFile" in "server"')
 
@@ -47,7 +46,7 @@ export function createMailPlanner(officer: Officer): Registrar['planMailing'] {
         problems: plan.problems.map((problem) => ({ code: problem.code, message: problemLine(problem) })),
         send: (more = {}) =>
           officer.run(async () => {
-            const { accept } = checkArgument('options', SIGNING, more)
+            const { accept } = checkOptions(SIGNING, more)
             requireAccepted(plan.problems, accept)
             const outcome = await plan.send(password ?? '')
             plan.requireDelivered(outcome, accept.includes('mail-incomplete'))

@@ -19,15 +19,15 @@ import { knownPeers, openClient, readTrust } from '../network/connection.ts'
 import { openSession, type SigningOffice, type SigningSession } from '../network/session.ts'
 import { pollUntil } from '../network/transactions.ts'
 import type * as api from './api.ts'
-import { checkArgument } from './arguments.ts'
+import { checkOptions, OPTIONAL_TEXT, TEXT, TEXTS } from './arguments.ts'
 
 const LISTENER = z.custom<(line: string) => void>((value) => typeof value === 'function').optional()
 const OPTIONS = z.strictObject({
-  genesisFile: z.string(),
-  keyFile: z.string(),
-  passphrase: z.string().optional(),
-  checkpointFile: z.string().optional(),
-  peers: z.array(z.string()).min(1).optional(),
+  genesisFile: TEXT,
+  keyFile: TEXT,
+  passphrase: OPTIONAL_TEXT,
+  checkpointFile: OPTIONAL_TEXT,
+  peers: TEXTS.min(1).optional(),
   timeoutMs: z
     .number()
     .positive()
@@ -36,7 +36,7 @@ const OPTIONS = z.strictObject({
   onProgress: LISTENER,
   signal: z.instanceof(AbortSignal).optional(),
 })
-export const SIGNING = z.strictObject({ accept: z.array(z.string()).default([]) })
+export const SIGNING = z.strictObject({ accept: TEXTS.default([]) })
 
 export interface Officer {
   readonly keyFile: string
@@ -57,7 +57,7 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
     onWarning,
     onProgress,
     signal,
-  } = checkArgument('options', OPTIONS, options)
+  } = checkOptions(OPTIONS, options)
 
   const askPassphrase = async (): Promise<string> => {
     if (passphrase !== undefined) return passphrase
@@ -141,10 +141,11 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
 
 /** Gives the errors of all layers one class, and words their remedies. */
 function rethrowAsOfficeError(error: unknown): never {
-  const remedy = error instanceof Refusal && error.remedy && REMEDIES[error.remedy]
-  if (remedy) error.message += ` ${remedy}`
-  if (error instanceof Refusal && error.remedy === 'correct-setting')
-    error.message = `${error.values.setting}: ${error.message}`
+  if (error instanceof Refusal && error.remedy) {
+    const advice = REMEDIES[error.remedy]
+    if (advice) error.message += ` ${advice}`
+    if (error.remedy === 'correct-setting') error.message = `${error.values.setting}: ${error.message}`
+  }
   if (error instanceof OfficeError || !hasStableCode(error)) throw error
   throw new OfficeError(error.code, error.message, error)
 }
@@ -191,14 +192,12 @@ export function offerAct<P extends ActPlan, Outcome, Json = Outcome, Shown exten
     const viewer = viewerOf(session)
     const view = wordView(act.view(plan, viewer), viewer, ENGLISH_VIEWS)
     const hash = hashOfPlan(plan)
-    const problems = binding.map((problem) => ({
-      code: problem.code,
-      message: describeProblem(problem),
-      ...present({ field: problem.field }),
-    }))
+    const problems = binding.map((problem) =>
+      present({ code: problem.code, message: describeProblem(problem), field: problem.field }),
+    )
 
     const sign: api.Plan<Json>['sign'] = async (options = {}) => {
-      const { accept } = checkArgument('options', SIGNING, options)
+      const { accept } = checkOptions(SIGNING, options)
       return officer.run(async (now) => {
         const earlier = async () => steps.earlier?.(plan, now)
         const before = await earlier()

@@ -12,14 +12,12 @@ import { planUnstrike } from '../acts/strike/unstrike.ts'
 import type { SigningSession } from '../network/session.ts'
 import { findPaperVoters, loadKnownVoters } from '../register/turnout/paper-voters.ts'
 import type { Registrar } from './api.ts'
-import { checkArgument, checkId } from './arguments.ts'
+import { checkArgument, checkId, checkOptions, DISCLOSING, OPTIONAL_TEXT, TEXT, TEXTS } from './arguments.ts'
 import { type Officer, offerAct } from './officer.ts'
 import { offerRequest } from './request.ts'
 import { buildVoterList } from './voters.ts'
 
-const ID = z.string()
-const FILES = z.strictObject({ registers: z.array(z.string()).min(1), voters: z.string().optional() })
-const ACCEPTING = z.strictObject({ reason: z.string().optional(), acceptDisclosure: z.boolean().optional() })
+const FILES = z.strictObject({ registers: TEXTS.min(1), voters: OPTIONAL_TEXT })
 
 export function createPaperPlanners(
   officer: Officer,
@@ -64,7 +62,7 @@ export function createPaperPlanners(
     },
     planUnstrike: async (id, listed, { reason, ...files }) => {
       const find = prepareSearch(id, listed, files)
-      const options = checkArgument('options', ACCEPTING, { reason })
+      const options = checkOptions(DISCLOSING, { reason })
       return offerRequest(officer, async (session) => {
         const { elections, voters, doubts } = await find(session)
         for (const voter of voters) requireNameless(reason, voter)
@@ -72,18 +70,16 @@ export function createPaperPlanners(
       })
     },
     planCarry: async (uuid, files) => {
-      const registers = checkArgument('files', z.strictObject({ register: ID, oldRegister: ID }), files)
+      const registers = checkArgument('files', z.strictObject({ register: TEXT, oldRegister: TEXT }), files)
       return offerAct(officer, CARRY, {
         plan: (session) => planCarry(session, checkId(uuid), registers),
       })
     },
     planTotals: async (uuid, count, options = {}) => {
       checkId(uuid)
-      const bytes = utf8(
-        JSON.stringify(checkArgument('count', z.record(z.string(), z.json().optional()), count)),
-      )
+      const bytes = utf8(JSON.stringify(checkArgument('count', z.record(TEXT, z.json().optional()), count)))
       const plan = (session: SigningSession) => planCountedTotals(session, uuid, 'count', bytes)
-      return offerAct(officer, TOTALS, { plan }, checkArgument('options', ACCEPTING, options))
+      return offerAct(officer, TOTALS, { plan }, checkOptions(DISCLOSING, options))
     },
   }
 }

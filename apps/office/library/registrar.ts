@@ -29,56 +29,65 @@ import { waitingActs } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
 import { loadVoterRegister, type VoterRegister } from '../register/codes/voter-register.ts'
 import type { OfficeOptions, Registrar } from './api.ts'
-import { checkArgument, checkId, TIME } from './arguments.ts'
+import {
+  checkArgument,
+  checkId,
+  checkOptions,
+  DISCLOSING,
+  FLAG,
+  OMISSIBLE_TEXT,
+  OPTIONAL_TEXT,
+  REASON,
+  TEXT,
+  TEXTS,
+  TIME,
+} from './arguments.ts'
 import { createMailPlanner } from './mail.ts'
 import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
 import { type EndedPlan, offerRequest } from './request.ts'
 import { createCodeMaker, createRollPlanner } from './rolls.ts'
 
-const ID = z.string()
-const REASON = z.strictObject({ reason: z.string().optional() })
-const DISCLOSING = REASON.extend({ acceptDisclosure: z.boolean().optional() })
-const CHANGING = DISCLOSING.extend({ mayRelease: z.boolean().optional() })
+const CHANGING = DISCLOSING.extend({ mayRelease: FLAG })
 const MOTION_ACT = z.strictObject({
   act: z.enum(['sign', 'open', 'close', 'cancel']),
   number: z.int().positive(),
 })
-const MOVING = DISCLOSING.extend({ motions: ID.optional() })
+const MOVING = DISCLOSING.extend({ motions: OPTIONAL_TEXT })
 const DECLARING = REASON.extend({
-  lot: z.array(z.string()).optional(),
-  leaveTie: z.boolean().optional(),
-  acceptDifference: z.boolean().optional(),
+  lot: TEXTS.optional(),
+  leaveTie: FLAG,
+  acceptDifference: FLAG,
 })
 const CHANGE = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['cancel', 'close']) }),
   z.strictObject({ kind: z.literal('move'), to: TIME }),
-  z.strictObject({ kind: z.literal('withdraw'), name: z.string(), question: z.int().positive().optional() }),
+  z.strictObject({ kind: z.literal('withdraw'), name: TEXT, question: z.int().positive().optional() }),
 ])
 
 const SUCCESSION = z.strictObject({
-  leaving: ID.optional(),
-  joining: ID.optional(),
-  reason: ID.exactOptional(),
+  leaving: OPTIONAL_TEXT,
+  joining: OPTIONAL_TEXT,
+  reason: OMISSIBLE_TEXT,
 })
 const VOTER_CHANGE = z.strictObject({
   kind: z.enum(['replace', 'proxy', 'add', 'remove']),
-  voter: ID,
+  voter: TEXT,
   letter: z.int().optional(),
-  number: ID.exactOptional(),
-  weight: ID.exactOptional(),
-  paper: z.array(ID).exactOptional(),
+  number: OMISSIBLE_TEXT,
+  weight: OMISSIBLE_TEXT,
+  paper: TEXTS.exactOptional(),
 })
 const VOTER_FILES = z.strictObject({
-  registers: z.array(ID).min(1),
-  motions: ID.exactOptional(),
-  reason: ID.exactOptional(),
+  registers: TEXTS.min(1),
+  motions: OMISSIBLE_TEXT,
+  reason: OMISSIBLE_TEXT,
 })
 
 /** Returns `planSuccessor` of an administrator or a registrar. */
 export function createSuccessorPlanner(officer: Officer): Registrar['planSuccessor'] {
   return async (id, more = {}) => {
-    const named = checkArgument('options', SUCCESSION, more)
+    const named = checkOptions(SUCCESSION, more)
     return offerRequest(
       officer,
       async (session) => (await planNamedSuccession(session, checkId(id), named)) ?? changePlan([]),
@@ -103,7 +112,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     planRoll: createRollPlanner(officer, true),
     planRollSignature: createRollPlanner(officer, false),
     planChange: async (id, change, more = {}) => {
-      const { mayRelease, ...accepting } = checkArgument('options', CHANGING, more)
+      const { mayRelease, ...accepting } = checkOptions(CHANGING, more)
       // A time such as +1h must stay the same when the plan is made again.
       const named = { ...checkArgument('change', CHANGE, change), now: Date.now() }
       return offerRequest(
@@ -114,7 +123,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     },
     planVoterChange: async (id, change, more) => {
       const { letter, ...named } = checkArgument('change', VOTER_CHANGE, change)
-      const { registers: register, ...options } = checkArgument('options', VOTER_FILES, more)
+      const { registers: register, ...options } = checkOptions(VOTER_FILES, more)
       checkId(id)
       return offerRequest(officer, async (session) => {
         // A program that starts again must not replace the code that its first run has given out.
@@ -135,12 +144,12 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     },
     voterChanges: (id, more) =>
       officer.run(async (session) => {
-        const { registers } = checkArgument('options', VOTER_FILES, more)
+        const { registers } = checkOptions(VOTER_FILES, more)
         return (await fetchVoterChanges(session, checkId(id), registers)).changes.map(voterChangeJson)
       }),
     planSuccessor: createSuccessorPlanner(officer),
     planRelease: async (id, more = {}) => {
-      const accepting = checkArgument('options', DISCLOSING, more)
+      const accepting = checkOptions(DISCLOSING, more)
       return offerRequest(
         officer,
         (session) => planNamedRelease(session, checkId(id), accepting.reason),
@@ -148,29 +157,29 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       )
     },
     planDeclaration: async (id, more = {}) => {
-      const named = checkArgument('options', DECLARING, more)
+      const named = checkOptions(DECLARING, more)
       return offerRequest(officer, (session) => planNamedDeclaration(session, checkId(id), named))
     },
     planSignature: async (id, request, more = {}) =>
       offerRequest(
         officer,
         orEnded(planNamedSignature, id, request, 'isMade'),
-        checkArgument('options', DISCLOSING, more),
+        checkOptions(DISCLOSING, more),
       ),
     planRetraction: async (id, request) =>
       offerRequest(officer, orEnded(planNamedRetraction, id, request, 'isRetracted')),
     planReturnKey: async (directory, pages = []) =>
-      offerAct(officer, returnKeyAct(checkArgument('pages', z.array(ID), pages)), {
-        plan: ({ client }) => planReturnKeys(client, checkArgument('directory', ID, directory)),
+      offerAct(officer, returnKeyAct(checkArgument('pages', TEXTS, pages)), {
+        plan: ({ client }) => planReturnKeys(client, checkArgument('directory', TEXT, directory)),
       }),
     prepareMeeting: (id, directory) =>
       officer.run(async ({ client }) =>
-        writeMotions(await followMeeting(client, checkId(id)), checkArgument('directory', ID, directory)),
+        writeMotions(await followMeeting(client, checkId(id)), checkArgument('directory', TEXT, directory)),
       ),
     planMotion: async (id, motion, more = {}) => {
       const named = {
         ...checkArgument('motion', MOTION_ACT, motion),
-        ...checkArgument('options', MOVING, more),
+        ...checkOptions(MOVING, more),
       }
       const sign = async (...signing: Parameters<typeof MOTION.sign>) => void (await MOTION.sign(...signing))
       const plan = async (session: SigningSession) =>
@@ -193,7 +202,7 @@ type Planner = (session: SigningSession, id: string, request: string) => Promise
 /** Lets a planner return an empty plan, if its request is gone because it has reached `goal`. */
 function orEnded(plan: Planner, id: string, request: string, goal: 'isMade' | 'isRetracted') {
   return (session: SigningSession) =>
-    plan(session, checkId(id), checkArgument('request', ID, request)).catch(async (error: unknown) => {
+    plan(session, checkId(id), checkArgument('request', TEXT, request)).catch(async (error: unknown) => {
       if (!isFailure(error, 'unknown-request', 'change-invalid')) throw error
       const history = await fetchRequestHistory(
         session,

@@ -45,7 +45,7 @@ export function offerRequest(
         reconciliations: plan.requests.flatMap(({ record, request }) => {
           const { counting, struckOff, paperBallots } = reconciliationOf(record)
           return request.change.kind === 'release'
-            ? [{ election: record.draft.uuid, counting, struckOff, ...present({ paperBallots }) }]
+            ? [present({ election: record.draft.uuid, counting, struckOff, paperBallots })]
             : []
         }),
         decisions: (plan.contests ?? []).map(({ decision }) => decisionJson(decision)),

@@ -19,6 +19,7 @@ import { usageError } from '../base/error.ts'
 import { openColumns, openColumnWarning } from '../importing/voters/open-columns.ts'
 import { requiredScale, rescaleList } from '../importing/voters/scale.ts'
 import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../network/queries/papers.ts'
+import { fetchExchanges } from '../network/queries/records.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
 import { loadAllCodes } from '../register/codes/credentials-file.ts'
 import { wantedSpares } from '../register/codes/wanted-spares.ts'
@@ -26,19 +27,19 @@ import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
-import { checkArgument, checkId } from './arguments.ts'
+import { checkArgument, checkId, checkOptions, OPTIONAL_TEXT, TEXT } from './arguments.ts'
 import { fillAtomically, finishFilling, loadEarlierCodes, requireUnrevoked } from './codes.ts'
 import { type Officer, offerAct } from './officer.ts'
 import { buildVoterList } from './voters.ts'
 
-const MAKING = z.strictObject({ voters: z.unknown(), out: z.string().min(1), page: z.string().optional() })
-const REGISTERS = z.strictObject({ roll: z.string(), register: z.undefined().optional() })
-const FILES = REGISTERS.extend({ register: z.string() })
+const MAKING = z.strictObject({ voters: z.unknown(), out: TEXT.min(1), page: OPTIONAL_TEXT })
+const REGISTERS = z.strictObject({ roll: TEXT, register: z.undefined().optional() })
+const FILES = REGISTERS.extend({ register: TEXT })
 
 /** Returns `makeCodes` of a registrar. */
 export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
   return async (id, making) => {
-    const { out, page } = checkArgument('options', MAKING, making)
+    const { out, page } = checkOptions(MAKING, making)
     const list = buildVoterList(making.voters)
     const voters = [...making.voters]
     const options = {
@@ -109,8 +110,7 @@ async function fetchObstacleToCodes(
   if (provisionsOf(record).returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
 
-  const hasExchanges =
-    exchangeIn(questions) || (await client.exchanges(await client.election(uuid))).length > 0
+  const hasExchanges = exchangeIn(questions) || (await fetchExchanges(client, uuid)).length > 0
   return hasExchanges ? 'needs tickets for an exchange; use psephos credentials tickets' : undefined
 }
 
@@ -124,9 +124,15 @@ export function createRollPlanner(officer: Officer, publishes: boolean): Registr
 
     return offerAct(officer, ROLL, {
       plan: async ({ client, key, reporter }) => {
-        const signing = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
-        const compared = { list, ...(register !== undefined && { register: [register] }) }
-        const input = { ...signing, ...compared, publishes, isRepeatable: true, notesPath: true }
+        const input = {
+          registrar: key.publicKey,
+          signer: { key: officer.keyFile, signingKey: key },
+          list,
+          register: register === undefined ? undefined : [register],
+          publishes,
+          isRepeatable: true,
+          notesPath: true,
+        }
         return planRolls(client, id, roll, input, reporter)
       },
       earlier: async (plan, session) => {

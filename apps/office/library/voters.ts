@@ -10,7 +10,7 @@ import { unique } from '../base/lists.ts'
 import type { VoterMapping } from '../importing/voters/mapping.ts'
 import { readVoterList } from '../importing/voters/voter-list.ts'
 import type { VotersFile } from '../importing/voters/voters-file.ts'
-import { checkArgument } from './arguments.ts'
+import { checkArgument, TEXT, TEXTS } from './arguments.ts'
 
 const FIELDS = ['name', 'id', 'email', 'weight'] as const
 const WHOLE = 'give a whole number from 1 on, or decimals as a text such as "125.5"'
@@ -18,21 +18,17 @@ const WHOLE = 'give a whole number from 1 on, or decimals as a text such as "125
 const RECORDS = z
   .array(
     z.strictObject({
-      name: z.string().trim().min(1),
-      id: z.union([z.string(), z.int()], 'give a text or a whole number').nullish(),
-      email: z.string().nullish(),
+      name: TEXT.trim().min(1),
+      id: z.union([TEXT, z.int()], 'give a text or a whole number').nullish(),
+      email: TEXT.nullish(),
       weight: z
         .union(
-          [
-            z.int(WHOLE).positive(WHOLE),
-            z.bigint().positive(WHOLE),
-            z.string().regex(/^\d+(?:[./]\d+)?$/, WHOLE),
-          ],
+          [z.int(WHOLE).positive(WHOLE), z.bigint().positive(WHOLE), TEXT.regex(/^\d+(?:[./]\d+)?$/, WHOLE)],
           WHOLE,
         )
         .optional(),
-      address: z.array(z.string()).default([]),
-      columns: z.record(z.string().min(1), z.string()).optional(),
+      address: TEXTS.default([]),
+      columns: z.record(TEXT.min(1), TEXT).optional(),
     }),
   )
   .min(1)

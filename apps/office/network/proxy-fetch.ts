@@ -16,10 +16,9 @@ const agents = new Map<string | undefined, Undici.Dispatcher>()
 export async function fetchThroughProxy(address: string | URL, init?: RequestInit): Promise<Response> {
   const url = new URL(address)
   if (url.protocol !== 'https:' && proxyFor(url) === undefined) return fetch(address, init)
-  const sending = sendThroughProxy(url, ({ fetch }, dispatcher) =>
+  return sendThroughProxy(url, ({ fetch }, dispatcher) =>
     fetch(url, { ...(init as object), dispatcher }),
-  )
-  return (await sending) as unknown as Response
+  ) as unknown as Promise<Response>
 }
 
 /** Calls `send` with a dispatcher for a request to `url`. Fails with a {@link ProxyError} if the proxy does. */
@@ -30,13 +29,15 @@ export async function sendThroughProxy<T>(
   // In the bundled program, a CommonJS package that is loaded on demand has only a default export.
   const undici = (await import('undici')).default as unknown as typeof Undici
 
+  const agentFor = (proxy: URL | undefined): Undici.Dispatcher =>
+    agents.getOrInsertComputed(proxy?.href, () => createAgent(undici, proxy))
   // A redirect can lead to a host with another route.
   let target = url
-  const dispatcher = loadAgent(undici, proxyFor(url)).compose(() => (options, handler) => {
+  const dispatcher = agentFor(proxyFor(url)).compose(() => (options, handler) => {
     target = new URL(options.origin ?? url)
     if (url.protocol === 'https:' && target.protocol !== 'https:')
       throw new Error('unexpected redirect to plain HTTP')
-    return loadAgent(undici, proxyFor(target)).dispatch(options, handler)
+    return agentFor(proxyFor(target)).dispatch(options, handler)
   })
 
   return send(undici, dispatcher).catch((error: unknown) => {
@@ -45,10 +46,7 @@ export async function sendThroughProxy<T>(
   })
 }
 
-function loadAgent({ Agent, Pool, ProxyAgent }: typeof Undici, proxy: URL | undefined): Undici.Dispatcher {
-  const known = agents.get(proxy?.href)
-  if (known !== undefined) return known
-
+function createAgent({ Agent, Pool, ProxyAgent }: typeof Undici, proxy: URL | undefined): Undici.Dispatcher {
   // With HTTP/2, a request that times out would leave its dead connection to the next ones.
   const connect = {
     allowH2: false,
@@ -58,21 +56,17 @@ function loadAgent({ Agent, Pool, ProxyAgent }: typeof Undici, proxy: URL | unde
   }
   // Unlike undici's `decodeURIComponent`, this keeps a `%` that begins no escape, as in `100%sure`.
   const logIn = proxy?.username && querystring.unescape(`${proxy.username}:${proxy.password}`)
-  const agent =
-    proxy === undefined
-      ? new Agent({ connect, allowH2: false })
-      : new ProxyAgent({
-          uri: proxy.origin,
-          ...(logIn && { token: `Basic ${Buffer.from(logIn).toString('base64')}` }),
-          allowH2: false,
-          proxyTunnel: false,
-          proxyTls: connect,
-          requestTls: connect,
-          clientFactory: (origin, options) =>
-            new Pool(origin, { ...options, headersTimeout: TLS_CONNECT_MS }),
-        })
-  agents.set(proxy?.href, agent)
-  return agent
+  return proxy === undefined
+    ? new Agent({ connect, allowH2: false })
+    : new ProxyAgent({
+        uri: proxy.origin,
+        ...(logIn && { token: `Basic ${Buffer.from(logIn).toString('base64')}` }),
+        allowH2: false,
+        proxyTunnel: false,
+        proxyTls: connect,
+        requestTls: connect,
+        clientFactory: (origin, options) => new Pool(origin, { ...options, headersTimeout: TLS_CONNECT_MS }),
+      })
 }
 
 /** Explains an error of undici, or one of its causes, if it concerns the proxy and not the server behind it. */

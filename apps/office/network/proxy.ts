@@ -31,8 +31,8 @@ export function proxyFor(url: URL, env: NodeJS.ProcessEnv = process.env): URL | 
         "such as Tor's HTTPTunnelPort",
     )
   const address = text.includes('://') ? text : `http://${text}`
-  const proxy = /^https?:/i.test(address) && URL.canParse(address) ? new URL(address) : undefined
-  if (proxy !== undefined && proxy.pathname + proxy.search + proxy.hash === '/') return proxy
+  const proxy = /^https?:/i.test(address) && URL.parse(address)
+  if (proxy && proxy.pathname + proxy.search + proxy.hash === '/') return proxy
   throw new ProxyError(`${variable} is malformed; set it to an address like http://proxy.example:3128`)
 }
 
@@ -47,9 +47,9 @@ export function findBypass(address: string, env: NodeJS.ProcessEnv = process.env
   const isWeb = isWebAddress(address)
   const [, host = '', port] = /^\/(?:ip[46]|dns[46]?)\/([^/]+)\/tcp\/(\d+)\//.exec(address) ?? []
   const text = isWeb ? address : `tcp://${isIP(host) === 6 ? `[${host}]` : host}:${port}`
-  const url = URL.canParse(text) ? new URL(text) : undefined
-  if (url !== undefined && isExempt(url, env)) return undefined
-  if (url === undefined || !isWeb)
+  const url = URL.parse(text)
+  if (url && isExempt(url, env)) return undefined
+  if (!url || !isWeb)
     return `${variable} names a proxy, and only web addresses can use it; give a node's https:// address with --peer`
 
   try {

@@ -114,7 +114,7 @@ export async function planForgetting(
     statuses.set(election.record.draft.uuid, { status: statusOf(election.record) })
     const index = trusteePlace(election.record.draft, publicKey)
     const part = index === undefined ? undefined : findShare(holder, index, election)
-    if (part !== undefined) shares.push(part)
+    if (part) shares.push(part)
   }
 
   const isGivenUp = (uuid: string): boolean => !statuses.has(uuid) && wish.giveUp.includes(uuid)

@@ -189,8 +189,8 @@ async function saveBackup(home: Home, months: MonthKey, target: BackupTarget): P
 
   const existing = await stat(out).catch(() => undefined)
   if (existing?.isFile() && (await holdsSecret(target, secret))) {
-    const handle = await open(out, 'r+')
-    await handle.sync().finally(() => handle.close())
+    await using handle = await open(out, 'r+')
+    await handle.sync()
     await syncDirectory(dirname(out))
     return card
   }

@@ -119,9 +119,7 @@ export async function planRestore(
   { network }: TrusteeBackup,
   genesisFile: Uint8Array | undefined,
 ): Promise<RestoreTarget> {
-  if (genesisFile !== undefined) {
-    requireNetwork(network, parseGenesisOrThrow(genesisFile).networkId, 'the genesis file is')
-  }
+  if (genesisFile) requireNetwork(network, parseGenesisOrThrow(genesisFile).networkId, 'the genesis file  is')
   if (!(await pathExists(genesisPath(directory))) && !(await isHomeWithoutGenesis(directory))) {
     if (genesisFile === undefined)
       throw new NodeError(
@@ -145,7 +143,7 @@ export async function planRestore(
 /** Fails unless the passphrase opens an existing home's keys. All keys of a home share one passphrase. */
 export async function requirePassphraseOf(directory: string, passphrase: string): Promise<void> {
   const { path, purpose } = homeKeyFiles(directory).network
-  await loadKey(path, purpose, () => Promise.resolve(passphrase))
+  await loadKey(path, purpose, async () => passphrase)
 }
 
 /** Restores a trustee from a decrypted backup. Returns the trustee's card, which is the same as before. */

@@ -18,7 +18,7 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { pointAt } from '../../register/codes/credentials.ts'
+import { pointAt } from '../../register/codes/issue.ts'
 import type { MotionRolls } from '../../register/codes/motion-rolls.ts'
 import type { ProposedChange } from '../requests/requests.ts'
 

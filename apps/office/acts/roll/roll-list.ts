@@ -53,7 +53,7 @@ export interface ListInput extends Partial<OldFiles> {
    * The paths of the registers, which say who holds each credential on the roll. Without them, only the
    * number of voters and their weights are compared.
    */
-  readonly register?: readonly string[]
+  readonly register?: readonly string[] | undefined
   /**
    * If set to `omit`, people on the list of voters are allowed to be missing from the roll. A warning names
    * them.

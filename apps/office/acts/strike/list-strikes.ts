@@ -3,14 +3,18 @@
 import { votesText } from '../../../../client/format/index.ts'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { unique } from '../../base/lists.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import type { SigningSession } from '../../network/session.ts'
-import { type AddedVoter, hasAdditions, singleRegister } from '../../register/codes/changes/added.ts'
+import {
+  type AddedVoter,
+  hasAdditions,
+  singleRegister,
+  warnOfUnseen,
+} from '../../register/codes/changes/added.ts'
 import { createRegisterReader, requireUnbrokenSeal } from '../../register/codes/register.ts'
 import {
   credentialIn,
@@ -82,8 +86,7 @@ export async function findListedVoters(
   }
 
   const findInRegisters = (registers: readonly string[], added: readonly AddedVoter[]) => {
-    const count = added.filter(({ isSeen }) => !isSeen).length
-    if (count > 0) warn(reporter, say.spares.unseen({ count }))
+    warnOfUnseen(added, reporter)
     return file.findVoters(registers, { ...options, added, readRegister })
   }
 

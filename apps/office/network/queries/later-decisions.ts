@@ -25,6 +25,7 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../../base/limits.ts'
+import { unique } from '../../base/lists.ts'
 
 type Kind = WholeAct['kind']
 
@@ -51,13 +52,13 @@ const OUTDATED_BY: Readonly<Partial<Record<Kind, readonly Kind[]>>> = {
 /** Returns the decisions that have outdated a request, the oldest first. Its other parts may be in `group`. */
 export function findLaterDecisions(
   { record, request, whole }: RequestPart,
-  group: readonly ElectionRecord[] = [],
+  group: readonly ElectionRecord[],
 ): readonly Decision[] {
   const { kind } = request.change
   const others = group.filter(
     ({ draft, requests }) =>
       draft.uuid !== record.draft.uuid &&
-      requests?.waiting.some(({ id }) => whole !== undefined && equalBytes(id, whole.id)),
+      requests?.waiting.some(({ id }) => whole && equalBytes(id, whole.id)),
   )
 
   // The result drops all waiting cancellations.
@@ -122,5 +123,5 @@ export function describeDecisions(decisions: readonly Decision[], locale: Change
       ? madeText(decision.made, decision.record, locale)
       : t.made({ time: changeTime(decision.time, locale), change: t.kinds[decision.kind], hasBallot: false }),
   )
-  return [...new Set(lines)]
+  return unique(lines)
 }

@@ -5,6 +5,7 @@ import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
+import { draftNames } from './records.ts'
 
 /** Says that the poll has no sum because of these electorates. */
 export function otherQuestionsMessage(names: readonly string[]): TranslatableMessage {
@@ -18,5 +19,5 @@ export function requireAddable({ otherQuestions }: Pick<GroupResult, 'otherQuest
 
 /** Like {@link requireAddable}, for the records of a poll's electorates as last corrected. */
 export function requireSameQuestions(records: readonly ElectionRecord[]): void {
-  requireAddable({ otherQuestions: withOtherQuestions(records).map(({ draft }) => draft.name) })
+  requireAddable({ otherQuestions: draftNames(withOtherQuestions(records)) })
 }

@@ -41,6 +41,7 @@ import { oneLine } from '../../base/format/text.ts'
 import { findLookalike } from '../../importing/drafts/labels.ts'
 import { isYes } from '../../importing/drafts/provisions.ts'
 import { loadShown } from '../../importing/tables/election-json.ts'
+import { canHaveResult, draftNames, recordsRead } from './records.ts'
 
 /** What a registrar must know of a series to make its codes. A saved file has it, too. */
 export interface PapersPlan {
@@ -137,9 +138,7 @@ export function cancelledWithSpares({ members }: ElectionGroup): readonly Certif
  * papers and real copies.
  */
 export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): void {
-  const records = members
-    .filter(({ corrected, read }) => corrected.length === 0 && !hasEndedWithoutResult(read.record))
-    .map(({ read }) => read.record)
+  const records = recordsRead(members.filter(({ corrected }) => corrected.length === 0)).filter(canHaveResult)
   for (const record of records) {
     const fault = findTermsFault(record, records[0]!) ?? findNameFault(record, records)
     if (fault === undefined) continue
@@ -161,22 +160,16 @@ function findTermsFault(paper: ElectionRecord, first: ElectionRecord): string | 
 
 function findNameFault(paper: ElectionRecord, papers: readonly ElectionRecord[]): string | undefined {
   if (!provisionsOf(paper).returnCodes) return undefined
-  return findLookalike(papers.map(({ draft }) => draft.name)) === paper.draft.name
+  return findLookalike(draftNames(papers)) === paper.draft.name
     ? 'has a name that looks like that of another paper, so voters could not tell their check numbers apart'
     : undefined
-}
-
-/** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */
-function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
-  const live = currentRecords(group).filter((record) => !hasEndedWithoutResult(record))
-  return live.some((record) => provisionsOf(record).oneBallot) ? { oneBallot: true } : {}
 }
 
 /** Returns the output of `election show --json`. Its times are those at which all papers are open. */
 export function papersJson(group: PaperGroup): object {
   const { id, series, spares, returnCodes } = papersPlan(group)
   const records = currentRecords(group)
-  const live = records.filter((record) => !hasEndedWithoutResult(record))
+  const live = records.filter(canHaveResult)
   const timed = live.length > 0 ? live : records
 
   return {
@@ -189,7 +182,8 @@ export function papersJson(group: PaperGroup): object {
     series,
     spares,
     ...present({ provisions: companionOf(timed[0]!).provisions }),
-    ...oneBallotField(group),
+    // The letters say so if any paper has it. A corrected copy can differ from the others.
+    ...(live.some((record) => provisionsOf(record).oneBallot) && { oneBallot: true }),
     ...(returnCodes && { returnCodes: true }),
     papers: records.map((record) => ({
       election: record.draft.uuid,

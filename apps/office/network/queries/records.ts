@@ -24,3 +24,8 @@ export function canHaveResult(record: WithStatus): boolean {
 export async function fetchExchanges(client: Client, uuid: string): Promise<readonly CertifiedExchange[]> {
   return client.exchanges(await client.election(uuid))
 }
+
+/** Returns the records of exchanges, or of the members of a group. */
+export function recordsRead<T>(holders: readonly { readonly read: { readonly record: T } }[]): T[] {
+  return holders.map(({ read }) => read.record)
+}

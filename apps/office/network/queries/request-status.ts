@@ -150,10 +150,10 @@ export function outcomeOf<A extends WholeAct>(
 ): ChangeStatus<A> {
   const { record, request, vacant } = asked
   const pending = now < request.expiresAt ? pendingOf(asked) : undefined
-  const common = { record, request, whole: asked.whole ?? pending?.whole, ...(vacant && { vacant }) }
+  const common = { record, request, whole: asked.whole ?? pending?.whole, vacant }
 
   const made = agreementOn(asked)
-  if (made !== undefined) return { ...common, state: 'made', signers: made.signers, missing: 0 }
+  if (made) return { ...common, state: 'made', signers: made.signers, missing: 0 }
   if (pending === undefined) {
     const unsigned = { act: request.change, signers: [], retracted: [] }
     return {
@@ -176,7 +176,7 @@ export function outcomeOf<A extends WholeAct>(
 }
 
 /** Returns the time at which a count begins without a release; undefined if it never does. */
-export function countDeadline(record: ElectionRecord, isHeld: boolean): number | undefined {
+export function countDeadline(record: ElectionRecord, isHeld: boolean | undefined): number | undefined {
   if (provisionsOf(record).reconcile) return undefined
   return record.course?.heldUntil ?? closingOf(record) + (isHeld ? maxWaitBeforeCountMsOf(record) : 0)
 }

@@ -35,7 +35,7 @@ import {
   undecidedStrikes,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { includesBytes } from '../../base/lists.ts'
+import { compact, includesBytes } from '../../base/lists.ts'
 import { isTooOld } from '../require-version.ts'
 import {
   type AnyStatus,
@@ -86,15 +86,16 @@ export function requestsOf(
 ): readonly SignatureRequest[] {
   return records
     .filter((record) => !isTooOld(record))
-    .flatMap((record) => [
-      findRollRequest(record),
-      findKeyRequest(record),
-      findStrikesRequest(record, now),
-      ...listChangeRequests(record, now, group),
-      ...listEndingRequests(record, records, now),
-    ])
-    .filter((request) => request !== undefined)
-    .filter((request) => request.missing > 0 || (request.follows !== undefined && isCurrent(request, now)))
+    .flatMap((record) =>
+      compact([
+        findRollRequest(record),
+        findKeyRequest(record),
+        findStrikesRequest(record, now),
+        ...listChangeRequests(record, now, group),
+        ...listEndingRequests(record, records, now),
+      ]),
+    )
+    .filter((request) => request.missing > 0 || (request.follows && isCurrent(request, now)))
 }
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
@@ -111,14 +112,14 @@ export function requestDeadline(
 ): number | undefined {
   const times = records.map((record) => {
     if (typeof act !== 'string') return lapsesAt({ record, request: act })
-    if (act === 'strikes') return countDeadline(record, provisionsOf(record).release === true)
+    if (act === 'strikes') return countDeadline(record, provisionsOf(record).release)
     return record.course?.awaitsOpening ? closingOf(record) : openingOf(record)
   })
   return earliest(times)
 }
 
 function earliest(times: readonly (number | undefined)[]): number | undefined {
-  const known = times.filter((time) => time !== undefined)
+  const known = compact(times)
   return known.length === 0 ? undefined : Math.min(...known)
 }
 
@@ -239,18 +240,17 @@ function listDueActs(
   const isPollCounted = records.every(
     (member) => !poll || pollIdIn(member.draft.uuid) !== poll || hasEnded(member),
   )
-  const isDue = {
-    totals:
-      lacksRequiredPaperTotals(record) &&
+  return compact<EndingKind>([
+    lacksRequiredPaperTotals(record) &&
       awaits !== 'voting' &&
-      findActStatusError(record, 'totals', 0) === undefined,
-    release:
-      awaits !== undefined &&
+      findActStatusError(record, 'totals', 0) === undefined &&
+      'totals',
+    awaits &&
       !['voting', 'others'].includes(awaits) &&
-      isPossible({ kind: 'release', figures: releaseFigures(record) }),
-    declare: isPollCounted && isPossible({ kind: 'declare', figures: resultFigures(record), lots: [] }),
-  }
-  return (['totals', 'release', 'declare'] as const).filter((kind) => isDue[kind])
+      isPossible({ kind: 'release', figures: releaseFigures(record) }) &&
+      'release',
+    isPollCounted && isPossible({ kind: 'declare', figures: resultFigures(record), lots: [] }) && 'declare',
+  ])
 }
 
 function followUpOf(

@@ -32,7 +32,7 @@ export function signaturesOf(
 }
 
 /** Returns the signatures under the parts of one request, which need not have a signature yet. */
-export function signaturesUnder(parts: readonly AnyRequested[], now: number = Date.now()): SignatureProgress {
+export function signaturesUnder(parts: readonly AnyRequested[], now: number): SignatureProgress {
   const progresses = parts.map((part) => {
     const { record, request, signers, missing } = outcomeOf(part, now)
     const leaving = request.change.kind === 'succeed' ? toHex(request.change.leaving) : undefined

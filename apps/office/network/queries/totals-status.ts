@@ -85,7 +85,7 @@ export function totalsOutcome(
   { registrar, totals }: Omit<StatedTotals, 'number'>,
 ): TotalsOutcome {
   const agreed = agreedTotals(record)
-  if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
+  if (agreed && areSameTotals(agreed, totals)) return 'agreed'
   if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
   if (agreed === undefined) return 'waiting'
   if (applies('requests', record)) return 'challenging'
@@ -136,10 +136,10 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
     if (question !== undefined) return fault('unbalanced', question)
     if (faultOfTotals(record, totals) === undefined) return number
     // An election has weights or piles, but never both.
-    return fault(roll?.isWeighted === true ? 'wrong-weight' : 'too-large')
+    return fault(roll?.isWeighted ? 'wrong-weight' : 'too-large')
   }
 
-  if (roll?.isWeighted === true) return number
+  if (roll?.isWeighted) return number
   const doubts = draft.questions.flatMap((asked, question): readonly Problem[] => {
     const { blank, min, max } = boundsOf(asked)
     const row = counts[question] ?? []

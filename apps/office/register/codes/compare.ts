@@ -7,7 +7,7 @@
  * them.
  */
 
-import { toHex } from '../../../../core/base/index.ts'
+import { addTo, toHex } from '../../../../core/base/index.ts'
 import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
 import type { ExchangeTerms } from '../../../../core/election/internal.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -95,7 +95,7 @@ export function comparePeople(
   register: readonly RegisterEntry[],
   list: readonly ListedVoter[],
   exchange?: ExchangeTerms,
-  mayOmit = false,
+  mayOmit?: boolean,
 ): ComparedPeople {
   if (register.some(({ isSecret }) => isSecret))
     throw new OfficeError(
@@ -138,7 +138,7 @@ export function comparePeople(
   }
 
   const absent = list.filter((voter) => !credentialByVoter.has(voter))
-  const omitted = exchange === undefined ? absent.map(labelOf) : []
+  const omitted = exchange ? [] : absent.map(labelOf)
   const missing = mayOmit ? [] : omitted
   if (strangers.length + missing.length + reweighted.length > 0)
     throw new PeopleDiffer({ strangers, missing, reweighted })
@@ -166,7 +166,7 @@ export function cellsOf({
   email = '',
   others = [],
 }: ListedPerson & Pick<ListedVoter, 'others'>): readonly string[] {
-  return [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
+  return [name, id, email, ...others].map(nameKey).filter(Boolean)
 }
 
 /** Returns the marks in a line of the register that are missing from the voter's row of the list. */
@@ -218,7 +218,7 @@ export function finderOf<T extends ListedPerson>(
   let directory = known
   return (person) => {
     const same = exact.get(personKey(person))
-    if (same !== undefined) return same
+    if (same) return same
     // Built only if needed, because it takes seconds for a long list.
     directory ??= new PersonDirectory(list)
     const match = directory.find(person)
@@ -253,14 +253,13 @@ export function compareNumbers(
   voters: readonly ListedVoter[],
 ): void {
   const counts = new Map<bigint, number>()
-  for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
-  for (const weight of roll.weights) counts.set(BigInt(weight), (counts.get(BigInt(weight)) ?? 0) - 1)
+  for (const { weight } of voters) addTo(counts, weight)
+  for (const weight of roll.weights) addTo(counts, BigInt(weight), -1)
   const odd = [...counts].find(([, difference]) => difference !== 0)
   if (odd === undefined) return
 
   const [weight, difference] = odd
-  const direction = difference > 0 ? 'fewer' : 'more'
-  const gap = `${Math.abs(difference)} ${direction}`
+  const gap = `${Math.abs(difference)} ${difference > 0 ? 'fewer' : 'more'}`
   throw new OfficeError(
     'roll-differs',
     roll.voters !== voters.length

@@ -126,7 +126,7 @@ interface Layout {
 }
 
 /** Maximum number of rows that are searched for the heading. Rows above the heading are titles. */
-const HEADING_ROWS_MAX = 10
+export const HEADING_ROWS_MAX = 10
 
 /**
  * Finds the columns by their headings, because people insert and move columns. Without a heading, uses the

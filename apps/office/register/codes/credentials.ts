@@ -41,7 +41,7 @@ import { ownVotes, scaleOf } from '../../importing/voters/scale.ts'
 import type { ListedVoter, VoterList } from '../../importing/voters/voter-list.ts'
 import type { VoterFileOptions } from '../../importing/voters/voters-file.ts'
 import type { SigningKey } from '../../network/session.ts'
-import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
+import { issueHere, issueOnThreads, type NewCredentials, pointAt, pointsFor } from './issue.ts'
 import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
@@ -50,6 +50,7 @@ import { countUsualSpares, isPerson, newSpares, SPARE_CODES_FILE } from './spare
 import { readPages } from './voters-page.ts'
 import type { WantedSpares } from './wanted-spares.ts'
 import type { WeightReport } from './weight-report.ts'
+import { weightsOf } from './weight-report.ts'
 
 export interface CredentialsOptions extends VoterFileOptions {
   /** The path of the list of voters. */
@@ -70,7 +71,7 @@ export interface CredentialsOptions extends VoterFileOptions {
   /** The number of spare codes to make. */
   readonly spares?: WantedSpares
   /** Whether the election has return codes. Its codes then go out only in printed letters. */
-  readonly returnCodes?: boolean
+  readonly returnCodes?: boolean | undefined
   /** The printer's key, with which the secret of the return codes is encrypted. Without it, that file is plain. */
   readonly encryptsWith?: SigningKey | undefined
 }
@@ -143,7 +144,7 @@ export async function generateCredentials(
     inReserve &&
     (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted, scaleOf(voters)))
 
-  const totalWeight = sumBigInts(voters, ({ weight }) => weight)
+  const totalWeight = sumBigInts(weightsOf(voters))
   return {
     voters: voters.length,
     spares: lines.length - voters.length,
@@ -167,7 +168,7 @@ export function sparesFor(
   const isMeeting = seriesIdIn(election) !== undefined
   const spares = newSpares(voters, wanted === 'usual' ? countUsualSpares(voters, isMeeting) : wanted)
 
-  const weights = new Set(spares.map(({ weight }) => weight))
+  const weights = new Set(weightsOf(spares))
   const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length
   if (count > 0) warn(reporter, say.spares.uncovered({ count }))
   return spares
@@ -193,13 +194,10 @@ export async function writeCodeSet(
   const entries = entriesOf(table.voters, made)
   const first = table.voters.filter(isPerson).length
   const spares = new Set(entries.slice(first))
-  if (spares.size === 0)
-    return { ...files, roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters)) }
-
   const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
-  if (!options.omitsCodes)
+  if (spares.size > 0 && !options.omitsCodes)
     await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
-  const sorted = entries.toSorted((a, b) => compareCredentials(a.credential, b.credential))
+  const sorted = spares.size > 0 ? entries.toSorted(byCredential) : []
   const indexes = sorted.flatMap((entry, index) => (spares.has(entry) ? [index] : []))
   return {
     ...files,
@@ -273,11 +271,6 @@ export function entriesOf(voters: readonly ListedVoter[], { points }: NewCredent
   return voters.map(({ weight }, i) => ({ credential: pointAt(points, i), weight }))
 }
 
-/** Returns one of the points that lie side by side in `points`. */
-export function pointAt(points: Uint8Array, i: number): Uint8Array {
-  return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
-}
-
 /** Throws a usage error unless the text has the format of an election's uuid. */
 export function requireUuid(uuid: string): void {
   if (!isUuid(uuid)) throw usageError(`"${uuid}" is not an election's uuid (14 or more base58 characters)`)
@@ -304,12 +297,12 @@ export async function writeRoll(
 export async function writeIssued(
   directory: string,
   { voters, isWeighted, headings, otherColumns, mapping, address = {} }: VoterTable,
-  { credentials, points }: NewCredentials,
+  made: NewCredentials,
   {
     format = 'csv',
     linkOf,
-    listOnly = false,
-    omitsCodes = false,
+    listOnly,
+    omitsCodes,
     inReserve,
     election,
     reserve,
@@ -318,13 +311,13 @@ export async function writeIssued(
     readonly election?: string
     readonly reserve?: string | undefined
     /** Whether the private credentials are left out, because the parent directory has them. */
-    readonly omitsCodes?: boolean
+    readonly omitsCodes?: boolean | undefined
     readonly linkOf?: LinkOf | undefined
     readonly inReserve?: NewCredentials | undefined
   } = {},
 ): Promise<IssuedFiles> {
+  const { credentials } = made
   await makePrivateDirectory(directory)
-
   const kinds = (['id', 'email'] as const).filter((kind) => headings[kind] !== undefined)
   const personalHeadings = kinds.map((kind) => headings[kind]!)
   const personal = (voter: ListedVoter): readonly string[] => kinds.map((kind) => voter[kind] ?? '')
@@ -335,18 +328,18 @@ export async function writeIssued(
     rowOf: (voter: ListedVoter, i: number) => readonly string[],
   ): Promise<string> => {
     const path = join(directory, `${name}.${format}`)
-    await writeTable(path, heading, mapLazily(lines, rowOf), 0o600)
+    // An iterator, so that the rows are never all in memory.
+    await writeTable(path, heading, lines.values().map(rowOf), 0o600)
     return path
   }
 
-  const weight = isWeighted ? ['weight'] : []
-  const fixedHeadings = [
+  const fixedHeadings = compact([
     'name',
     'credential',
-    ...weight,
-    ...(linkOf ? ['voting link'] : []),
+    isWeighted && 'weight',
+    linkOf && 'voting link',
     ...personalHeadings,
-  ]
+  ])
   const credentialsFile = omitsCodes
     ? join(directory, '..', `credentials.${format}`)
     : await write(
@@ -364,24 +357,21 @@ export async function writeIssued(
             voter.name,
             credentials[i]!,
             isWeighted && (voter.typedWeight ?? ownVotes(voter)),
-            ...(linkOf ? [linkOf(credentials[i]!)] : []),
+            linkOf?.(credentials[i]!),
             ...personal(voter),
             ...(voter.others ?? []),
           ]),
       )
 
-  const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {
-    const seal =
-      uuid === undefined
-        ? []
-        : [createSealCell(uuid, { voters, headings, isWeighted }, { credentials, points: keys })]
+  const writeRegister = (name: string, codes: NewCredentials, uuid?: string): Promise<string> => {
+    const seal = uuid === undefined ? [] : [createSealCell(uuid, { voters, headings, isWeighted }, codes)]
     return write(
       name,
       voters,
       ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN)],
       (voter, i) => [
         voter.name,
-        toHex(pointAt(keys, i)),
+        toHex(pointAt(codes.points, i)),
         ...personal(voter),
         ...seal.map((cell) => (i === 0 ? cell : '')),
       ],
@@ -390,11 +380,10 @@ export async function writeIssued(
 
   const files = {
     credentials: credentialsFile,
-    register: await writeRegister('register', points, election),
-    ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points, reserve) }),
+    register: await writeRegister('register', made, election),
+    ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve, reserve) }),
   }
-  if (mapping !== undefined)
-    await saveMapping(join(directory, MAPPING_FILE), { ...mapping, addressHeadings: address })
+  if (mapping) await saveMapping(join(directory, MAPPING_FILE), { ...mapping, addressHeadings: address })
   if (listOnly || voters.length > LETTERS_MAX) return files
   return {
     ...files,
@@ -435,7 +424,7 @@ function createSealCell(
   return sealCell({ uuid, isWeighted, roll, lines }, credentials)
 }
 
-/** Maps one element at a time, so that the results are never all in memory. */
-function* mapLazily<From, To>(list: readonly From[], map: (element: From, i: number) => To): Generator<To> {
-  for (const [i, element] of list.entries()) yield map(element, i)
+/** Orders entries as a roll does. */
+export function byCredential(a: RollEntry, b: RollEntry): number {
+  return compareCredentials(a.credential, b.credential)
 }

@@ -30,6 +30,8 @@ import { headingKey, kindOf } from '../../importing/tables/headings.ts'
 import { readList } from '../../importing/tables/read.ts'
 import { cleanName, voterNameError } from '../../importing/voters/names.ts'
 import { withPlainNumbers } from '../../importing/voters/whole-numbers.ts'
+import { HEADING_ROWS_MAX } from './credentials-file.ts'
+import { POINT_BYTES } from './issue.ts'
 import { credentialsOf, unreadLineError } from './unread.ts'
 
 /** An entry and its position in the file. `enrolment` is undefined if the entry is malformed. */
@@ -41,7 +43,6 @@ export interface EnrolmentEntry {
   readonly isHidden?: boolean
 }
 
-const CREDENTIAL_BYTES = 32
 const PROOF_BYTES = 64
 
 const TEXTS = z.looseObject({ name: z.string(), credential: z.string(), proof: z.string() })
@@ -149,9 +150,6 @@ function parseListEntries(bytes: Uint8Array): ReturnType<typeof readEnrolments> 
   )
 }
 
-/** Maximum number of rows to search for the header row. */
-const HEADING_ROWS_MAX = 10
-
 function isHeadingOfEntries(cells: readonly string[]): boolean {
   return cells.some((cell) => headingKey(cell) === 'credential') && !cells.some((cell) => /\d/.test(cell))
 }
@@ -166,7 +164,7 @@ function toRowEnrolment(cells: readonly string[], nameAt: number): Enrolment | u
 
   const entryCredential = toHex(entry.credential)
   const credentials = cells.filter(
-    (cell) => cell !== entry.name && (isCredential(cell) || fromHex(cell, CREDENTIAL_BYTES) !== undefined),
+    (cell) => cell !== entry.name && (isCredential(cell) || fromHex(cell, POINT_BYTES)),
   )
   if (credentials.some((cell) => cell.toLowerCase() !== entryCredential)) return undefined
   const isTwice = credentials.length > 0 && cells.some((cell) => WHOLE_ENTRY.test(cell))
@@ -189,8 +187,8 @@ function findEnrolment(cells: readonly string[], nameAt: number): Enrolment | un
     return parseTexts({ name: plainCell(name.replaceAll('""', '"')), credential, proof })
   }
 
-  const credentialAt = cells.findIndex((cell) => fromHex(cell, CREDENTIAL_BYTES) !== undefined)
-  const proofAt = cells.findIndex((cell) => fromHex(cell, PROOF_BYTES) !== undefined)
+  const credentialAt = cells.findIndex((cell) => fromHex(cell, POINT_BYTES))
+  const proofAt = cells.findIndex((cell) => fromHex(cell, PROOF_BYTES))
   const others = cells.filter((cell, i) => cell !== '' && i !== credentialAt && i !== proofAt)
   const name = (nameAt >= 0 ? cells[nameAt] : others.length === 1 ? others[0] : cells[credentialAt - 1]) ?? ''
   return parseTexts({ name, credential: cells[credentialAt] ?? '', proof: cells[proofAt] ?? '' })
@@ -205,14 +203,13 @@ function parsePiece(text: string): Enrolment | undefined {
 }
 
 function parseJsonEntry(value: unknown): Enrolment | undefined {
-  const texts = TEXTS.safeParse(value)
-  return texts.success ? parseTexts(texts.data) : undefined
+  const { data } = TEXTS.safeParse(value)
+  return data && parseTexts(data)
 }
 
 function parseTexts(texts: EnrolmentTexts): Enrolment | undefined {
   const name = texts.name.trim()
-  const credential = fromHex(texts.credential.trim(), CREDENTIAL_BYTES)
+  const credential = fromHex(texts.credential.trim(), POINT_BYTES)
   const proof = fromHex(texts.proof.trim(), PROOF_BYTES)
-  if (voterNameError(name) !== undefined || credential === undefined || proof === undefined) return undefined
-  return { name, credential, proof }
+  return credential && proof && voterNameError(name) === undefined ? { name, credential, proof } : undefined
 }

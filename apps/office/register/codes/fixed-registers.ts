@@ -13,13 +13,7 @@ import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { sumOf, toHex } from '../../../../core/base/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  hasEndedWithoutResult,
-  hasResult,
-  isUpcoming,
-  type WithStatus,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, hasResult, isUpcoming, type WithStatus } from '../../../../core/ledger/index.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
@@ -27,6 +21,7 @@ import { changeFile } from '../../base/files/change-file.ts'
 import { loadLinesIfAny } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { personKey } from '../../importing/voters/directory.ts'
+import { canHaveResult, recordsRead } from '../../network/queries/records.ts'
 import type { SigningKey } from '../../network/session.ts'
 import type { RegisterEntry } from './register.ts'
 
@@ -108,10 +103,8 @@ export async function fixRegisters(
 export function heldExchanges<T extends WithStatus>(
   exchanges: readonly (ExchangeTerms & { readonly read: { readonly record: T } })[],
 ): readonly T[] {
-  const live = exchanges.filter(({ read }) => !hasEndedWithoutResult(read.record))
-  return live
-    .filter((exchange) => !live.some((first) => isReserveOf(exchange, first)))
-    .map(({ read }) => read.record)
+  const live = exchanges.filter(({ read }) => canHaveResult(read.record))
+  return recordsRead(live.filter((exchange) => !live.some((first) => isReserveOf(exchange, first))))
 }
 
 /** Returns the register fingerprints that were saved for these elections' accepted rolls. */

@@ -4,6 +4,7 @@
  * other files are kept. The register, the spare codes and their letters stay while they are needed (`register-need.ts`).
  */
 
+import type { Dirent } from 'node:fs'
 import { open, readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
@@ -12,7 +13,8 @@ import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { clearReadCaches } from '../../base/files/read-cache.ts'
 import { unreadable } from '../../base/files/read-write.ts'
-import { compact } from '../../base/lists.ts'
+import { indent } from '../../base/format/text.ts'
+import { compact, joinLines } from '../../base/lists.ts'
 import { MAPPING_FILE } from '../../importing/voters/mapping.ts'
 import { ADDED_FILE } from './changes/added.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
@@ -112,9 +114,14 @@ export async function planForgetting(directory: string, keepRegister: boolean): 
     ]),
   )
 
-  const lost = keepRegister ? [LOST_CODES] : [LOST_CODES, LOST_REGISTER]
-  const loss = ['What is lost for good:', ...lost.map((line) => `  ${line}`), KEPT]
-  const text = ['These files will be deleted:', ...names, '', ...loss].join('\n')
+  const text = joinLines(
+    'These files will be deleted:',
+    ...names,
+    '',
+    'What is lost for good:',
+    indent(joinLines(LOST_CODES, !keepRegister && LOST_REGISTER)),
+    KEPT,
+  )
   return { places: folders, files, text, remedy }
 }
 
@@ -150,11 +157,15 @@ export async function forgetCredentials({ places: folders, files }: Forgetting):
 
 /** Returns `directory` and its subdirectories for exchanges or ballot papers. */
 export async function codeDirectories(directory: string): Promise<readonly string[]> {
-  const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
-    throw unreadable(directory, error)
-  })
+  const entries = await readEntries(directory)
   const exchanges = entries.filter((entry) => entry.isDirectory() && isUuid(entry.name))
   return [directory, ...exchanges.map(({ name }) => join(directory, name))]
+}
+
+function readEntries(directory: string): Promise<readonly Dirent[]> {
+  return readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
+    throw unreadable(directory, error)
+  })
 }
 
 /** Deletes private files and directories, in the order of `paths`. */
@@ -178,9 +189,7 @@ async function findPrivateFiles(
   directory: string,
   keepRegister: boolean,
 ): Promise<{ readonly lists: readonly string[]; readonly single: readonly string[] }> {
-  const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
-    throw unreadable(directory, error)
-  })
+  const entries = await readEntries(directory)
 
   const lists: string[] = []
   for (const entry of entries) {
@@ -206,15 +215,12 @@ async function findPrivateFiles(
 
 /** Whether an HTML file contains letters that psephos generated. */
 async function isLetters(path: string): Promise<boolean> {
-  const file = await open(path, 'r').catch((error: unknown) => {
+  await using file = await open(path, 'r').catch((error: unknown) => {
     throw unreadable(path, error)
   })
-  try {
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(LETTERS_HEAD_BYTES), 0, LETTERS_HEAD_BYTES, 0)
-    return buffer.toString('utf8', 0, bytesRead).includes(LETTERS_MARK)
-  } finally {
-    await file.close()
-  }
+
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(LETTERS_HEAD_BYTES))
+  return buffer.toString('utf8', 0, bytesRead).includes(LETTERS_MARK)
 }
 
 /**

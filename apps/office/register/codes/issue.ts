@@ -1,6 +1,7 @@
 /** Generates private credentials in parallel on all CPU cores. */
 
 import type { Worker } from 'node:worker_threads'
+import { toHex } from '../../../../core/base/index.ts'
 import type { Random } from '../../../../core/crypto/index.ts'
 import { createCredential, credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
 import { groupOf } from '../../../../core/election/internal.ts'
@@ -24,14 +25,16 @@ export interface IssueTask {
    * Set if the voters are split into several groups. A generated credential is then kept only if `groupOf`
    * assigns its public credential to `group`.
    */
-  readonly among?: {
-    readonly group: number
-    readonly groups: number
-    /**
-     * The uuid of the reserve exchange. If set, a credential must also belong to `group` in that exchange.
-     */
-    readonly reserve?: string
-  }
+  readonly among?:
+    | {
+        readonly group: number
+        readonly groups: number
+        /**
+         * The uuid of the reserve exchange. If set, a credential must also belong to `group` in that exchange.
+         */
+        readonly reserve?: string | undefined
+      }
+    | undefined
 }
 
 /** The size of a public credential in bytes. */
@@ -63,9 +66,7 @@ export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
 
   const { group, groups, reserve } = among
   const keepGroup = ({ credentials, points }: NewCredentials): readonly string[] =>
-    credentials.filter(
-      (_, i) => groupOf(points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES), groups) === group,
-    )
+    credentials.filter((_, i) => groupOf(pointAt(points, i), groups) === group)
   const inGroup = keepGroup(drawn)
   return pointsFor(uuid, reserve === undefined ? inGroup : keepGroup(pointsFor(reserve, inGroup)))
 }
@@ -132,4 +133,15 @@ export async function issueOnThreads(
 function estimateDraws({ among }: Pick<IssueTask, 'among'>): number {
   if (among === undefined) return 1
   return among.reserve === undefined ? among.groups : among.groups ** 2
+}
+
+/** Returns one of the points that lie side by side in `points`. */
+export function pointAt(points: Uint8Array, i: number): Uint8Array {
+  return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
+}
+
+/** Maps public credentials in hexadecimal to these private ones, for the election `uuid`. */
+export function codesByCredential(uuid: string, codes: readonly string[]): ReadonlyMap<string, string> {
+  const { points } = pointsFor(uuid, codes)
+  return new Map(codes.map((code, i) => [toHex(pointAt(points, i)), code]))
 }

@@ -19,7 +19,6 @@ import {
   toHex,
 } from '../../../../core/base/index.ts'
 import {
-  compareCredentials,
   flatRoll,
   hashedRoll,
   type RollEntry,
@@ -31,9 +30,9 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { MOTION_CREDENTIALS_MAX } from '../../base/limits.ts'
-import { pointAt } from './credentials.ts'
+import { byCredential } from './credentials.ts'
 import { loadAllCodes } from './credentials-file.ts'
-import { POINT_BYTES, pointsFor } from './issue.ts'
+import { codesByCredential, POINT_BYTES, pointAt, pointsFor } from './issue.ts'
 import { asAccepted, type RollFile, readRoll } from './roll.ts'
 import { openSeal, sealCell } from './seal.ts'
 import { isValidCode } from './validity.ts'
@@ -57,8 +56,7 @@ export async function motionsText(record: ElectionRecord, directory: string): Pr
   const { hash, isWeighted } = record.roll ?? roll
   requireRoom(codes.length, uuids.length)
 
-  const inRoster = pointsFor(uuid, codes).points
-  const codeOf = new Map(codes.map((code, i) => [toHex(pointAt(inRoster, i)), code]))
+  const codeOf = codesByCredential(uuid, codes)
   const entries = rollEntries(roll)
   const sorted = entries.flatMap(({ credential }) => codeOf.get(toHex(credential)) ?? [])
   if (!equalBytes(roll.hash, hash) || sorted.length < entries.length)
@@ -115,7 +113,7 @@ export function motionRollsIn(
       weight: isWeighted ? BigInt(weight) : 1n,
       inMotions: fromBase64(points) ?? new Uint8Array(),
     }))
-    .sort((a, b) => compareCredentials(a.credential, b.credential))
+    .sort(byCredential)
 
   if (!equalBytes(buildRoll(rolls, isWeighted).hash, hash)) throw unfit('is for another roll')
   const isWhole = rolls.every(({ inMotions }) => inMotions.length === uuids.length * POINT_BYTES)

@@ -16,6 +16,7 @@ import {
 import { pathExists } from '../../../../node/home/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
+import { recordsRead } from '../../network/queries/records.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
 import { codeDirectories } from './forget.ts'
 import { MOTIONS_FILE } from './motion-rolls.ts'
@@ -57,7 +58,7 @@ export async function requireRegisterUnneeded(
   const group = served === undefined ? named : await client.wholeGroup(served)
 
   const running = currentRecords(group).find((record) => !hasEnded(record))
-  if (running !== undefined)
+  if (running)
     throw new Refusal(
       'register-needed',
       `nothing was deleted, because election ${running.draft.uuid} has not ended: it is ${statusOf(running)}. ` +
@@ -69,7 +70,7 @@ export async function requireRegisterUnneeded(
 
   const records = [...allRecords(group)]
   for (const election of group.members.flatMap(({ corrected, read }) => [...corrected, read]))
-    records.push(...(await client.exchanges(election)).map(({ read }) => read.record))
+    records.push(...recordsRead(await client.exchanges(election)))
   if (await hasAcceptedRoll(directory, records)) return
   throw new OfficeError(
     'register-needed',

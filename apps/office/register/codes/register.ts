@@ -133,7 +133,7 @@ function toRegisterEntry(
   uuid: string,
   { name, id, email, credential }: Omit<CredentialHolder, 'columns'>,
 ): RegisterEntry | undefined {
-  const isSecret = fromHex(credential, CREDENTIAL_BYTES) === undefined
+  const isSecret = !fromHex(credential, CREDENTIAL_BYTES)
   if (isSecret && !isCredential(credential)) return undefined
 
   let derived: Uint8Array | undefined
@@ -171,12 +171,7 @@ export type RegisterReader = typeof readRegisterFile
 /** Returns a reader that reads each register once, so that a plan uses the very lines that it has checked. */
 export function createRegisterReader(): RegisterReader {
   const files = new Map<string, Promise<RegisterFile>>()
-  return (uuid, file) => {
-    const key = `${uuid} ${file}`
-    const read = files.get(key) ?? readAndFreeRows(uuid, file)
-    files.set(key, read)
-    return read
-  }
+  return (uuid, file) => files.getOrInsertComputed(`${uuid} ${file}`, () => readAndFreeRows(uuid, file))
 }
 
 /** The parsed rows take several times the memory of the entries, and V8 would keep them until the plan is made. */
@@ -187,11 +182,7 @@ async function readAndFreeRows(uuid: string, file: string): Promise<RegisterFile
 }
 
 /** Fails if a register has a seal that does not fit its lines. */
-export async function requireUnbrokenSeal(
-  uuid: string,
-  file: string,
-  read: RegisterReader = readRegisterFile,
-): Promise<void> {
+export async function requireUnbrokenSeal(uuid: string, file: string, read: RegisterReader): Promise<void> {
   const { hasSeal, proven } = await read(uuid, file)
   if (hasSeal && proven() === undefined)
     throw new Refusal(
@@ -208,4 +199,13 @@ export async function readSpareCodes(
   const path = join(directory, SPARE_CODES_FILE)
   const lines = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
   return lines.map((line) => ({ ...line, ...spareIn(line) }))
+}
+
+export async function readSpares(file: string): Promise<readonly SpareLine[]> {
+  return (await readRegisterFile('', file)).spares
+}
+
+/** Reads the election that a register is sealed for; undefined without a valid seal. */
+export async function readSealedUuid(file: string): Promise<string | undefined> {
+  return (await readRegisterFile('', file)).proven()?.uuid
 }

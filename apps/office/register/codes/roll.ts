@@ -24,8 +24,9 @@ import { OfficeError, ofFile } from '../../base/error.ts'
 import { readText } from '../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../base/limits.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
+import { pointAt } from './issue.ts'
 import { rollParts } from './roll-forms.ts'
-import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
+import { type WeightReport, weightReport, weightsOf, weightWarning } from './weight-report.ts'
 
 /** A roll file that was read and checked. */
 export interface RollFile extends HashedRoll {
@@ -98,12 +99,8 @@ export function rollOfPeople(roll: RollFile): ScaledRoll {
   const spares = new Set(roll.spares)
   const weights = roll.weights.filter((_, index) => !spares.has(index))
   const credentials = new Uint8Array(weights.length * POINT_BYTES)
-  for (let index = 0, kept = 0; index < roll.voters; index++) {
-    const at = index * POINT_BYTES
-    if (!spares.has(index))
-      credentials.set(roll.credentials.subarray(at, at + POINT_BYTES), POINT_BYTES * kept++)
-  }
-
+  for (let index = 0, kept = 0; index < roll.voters; index++)
+    if (!spares.has(index)) credentials.set(pointAt(roll.credentials, index), POINT_BYTES * kept++)
   const totalWeight = BigInt(sumOf(weights))
   const scale = present({ weightScale: roll.weightScale })
   return { ...scale, voters: weights.length, isWeighted: roll.isWeighted, totalWeight, credentials, weights }
@@ -127,11 +124,11 @@ export function warnOfWeights(
   paper?: string,
   election?: ElectionRecord,
 ): WeightReport {
-  const weights = 'weights' in voters ? voters.weights : voters.map(({ weight }) => weight)
+  const weights = 'weights' in voters ? voters.weights : weightsOf(voters)
   const scale = 'weights' in voters ? voters.weightScale : scaleOf(voters)
   const report = weightReport(weights)
   const warning = weightWarning(weights, { scale, election, report })
-  if (warning !== undefined)
+  if (warning)
     warn(reporter, paper === undefined ? warning : (t) => t.papers.about({ name: paper, text: warning(t) }))
   return report
 }

@@ -2,7 +2,7 @@
  * Writes and recognises the lines of spare codes in a register. In place of a name, such a line has the
  * number of the spare's letter, its weight and the register's secret, so the seal covers all three.
  */
-import { toHex } from '../../../../core/base/index.ts'
+import { addTo, sumBigInts, toHex } from '../../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
@@ -10,6 +10,7 @@ import { usageError } from '../../base/error.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
+import { weightsOf } from './weight-report.ts'
 
 export interface SpareCode {
   readonly number: number
@@ -52,7 +53,7 @@ export function fittingSpares<T extends Pick<ListedVoter, 'weight'>>(
   voters: readonly ListedVoter[],
   spares: readonly T[],
 ): readonly T[] {
-  let room = voters.reduce((left, { weight }) => left - weight, MAX_TOTAL_WEIGHT)
+  let room = MAX_TOTAL_WEIGHT - sumBigInts(weightsOf(voters))
   const fitting: T[] = []
   for (const spare of spares) {
     if (spare.weight > room || voters.length + fitting.length >= MAX_VOTERS) continue
@@ -65,7 +66,7 @@ export function fittingSpares<T extends Pick<ListedVoter, 'weight'>>(
 /** Counts the usual spares of a list: one for 20 voters, and one of each weight, so that any code can be replaced. */
 export function countUsualSpares(voters: readonly Pick<ListedVoter, 'weight'>[], isMeeting: boolean): number {
   const least = isMeeting ? MEETING_SPARES_MIN : SPARES_MIN
-  const weights = new Set(voters.map(({ weight }) => weight)).size
+  const weights = new Set(weightsOf(voters)).size
   return Math.min(Math.max(least, Math.ceil(voters.length / VOTERS_PER_SPARE), weights), MAX_SPARES)
 }
 
@@ -75,7 +76,7 @@ export function newSpares(voters: readonly ListedVoter[], count = 0): readonly L
   if (count > MAX_SPARES) throw usageError(`a roll has at most ${MAX_SPARES} spare codes; ask for fewer`)
 
   const sizes = new Map<bigint, number>()
-  for (const { weight } of voters) sizes.set(weight, (sizes.get(weight) ?? 0) + 1)
+  for (const { weight } of voters) addTo(sizes, weight)
   const kinds = [...sizes].sort((a, b) => b[1] - a[1]).slice(0, count)
   const weights = kinds.flatMap(([weight, size]) => Array<bigint>(size).fill(weight))
   const length = count - kinds.length

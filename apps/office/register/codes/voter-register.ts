@@ -30,7 +30,7 @@ import {
   tagOf,
 } from './changes/added.ts'
 import { finderOf, labelOf } from './compare.ts'
-import { type RegisterEntry, readRegisterFile, type SpareLine } from './register.ts'
+import { type RegisterEntry, readRegisterFile, readSpares, type SpareLine } from './register.ts'
 
 /** The codes of one election or ballot paper. */
 export interface ElectionCodes {
@@ -115,7 +115,7 @@ export async function loadVoterRegister<P extends PaperRegister>(
   const noted = await loadNotedPeople(registers, joint.spares)
   const spent = new Set<number>()
   for (const { read, register } of registers.cancelled ?? [])
-    for (const { number, credentialOf } of (await readRegisterFile('', register)).spares)
+    for (const { number, credentialOf } of await readSpares(register))
       if (issueOf(read.record, credentialOf())) spent.add(number)
 
   const added = await loadAddedVoters(registers)
@@ -191,9 +191,11 @@ function withAdded(people: People, added: People): People {
 const indexPeople = memoize((everybody: People) => {
   const find = finderOf(everybody)
   const mapCodes = memoize((people: People): Pick<ElectionCodes, 'firsts' | 'owners'> => {
-    const [firsts, owners] = [new Map<string, Uint8Array>(), new Map<string, ListedPerson>()]
+    const firsts = new Map<string, Uint8Array>()
+    const owners = new Map<string, ListedPerson>()
     for (const person of people) {
-      const [owner, credential] = [find(person) ?? person, person.credentialOf()]
+      const owner = find(person) ?? person
+      const credential = person.credentialOf()
       firsts.set(personKey(owner), credential)
       owners.set(toHex(credential), owner)
     }
@@ -263,12 +265,13 @@ function computeStatuses(changes: readonly VoterChangeRow[]): ReadonlyMap<string
   for (const { kind, person, spare, state } of changes) {
     if (person === undefined || state === 'waiting') continue
     // The rows are in the order of the ballot papers, not of time. A removal is always a person's last change.
-    if (statuses.get(personKey(person))?.revoked === 'removed') continue
+    const key = personKey(person)
+    if (statuses.get(key)?.revoked === 'removed') continue
     const status: LetterStatus = {
       ...(kind !== 'add' && { revoked: kind === 'remove' ? 'removed' : 'replaced' }),
       ...(state === 'made' && present({ letter: spare })),
     }
-    statuses.set(personKey(person), { ...statuses.get(personKey(person)), ...status })
+    statuses.set(key, { ...statuses.get(key), ...status })
   }
   return statuses
 }

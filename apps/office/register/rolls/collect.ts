@@ -82,7 +82,7 @@ export async function collectRoll(
   const missing = voters.filter((voter) => !accepted.has(voter))
   const enrolled = voters.flatMap((voter): readonly RollEntry[] => {
     const entry = accepted.get(voter)
-    return entry === undefined ? [] : [{ credential: entry.enrolment.credential, weight: voter.weight }]
+    return entry ? [{ credential: entry.enrolment.credential, weight: voter.weight }] : []
   })
   const issuedTo = choice === 'issue' ? missing : []
   const made = await issueWithProgress(uuid, issuedTo, reporter)
@@ -155,7 +155,7 @@ function judgeEntries(
   const matches: EnrolmentMatch[] = []
 
   for (const [i, entry] of entries.entries()) {
-    const { file, enrolment, isHidden = false } = entry
+    const { file, enrolment, isHidden } = entry
     const place = `${file}: ${entry.place}`
     if (i > 0 && i % PROGRESS_EVERY === 0) reporter.progress(`entries: ${i} verified`)
     if (enrolment === undefined) {
@@ -168,9 +168,9 @@ function judgeEntries(
     const { name, credential } = enrolment
     const voter = known.find({ name })
     if (voter === undefined || voter === 'several') {
-      const what = voter === undefined ? 'is not on the list of voters' : 'is the name of several voters'
-      const how =
-        voter === undefined ? 'exactly as on the list' : 'and the number that the list has beside it'
+      const [what, how] = voter
+        ? ['is the name of several voters', 'and the number that the list has beside it']
+        : ['is not on the list of voters', 'exactly as on the list']
       faults.push(
         `${place}: "${name}" ${what}; remove the entry, or ask the voter to enrol again with --name ${how}`,
       )
@@ -197,7 +197,7 @@ function judgeEntries(
  * Returns an error message if the entry could mislead a clerk who opens the file. That is the case if its row
  * is hidden, or if its name contains a character that reverses the text direction.
  */
-function hiddenEntryFault(name: string, isHidden: boolean): string | undefined {
+function hiddenEntryFault(name: string, isHidden: boolean | undefined): string | undefined {
   if (isHidden)
     return (
       'this row is hidden, and it has an entry; ask the voter for a file with only their own entry. ' +

@@ -10,13 +10,13 @@
  * the roll. The reserve exchange's register is `reserve-register.csv` in the first exchange's directory.
  */
 
+import { randomInt } from 'node:crypto'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { bigEndian, fromJson, listText, present, utf8 } from '../../../../core/base/index.ts'
+import { jsonOf, listText } from '../../../../core/base/index.ts'
 import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
 import { Refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../../base/error.ts'
@@ -26,14 +26,13 @@ import { rescaleList } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import {
   type CredentialsOptions,
-  entriesOf,
   type IssuedFiles,
   linksFor,
   tableOf,
   writeIssued,
   writeRoll,
 } from '../codes/credentials.ts'
-import { issueOnThreads, type NewCredentials, pointsFor } from '../codes/issue.ts'
+import { issueOnThreads, type NewCredentials, pointAt, pointsFor } from '../codes/issue.ts'
 import { weightsWithoutExchange } from './exchange/weights.ts'
 
 export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
@@ -126,7 +125,7 @@ export async function generateTickets(
       voters: voters.length,
       ...files,
       draft,
-      roll: await writeTicketRoll(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
+      roll: await writeTicketRoll(exchange.uuid, issued),
       ...(reserve && {
         reserve: { election: reserve.uuid, roll: await writeTicketRoll(reserve.uuid, inReserve!) },
       }),
@@ -156,7 +155,7 @@ function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readon
 function drawExchange(exchanges: readonly Listed[], weight: bigint): Listed {
   const alike = exchanges.filter((candidate) => candidate.weight === weight)
   if (alike.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
-  return alike[Number(bigEndian(systemRandom(8)) % BigInt(alike.length))]!
+  return alike[randomInt(alike.length)]!
 }
 
 /**
@@ -170,7 +169,7 @@ function draftText({ name, election, timeZone, organiser }: z.infer<typeof FILE>
 }
 
 async function readElection(path: string): Promise<z.infer<typeof FILE>> {
-  const read = FILE.safeParse(fromJson(utf8(await readText(path, DRAFT_BYTES_MAX))))
+  const read = FILE.safeParse(jsonOf(await readText(path, DRAFT_BYTES_MAX)))
   if (read.success) return read.data
   throw new Refusal('election-invalid', `${path} names no exchanges`, 'save-election-json')
 }
@@ -186,9 +185,8 @@ function issueTickets(
   reporter: Reporter,
 ): Promise<NewCredentials> {
   const reportProgress = throttleProgress(reporter)
-  const among = { group, groups, ...present({ reserve }) }
   return issueOnThreads(
-    { uuid, count, ...(groups > 1 && { among }) },
+    { uuid, count, among: groups > 1 ? { group, groups, reserve } : undefined },
     (done) => reportProgress(() => `tickets: ${done} of ${count}`),
     reporter.signal(),
   ).catch(interrupted)
@@ -199,8 +197,7 @@ function issueTickets(
  * the credentials that voters hand in.
  */
 function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
-  const voters = tickets.credentials.map(() => ({ name: '', weight: 1n }))
-  return entriesOf(voters, tickets)
+  return tickets.credentials.map((_, i) => ({ credential: pointAt(tickets.points, i), weight: 1n }))
 }
 
 /**

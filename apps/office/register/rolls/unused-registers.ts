@@ -3,6 +3,7 @@
 import type { Client } from '../../../../client/index.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { includesBytes } from '../../base/lists.ts'
+import { fetchExchanges } from '../../network/queries/records.ts'
 import { heldExchanges } from '../codes/fixed-registers.ts'
 import { readRegister } from '../codes/register.ts'
 import { hashesOf, rollOfRegister } from './exchange/groups.ts'
@@ -18,7 +19,7 @@ export async function withoutUnusedRegisters(
   reporter: Reporter,
 ): Promise<readonly string[]> {
   if (files.length < 2) return files
-  const exchanges = await client.exchanges(await client.election(uuid))
+  const exchanges = await fetchExchanges(client, uuid)
   const held = heldExchanges(exchanges)
   const unused = exchanges.flatMap(({ read: { record } }) => (held.includes(record) ? [] : hashesOf(record)))
   if (held.length === 0 || unused.length === 0) return files

@@ -81,20 +81,10 @@ function attendanceTable(
   voters: readonly Participant[],
   { name, number, email, way, ways }: AttendanceTexts,
 ): { readonly heading: readonly string[]; readonly rows: readonly (readonly string[])[] } {
-  const hasNumber = voters.some(({ id = '' }) => id !== '')
-  const hasEmail = !hasNumber && voters.some((voter) => (voter.email ?? '') !== '')
-  const heading = compact([name, hasNumber && number, hasEmail && email, way])
+  const mark = (['id', 'email'] as const).find((kind) => voters.some((voter) => voter[kind]))
+  const heading = compact([name, mark && (mark === 'id' ? number : email), way])
   const rows = voters.flatMap((voter) =>
-    voter.way === 'none'
-      ? []
-      : [
-          [
-            voter.name,
-            ...(hasNumber ? [voter.id ?? ''] : []),
-            ...(hasEmail ? [voter.email ?? ''] : []),
-            ways[voter.way],
-          ],
-        ],
+    voter.way === 'none' ? [] : [compact([voter.name, mark && (voter[mark] ?? ''), ways[voter.way]])],
   )
   return { heading, rows }
 }

@@ -4,7 +4,7 @@
  */
 
 import { type CertifiedVoter, type Client, madeStrikes, type RecordedAct } from '../../../../client/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { batchesOf, fromHex, toHex } from '../../../../core/base/index.ts'
 import {
   currentCredential,
   type ElectionRecord,
@@ -92,13 +92,11 @@ export async function lookUpVoters(
 ): Promise<readonly CertifiedVoter[]> {
   const standings: CertifiedVoter[] = []
   const reportProgress = reporter && throttleProgress(reporter)
-  for (let from = 0; from < credentials.length; from += MAX_PROVED_VOTERS) {
+  for (const batch of batchesOf(credentials, MAX_PROVED_VOTERS)) {
     if (reporter?.signal().aborted) interrupted(reporter.signal().reason)
-    reportProgress?.(() => `${from} of ${credentials.length} voters looked up`)
-    const batch = credentials
-      .slice(from, from + MAX_PROVED_VOTERS)
-      .map((key) => currentCredential(record, key) ?? key)
-    standings.push(...(await client.voters(record.draft.uuid, batch)))
+    reportProgress?.(() => `${standings.length} of ${credentials.length} voters looked up`)
+    const keys = batch.map((key) => currentCredential(record, key) ?? key)
+    standings.push(...(await client.voters(record.draft.uuid, keys)))
   }
   return standings
 }

@@ -42,7 +42,7 @@ export function electorateOf<T extends ListedPerson>(
   const find = finderOf(list)
   const people = registered.map((person): T & RegisteredPerson => {
     const listed = find(person)
-    return listed === undefined ? person : { ...person, listed }
+    return listed ? { ...person, listed } : person
   })
   const matchedVoters = new Set(people.map(({ listed }) => listed))
   return { people, absent: list.filter((voter) => !matchedVoters.has(voter)) }
@@ -66,9 +66,11 @@ export function electorateWithMissing<T extends ListedPerson>(
   // so they do match. A looser test is unsafe: two people with the same name can share an address, or differ
   // only in their voter number.
   const marksOf = ({ id, email }: ListedPerson): string => keysOf([id, email]).join('\n')
-  const isSame = (person: ListedPerson, voter: ListedVoter | undefined): boolean =>
-    voter !== undefined && marksOf(person) === marksOf(voter)
-  const matchedVoters = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
+  const matchedVoters = new Set<ListedVoter>()
+  for (const person of registered) {
+    const voter = find(person)
+    if (voter && marksOf(person) === marksOf(voter)) matchedVoters.add(voter)
+  }
   return { people: registered, absent: missing.filter((voter) => !matchedVoters.has(voter)) }
 }
 
@@ -308,16 +310,13 @@ function buildIndex<T extends RegisteredPerson>({ people, absent }: PaperElector
   const lookupBy = (keys: Keys, keyOf = nameKey, search = searchBy(keys)): Lookup<T> => {
     // A key must always give the same array, because `either` caches by it.
     const groups = new Map<string, readonly Candidate<T>[]>()
-    return (text) => {
-      const key = keyOf(text)
-      let group = groups.get(key)
-      if (group === undefined) {
-        const possible = search(key).map((at) => (candidates[at] ??= createCandidate(at)))
-        group = possible.filter((candidate) => keys(candidate).includes(key)).slice()
-        groups.set(key, group)
-      }
-      return group
-    }
+    return (text) =>
+      groups.getOrInsertComputed(keyOf(text), (key) =>
+        search(key)
+          .map((at) => (candidates[at] ??= createCandidate(at)))
+          .filter((candidate) => keys(candidate).includes(key))
+          .slice(),
+      )
   }
 
   // Every list needs these lookups, so they share one search.
@@ -365,19 +364,17 @@ function keysOf(texts: readonly (string | undefined)[], keyOf = nameKey): readon
 
 const NO_KEYS: readonly string[] = []
 
-const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
+const membersOf = memoize((group: readonly unknown[]) => new Set(group))
 
 /** Like `group.includes(member)`, but uses a cached `Set` if the group is large. */
 function has<T>(group: readonly T[], member: T): boolean {
-  if (group.length <= FEW_PEOPLE) return group.includes(member)
-  if (!members.has(group)) members.set(group, new Set(group))
-  return members.get(group)!.has(member)
+  return group.length <= FEW_PEOPLE ? group.includes(member) : membersOf(group).has(member)
 }
 
 function matchRow<T>(
   { name, id = '', email = '', others = [] }: Omit<ListedVoter, 'weight'>,
   index: Index<T>,
-  { isWhole = false, stated = [] }: MatchOptions,
+  { isWhole, stated = [] }: MatchOptions,
   mayLook: (people: number) => boolean,
 ): Meaning<T> {
   const named = [index.byAny(name), index.byCell(name)].find((group) => group.length > 0)

@@ -13,7 +13,7 @@
  * strikes a voter off a corrected paper only if it says that the paper ballot counts there.
  */
 
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { fromHex, groupBy, toHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -188,13 +188,13 @@ export function findPaperVoters(
     const { line, written: voter } = row
     if (isOfDesk && copiesAt >= 0 && voter.name === COPIES_MARK) continue
     const code = readPaperCode(voter.name, { uuid })
-    if (code !== undefined && 'fault' in code) {
+    if (code && 'fault' in code) {
       codeFaults.push(`line ${line}: ${code.fault}`)
       continue
     }
 
     const bare = fromHex(voter.name, CREDENTIAL_BYTES)
-    const match = bare === undefined ? toPaperVoter(row, options) : byCredential(bare, holderOf(bare))
+    const match = bare ? byCredential(bare, holderOf(bare)) : toPaperVoter(row, options)
     if (typeof match === 'string') faults.push(`line ${line}: "${voter.name}"${match}`)
     else {
       const copies = isOfDesk && { copies: copiesIn(cells.get(line)) }
@@ -255,13 +255,10 @@ function citesCode({ id = '', others = [] }: ListedVoter): boolean {
 function mergeRepeats(
   entries: readonly (readonly [line: number, voter: PaperVoter])[],
 ): readonly PaperVoter[] {
-  const groups = new Map<string, { readonly voter: PaperVoter; readonly lines: number[] }>()
-  for (const [line, voter] of entries) {
-    const key = toHex(voter.credential)
-    if (!groups.has(key)) groups.set(key, { voter, lines: [] })
-    groups.get(key)!.lines.push(line)
-  }
-  return [...groups.values()].map(({ voter, lines }) => (lines.length > 1 ? { ...voter, lines } : voter))
+  return [...groupBy(entries, ([, voter]) => toHex(voter.credential)).values()].map((group) => {
+    const [, voter] = group[0]!
+    return group.length > 1 ? { ...voter, lines: group.map(([line]) => line) } : voter
+  })
 }
 
 /**
@@ -296,7 +293,7 @@ function toPaperVoter(
 
   const { voter, written: line } = row
   const isNamed = nameKey(voter.name) === nameKey(line.name)
-  const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
+  const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter(Boolean)
   // The line could refer to a different person with the same name who was left out of `missing.csv`. So
   // `isUnconfirmed` is set, except in these cases:
   // - With `--voters`: the voter's row in that file contains the line's voter number or e-mail address. If
@@ -305,7 +302,7 @@ function toPaperVoter(
   //   number and e-mail address that the line gives.
   const isUnconfirmed =
     options.voters === undefined
-      ? voter.isSecret !== true && marks.some((key) => !cellsOf({ ...voter, others: [] }).includes(key))
+      ? !voter.isSecret && marks.some((key) => !cellsOf({ ...voter, others: [] }).includes(key))
       : voter.listed === undefined || !isInRow(voter.listed, line.name, marks)
   // Only another registrar's `missing.csv` says that no namesake has the line's number.
   const hasOtherId = line.id && voter.id && nameKey(line.id) !== nameKey(voter.id)
@@ -385,13 +382,9 @@ async function loadRegisters(
     if (i === files.length - 1) break
 
     for (const [at, person] of people.entries())
-      if (at >= from && hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), at)
+      if (at >= from && (person.id || person.email) && !known.has(keyOf(person))) known.set(keyOf(person), at)
   }
   return people
-}
-
-function hasMark({ id = '', email = '' }: RegisterEntry): boolean {
-  return id !== '' || email !== ''
 }
 
 function keyOf({ name, id = '', email = '' }: RegisterEntry): string {

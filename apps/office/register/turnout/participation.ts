@@ -87,7 +87,7 @@ export async function participationOnPapers(
   const boxes: FilledBox[] = []
   for (const box of voters.boxes())
     boxes.push({ ...box, ...(await fetchVotes(client, box.read.record.draft.uuid, reporter)) })
-  const people = listed === undefined ? voters.people : [...listed, ...voters.added]
+  const people = listed ? [...listed, ...voters.added] : voters.people
   return listParticipants(people, boxes, registers.origin ?? registers.all)
 }
 

@@ -2,10 +2,11 @@
 import { dirname, join } from 'node:path'
 import type { Result } from '../../../../core/base/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { isFailure, ofFile } from '../../base/error.ts'
+import { ignoring, ofFile } from '../../base/error.ts'
 import { optionOf } from '../../base/files/ambiguous-list.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../base/limits.ts'
+import { compact } from '../../base/lists.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { MAPPING_FILE, VOTER_MAPPING } from '../../importing/voters/mapping.ts'
 import { nameKey } from '../../importing/voters/names.ts'
@@ -38,20 +39,16 @@ export async function readForRegisters(
   const byWords = readVoterList(bytes, { ...options, isByWords: false, nameColumn })
   if (!byWords.ok || byWords.value.lines.join() !== read.value.lines.join()) return read
 
-  const names = new Set((await Promise.all(registers.map(loadNames))).flat())
+  // The caller reads the registers too, and reports their faults.
+  const people = await Promise.all(registers.map((file) => readRegister('', file).catch(ignoring())))
+  const names = new Set(
+    compact(people)
+      .flat()
+      .map(({ name }) => nameKey(name)),
+  )
   const countKnown = ({ voters }: VoterList): number =>
     voters.filter(({ name }) => names.has(nameKey(name))).length
   return countKnown(byWords.value) > countKnown(read.value) ? byWords : read
-}
-
-async function loadNames(register: string): Promise<readonly string[]> {
-  try {
-    return (await readRegister('', register)).map(({ name }) => nameKey(name))
-  } catch (error) {
-    // The caller reads the register too, and reports its fault.
-    if (isFailure(error)) return []
-    throw error
-  }
 }
 
 /**

@@ -3,6 +3,7 @@
  * text, so the file is not parsed as a table. Instead, each line is verified on its own, and only the first
  * line can be a heading.
  */
+import { appendTo } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
@@ -33,15 +34,13 @@ export async function readScans(file: string, scope: PaperCodeScope): Promise<re
     if (text.trim() === '' || (line === 1 && isHeadingOfScans(text))) continue
     const code = checkScan(text, scope)
     if ('credential' in code) credentials.push({ line, credential: code.credential })
-    else if (faults.has(code.fault)) faults.get(code.fault)!.push(line)
-    else faults.set(code.fault, [line])
+    else appendTo(faults, code.fault, line)
   }
 
   if (faults.size > 0) {
-    const named = [...faults].map(([fault, lines]) => {
-      const noun = lines.length === 1 ? 'line' : 'lines'
-      return `${noun} ${lines.join(', ')}: ${fault}`
-    })
+    const named = [...faults].map(
+      ([fault, lines]) => `${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}: ${fault}`,
+    )
     throw new OfficeError(
       'paper-code-invalid',
       `${file}: ${named.join('; ')}; nobody was struck off. Correct or delete these lines, and try again`,

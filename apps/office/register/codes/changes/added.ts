@@ -9,13 +9,16 @@ import * as z from 'zod'
 import { toHex, unicodeJson } from '../../../../../core/base/index.ts'
 import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../../node/home/index.ts'
+import { say, warn } from '../../../base/diagnostics/message.ts'
+import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
 import { readText } from '../../../base/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../base/limits.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { numberKey } from '../../../importing/voters/names.ts'
-import { type RegisterEntry, readRegisterFile, type SpareLine } from '../register.ts'
+import type { RegisterEntry, SpareLine } from '../register.ts'
+import { readSpares } from '../register.ts'
 
 /** The people whom a registrar has asked to add. The file lies beside the register. */
 export const ADDED_FILE = 'register-added.json'
@@ -138,11 +141,11 @@ export async function loadAddedVoters(
   const papers = asked.filter(({ read }) => hasAdditions(read.record))
   if (papers.length === 0) return []
 
-  const { spares } = await readRegisterFile('', registers.all)
+  const spares = await readSpares(registers.all)
   const noted = await loadNotedPeople(registers, spares)
   const additions: { number: number; time: number; person: ListedPerson | undefined }[] = []
   for (const { read, register } of papers)
-    for (const { number, credentialOf } of (await readRegisterFile('', register)).spares) {
+    for (const { number, credentialOf } of await readSpares(register)) {
       const made = issueOf(read.record, credentialOf())
       if (made?.request.change.kind === 'add')
         additions.push({ number, time: made.time, person: noted.get(toHex(made.request.change.person)) })
@@ -156,7 +159,7 @@ export async function loadAddedVoters(
     known.add(person)
   }
 
-  const lines = only ? (await readRegisterFile('', only.register)).spares : spares
+  const lines = only ? await readSpares(only.register) : spares
   return lines
     .filter(({ number }) => people.has(number))
     .map(({ number, weight, weightScale = 1n, credentialOf }) => {
@@ -170,4 +173,10 @@ export async function loadAddedVoters(
         isSeen: person !== undefined,
       }
     })
+}
+
+/** Warns if this registrar has not typed some of the added voters. */
+export function warnOfUnseen(added: readonly AddedVoter[], reporter: Reporter): void {
+  const count = added.filter(({ isSeen }) => !isSeen).length
+  if (count > 0) warn(reporter, say.spares.unseen({ count }))
 }

@@ -33,11 +33,11 @@ import {
   writeCodeSet,
 } from '../credentials.ts'
 import { loadAllCodes } from '../credentials-file.ts'
-import { POINT_BYTES, pointsFor } from '../issue.ts'
-import { readRegisterFile } from '../register.ts'
+import { codesByCredential, pointsFor } from '../issue.ts'
+import { readRegisterFile, readSealedUuid } from '../register.ts'
 import { fittingSpares, newSpares, spareLine } from '../spare-lines.ts'
 import { loadVoterRegister, type VoterRegister } from '../voter-register.ts'
-import { lookalikesIn, singleRegister } from './added.ts'
+import { lookalikesIn, singleRegister, warnOfUnseen } from './added.ts'
 import { type OtherRegisters, withLaterRevocations } from './later-changes.ts'
 
 /** The registrar's files of the election that a copy corrects. */
@@ -74,7 +74,7 @@ export async function loadEndedRegister(
   // Letters can be printed for a draft that never accepts their roll. Then only the seal names the election.
   const fits = record.roll
     ? first && (await client.voter(corrects, first.credentialOf())).isOnRoll
-    : (await readRegisterFile('', oldRegister)).proven()?.uuid === corrects
+    : (await readSealedUuid(oldRegister)) === corrects
   if (fits) return former
   throw new OfficeError(
     'register-unfit',
@@ -136,17 +136,15 @@ export function correctList(
   const remaining = list.filter((voter) =>
     before.has(voter) ? former.currentCode(before.get(voter)!) : !isClosed,
   )
-  const added = former.added.filter((person) => former.currentCode(person) && !listed.has(person))
+  const isUnlisted = (person: ListedPerson) => former.currentCode(person) && !listed.has(person)
+  const added = former.added.filter(isUnlisted)
   const newcomers = remaining.filter((voter) => !before.has(voter))
   requireOnce(added, newcomers)
 
-  const lost = former.people
-    .slice(0, former.people.length - former.added.length)
-    .filter((person) => former.currentCode(person) && !listed.has(person))
+  const lost = former.people.slice(0, former.people.length - former.added.length).filter(isUnlisted)
   if (lost.length > 0)
     warn(reporter, say.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
-  const count = added.filter(({ isSeen }) => !isSeen).length
-  if (count > 0) warn(reporter, say.spares.unseen({ count }))
+  warnOfUnseen(added, reporter)
 
   return [
     ...remaining,
@@ -207,42 +205,26 @@ export async function copyCodes(
   const scale = requiredScale(record) ?? scaleOf([...table.voters, ...former.spares])
   const voters = rescale(correctList(table.voters, former, reporter), scale)
 
-  const old = pointsFor(
+  const codes = codesByCredential(
     original.record.draft.uuid,
     oldCodes === undefined ? [] : await loadAllCodes(oldCodes),
   )
-  const codes = new Map(
-    old.credentials.map((code, i) => [
-      toHex(old.points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)),
-      code,
-    ]),
-  )
-
-  const { spares: most = 0, returnCodes = false } = provisionsOf(record)
+  const { spares: most = 0, returnCodes } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && former.spares.length > 0
   const unused = keepsSpares
     ? fittingSpares(voters, rescale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
     : []
 
-  const current = new Map<ListedVoter, Uint8Array | undefined>([
-    ...[...matchFormerPeople(voters, former)].map(
-      ([voter, person]) => [voter, former.currentCode(person)] as const,
-    ),
-    ...unused.map((spare) => [spare, spare.credentialOf()] as const),
-  ])
+  const current = new Map<ListedVoter, Uint8Array | undefined>()
+  for (const [voter, person] of matchFormerPeople(voters, former))
+    current.set(voter, former.currentCode(person))
+  for (const spare of unused) current.set(spare, spare.credentialOf())
   const codeOf = (line: ListedVoter): string | undefined =>
     codes.get(toHex(current.get(line) ?? new Uint8Array()))
 
   const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
-  const fresh = [
-    ...(
-      await issueWithProgress(
-        election,
-        lines.filter((line) => !codeOf(line)),
-        reporter,
-      )
-    ).credentials,
-  ]
+  const codeless = lines.filter((line) => !codeOf(line))
+  const fresh = [...(await issueWithProgress(election, codeless, reporter)).credentials]
   const made = pointsFor(
     election,
     lines.map((line) => codeOf(line) ?? fresh.pop()!),

@@ -25,7 +25,7 @@ import type { OfficeError } from '../../../base/error.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf } from '../../../network/queries/papers.ts'
 import { registersIn } from '../forget.ts'
-import { readRegisterFile } from '../register.ts'
+import { readSealedUuid } from '../register.ts'
 import { isUnusedOn, loadVoterRegister, numberOn, type VoterRegister } from '../voter-register.ts'
 import { singleRegister } from './added.ts'
 
@@ -105,8 +105,7 @@ async function findRegister(
   oldRegister: string,
   { otherRegisters = [] }: OtherRegisters,
 ): Promise<string | undefined> {
-  for (const file of otherRegisters)
-    if ((await readRegisterFile('', file)).proven()?.uuid === draft.uuid) return file
+  for (const file of otherRegisters) if ((await readSealedUuid(file)) === draft.uuid) return file
   return (await registersIn(join(dirname(dirname(oldRegister)), draft.uuid)))[0]
 }
 

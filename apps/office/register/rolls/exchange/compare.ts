@@ -23,6 +23,7 @@ import { OfficeError } from '../../../base/error.ts'
 import { localTime } from '../../../base/format/local-time.ts'
 import { count } from '../../../base/format/text.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../base/limits.ts'
+import { fetchExchanges, recordsRead, uuidsOf } from '../../../network/queries/records.ts'
 import { heldExchanges } from '../../codes/fixed-registers.ts'
 import type { ProblemCollector } from '../problem-collector.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
@@ -58,8 +59,8 @@ export async function requireExchanged(
     `${toHex(credential)},${weight}`
   const known = new Set(expected.entries.map(textOf))
   const offered = new Set(rollEntries(roll).map(textOf))
-  const added = [...offered].filter((entry) => !known.has(entry)).length
-  const missing = [...known].filter((entry) => !offered.has(entry)).length
+  const added = offered.difference(known).size
+  const missing = known.difference(offered).size
   throw new Refusal(
     'roll-differs',
     `${roll.file} is not the roll that follows from the exchanges of election ${uuid}: ` +
@@ -120,10 +121,11 @@ export async function noteShortExchanges(
 /** Fails for a reserve whose first exchange may still get a result, because the two would unmask voters. */
 export async function requireReserveNeeded(client: Client, { draft, roll }: ElectionRecord): Promise<void> {
   const stated = exchangeIn(draft.questions)
-  if (stated?.isReserve !== true || roll !== undefined) return
+  if (!stated?.isReserve || roll !== undefined) return
 
-  const election = await client.election(stated.election)
-  const first = (await client.exchanges(election)).find((exchange) => isReserveOf(stated, exchange))
+  const first = (await fetchExchanges(client, stated.election)).find((exchange) =>
+    isReserveOf(stated, exchange),
+  )
   if (hasEndedWithoutResult(first?.read.record)) return
 
   throw new Refusal('not-confirmed', say.exchanges.reserveUnneeded({ exchange: draft.uuid }))
@@ -160,7 +162,7 @@ async function requireSoundExchange(
 
   const election = await client.election(stated.election)
   const counting = await client.exchanges(election)
-  if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
+  if (!uuidsOf(recordsRead(counting)).includes(uuid)) {
     const fault =
       exchangeFault(record, election.record) ??
       'the exchanges before it leave no place for it, or its times do not fit theirs'

@@ -6,12 +6,7 @@
 
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
 import { equalBytes, present, sumBigInts, sumOf } from '../../../../../core/base/index.ts'
-import {
-  compareCredentials,
-  payloadHash,
-  publicCredentialsJson,
-  type RollEntry,
-} from '../../../../../core/election/index.ts'
+import { payloadHash, publicCredentialsJson, type RollEntry } from '../../../../../core/election/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../../audit/verify.ts'
@@ -21,6 +16,9 @@ import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { localTime } from '../../../base/format/local-time.ts'
 import { count, toInteger } from '../../../base/format/text.ts'
 import { compact } from '../../../base/lists.ts'
+import { canHaveResult } from '../../../network/queries/records.ts'
+import { byCredential } from '../../codes/credentials.ts'
+import { weightsOf } from '../../codes/weight-report.ts'
 import { abandonedMessages, type ListedPeople, uncountedMessages } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
@@ -121,7 +119,7 @@ function joinClaims(claims: readonly Claim[]): readonly RollEntry[] {
   return claims
     .toSorted((a, b) => a.closesAt - b.closesAt || Number(b.weight - a.weight))
     .flatMap(({ credentials, weight }) => credentials.map((credential) => ({ credential, weight })))
-    .sort((a, b) => compareCredentials(a.credential, b.credential))
+    .sort(byCredential)
     .filter(({ credential }, i, sorted) => i === 0 || !equalBytes(credential, sorted[i - 1]!.credential))
 }
 
@@ -137,7 +135,7 @@ function requireBallots(
       ({ uuid, weight, tickets }): TranslatableMessage =>
         say.noBallot({ exchange: uuid, weight: String(weight), tickets }),
     )
-  if (messages.length > 0 && options.withoutAbandoned !== true)
+  if (messages.length > 0 && !options.withoutAbandoned)
     throw new Refusal(
       'exchange-abandoned',
       say.exchanges.withoutBallots({ exchanges: inOneLine(messages) }),
@@ -162,36 +160,26 @@ export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' 
 function chooseHeld(
   uuid: string,
   exchanges: readonly CertifiedExchange[],
-  { withoutAbandoned = false, listed }: ListedExchangeOptions,
+  { withoutAbandoned, listed }: ListedExchangeOptions,
 ): readonly CertifiedExchange[] {
   return exchanges
     .filter(({ isReserve }) => !isReserve)
     .flatMap((first) => {
       const reserve = exchanges.find((exchange) => isReserveOf(exchange, first))
       const next = hasEndedWithoutResult(first.read.record) ? reserve : first
-      if (next !== undefined && hasResult(next.read.record)) return [next]
+      if (next && canHaveResult(next.read.record)) {
+        const { record } = next.read
+        if (hasResult(record)) return [next]
 
-      if (next !== undefined && !hasEndedWithoutResult(next.read.record)) {
-        const { draft, roll } = next.read.record
-        if (next.isReserve && roll === undefined)
-          throw new Refusal(
-            'not-tallied',
-            say.exchanges.reserveWithoutRoll({
-              election: uuid,
-              exchange: draft.uuid,
-              time: localTime(draft.opensAt),
-            }),
-          )
+        const { draft, roll } = record
+        const about = { election: uuid, exchange: draft.uuid }
         throw new Refusal(
           'not-tallied',
-          say.exchanges.undecrypted({
-            election: uuid,
-            exchange: draft.uuid,
-            time: localTime(draft.closesAt),
-          }),
+          next.isReserve && roll === undefined
+            ? say.exchanges.reserveWithoutRoll({ ...about, time: localTime(draft.opensAt) })
+            : say.exchanges.undecrypted({ ...about, time: localTime(draft.closesAt) }),
         )
       }
-
       if (withoutAbandoned) return []
       throw new Refusal(
         'exchange-abandoned',
@@ -218,6 +206,6 @@ export function sizesView(
   { exchanges, entries }: ExchangedRoll,
   eligible?: number,
 ): Readonly<Record<string, unknown>> {
-  const totalWeight = toInteger(sumBigInts(entries, ({ weight }) => weight))
+  const totalWeight = toInteger(sumBigInts(weightsOf(entries)))
   return { ...present({ eligible }), exchanges, credentials: entries.length, totalWeight }
 }

@@ -31,11 +31,17 @@ import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { changeFile } from '../../../base/files/change-file.ts'
-import { makePrivateDirectory, readText, replaceFile } from '../../../base/files/read-write.ts'
+import {
+  loadLinesIfAny,
+  makePrivateDirectory,
+  readText,
+  replaceFile,
+} from '../../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../base/limits.ts'
 import { includesBytes, unique } from '../../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
+import { fetchExchanges } from '../../../network/queries/records.ts'
 import type { SigningKey } from '../../../network/session.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../../codes/compare.ts'
 import { canNote } from '../../codes/fixed-registers.ts'
@@ -71,8 +77,8 @@ export async function otherExchanges(
 ): Promise<readonly CertifiedExchange[]> {
   const stated = exchangeIn(draft.questions)
   if (stated === undefined) return []
-  const exchanges = await client.exchanges(await client.election(stated.election))
-  return exchanges.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
+  const exchanges = await fetchExchanges(client, stated.election)
+  return exchanges.filter((exchange) => uuidOf(exchange) !== draft.uuid)
 }
 
 /**
@@ -96,11 +102,10 @@ function isVouched(
   hash: Uint8Array,
   signer: RollSigner | undefined,
 ): boolean {
-  const isOwn = (key: Uint8Array): boolean =>
-    signer !== undefined && equalBytes(key, signer.signingKey.publicKey)
+  const own = signer?.signingKey.publicKey
   return (
     roll !== undefined ||
-    rolls.some((waiting) => equalBytes(waiting.hash, hash) && waiting.signers.some(isOwn))
+    rolls.some((waiting) => own && equalBytes(waiting.hash, hash) && includesBytes(waiting.signers, own))
   )
 }
 
@@ -141,7 +146,7 @@ export function splitRegisters(
       if (!isVouched(exchange.read.record, hash, signer) && isCopy(exchange)) continue
       const { voters: people } = comparePeople(entries, register, list, exchange)
       given.push({
-        uuid: exchange.read.record.draft.uuid,
+        uuid: uuidOf(exchange),
         hash,
         exchange,
         people,
@@ -152,6 +157,8 @@ export function splitRegisters(
 
   return { own, given }
 }
+
+const uuidOf = ({ read }: CertifiedExchange): string => read.record.draft.uuid
 
 const groupKey = ({ weight, group }: ExchangeTerms): string => `${weight} ${group}`
 
@@ -168,8 +175,8 @@ function isAmong({ read: { record } }: CertifiedExchange, names: readonly string
 
 const comparedPath = (key: string): string => join(`${key}.people`, 'compared')
 
-async function loadLines(path: string): Promise<readonly string[]> {
-  return (await pathExists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
+function loadLines(path: string): Promise<readonly string[]> {
+  return loadLinesIfAny(path, ROLL_BYTES_MAX)
 }
 
 function computeMark({ signingKey }: RollSigner, { election }: ExchangeTerms, voter: ListedPerson): string {
@@ -192,10 +199,10 @@ export async function noteHolders(
   const names = new Map(people.map((voter) => [computeMark(signer, exchange, voter), voter.name]))
   const marks = [...names.keys()].sort()
   const nameMarks = marks.map((mark) => computeMark(signer, exchange, { name: names.get(mark)! }))
-  await replaceFile(`${notePath(signer, uuid, hash)}.names`, nameMarks.join('\n'), 0o600)
-  await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
-  await replaceFile(`${notePath(signer, uuid, hash)}.tickets`, tickets.join('\n'), 0o600)
-
+  const note = notePath(signer, uuid, hash)
+  await replaceFile(`${note}.names`, nameMarks.join('\n'), 0o600)
+  await replaceFile(note, marks.join('\n'), 0o600)
+  await replaceFile(`${note}.tickets`, tickets.join('\n'), 0o600)
   if (compared.length < 2) return
   const path = comparedPath(signer.key)
   await changeFile(path, async () => unique([...(await loadLines(path)), compared.join(' ')]).join('\n'))
@@ -216,7 +223,7 @@ async function loadNotedHolders(
   let voters: ReadonlyMap<string, ListedVoter> | undefined
   for (const exchange of others)
     for (const hash of hashesOf(exchange.read.record)) {
-      const { uuid } = exchange.read.record.draft
+      const uuid = uuidOf(exchange)
       const path = notePath(signer, uuid, hash)
       if (!(await pathExists(path))) continue
 
@@ -261,9 +268,9 @@ export async function requireOneGroupEach(
   const rivals = others.filter(
     (exchange) => groupKey(exchange) !== groupKey(own.exchange) && !isUnused(exchange),
   )
-  const uuids = rivals.map(({ read }) => read.record.draft.uuid)
+  const uuids = rivals.map(uuidOf)
 
-  const noted = signer === undefined ? [] : await loadNotedHolders(signer, rivals, list, own.people)
+  const noted = signer ? await loadNotedHolders(signer, rivals, list, own.people) : []
   const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
   const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
   if (twice !== undefined && !despiteExchange)
@@ -280,7 +287,7 @@ export async function requireOneGroupEach(
   const unknown = rivals
     .filter(({ isReserve, read }) => !isReserve || hashesOf(read.record).length > 0)
     .filter((exchange) => !isAmong(exchange, compared))
-    .map(({ read }) => read.record.draft.uuid)
+    .map(uuidOf)
   if (unknown.length > 0)
     warn(
       reporter,
@@ -300,14 +307,13 @@ export async function warnOfUncomparedGroups(
   key: string,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<void> {
-  const exchanges = await client.exchanges(await client.election(uuid))
+  const exchanges = await fetchExchanges(client, uuid)
   const held = exchanges.filter(({ read }) => hasResult(read.record))
   if (new Set(held.map(groupKey)).size < 2) return
 
   const lines = await loadLines(comparedPath(key))
   if (lines.some((line) => held.every((exchange) => isAmong(exchange, line.split(' '))))) return
-  const uuids = held.map(({ read }) => read.record.draft.uuid)
-  warn(reporter, say.uncomparedGroups({ exchanges: uuids }), 'compare-groups')
+  warn(reporter, say.uncomparedGroups({ exchanges: held.map(uuidOf) }), 'compare-groups')
 }
 
 /** Returns a message that names the people who have tickets in two groups; undefined if there are none. */
@@ -317,9 +323,7 @@ function twiceText(holderSets: readonly TicketHolders[]): string | undefined {
   const uuids = new Set<string>()
   for (const holders of holderSets)
     for (const voter of holders.people) {
-      const key = personKey(voter)
-      const earlier = first.get(key) ?? holders
-      first.set(key, earlier)
+      const earlier = first.getOrInsert(personKey(voter), holders)
       if (groupKey(earlier.exchange) === groupKey(holders.exchange)) continue
       names.add(labelOf(voter))
       uuids.add(earlier.uuid).add(holders.uuid)
@@ -341,8 +345,7 @@ function sharedText(holderSets: readonly TicketHolders[]): string | undefined {
   const first = new Map<string, TicketHolders>()
   for (const holders of holderSets)
     for (const ticket of holders.tickets) {
-      const earlier = first.get(ticket) ?? holders
-      first.set(ticket, earlier)
+      const earlier = first.getOrInsert(ticket, holders)
       if (groupKey(earlier.exchange) !== groupKey(holders.exchange))
         return (
           `the ticket ${ticket} is on the rolls of the exchanges ` +

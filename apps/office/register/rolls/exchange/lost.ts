@@ -6,9 +6,11 @@
 import { storedCause, storedCauseText } from '../../../../../client/causes/index.ts'
 import type { CertifiedExchange } from '../../../../../client/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
-import { hasEndedWithoutResult } from '../../../../../core/ledger/index.ts'
 import { ALL_TEXTS as CAUSES } from '../../../../locales/compiled/causes-eager.ts'
+import type { Texts } from '../../../../locales/compiled/office.ts'
 import type { TranslatableMessage } from '../../../base/diagnostics/message.ts'
+import { compact } from '../../../base/lists.ts'
+import { canHaveResult } from '../../../network/queries/records.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
 /** The people on a registrar's own list of voters. */
@@ -22,8 +24,8 @@ export function abandonedMessages(
   return exchanges.flatMap((first): TranslatableMessage | [] => {
     if (first.isReserve) return []
     const reserve = exchanges.find((exchange) => isReserveOf(exchange, first))?.read.record
-    const records = [first.read.record, ...(reserve ? [reserve] : [])]
-    if (records.some((record) => !hasEndedWithoutResult(record))) return []
+    const records = compact([first.read.record, reserve])
+    if (records.some(canHaveResult)) return []
 
     const { draft } = first.read.record
     const cause = storedCause(first.read.record)
@@ -39,7 +41,7 @@ export function abandonedMessages(
         groups: first.groups,
         hasRoll: tickets.length > 0,
         tickets: Math.max(0, ...tickets),
-        listed: peopleOf(first.weight, listed)(t),
+        listed: peopleOf(first.weight, listed, t),
       })
   })
 }
@@ -51,7 +53,7 @@ export function uncountedMessages(
 ): readonly TranslatableMessage[] {
   const values = (weight: bigint, t: Parameters<TranslatableMessage>[0]) => ({
     weight: String(weight),
-    listed: peopleOf(weight, listed)(t),
+    listed: peopleOf(weight, listed, t),
   })
   return [
     ...weightsWithoutExchange(exchanges, listed ?? []).map(
@@ -67,9 +69,6 @@ export function uncountedMessages(
   ]
 }
 
-function peopleOf(weight: bigint, listed: ListedPeople | undefined): TranslatableMessage {
-  return (t) =>
-    listed === undefined
-      ? ''
-      : t.listed({ people: listed.filter((person) => person.weight === weight).length })
+function peopleOf(weight: bigint, listed: ListedPeople | undefined, t: Texts): string {
+  return listed ? t.listed({ people: listed.filter((person) => person.weight === weight).length }) : ''
 }

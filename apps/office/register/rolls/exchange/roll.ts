@@ -48,7 +48,7 @@ export async function writeExchangedRoll(
   const roll = await exchangedRoll(client, uuid, exchanges, { ...options, listed: list?.voters }, reporter)
   const eligible = list?.voters.length
   const excess = list && findExcess(list.voters, roll)
-  if (excess !== undefined)
+  if (excess)
     throw new OfficeError(
       'roll-differs',
       `${excess.tickets} were exchanged, but ${list!.path} has only ${excess.people}; ` +

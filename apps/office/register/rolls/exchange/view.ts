@@ -96,7 +96,7 @@ export interface ListedExchange extends ExchangeView {
 export function listedExchanges(drafts: readonly ElectionDraft[]): readonly ListedExchange[] {
   return drafts.flatMap((draft) => {
     const exchange = exchangeIn(draft.questions)
-    return exchange === undefined ? [] : [listed(draft, exchange)]
+    return exchange ? listed(draft, exchange) : []
   })
 }
 

@@ -2,9 +2,9 @@
 
 import { votesText } from '../../../../../client/format/index.ts'
 import type { ExchangeTerms } from '../../../../../core/election/internal.ts'
-import { unique } from '../../../base/lists.ts'
 import { rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
+import { weightsOf } from '../../codes/weight-report.ts'
 
 /**
  * Returns the voters' weights that have no exchange, smallest first. Returns an empty list if the election
@@ -15,10 +15,9 @@ export function weightsWithoutExchange(
   voters: readonly { readonly weight: bigint }[],
 ): readonly bigint[] {
   if (exchanges.length === 0) return []
-  const known = new Set(exchanges.map(({ weight }) => weight))
-  return unique(voters.map(({ weight }) => weight))
-    .filter((weight) => !known.has(weight))
-    .sort((a, b) => (a < b ? -1 : 1))
+  return [...new Set(weightsOf(voters)).difference(new Set(weightsOf(exchanges)))].sort((a, b) =>
+    a < b ? -1 : 1,
+  )
 }
 
 /** Names the numbers of votes that have no exchange, for a list in any scale. `scale` is the election's. */

@@ -8,7 +8,7 @@ import type { PaperAudience, PaperSeries } from '../../../../../core/election/ru
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../../base/format/text.ts'
-import { unique } from '../../../base/lists.ts'
+import { compact, unique } from '../../../base/lists.ts'
 import { nameKey } from '../../../importing/voters/names.ts'
 import { groupValues, valueKey, valuesMessage } from '../../../importing/voters/values.ts'
 import type { ListedVoter, VoterList } from '../../../importing/voters/voter-list.ts'
@@ -42,9 +42,7 @@ export function audienceColumns(series: PaperSeries | undefined): readonly strin
 
 /** Writes an audience as `Ward = 3 | 4`. */
 export function audienceText(audience: PaperAudience | undefined): string {
-  return audience === undefined
-    ? 'all voters'
-    : oneLine(`${audience.column} = ${audience.values.join(' | ')}`)
+  return audience ? oneLine(`${audience.column} = ${audience.values.join(' | ')}`) : 'all voters'
 }
 
 /** Returns those of `papers` that are limited by one column, but share no value in it. */
@@ -65,7 +63,7 @@ export function exclusivePapers(series: PaperSeries, papers: readonly number[]):
 /** Gives each voter the papers that name the voter's value. Ignores case, spaces and leading zeros. */
 export function allot(series: PaperSeries, { voters, otherColumns, paperColumns = [] }: List): Allotment {
   const audiences = series.papers.map((_, i) => audienceOf(series, i))
-  const limited = audiences.filter((audience) => audience !== undefined)
+  const limited = compact(audiences)
 
   // If the mapping has one column that the draft does not name, it stands for the draft's remaining one.
   const named = new Set(limited.map(({ column }) => nameKey(column)))
@@ -77,8 +75,7 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
   const columnOf = ({ column }: PaperAudience): number =>
     otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
   const lacking = limited.find((audience) => columnOf(audience) < 0)
-  if (lacking !== undefined)
-    return { places: [], faults: [say.papers.noColumn({ column: lacking.column })], doubts: [] }
+  if (lacking) return { places: [], faults: [say.papers.noColumn({ column: lacking.column })], doubts: [] }
 
   const groups = new Map(unique(limited.map(columnOf)).map((at) => [at, groupsIn(voters, at)]))
   const placesOf = (audience: PaperAudience, value: string): readonly number[] =>
@@ -132,8 +129,8 @@ function quoted(text: string): string {
 
 /** Returns the places of each paper's voters. Throws if the list does not fit. */
 export function requireAllotment(series: PaperSeries, list: List): Allotment['places'] {
-  const { places: indexes, faults } = allot(series, list)
+  const { places, faults } = allot(series, list)
   if (faults.length > 0)
     throw new Refusal('voters-invalid', (texts) => faults.map((fault) => fault(texts)).join(' '))
-  return indexes
+  return places
 }

@@ -25,6 +25,7 @@ import { pointsFor } from '../../codes/issue.ts'
 import { warnOfWeights } from '../../codes/roll.ts'
 import { isRollOf } from '../../codes/roll-forms.ts'
 import { wantedSpares } from '../../codes/wanted-spares.ts'
+import { weightsOf } from '../../codes/weight-report.ts'
 import { limitedPaperName, requireAllotment } from './allot.ts'
 import { packRegisters, REGISTERS_FILE, type RollPaths } from './registers.ts'
 
@@ -38,7 +39,7 @@ export interface PapersCodes extends IssuedFiles {
 
 /** Writes a code for each voter and a roll for each paper. */
 export async function generatePapers(
-  { id, series, spares: allowed, returnCodes = false }: PapersPlan,
+  { id, series, spares: allowed, returnCodes }: PapersPlan,
   table: VoterTable,
   options: CredentialsOptions,
   reporter: Reporter,
@@ -60,40 +61,36 @@ export async function generatePapers(
   })
 
   const files = new Map<string, RollPaths>([[id, { roll, register: issued.register }]])
-  const uuids = memberUuids(id, series)
-  for (const [i, election] of uuids.entries()) {
-    const directory = join(out, election)
+  const papers = []
+  for (const [i, election] of memberUuids(id, series).entries()) {
     const voters = indexes[i]!.map((index) => table.voters[index]!)
     const codes = indexes[i]!.map((index) => made.credentials[index]!)
     const paperCodes = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
     const paper = { ...table, voters: [...voters, ...spares] }
-    const { roll, register } = await writeCodeSet(directory, paper, paperCodes, {
+    const { roll, register } = await writeCodeSet(join(out, election), paper, paperCodes, {
       ...writing,
       election,
       listOnly: true,
-      omitsCodes: options.storesCodesOnce === true,
+      omitsCodes: options.storesCodesOnce,
     })
     files.set(election, { roll, register })
+    papers.push({ election, name: series.papers[i]!, voters: voters.length })
     warnOfWeights(voters, reporter, limitedPaperName(series, i))
   }
 
   const registers = join(out, REGISTERS_FILE)
   await packRegisters(registers, files)
-  const papers = uuids.map((election, i) => ({
-    election,
-    name: series.papers[i]!,
-    voters: indexes[i]!.length,
-  }))
-  const totalWeight = sumBigInts(table.voters, ({ weight }) => weight)
+  const totalWeight = sumBigInts(weightsOf(table.voters))
   return { ...issued, voters: table.voters.length, totalWeight, roll: registers, papers }
 }
 
 /** Fails if the saved output of `election show` says that a paper has accepted a roll of other codes. */
 export async function requireAcceptedCodes(directory: string, shown: string): Promise<void> {
   const papers = await loadPapers(shown)
-  for (const uuid of papers ? memberUuids(papers.id, papers.series) : []) {
+  if (!papers) return
+  for (const uuid of memberUuids(papers.id, papers.series)) {
     const file = join(directory, uuid, 'roll.json')
-    const accepted = papers?.rolls.get(uuid)
+    const accepted = papers.rolls.get(uuid)
     if (accepted !== undefined && !isRollOf(await readText(file, ROLL_BYTES_MAX), accepted))
       throw new OfficeError(
         'roll-differs',

@@ -1,12 +1,12 @@
 /** Pairs each ballot paper with its register. */
 
 import type { CertifiedElection } from '../../../../../client/index.ts'
-import { hasEndedWithoutResult } from '../../../../../core/ledger/index.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { cancelledWithSpares, type PaperGroup } from '../../../network/queries/papers.ts'
+import { canHaveResult } from '../../../network/queries/records.ts'
 import type { SharedRegisters } from '../../codes/changes/added.ts'
-import { readRegisterFile } from '../../codes/register.ts'
+import { readSealedUuid } from '../../codes/register.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
 
 /** A paper, with the path of its register. */
@@ -29,10 +29,10 @@ export async function withGroupRegisters<T>(
       file: REGISTERS_FILE,
     })
   const ofCopies = new Map<string | undefined, string>()
-  for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
+  for (const file of loose) ofCopies.set(await readSealedUuid(file), file)
 
   return withRegisters(packed, group, (files) => {
-    const live = group.members.map(({ read }) => read).filter(({ record }) => !hasEndedWithoutResult(record))
+    const live = group.members.map(({ read }) => read).filter(({ record }) => canHaveResult(record))
     const registered = (read: CertifiedElection): RegisteredPaper => {
       const { uuid, name } = read.record.draft
       const register = files.get(uuid)?.register ?? ofCopies.get(uuid)

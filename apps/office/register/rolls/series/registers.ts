@@ -3,7 +3,7 @@
  * registrars. It has `roll.json` and the register of the series and of each paper, in a folder for each uuid.
  */
 
-import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdtempDisposable, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { unzipSync } from 'fflate'
@@ -45,7 +45,7 @@ export async function withRegisters<T>(
   use: (files: SeriesFiles) => Promise<T>,
 ): Promise<T> {
   const parts = unpack(await readInput(path, REGISTERS_BYTES_MAX))
-  const directory = await mkdtemp(join(tmpdir(), 'psephos-')).catch(unwritable(tmpdir()))
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'psephos-')).catch(unwritable(tmpdir()))
 
   // The names in the zip are only looked up, so its maker cannot choose where a file is written.
   const extract = async (uuid: string, ...names: readonly string[]): Promise<string> => {
@@ -56,14 +56,14 @@ export async function withRegisters<T>(
         `${path} does not have the rolls and registers of the ballot papers ${id}. ` +
           `Give the file ${REGISTERS_FILE} as it was made with their codes`,
       )
-    const file = join(directory, `${uuid}-${name}`)
+    const file = join(directory.path, `${uuid}-${name}`)
     await writeFile(file, storedChunks(file, [parts[`${uuid}/${name}`]!]), { mode: 0o600 }).catch(
       unwritable(file),
     )
     return file
   }
 
-  const release = encryptLike(path, directory)
+  const release = encryptLike(path, directory.path)
   try {
     const files = new Map<string, RollPaths>()
     for (const uuid of [id, ...memberUuids(id, series)])
@@ -74,7 +74,6 @@ export async function withRegisters<T>(
     return await use(files)
   } finally {
     release()
-    await rm(directory, { recursive: true, force: true })
   }
 }
 

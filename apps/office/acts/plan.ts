@@ -6,6 +6,7 @@
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { ElectionRecord, WholeAct } from '../../../core/ledger/index.ts'
+import type { TranslatableMessage } from '../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError } from '../base/error.ts'
@@ -112,4 +113,9 @@ export function coveredBy<P extends ActPlan>(
 /** A session in which the officer signs one approved plan, and the plans that follow from it. */
 export interface ApprovedSession extends SigningSession {
   readonly approved: ApprovedPlan<ActPlan>
+}
+
+/** Returns a problem with this code for each message. */
+export function toProblems(code: string, messages: readonly TranslatableMessage[]): Problem[] {
+  return messages.map((message) => ({ code, message }))
 }

@@ -222,9 +222,9 @@ function wordSigning(
 }
 
 /** Returns the zone in which officers see and type an election's times. */
-export function zoneOfElection(election: WithCompanion): string {
+export function zoneOfElection(election: WithCompanion, fallback?: string): string {
   const { timeZone } = companionOf(election)
-  return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : machineTimeZone()
+  return timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : (fallback ?? machineTimeZone())
 }
 
 export function inZoneOf<L extends ChangeLocale>(election: WithCompanion, locale: L): L {

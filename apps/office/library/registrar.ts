@@ -45,7 +45,7 @@ import {
 import { createMailPlanner } from './mail.ts'
 import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
-import { type EndedPlan, offerRequest } from './request.ts'
+import { createRequestPlanner, type EndedPlan, offerRequest } from './request.ts'
 import { createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const CHANGING = DISCLOSING.extend({ mayRelease: FLAG })
@@ -86,13 +86,11 @@ const VOTER_FILES = z.strictObject({
 
 /** Returns `planSuccessor` of an administrator or a registrar. */
 export function createSuccessorPlanner(officer: Officer): Registrar['planSuccessor'] {
-  return async (id, more = {}) => {
-    const named = checkOptions(SUCCESSION, more)
-    return offerRequest(
-      officer,
-      async (session) => (await planNamedSuccession(session, checkId(id), named)) ?? changePlan([]),
-    )
-  }
+  return createRequestPlanner(
+    officer,
+    SUCCESSION,
+    async (...input) => (await planNamedSuccession(...input)) ?? changePlan([]),
+  )
 }
 
 async function fetchVoterChanges(
@@ -148,18 +146,10 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
         return (await fetchVoterChanges(session, checkId(id), registers)).changes.map(voterChangeJson)
       }),
     planSuccessor: createSuccessorPlanner(officer),
-    planRelease: async (id, more = {}) => {
-      const accepting = checkOptions(DISCLOSING, more)
-      return offerRequest(
-        officer,
-        (session) => planNamedRelease(session, checkId(id), accepting.reason),
-        accepting,
-      )
-    },
-    planDeclaration: async (id, more = {}) => {
-      const named = checkOptions(DECLARING, more)
-      return offerRequest(officer, (session) => planNamedDeclaration(session, checkId(id), named))
-    },
+    planRelease: createRequestPlanner(officer, DISCLOSING, (session, id, { reason }) =>
+      planNamedRelease(session, id, reason),
+    ),
+    planDeclaration: createRequestPlanner(officer, DECLARING, planNamedDeclaration),
     planSignature: async (id, request, more = {}) =>
       offerRequest(
         officer,

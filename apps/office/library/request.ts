@@ -1,4 +1,6 @@
 /** Offers a request of several registrars to a program. */
+
+import type * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
 import { present } from '../../../core/base/index.ts'
@@ -13,6 +15,7 @@ import type { Viewer } from '../acts/view.ts'
 import { type AnyStatus, outcomeOf } from '../network/queries/request-status.ts'
 import type { SigningSession } from '../network/session.ts'
 import type { RequestPlan } from './api.ts'
+import { checkId, checkOptions } from './arguments.ts'
 import { type Officer, offerAct } from './officer.ts'
 
 /** A plan without requests says here whether its act is made. By default, it is. */
@@ -57,4 +60,16 @@ export function offerRequest(
     },
     accepting,
   )
+}
+
+/** Returns a method that takes an id and options, and offers a request. */
+export function createRequestPlanner<Options extends DisclosureOptions>(
+  officer: Officer,
+  schema: z.ZodType<Options>,
+  makePlan: (session: SigningSession, id: string, options: Options) => Promise<EndedPlan>,
+): (id: string, options?: object) => Promise<RequestPlan> {
+  return async (id, more = {}) => {
+    const options = checkOptions(schema, more)
+    return offerRequest(officer, (session) => makePlan(session, checkId(id), options), options)
+  }
 }

@@ -30,7 +30,7 @@ import { oneLine } from '../../base/format/text.ts'
 import { includesBytes, unique } from '../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
-import { recordsIn } from '../../network/queries/records.ts'
+import { draftNames, recordsIn, recordsRead } from '../../network/queries/records.ts'
 import { type AnyRequested, hasSigned, waitingRequests } from '../../network/queries/request-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
@@ -39,6 +39,7 @@ import { labelOf } from '../../register/codes/compare.ts'
 import { givesCodes } from '../../register/codes/validity.ts'
 import { type ElectionCodes, isLive, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
+import { toProblems } from '../plan.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../requests/plan.ts'
 import { type ProposedChange, planRequests, type RequestSigner } from '../requests/requests.ts'
@@ -93,11 +94,11 @@ export async function planVoterChange(
   if (removed !== undefined)
     for (const { record } of wishes) summary.push(...(await fetchLoweredHurdles(client, record, removed)))
 
-  const missedPapers = register.elections
-    .filter(
+  const missedPapers = recordsIn(
+    register.elections.filter(
       (codes) => awaitsCount(codes.record) && !isLive(codes, kind) && register.currentCode(person, codes),
-    )
-    .map(({ record }) => record)
+    ),
+  )
   const acts = wishes.map(({ record, change }) => ({ record, act: change, missedPapers }))
   return {
     ...changePlan(planRequests(wishes, reason, signer)),
@@ -162,7 +163,7 @@ async function chooseCodes(
     weight = standing.weight
   }
 
-  for (const message of missed) problems.push({ code: 'missed-paper', message })
+  problems.push(...toProblems('missed-paper', missed))
   if (held !== undefined) problems.push({ code: 'has-spare', message: say.spares.held({ number: held }) })
   if (kind === 'remove') return { elections, problems, removed: weight }
 
@@ -219,10 +220,10 @@ function requireCompatible(
 ): void {
   const { papers, cancelled = [] } = register.registers
   // A cancelled paper counts, because its copy takes over its voters.
-  const held = [...papers, ...cancelled]
-    .map(({ read }) => read)
-    .filter(({ record }) => madeChanges(record).some(addsPerson(register, person)))
-  const numbers = [...held, ...chosen].flatMap(({ record }) => memberOf(group, record)?.number ?? [])
+  const held = recordsRead([...papers, ...cancelled]).filter((record) =>
+    madeChanges(record).some(addsPerson(register, person)),
+  )
+  const numbers = [...held, ...recordsIn(chosen)].flatMap((record) => memberOf(group, record)?.number ?? [])
   const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
     throw new Refusal('change-invalid', say.spares.exclusive({ papers: names.join(', ') }))
@@ -249,7 +250,7 @@ function requireSamePapers(
   const asked = unique(requests.map(({ codes }) => codes))
   const coversAll = asked.every((codes) => chosen.includes(codes))
   if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
-  const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')
+  const papers = draftNames(recordsIn(asked)).map(oneLine).join(', ')
   throw new Refusal('change-invalid', say.spares.otherPapers({ name: labelOf(person), papers }))
 }
 

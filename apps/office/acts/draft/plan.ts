@@ -22,7 +22,7 @@ import {
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
+import { listProblems, type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
 import { compact } from '../../base/lists.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
@@ -71,6 +71,7 @@ import { requireCurrent } from '../../network/require-version.ts'
 import { weightsOf, weightWarning } from '../../register/codes/weight-report.ts'
 import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../plan.ts'
+import { toProblems } from '../plan.ts'
 import { custodyProblems } from './custody.ts'
 import { asElection, rulesIn } from './preview.ts'
 import {
@@ -367,10 +368,7 @@ function findListProblems(
     election: asElection(draft),
   })
   const doubts = papers ? allot(papers.series, list).doubts : []
-  return [
-    ...(revealing ? [{ code: 'weights', message: revealing }] : []),
-    ...doubts.map((message) => ({ code: 'papers', message })),
-  ]
+  return [...listProblems({ weights: revealing ?? false }), ...toProblems('papers', doubts)]
 }
 
 async function readElections(json: unknown, context: Reading): Promise<Planned> {

@@ -62,9 +62,7 @@ export function rulePreview(
 ): readonly string[] {
   const rule = rules?.questions[index]
   const note = rule?.kind === 'budget' ? ['The projects on one ballot may cost more than the budget.'] : []
-  return [...ruleLines(question, rule, localeForRules(rules, ENGLISH_RULES)), ...note].map(
-    (line) => `   ${oneLine(line)}`,
-  )
+  return [...ruleLines(question, rule, localeForRules(rules, ENGLISH_RULES)), ...note].map(belowQuestion)
 }
 
 /** Returns the answers, in a budget each after its cost. The cost comes first, so no name can pose as it. */
@@ -135,10 +133,14 @@ export function ruleText(question: AnyQuestion): string {
 
 /** Returns a question's tie-breaking rules as indented lines, to print below the question. */
 export function tieLines(question: AnyQuestion): readonly string[] {
-  return tieRules(question, PLAIN_ENGLISH).map((line) => `   ${oneLine(line)}`)
+  return tieRules(question, PLAIN_ENGLISH).map(belowQuestion)
 }
 
 /** Returns a draft in the form in which a record has its draft and companion. */
 export function asElection(draft: AccompaniedDraft): AccompaniedDraft & { readonly draft: AccompaniedDraft } {
   return { ...draft, draft }
+}
+
+function belowQuestion(line: string): string {
+  return `   ${oneLine(line)}`
 }

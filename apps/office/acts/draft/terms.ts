@@ -21,11 +21,10 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { VOTING_FAIR_MS } from '../../base/limits.ts'
 import { compact } from '../../base/lists.ts'
 import { fetchPublished } from '../../importing/drafts/appearance/published.ts'
-import { type Part, type Text, type ViewLocale, wordText } from '../view.ts'
+import { type Part, type Text, type ViewLocale, wordText, zoneOfElection } from '../view.ts'
 import type { ShownBallot } from './ballot.ts'
 import { byElectorate } from './plan.ts'
 import { mayBeElectorate } from './preview.ts'
@@ -51,8 +50,7 @@ export async function fetchTerms(client: Client, election: ElectionRecord): Prom
 
 /** Returns a function that writes times in an election's zone. */
 export function timeWriter(election: WithCompanion, locale: ViewLocale): (ms: number) => string {
-  const { timeZone } = companionOf(election)
-  const zone = timeZone !== undefined && canShowTimesIn(timeZone) ? timeZone : locale.timeZone
+  const zone = zoneOfElection(election, locale.timeZone)
   return (ms) => locale.format.timeWithZone(ms, zone)
 }
 

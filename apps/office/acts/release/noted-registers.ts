@@ -7,6 +7,7 @@ import { fromHex } from '../../../../core/base/index.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { hasStableCode } from '../../base/error.ts'
+import { unique } from '../../base/lists.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -76,10 +77,8 @@ export async function checkOwnRegisters(
   papers: readonly RegisteredPaper[],
 ): Promise<readonly Problem[]> {
   const { key, keyFile = '' } = session
-  const doubts = new Set<string>()
-  for (const { read, register } of papers) {
-    const files = { key: keyFile, register: [register] }
-    for (const doubt of await checkRegisters(session, read, key, files)) doubts.add(doubt)
-  }
-  return [...doubts].map((doubt) => ({ code: 'register-unchecked', message: () => doubt }))
+  const doubts: string[] = []
+  for (const { read, register } of papers)
+    doubts.push(...(await checkRegisters(session, read, key, { key: keyFile, register: [register] })))
+  return unique(doubts).map((doubt) => ({ code: 'register-unchecked', message: () => doubt }))
 }

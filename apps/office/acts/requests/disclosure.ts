@@ -7,7 +7,7 @@ import { DISCLOSURE_ACCEPTED, isDisclosureReason } from '../../../../client/inde
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ActPlan } from '../plan.ts'
 import type { AnyPlan } from './plan.ts'
-import { checkedReason, planRequests, type RequestSigner } from './requests.ts'
+import { checkedReason, planRequests, type RequestSigner, toWish } from './requests.ts'
 
 /** The options with which commands and programs accept a disclosure. */
 export interface DisclosureOptions {
@@ -38,9 +38,8 @@ export function acceptDisclosure<P extends ActPlan>(
   if (!hasRequests(plan)) return accepted
 
   const revealing = plan.requests.filter(({ request }) => request.change.kind === disclosure.act)
-  const wishes = revealing.map(({ record, request }) => ({ record, change: request.change }))
   const others = plan.requests.filter((part) => !revealing.includes(part))
-  return { ...accepted, requests: [...others, ...planRequests(wishes, reason, signer)] }
+  return { ...accepted, requests: [...others, ...planRequests(revealing.map(toWish), reason, signer)] }
 }
 
 function hasRequests<P extends ActPlan>(plan: P): plan is P & AnyPlan {

@@ -238,7 +238,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
   const records = currentRecords(group)
   const parts = requestsCalled(id, records).filter(isChange)
   if (parts.length === 0) throw usageError(`request ${id} is no change of plans`)
-  if (parts.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: parts }
+  if (areMade(parts)) return { ...changePlan([]), fulfilled: parts }
 
   const { change } = parts[0]!.request
   if (isVoterChange(change))
@@ -342,12 +342,12 @@ function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
 export function settledOutcomes({ act, requests, fulfilled }: AnyPlan): readonly AnyStatus[] | undefined {
   if (requests.length === 0) return fulfilled.map((request) => outcomeOf(request))
   const outcomes = requests.map((request) => outcomeOf(request))
-  return act === 'retraction' && outcomes.every(({ state }) => state === 'made') ? outcomes : undefined
+  return act === 'retraction' && areMade(outcomes) ? outcomes : undefined
 }
 
 /** Whether the act of a plan is made in all the elections that were named. */
 export function isMade({ leftOut }: AnyPlan, outcomes: readonly AnyStatus[]): boolean {
-  return leftOut.length === 0 && outcomes.every(({ state }) => state === 'made')
+  return leftOut.length === 0 && areMade(outcomes)
 }
 
 /** Fails if a signature or retraction came too late in some election. */
@@ -379,4 +379,8 @@ export function findLeftOut(wishes: readonly ProposedChange<WholeAct>[], now: nu
     const why = obstacleTo(record, change, now)
     return why === undefined ? [] : { record, why }
   })
+}
+
+function areMade(statuses: readonly AnyStatus[]): boolean {
+  return statuses.every(({ state }) => state === 'made')
 }

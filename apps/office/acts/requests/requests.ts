@@ -23,6 +23,7 @@ import { oneLine } from '../../base/format/text.ts'
 import { chooseExpiry } from '../../network/queries/later-decisions.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import {
+  type AnyRequested,
   type AnyStatus,
   awaitedBy,
   groupByRequest,
@@ -178,4 +179,8 @@ export function partsOf(wishes: readonly ProposedChange<WholeAct>[]): { uuid: st
   return wishes
     .map(({ record, change }) => ({ uuid: record.draft.uuid, act: change }))
     .sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
+}
+
+export function toWish({ record, request }: AnyRequested): ProposedChange<WholeAct> {
+  return { record, change: request.change }
 }

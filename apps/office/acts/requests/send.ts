@@ -32,7 +32,7 @@ import {
 import type { SigningSession } from '../../network/session.ts'
 import { awaitElection, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
-import { partsOf, registrarIndex, rejectionError } from './requests.ts'
+import { partsOf, registrarIndex, rejectionError, toWish } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
 
@@ -93,8 +93,7 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
 
 function joinParts(parts: readonly AnyRequested[]): Request {
   const { reason, expiresAt } = parts[0]!.request
-  const wishes = parts.map(({ record, request }) => ({ record, change: request.change }))
-  return { parts: partsOf(wishes), reason, expiresAt }
+  return { parts: partsOf(parts.map(toWish)), reason, expiresAt }
 }
 
 /** Whether the registrar has nothing to send for this election. */

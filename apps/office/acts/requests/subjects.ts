@@ -72,11 +72,13 @@ export function affectedBy(
   return members.filter((record) => isRoster(record) || (isBeforeCount(record) && isChangeable(record, now)))
 }
 
+type Wish = ProposedChange & { readonly change: Withdrawal }
+
 /** An answer, a list or a candidate on a list, with its withdrawal from each election that has it. */
 export interface WithdrawableCandidate {
   readonly id: string
   readonly name: string
-  readonly wishes: readonly (ProposedChange & { readonly change: Withdrawal })[]
+  readonly wishes: readonly Wish[]
 }
 
 /** Lists the candidates. A poll's electorates share one ballot, but two papers can have two of one name. */
@@ -84,7 +86,7 @@ export function candidatesOf(
   records: readonly ElectionRecord[],
   kind: ElectionGroup['kind'],
 ): readonly WithdrawableCandidate[] {
-  const candidates = new Map<string, WithdrawableCandidate>()
+  const candidates = new Map<string, WithdrawableCandidate & { wishes: Wish[] }>()
   const isOneBallot = kind === 'poll' && haveSameQuestions(records)
   for (const record of records)
     for (const [question, { answers }] of record.draft.questions.entries())
@@ -97,11 +99,7 @@ export function candidatesOf(
             ...(i > 0 && { candidate: i - 1 }),
           }
           const id = [isOneBallot ? 'all' : record.draft.uuid, question, answer, change.candidate].join()
-          candidates.set(id, {
-            id,
-            name,
-            wishes: [...(candidates.get(id)?.wishes ?? []), { record, change }],
-          })
+          candidates.getOrInsert(id, { id, name, wishes: [] }).wishes.push({ record, change })
         }
   return [...candidates.values()]
 }

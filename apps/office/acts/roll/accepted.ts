@@ -4,7 +4,6 @@
  */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { rollEntries } from '../../../../core/election/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
 import { personKey } from '../../importing/voters/directory.ts'
@@ -62,7 +61,7 @@ async function loadRollRegister(uuid: string, roll: RollFile, path: string): Pro
   if (lines.some(({ isSecret }) => isSecret))
     throw new OfficeError('register-secret', "the file has the voters' secret codes; ask for register.csv")
 
-  if (!hasOneLineEach(lines, rollEntries(roll)) || (register.hasSeal && register.proven()?.uuid !== uuid))
+  if (!hasOneLineEach(lines, roll) || (register.hasSeal && register.proven()?.uuid !== uuid))
     throw unsignedError(uuid)
   compareSpares(roll, [register])
   return register

@@ -6,7 +6,7 @@
 
 import type { Client } from '../../../../client/index.ts'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { type RollEntry, rollDigest, rollEntries } from '../../../../core/election/index.ts'
+import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
   findNamedCodeMaker,
@@ -31,6 +31,7 @@ import {
   readRegisterFile,
 } from '../../register/codes/register.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
+import type { SealedFor } from '../../register/codes/seal.ts'
 import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 
@@ -59,16 +60,15 @@ export function withFingerprint(roll: RollFile, uuid: string, registers: readonl
 
 function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): boolean {
   const sealed = register.proven()
-  const entries = rollEntries(roll)
-  const isSealed =
-    sealed?.uuid === uuid && sealed.isWeighted === roll.isWeighted && sealed.roll === rollDigest(entries)
-  return isSealed && hasOneLineEach(linesIn(register), entries)
+  return sealed?.uuid === uuid && isSealedRoll(sealed, roll) && hasOneLineEach(linesIn(register), roll)
 }
 
 /** Whether a register has exactly one line for each entry of a roll. */
-export function hasOneLineEach(lines: readonly RegisterEntry[], entries: readonly RollEntry[]): boolean {
+export function hasOneLineEach(lines: readonly RegisterEntry[], roll: RollFile): boolean {
   const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
-  return lines.length === entries.length && entries.every(({ credential }) => listed.has(toHex(credential)))
+  return (
+    lines.length === roll.voters && rollEntries(roll).every(({ credential }) => listed.has(toHex(credential)))
+  )
 }
 
 /** Fails unless a registrar may publish or sign this roll. `id` is the election or series that it names. */
@@ -163,4 +163,9 @@ export function replacementProblems(
     'signatures-lapse': dropsSignatures && say.maker.lapses,
     'last-roll': isLast && say.maker.lastRoll,
   })
+}
+
+/** Whether a seal names exactly this roll, in this form. */
+export function isSealedRoll(sealed: Partial<SealedFor>, roll: RollFile): boolean {
+  return sealed.isWeighted === roll.isWeighted && sealed.roll === rollDigest(rollEntries(roll))
 }

@@ -23,6 +23,7 @@ import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { returnCodesError } from '../../importing/drafts/return-codes.ts'
 import { namesOf } from '../../network/party-names.ts'
+import { recordsRead } from '../../network/queries/records.ts'
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { signAs } from '../../network/session.ts'
@@ -62,7 +63,7 @@ export function returnKeyAct(
     view: ({ secrets }) => ({
       title,
       action,
-      subject: secrets.map(({ read }) => read.record),
+      subject: recordsRead(secrets),
       parts: story,
     }),
     sign: (plan, session) => signReturnKeys(plan, session, pages),
@@ -133,7 +134,7 @@ export async function planReturnKeys(client: Client, directory: string): Promise
       read: await client.election(returnSecret.election),
     })),
   )
-  requireCurrent(secrets.map(({ read }) => read.record))
+  requireCurrent(recordsRead(secrets))
   const content = await Promise.all(
     secrets.map((returnSecret) => fetchKeyState(returnSecret.read, returnSecret)),
   )

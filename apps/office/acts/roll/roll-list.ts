@@ -2,7 +2,7 @@
 
 import type { Client } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
+import { rollEntries } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -43,7 +43,7 @@ import {
 } from '../../register/rolls/exchange/groups.ts'
 import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
 import { checkRegisters } from '../strike/registers.ts'
-import { withFingerprint } from './maker.ts'
+import { isSealedRoll, withFingerprint } from './maker.ts'
 
 /** The files with which a registrar compares a roll. */
 export interface ListInput extends Partial<OldFiles> {
@@ -134,21 +134,25 @@ export async function compareWithList(
   const uuid = record?.draft.uuid ?? ''
   const loaded: RegisterFile[] = []
   for (const registerFile of files) loaded.push(await readRegisterFile(uuid, registerFile))
-  const peopleByFile = loaded.map(({ people }) => people)
 
   const exchange = record && exchangeIn(record.draft.questions)
   const others = target ? await otherExchanges(target.client, target.record) : []
-  const { own: registers, given } = splitRegisters(peopleByFile, hash, others, list, signer)
+  const { own: registers, given } = splitRegisters(
+    loaded.map(({ people }) => people),
+    hash,
+    others,
+    list,
+    signer,
+  )
   const spares = compareSpares(roll, loaded)
   const compared = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
   await requireAllEligible(target, compared, list)
   const proofs = loaded.map((register) => register.proven())
-  const ownProofs = proofs.filter((_, i) => registers.includes(peopleByFile[i]!))
-
+  const own = loaded.filter(({ people }) => registers.includes(people))
+  const ownProofs = own.map((register) => proofs[loaded.indexOf(register)])
   const isOpen = !exchange && !record?.roll
-  for (const [i, people] of peopleByFile.entries())
-    if (registers.includes(people))
-      requireOwnRoll(roll, uuid, proofs[i], people.length + spares.length, isOpen)
+  for (const [i, { people }] of own.entries())
+    requireOwnRoll(roll, uuid, ownProofs[i], people.length + spares.length, isOpen)
   const fingerprinted = record && provisionsOf(record).maker ? withFingerprint(roll, uuid, loaded) : roll
 
   const people = compared.voters
@@ -172,14 +176,13 @@ export async function compareWithList(
   for (const unsealed of unproven) collector.add('unsealed', say.unsealed({ file: unsealed }))
   if (isOpen && isPartlySealed(ownProofs)) collector.add('partly-sealed', say.partlySealed)
 
-  const whole = loaded.filter((register) => registers.includes(register.people)).map(linesIn)
   return {
     roll: fingerprinted,
     compared: 'people',
     unlisted: compared.unlisted,
     people,
     lines: [...people, ...spares],
-    registers: whole,
+    registers: own.map(linesIn),
     groups: holders && { holders, comparedRolls },
   }
 }
@@ -259,7 +262,7 @@ function requireOwnRoll(
     )
 
   if (!comparesForm || lines !== roll.voters || sealed?.roll === undefined) return
-  if (sealed.isWeighted !== roll.isWeighted || sealed.roll !== rollDigest(rollEntries(roll)))
+  if (!isSealedRoll(sealed, roll))
     throw new OfficeError(
       'register-unfit',
       `${roll.file} is a changed copy of the roll that the register was made for. ` +

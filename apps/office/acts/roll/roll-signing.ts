@@ -71,6 +71,7 @@ import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import { custodyProblems } from '../draft/custody.ts'
 import { fetchTerms, type PublishedTerms } from '../draft/terms.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
+import { toProblems } from '../plan.ts'
 import { saveNote } from '../release/carried-notes.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
 import {
@@ -112,7 +113,9 @@ export interface CheckedRoll extends RollComparison {
 export interface RollPlan
   extends ActPlan<{
     readonly publishes: boolean
-    readonly rolls: readonly Pick<RollFile, 'hash' | 'spares' | 'fingerprint'>[]
+    readonly rolls: readonly (Pick<RollFile, 'hash' | 'spares'> & {
+      readonly fingerprint: Uint8Array | undefined
+    })[]
   }> {
   /** The ballot papers, or the one election. */
   readonly group: ElectionGroup
@@ -186,7 +189,10 @@ export async function planRolls(
     act: 'roll',
     office: 'registrar',
     elections: uuidsOf(recordsIn(rolls)),
-    content: { publishes, rolls: rolls.map(({ roll }) => signedPart(roll)) },
+    content: {
+      publishes,
+      rolls: rolls.map(({ roll: { hash, spares = [], fingerprint } }) => ({ hash, spares, fingerprint })),
+    },
     problems,
     group,
     rolls,
@@ -201,8 +207,8 @@ export async function planRolls(
 /** Returns the doubts about the lines of a list, and about the values that decide who gets which paper. */
 function findListProblems(list: VotersFile, papers: PaperGroup | undefined): readonly Problem[] {
   return [
-    ...listWarnings(list).map((message) => ({ code: 'voters', message })),
-    ...(papers ? allot(papers.series, list).doubts : []).map((message) => ({ code: 'papers', message })),
+    ...toProblems('voters', listWarnings(list)),
+    ...toProblems('papers', papers ? allot(papers.series, list).doubts : []),
   ]
 }
 
@@ -231,10 +237,6 @@ async function checkRevocations(
   const revived = await findRevivedVoters(client, copy, { ...files, register })
   const names = quotedNames(revived.map(labelOf))
   return revived.length === 0 ? [] : [{ code: 'code-revived', message: say.spares.revived({ names }) }]
-}
-
-function signedPart({ hash, spares = [], fingerprint }: RollFile): RollPlan['content']['rolls'][number] {
-  return { hash, spares, ...(fingerprint && { fingerprint }) }
 }
 
 /** Checks a roll file without a network, and compares it with the list of voters. */

@@ -1,11 +1,11 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
-import type { Client } from '../../../../client/index.ts'
 import { equalBytes, sumOf } from '../../../../core/base/index.ts'
 import { createSigner } from '../../../../core/crypto/index.ts'
 import {
   chunkCount,
   type ElectionRecord,
+  hasSignedRoll,
   provisionsOf,
   registrarSeatOf,
   rollChunk,
@@ -19,7 +19,7 @@ import type { SigningSession } from '../../network/session.ts'
 import { awaitElection, signAs } from '../../network/session.ts'
 import { send } from '../../network/transactions.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
-import { isAsMakerSigned, isSignedBy, signedFields } from '../../register/codes/signed-roll.ts'
+import { isAsMakerSigned, signedFields } from '../../register/codes/signed-roll.ts'
 
 type Sender = Pick<SigningSession, 'client' | 'trust' | 'key' | 'timeoutS'>
 
@@ -66,11 +66,12 @@ export async function despiteCopies<T>(
  * for a batch, so that validators never wait for chunks.
  */
 export async function publishRoll(
-  { client, trust, key, timeoutS }: Sender,
+  sender: Sender,
   uuid: string,
   roll: RollFile,
   onProgress?: (line: string) => void,
 ): Promise<void> {
+  const { client, trust, key } = sender
   const { record: before } = await client.election(uuid)
   const count = chunkCount(roll)
   const signer = createSigner(key.privateKey)
@@ -84,26 +85,26 @@ export async function publishRoll(
     const length = Math.min(upTo + BATCH_CHUNKS, count) - sent
     if (length > 0)
       await sendChunks(
-        client,
+        sender,
         Array.from({ length }, (_, i) => signChunk(sent + i)),
       )
     sent += length
 
     const isThere = (record: ElectionRecord): boolean =>
       countReceivedChunks(record, roll, key.publicKey) >= upTo
-    await client.waitFor(uuid, isThere, timeoutS * 1000)
+    await awaitElection(sender, uuid, isThere)
     onProgress?.(`roll: chunk ${upTo} of ${count} is final`)
   }
 }
 
 /** Sends chunks. Ignores the error for a chunk that an earlier, interrupted run has already sent. */
-async function sendChunks(client: Client, chunks: readonly Transaction[]): Promise<void> {
+async function sendChunks(sender: Sender, chunks: readonly Transaction[]): Promise<void> {
   const ignoreExisting = ignoring('roll-exists')
   try {
-    await send({ client }, chunks)
+    await send(sender, chunks)
   } catch (error) {
     ignoreExisting(error)
-    for (const chunk of chunks) await send({ client }, [chunk]).catch(ignoreExisting)
+    for (const chunk of chunks) await send(sender, [chunk]).catch(ignoreExisting)
   }
 }
 
@@ -149,7 +150,7 @@ export function rollStatusOf(record: ElectionRecord, file: RollFile): RollStatus
   const complete = rolls.find((roll) => equalBytes(roll.hash, hash) && roll.received === roll.chunks)
   // All signatures under a maker's roll name what the maker's names.
   const signers = complete?.signers.filter((signer) =>
-    provisionsOf(record).maker ? isSameRegister : isSignedBy(record, file, signer),
+    provisionsOf(record).maker ? isSameRegister : hasSignedRoll(record, signer, hash, file.spares),
   )
   return signers && { accepted: false, signers }
 }

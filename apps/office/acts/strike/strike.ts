@@ -38,7 +38,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { table } from '../../base/format/text.ts'
 import { unique } from '../../base/lists.ts'
-import { uuidsOf } from '../../network/queries/records.ts'
+import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
 import { requestDeadline } from '../../network/queries/requests.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import { withdrawnOnPaper } from '../../network/queries/totals-status.ts'
@@ -104,7 +104,7 @@ export async function planStrikeRetraction(
   voters: readonly PaperVoter[],
   reporter?: Reporter,
 ): Promise<StrikePlan> {
-  requireCurrent(elections.map(recordOf))
+  requireCurrent(recordsRead(elections))
   const strangers = voters.filter(({ credential }) => !elections.some((one) => credentialIn(one, credential)))
   if (strangers.length > 0)
     throw new Refusal(

@@ -10,7 +10,7 @@ import {
   type GroupMember,
   readOriginals,
 } from '../../../../client/index.ts'
-import { isoTime, present, toHex } from '../../../../core/base/index.ts'
+import { isoTime, toHex } from '../../../../core/base/index.ts'
 import { checkedJson } from '../../../../core/base/json/index.ts'
 import {
   MAX_SPARES,
@@ -41,7 +41,7 @@ import { oneLine } from '../../base/format/text.ts'
 import { findLookalike } from '../../importing/drafts/labels.ts'
 import { isYes } from '../../importing/drafts/provisions.ts'
 import { loadShown } from '../../importing/tables/election-json.ts'
-import { canHaveResult, draftNames, recordsRead } from './records.ts'
+import { canHaveResult, draftNames, recordsIn, recordsRead, uuidsOf } from './records.ts'
 
 /** What a registrar must know of a series to make its codes. A saved file has it, too. */
 export interface PapersPlan {
@@ -97,9 +97,7 @@ export function isFirstPaper(record: ElectionRecord): boolean {
 
 /** Returns the member whose place an election holds or has held. */
 export function memberOf({ members }: ElectionGroup, { draft }: ElectionRecord): GroupMember | undefined {
-  return members.find(({ corrected, read }) =>
-    [...corrected, read].some(({ record }) => record.draft.uuid === draft.uuid),
-  )
+  return members.find((member) => uuidsOf(recordsIn(versionsOf(member))).includes(draft.uuid))
 }
 
 /** Reads the group of a ballot paper or of its copy. For any other election, it reads no other members. */
@@ -118,16 +116,14 @@ export async function fetchPapersAround(
 export function papersPlan(group: PaperGroup): PapersPlan {
   const spares = Math.min(...currentRecords(group).map((record) => provisionsOf(record).spares ?? 0))
   // A corrected copy can differ from the other papers, but has codes of its own then.
-  const returnCodes = group.members.some(
-    ({ corrected, read }) => provisionsOf((corrected[0] ?? read).record).returnCodes,
-  )
+  const returnCodes = group.members.some((member) => provisionsOf(versionsOf(member)[0]!.record).returnCodes)
   return { id: group.id, series: group.series, spares, returnCodes }
 }
 
 /** Returns the cancelled papers and copies that gave out spares. */
 export function cancelledWithSpares({ members }: ElectionGroup): readonly CertifiedElection[] {
   return members
-    .flatMap(({ corrected, read }) => [...corrected, read])
+    .flatMap(versionsOf)
     .filter(({ record }) => hasEndedWithoutResult(record))
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
 }
@@ -178,10 +174,10 @@ export function papersJson(group: PaperGroup): object {
     description: splitDescription(timed[0]!.draft.description).text,
     opensAt: isoTime(Math.max(...timed.map(openingOf))),
     closesAt: isoTime(Math.min(...timed.map(closingOf))),
-    ...present({ timeZone: companionOf(records[0]!).timeZone }),
+    timeZone: companionOf(records[0]!).timeZone,
     series,
     spares,
-    ...present({ provisions: companionOf(timed[0]!).provisions }),
+    provisions: companionOf(timed[0]!).provisions,
     // The letters say so if any paper has it. A corrected copy can differ from the others.
     ...(live.some((record) => provisionsOf(record).oneBallot) && { oneBallot: true }),
     ...(returnCodes && { returnCodes: true }),
@@ -221,4 +217,9 @@ export async function loadPapers(file: string): Promise<ShownPapers | undefined>
   const rolls = new Map(data.papers.map(({ election, roll }) => [election, roll]))
   if (series.kind !== 'papers') return undefined
   return { id: data.election, series, spares: data.spares, returnCodes: isYes(data.returnCodes), rolls }
+}
+
+/** Returns the elections that have held a member's place, the first one first. */
+export function versionsOf({ corrected, read }: GroupMember): readonly CertifiedElection[] {
+  return [...corrected, read]
 }

@@ -82,23 +82,20 @@ export function obstacleTo(record: ElectionRecord, act: WholeAct, now: number): 
   return isPlanChange(act) ? faultOfChange(record, act, now) : findRegistrarActError(record, act, now)
 }
 
-interface Pending extends AnyRequested, Pick<WaitingRequest, 'signers' | 'retracted'> {
-  readonly missing: number
-}
+type Pending = AnyRequested & Pick<WaitingRequest, 'signers' | 'retracted'>
 
 /** Returns all requests that a record holds, including those that have expired or become impossible. */
 export function pendingIn(record: ElectionRecord): readonly Pending[] {
-  const older = (record.changes?.pending ?? []).map((pending) => ({
-    ...pending,
-    record,
-    missing: record.draft.registrarThreshold - supportersOf(pending).length,
-  }))
-  const newer = (record.requests?.waiting ?? []).map((pending) => {
-    const { id, elections, act: change, reason, expiresAt, signers, retracted } = pending
-    const request = { change, reason, expiresAt }
-    const missing = countMissingSignatures(record, pending)
-    return { record, request, whole: { id, elections }, signers, retracted, missing }
-  })
+  const older = (record.changes?.pending ?? []).map((pending) => ({ ...pending, record }))
+  const newer = (record.requests?.waiting ?? []).map(
+    ({ id, elections, act: change, reason, expiresAt, signers, retracted }) => ({
+      record,
+      request: { change, reason, expiresAt },
+      whole: { id, elections },
+      signers,
+      retracted,
+    }),
+  )
   return [...older, ...newer]
 }
 
@@ -154,21 +151,14 @@ export function outcomeOf<A extends WholeAct>(
 
   const made = agreementOn(asked)
   if (made) return { ...common, state: 'made', signers: made.signers, missing: 0 }
-  if (pending === undefined) {
-    const unsigned = { act: request.change, signers: [], retracted: [] }
-    return {
-      ...common,
-      state: 'lapsed',
-      signers: [],
-      missing: countMissingSignatures(record, unsigned, vacant),
-    }
-  }
+  const signatures = { signers: [], retracted: [], ...pending, act: request.change }
+  const signers = supportersOf(signatures)
+  const missing = countMissingSignatures(record, signatures, vacant)
+  if (pending === undefined) return { ...common, state: 'lapsed', signers, missing }
 
-  const signers = supportersOf(pending)
   // The signers of a request for several elections may all have their seats in the other ones.
   const isUnsigned = pending.signers.length === 0 && (pending.whole?.elections ?? 1) > 1
   const isOpen = (signers.length > 0 || isUnsigned) && obstacleTo(record, request.change, now) === undefined
-  const missing = countMissingSignatures(record, { ...pending, act: request.change }, vacant)
 
   const outdatedBy = isOpen ? findLaterDecisions(common, group) : []
   if (outdatedBy.length > 0) return { ...common, state: 'lapsed', signers, missing, outdatedBy }

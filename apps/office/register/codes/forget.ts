@@ -72,7 +72,8 @@ export function registerFilesIn(directory: string): Promise<readonly string[]> {
   return findExisting(directory, REGISTER_FILES)
 }
 
-async function findExisting(directory: string, names: readonly string[]): Promise<readonly string[]> {
+/** Returns the paths of those of the named files that a directory has. */
+export async function findExisting(directory: string, names: readonly string[]): Promise<readonly string[]> {
   const paths = names.map((name) => join(directory, name))
   const existence = await Promise.all(paths.map(pathExists))
   return paths.filter((_, i) => existence[i])

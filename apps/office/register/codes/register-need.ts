@@ -16,6 +16,7 @@ import {
 import { pathExists } from '../../../../node/home/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
+import { versionsOf } from '../../network/queries/papers.ts'
 import { recordsRead } from '../../network/queries/records.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
 import { codeDirectories } from './forget.ts'
@@ -69,7 +70,7 @@ export async function requireRegisterUnneeded(
   await requireNoCorrection(client, group, withoutCorrection)
 
   const records = [...allRecords(group)]
-  for (const election of group.members.flatMap(({ corrected, read }) => [...corrected, read]))
+  for (const election of group.members.flatMap(versionsOf))
     records.push(...recordsRead(await client.exchanges(election)))
   if (await hasAcceptedRoll(directory, records)) return
   throw new OfficeError(

@@ -8,7 +8,6 @@ import { rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
   hasMakerSignedRegister,
-  hasSignedRoll,
   madeChanges,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
@@ -103,9 +102,4 @@ export function signedFields({ spares, fingerprint }: RollFile): Pick<RollFile, 
 /** Whether the maker of the codes has signed these fields. */
 export function isAsMakerSigned(record: ElectionRecord, { spares, fingerprint }: RollFile): boolean {
   return fingerprint !== undefined && hasMakerSignedRegister(record, spares, fingerprint)
-}
-
-/** Whether a registrar has signed this roll with the same spares, in an election without a maker. */
-export function isSignedBy(record: ElectionRecord, { hash, spares }: RollFile, signer: Uint8Array): boolean {
-  return hasSignedRoll(record, signer, hash, spares)
 }

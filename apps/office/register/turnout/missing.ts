@@ -5,10 +5,10 @@
 import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
 import { personKey } from '../../importing/voters/directory.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
 import { readVoters } from '../../importing/voters/voters-file.ts'
+import { findExisting } from '../codes/forget.ts'
 import { readRegister } from '../codes/register.ts'
 
 /**
@@ -23,8 +23,7 @@ export async function loadMissingVoters(registers: readonly string[]): Promise<r
 
   const voters = new Map<string, ListedVoter>()
   for (const folder of new Set(folders))
-    for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
-      if (!(await pathExists(path))) continue
+    for (const path of await findExisting(folder, ['missing.csv', 'missing.xlsx'])) {
       const list = await readVoters(path, { nameColumn: 'name', decimalSign: '.', isInUse: true })
       for (const voter of list.voters) voters.set(personKey(voter), voter)
     }
@@ -46,8 +45,8 @@ export async function loadEnrolledVoters(registers: readonly string[]): Promise<
   const voters = new Map<string, ListedVoter>()
   for (const parent of new Set(parents))
     for (const uuid of (await readdir(parent)).filter(isUuid))
-      for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
-        if (paths.includes(path) || !(await pathExists(path))) continue
+      for (const path of await findExisting(join(parent, uuid), ['register.csv', 'register.xlsx'])) {
+        if (paths.includes(path)) continue
         // The user did not ask for this file, so an error in it must not stop the command.
         const people = await readRegister(uuid, path).catch(() => [])
         for (const { name, id = '', email = '' } of people)

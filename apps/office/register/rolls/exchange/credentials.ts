@@ -5,7 +5,7 @@
  */
 
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
-import { equalBytes, present, sumBigInts, sumOf } from '../../../../../core/base/index.ts'
+import { equalBytes, sumBigInts, sumOf } from '../../../../../core/base/index.ts'
 import { payloadHash, publicCredentialsJson, type RollEntry } from '../../../../../core/election/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
@@ -207,5 +207,5 @@ export function sizesView(
   eligible?: number,
 ): Readonly<Record<string, unknown>> {
   const totalWeight = toInteger(sumBigInts(weightsOf(entries)))
-  return { ...present({ eligible }), exchanges, credentials: entries.length, totalWeight }
+  return { eligible, exchanges, credentials: entries.length, totalWeight }
 }

@@ -1,7 +1,7 @@
 /** Writes the roll that an election's exchanges produce. */
 
 import type { Client } from '../../../../../client/index.ts'
-import { present, sumOf } from '../../../../../core/base/index.ts'
+import { groupBy, sumOf } from '../../../../../core/base/index.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
@@ -25,7 +25,7 @@ export interface WrittenExchangeRoll extends ExchangedRoll {
   readonly file: string
   readonly hash: Uint8Array
   /** The number of people on the list of voters. */
-  readonly eligible?: number
+  readonly eligible: number | undefined
 }
 
 /** Computes the roll of an election from its exchanges, and writes it into a new file. */
@@ -46,7 +46,6 @@ export async function writeExchangedRoll(
     )
 
   const roll = await exchangedRoll(client, uuid, exchanges, { ...options, listed: list?.voters }, reporter)
-  const eligible = list?.voters.length
   const excess = list && findExcess(list.voters, roll)
   if (excess)
     throw new OfficeError(
@@ -57,7 +56,7 @@ export async function writeExchangedRoll(
   if (roll.entries.length === 0) throw new Refusal('roll-empty', say.exchanges.empty)
 
   const file = await writeRoll(options.out, roll.entries, roll.isWeighted, scale)
-  return { ...roll, file, hash: rollHash(roll), ...present({ eligible }) }
+  return { ...roll, file, hash: rollHash(roll), eligible: list?.voters.length }
 }
 
 /**
@@ -71,8 +70,8 @@ function findExcess(
   const ticketsIn = (some: typeof exchanges): number => sumOf(some, (exchange) => exchange.tickets)
   if (ticketsIn(exchanges) > voters.length)
     return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
-  for (const weight of new Set(exchanges.map((exchange) => exchange.weight))) {
-    const tickets = ticketsIn(exchanges.filter((exchange) => exchange.weight === weight))
+  for (const [weight, alike] of groupBy(exchanges, (exchange) => exchange.weight)) {
+    const tickets = ticketsIn(alike)
     const people = voters.filter((voter) => voter.weight === BigInt(weight)).length
     if (tickets > people)
       return { tickets: `${tickets} tickets of weight ${weight}`, people: `${people} people of this weight` }

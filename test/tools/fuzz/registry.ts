@@ -206,6 +206,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/enrolment/settings.ts readSettings': 'parseSettings',
   'apps/office/network/session.ts openSession': 'nothing: a key and a connection that are open',
   'apps/office/register/codes/register.ts readSpareCodes': 'readCredentials',
+  'apps/office/register/codes/register.ts readSpares': 'readRegisterFile',
+  'apps/office/register/codes/register.ts readSealedUuid': 'readRegisterFile',
   'apps/office/register/turnout/registered-list.ts readForRegisters': 'readVoterList',
   'apps/office/register/turnout/registered-list.ts readPeople': 'readVoterList',
   'apps/office/importing/voters/voters-file.ts readVoters': 'readVoterList',

@@ -46,6 +46,8 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
   // server.
   const path = `/${randomBytes(16).toString('hex')}`
   const results: LogInResult[] = []
+  // Wakes only the newest call of `next`. The caller has given up the earlier ones, after a pasted address.
+  let wake = (): void => {}
 
   const server = createServer(async (request, response) => {
     if (request.url !== path) return answer(response, 404, 'text/plain', 'Nothing is here.')
@@ -66,7 +68,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     if (result === undefined) return answer(response, 400, 'text/plain', 'This is no log-in.')
     results.push(result)
     answer(response, 200, 'text/plain', '')
-    server.emit('log-in')
+    wake()
   })
 
   limitHttpSocketsAndRequests(server)
@@ -79,7 +81,10 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     address: `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`,
     nonce,
     next: async () => {
-      while (results.length === 0) await once(server, 'log-in')
+      while (results.length === 0)
+        await new Promise<void>((resolve) => {
+          wake = resolve
+        })
       return results.shift()!
     },
     close: () => closer.close(),

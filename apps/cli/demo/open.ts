@@ -1,3 +1,7 @@
+/**
+ * Runs the second election of `psephos demo --open`, in which the user votes in a browser. The demo's nodes
+ * serve the web pages. The election is short, because it cannot be closed before its scheduled closing time.
+ */
 import { letterLink } from '../../../client/index.ts'
 import { credentialSecret } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'

@@ -1,3 +1,4 @@
+/** Reads what the network says about a home's key sets, for `psephos keys rotate` and `retire`. */
 import { equalBytes, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'

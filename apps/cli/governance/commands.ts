@@ -1,3 +1,4 @@
+/** Defines the commands `governance list`, `show`, `propose` and `approve`. */
 import { type Command, wholeNumber } from '../command.ts'
 import { HEIGHT_MAX } from '../limits.ts'
 

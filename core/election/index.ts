@@ -26,6 +26,7 @@
 
 export {
   type ArchiveEntry,
+  type ArchiveFile,
   type ArchivePart,
   archiveDirectory,
   archiveParts,

@@ -2,15 +2,14 @@
  * Starts the worker threads of an audit. Starting a thread takes about as long as starting Node.js. So a
  * command starts the threads before its other work, and they wait until they get a task.
  */
+
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
 import type { BadCredential, ExaminedBallots, FileLocation } from '../../../core/election/audit/index.ts'
 import { startThread } from '../../../node/system/index.ts'
+import { compact } from '../base/lists.ts'
 import type { AuditRequest, AuditResponse, AuditTask, MadeHints } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
-
-/** The default number of threads that verify ballots, including the main thread. */
-const DEFAULT_THREADS: number = availableParallelism()
 
 /**
  * Minimum size of an archive for which worker threads are started. An audit of only a few hundred ballots
@@ -34,24 +33,16 @@ export interface AuditThreads {
   stop(): void
 }
 
-/**
- * Returns the number of worker threads that are worth starting for an archive. `cores` includes the main
- * thread's core.
- */
-function threadsFor(archiveBytes: number, cores: number = DEFAULT_THREADS): number {
-  return archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
-}
-
-/** Starts the worker threads. */
-export function startAuditThreads(archiveBytes: number, cores?: number): AuditThreads {
-  const count = threadsFor(archiveBytes, cores)
+/** Starts as many worker threads as are worth it for an archive. `cores` includes the main thread's core. */
+export function startAuditThreads(
+  archiveBytes: number,
+  cores: number = availableParallelism(),
+): AuditThreads {
+  const count = archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
   const workers = Array.from({ length: count }, () => startThread('audit-worker', import.meta.url))
-  const ended = workers.map((worker) => {
-    return new Promise((resolve) => {
-      worker.on('error', resolve)
-      worker.on('exit', resolve)
-    })
-  })
+  const ended = workers.map(
+    (worker) => new Promise((resolve) => worker.on('error', resolve).on('exit', resolve)),
+  )
 
   const order = <T>(worker: Worker, request: AuditRequest, take: (found: T) => void): void => {
     worker.on('message', ({ kind, found }: AuditResponse) => {
@@ -67,7 +58,7 @@ export function startAuditThreads(archiveBytes: number, cores?: number): AuditTh
       const answers: (BadCredential | undefined)[] = []
       const add = (bad: BadCredential | undefined): void => {
         answers.push(bad)
-        if (answers.length === count) take(findFirstBad(answers))
+        if (answers.length === count) take(compact(answers).sort((a, b) => a.piece - b.piece)[0])
       }
       for (const [share, worker] of workers.entries())
         order(worker, { kind: 'roll', task: { archive, place, share, of: count } }, add)
@@ -82,11 +73,6 @@ export function startAuditThreads(archiveBytes: number, cores?: number): AuditTh
       for (const worker of workers) void worker.terminate()
     },
   }
-}
-
-function findFirstBad(answers: readonly (BadCredential | undefined)[]): BadCredential | undefined {
-  const bad = answers.filter((answer) => answer !== undefined)
-  return bad.sort((a, b) => a.piece - b.piece)[0]
 }
 
 /** Allocates memory that all threads share. An archive that is read into it need not be copied later. */

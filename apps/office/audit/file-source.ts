@@ -9,7 +9,7 @@ import {
   readDossier,
 } from '../../../client/archive/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import { type ByteSource, createReadAhead } from '../../../core/election/audit/index.ts'
+import { type ByteSource, createReadAhead, sourceOf } from '../../../core/election/audit/index.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../base/error.ts'
 import { readInput, unreadable } from '../base/files/read-write.ts'
@@ -106,12 +106,7 @@ export function withArchiveFile<T>(path: string, use: (source: ByteSource) => T)
 }
 
 export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
-  let file: number
-  try {
-    file = openSync(path, 'r')
-  } catch (error) {
-    throw unreadable(path, error)
-  }
+  const file = attempt(path, () => openSync(path, 'r'))
 
   try {
     const about = fstatSync(file)
@@ -138,12 +133,7 @@ function readAt(path: string, file: number, at: number, length: number): Uint8Ar
   // The memory need not be cleared first, because all of it is overwritten.
   const bytes = new Uint8Array(Buffer.allocUnsafeSlow(length).buffer)
   for (let done = 0; done < length;) {
-    let count: number
-    try {
-      count = readSync(file, bytes, done, length - done, at + done)
-    } catch (error) {
-      throw unreadable(path, error)
-    }
+    const count = attempt(path, () => readSync(file, bytes, done, length - done, at + done))
     if (count === 0)
       throw new OfficeError('file-unreadable', `${path} became shorter while it was read; try again`)
     done += count
@@ -169,15 +159,20 @@ const PIECE_BYTES: number = 64 * 1024
 /** Returns a `ByteSource` through which one thread reads an archive that all threads share. */
 export function sourceOfShared(archive: SharedArchive): ByteSource {
   return archive instanceof Uint8Array
-    ? { length: archive.length, read: (at, length) => archive.subarray(at, at + length) }
+    ? sourceOf(archive)
     : fileSource(archive.path, archive.file, archive.length, PIECE_BYTES)
 }
 
 /** Opens a file and leaves it open until the process ends. */
 export async function openShared(path: string): Promise<SharedFile> {
+  const file = attempt(path, () => openSync(path, 'r'))
+  return { path, file, length: attempt(path, () => fstatSync(file).size) }
+}
+
+/** Runs an operation on a file, and turns its error into one that says why the file cannot be read. */
+function attempt<T>(path: string, operation: () => T): T {
   try {
-    const file = openSync(path, 'r')
-    return { path, file, length: fstatSync(file).size }
+    return operation()
   } catch (error) {
     throw unreadable(path, error)
   }

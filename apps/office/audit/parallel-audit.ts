@@ -41,10 +41,7 @@ export async function auditWith(
   const sharedArchive = threads.count > 0 ? share(archive) : archive
   const source = sourceOfShared(sharedArchive)
   const taken = new Int32Array(new SharedArrayBuffer(4))
-  let onEnd = (): void => {}
-  const allSeen = new Promise<void>((resolve) => {
-    onEnd = resolve
-  })
+  const { promise: allSeen, resolve: onEnd } = Promise.withResolvers<void>()
 
   /** Holds the workers' findings about ballots until the check of the roll has finished. */
   let early: ExaminedBallots[] | undefined = []

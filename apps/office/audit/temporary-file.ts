@@ -3,7 +3,7 @@
  * file is unlinked right after it is opened, so it disappears even if the process is killed.
  */
 
-import { mkdtemp, open, rm } from 'node:fs/promises'
+import { mkdtempDisposable, open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ArchiveSink } from '../../../client/index.ts'
@@ -29,20 +29,10 @@ export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise
     )
   }
 
-  const directory = await mkdtemp(join(tmpdir(), 'psephos-')).catch(failed)
-  const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
-  try {
-    const path = join(directory, 'archive.bel')
-    const file = await open(path, 'wx+', 0o600).catch(failed)
-    try {
-      // Windows cannot remove an open file. On Windows, this call fails and the file is removed at the end.
-      await remove().catch(() => {})
-      const { length, ...sink } = createSequentialFileWriter(file, failed)
-      return await use({ ...sink, shared: () => ({ path: 'the archive', file: file.fd, length: length() }) })
-    } finally {
-      await file.close()
-    }
-  } finally {
-    await remove()
-  }
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'psephos-')).catch(failed)
+  await using file = await open(join(directory.path, 'archive.bel'), 'wx+', 0o600).catch(failed)
+  // Windows cannot remove an open file. On Windows, this call fails and the file is removed at the end.
+  await directory.remove().catch(() => {})
+  const { length, ...sink } = createSequentialFileWriter(file, failed)
+  return await use({ ...sink, shared: () => ({ path: 'the archive', file: file.fd, length: length() }) })
 }

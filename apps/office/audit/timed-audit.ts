@@ -1,6 +1,7 @@
 /** Runs an audit on all cores, times it, and formats the findings for people and for scripts. */
 
 import type { CheckedCompanion } from '../../../client/index.ts'
+import { present } from '../../../core/base/index.ts'
 import {
   type AuditCheck,
   type AuditProgress,
@@ -14,6 +15,8 @@ import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts
 import { OfficeError } from '../base/error.ts'
 import { count, oneLine, table } from '../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../base/format/wording.ts'
+import type { Optional } from '../base/lists.ts'
+import { compact } from '../base/lists.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { companionNote } from './companion.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
@@ -77,9 +80,9 @@ export async function runTimedAudit(
   const seconds = process.uptime() - start
 
   const { ok, election, ballots, unproven, irregular } = report
-  const checks = report.checks.map(({ id, name, ok, detail }) => {
-    return { name: `${id} ${name}`, ok, ...(detail === undefined ? {} : { detail }) }
-  })
+  const checks = report.checks.map(({ id, name, ok, detail }) =>
+    present({ name: `${id} ${name}`, ok, detail }),
+  )
   const ballotsPerSecond = seconds > 0 ? Math.round((10 * ballots) / seconds) / 10 : 0
   const { decideAudited } = await import('./results.ts')
   const { companion, fields, text } = await decideAudited(report, beside.companion, beside.record)
@@ -90,8 +93,7 @@ export async function runTimedAudit(
     election,
     ballots,
     checks,
-    ...(unproven && { unproven }),
-    ...(irregular !== undefined && { irregular }),
+    ...present({ unproven, irregular }),
     ...(status !== 'none' && { companion: status }),
     ...fields,
     seconds: Math.round(seconds * 1000) / 1000,
@@ -114,27 +116,25 @@ export function auditText(
   const pending = result === undefined ? ', no result yet' : ''
   const outcome = counted === 'void' ? 'none counted' : `${counted} counted${pending}`
 
-  return [
+  return compact([
     `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks, wording),
-    ...formatNotes(report.checks),
-    ...(resultText === undefined ? [] : [resultText]),
-    ...(note === undefined ? [] : [note]),
+    formatNotes(report.checks),
+    resultText,
+    note,
     `${verdict}: ${count(report.ballots, 'ballot')}, ${outcome}; ` +
       `${summary.seconds} s, ${summary.ballotsPerSecond} ballots/s`,
-    ...(ok && report.unproven !== undefined ? [UNPROVEN] : []),
-  ].join('\n\n')
+    ok && report.unproven && UNPROVEN,
+  ]).join('\n\n')
 }
 
 /**
  * Returns the notes from the checks that passed. Leaves out a note if it merely says that a part of the
  * election does not exist yet.
  */
-function formatNotes(checks: readonly AuditCheck[]): readonly string[] {
+function formatNotes(checks: readonly AuditCheck[]): Optional<string> {
   const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
-  return notes.length === 0
-    ? []
-    : [notes.map(({ id, detail }) => oneLine(`Note on ${id}: ${detail}`)).join('\n')]
+  return notes.length > 0 && notes.map(({ id, detail }) => oneLine(`Note on ${id}: ${detail}`)).join('\n')
 }
 
 export function checksTable(checks: readonly AuditCheck[], { stress }: Wording = FOR_SCRIPTS): string {

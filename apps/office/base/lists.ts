@@ -26,3 +26,27 @@ export function joinLines(...lines: readonly Optional<string>[]): string {
 export function uniqueBytes(list: readonly Uint8Array[]): Uint8Array[] {
   return [...new Map(list.map((bytes) => [toHex(bytes), bytes])).values()]
 }
+
+/** Leaves out the items that are among `unwanted`. Both lists should be short. */
+export function without<T>(items: readonly T[], unwanted: readonly unknown[]): T[] {
+  return items.filter((item) => !unwanted.includes(item))
+}
+
+/** Whether a list has an item twice. */
+export function hasRepeats(items: readonly unknown[]): boolean {
+  return new Set(items).size < items.length
+}
+
+/** Finds the first item of a short list that equals an earlier one. */
+export function findRepeat<T>(items: readonly T[]): T | undefined {
+  return items.find((item, i) => items.indexOf(item) < i)
+}
+
+/** Whether more than half of the items pass a test. */
+export function isMost<T>(items: readonly T[], test: (item: T, index: number) => unknown): boolean {
+  return 2 * items.filter(test).length > items.length
+}
+
+export function hasFields(value: object): boolean {
+  return Object.keys(value).length > 0
+}

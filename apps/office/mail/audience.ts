@@ -12,6 +12,7 @@ import { wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
+import { hasFields } from '../base/lists.ts'
 import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../importing/voters/directory.ts'
 import { isPaperGroup } from '../network/queries/papers.ts'
@@ -79,7 +80,7 @@ export function selectAbsent(
 /** Returns each voter whose code has changed, by the first public credential in hexadecimal. */
 export function indexChanged(register: VoterRegister | undefined): ReadonlyMap<string, RegisterEntry> {
   const people = register?.changes.flatMap(({ person }) => (person && register.find(person)) ?? []) ?? []
-  const changed = people.filter((person) => Object.keys(register!.status(person)).length > 0)
+  const changed = people.filter((person) => hasFields(register!.status(person)))
   return new Map(changed.map((person) => [toHex(person.credentialOf()), person]))
 }
 

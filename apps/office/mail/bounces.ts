@@ -13,7 +13,7 @@ import { classifyReply, reasonIn } from './smtp-errors.ts'
 /** Returns the keys of the addresses that are to blame for their returned e-mails. */
 export function findFailedAddresses(text: string, quoted: string): ReadonlySet<string> {
   const innocent = findInnocentAddresses(text, quoted)
-  return new Set([...findRecipients(text, quoted)].filter((address) => !innocent.has(address)))
+  return findRecipients(text, quoted).difference(innocent)
 }
 
 /** Returns the addresses whose e-mails came back because of the sender or a limit, with the reasons. */
@@ -76,7 +76,7 @@ function findRecipients(text: string, quoted: string): ReadonlySet<string> {
     ...blocks.flatMap((block) => extractFromFields(block, SENDER)),
     ...recipientsWith(NOT_FAILED),
   ])
-  return new Set([...addresses].filter((address) => failed.has(address) || !others.has(address)))
+  return addresses.difference(others.difference(failed))
 }
 
 /** Splits a text at empty lines, also if it is quoted. */

@@ -5,7 +5,6 @@
  */
 
 import { type Client, currentRecords } from '../../../client/index.ts'
-import { present } from '../../../core/base/index.ts'
 import {
   currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
@@ -75,7 +74,7 @@ export function readdress(
   const find = finderOf(voters)
   return recipients.map((recipient) => {
     const { name, id = '', email = '' } = find(recipient) ?? { ...recipient, email: '' }
-    return { name, id, voter: recipient.voter, ...present({ address: extractAddress(email) }) }
+    return { name, id, voter: recipient.voter, address: extractAddress(email) }
   })
 }
 

@@ -24,8 +24,7 @@ export function isTenant(text: string): boolean {
 }
 
 function isSafeEndpoint(text: string): boolean {
-  if (!URL.canParse(text)) return false
-  const { protocol, hostname } = new URL(text)
+  const { protocol, hostname = '' } = URL.parse(text) ?? {}
   return protocol === 'https:' || (protocol === 'http:' && isThisMachine(hostname))
 }
 

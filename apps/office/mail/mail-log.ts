@@ -48,18 +48,16 @@ export class MailLog {
 
   /** Returns the log at a path. All callers get the same instance. */
   static at(path: string): MailLog {
-    const book = books.get(path) ?? new MailLog(path)
-    books.set(path, book)
-    return book
+    return books.getOrInsertComputed(path, () => new MailLog(path))
   }
 
   /** Reads the log, including entries that another desk has written meanwhile. */
   read(): Promise<MailRecord> {
     return this.#turns.runExclusive(async () => {
-      const file = await open(this.#path, 'r').catch(() => undefined)
+      await using file = await open(this.#path, 'r').catch(() => undefined)
       // The file may be missing: it is deleted after the election.
       if (file === undefined) [this.#record, this.#length] = [new MailRecord(), 0]
-      else await this.#readNew(file).finally(() => file.close())
+      else await this.#readNew(file)
       return this.#record
     })
   }
@@ -71,19 +69,15 @@ export class MailLog {
         throw new OfficeError('file-unwritable', `${this.#path} could not be written`, error)
       }
       await makePrivateDirectory(dirname(this.#path))
-      const file = await open(this.#path, 'a+', 0o600).catch(unwritable)
-      try {
-        await this.#readNew(file)
-        // If a power cut has left the last line incomplete, end that line first. `#take` skips such lines.
-        const start = this.#isBrokenOff ? '\n' : ''
-        const line = JSON.stringify({ ...entry, at: Date.now() })
-        await file.appendFile(`${start}${line}\n`).catch(unwritable)
-        await file.datasync().catch(unwritable)
-        if (this.#length === 0) await syncDirectory(dirname(this.#path)).catch(unwritable)
-        await this.#readNew(file)
-      } finally {
-        await file.close()
-      }
+      await using file = await open(this.#path, 'a+', 0o600).catch(unwritable)
+      await this.#readNew(file)
+      // If a power cut has left the last line incomplete, end that line first. `#take` skips such lines.
+      const start = this.#isBrokenOff ? '\n' : ''
+      const line = JSON.stringify({ ...entry, at: Date.now() })
+      await file.appendFile(`${start}${line}\n`).catch(unwritable)
+      await file.datasync().catch(unwritable)
+      if (this.#length === 0) await syncDirectory(dirname(this.#path)).catch(unwritable)
+      await this.#readNew(file)
       return this.#record
     })
   }

@@ -8,13 +8,14 @@
 
 import { setTimeout as wait } from 'node:timers/promises'
 import { currentRecords, type ElectionGroup, splitTelephone } from '../../../client/index.ts'
-import { groupBy, present } from '../../../core/base/index.ts'
+import { present } from '../../../core/base/index.ts'
 import { companionOf, isUpcoming, statusOf } from '../../../core/ledger/index.ts'
 import { electionName } from '../acts/requests/requests.ts'
 import { type WordedView, wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS } from '../acts/view-lines.ts'
 import { say, someOf, textOf } from '../base/diagnostics/message.ts'
 import type { Problem } from '../base/diagnostics/problem.ts'
+import { listProblems } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
@@ -165,7 +166,7 @@ export async function planMailing(
       { genesis: await client.genesis(), publicKey: undefined, now: Date.now() },
       ENGLISH_VIEWS,
     ),
-    problems: listProblems(mailing, work, skipped),
+    problems: listRisks(mailing, work, skipped),
     send,
     requireDelivered: ({ missed }, isAccepted) => {
       if (missed.length === 0 || !isUrgent()) return
@@ -213,30 +214,27 @@ function selectWork(recipients: readonly MailRecipient[], input: MailingInput, r
   }
 }
 
-function listProblems(mailing: Mailing, work: Work, skipped: readonly MissedVoter[]): readonly Problem[] {
-  const problems: Problem[] = []
-  if (work.due.size > 0 && mailing === 'codes')
-    problems.push({ code: 'codes-by-mail', message: say.mail.warnings.codes })
-  if (work.due.size > 0 && (mailing === 'absent' || mailing === 'cast'))
-    problems.push({ code: 'who-voted', message: say.mail.warnings[mailing] })
-  if (work.isCodeShared)
-    problems.push({
-      code: 'code-elsewhere',
-      message: () =>
-        "The earlier address has got this code. If that mailbox is not the voter's, replace the code first.",
-    })
-  if (work.isSpareToOld)
-    problems.push({
-      code: 'spare-to-old-address',
-      message: () =>
-        'The spare code goes to the address of the revoked one. If somebody else reads that mailbox, give another address.',
-    })
-  for (const [code, people] of groupBy(skipped, ({ state }) => state))
-    problems.push({
+function listRisks(mailing: Mailing, work: Work, skipped: readonly MissedVoter[]): readonly Problem[] {
+  const isDue = work.due.size > 0
+  const risks = listProblems({
+    'codes-by-mail': isDue && mailing === 'codes' && say.mail.warnings.codes,
+    'who-voted': isDue && (mailing === 'absent' || mailing === 'cast') && say.mail.warnings[mailing],
+    'code-elsewhere':
+      work.isCodeShared &&
+      (() =>
+        "The earlier address has got this code. If that mailbox is not the voter's, replace the code first."),
+    'spare-to-old-address':
+      work.isSpareToOld &&
+      (() =>
+        'The spare code goes to the address of the revoked one. If somebody else reads that mailbox, give another address.'),
+  })
+  const misses = [...Map.groupBy(skipped, ({ state }) => state)].map(
+    ([code, people]): Problem => ({
       code,
       message: (t) => `Voters who get no e-mail (${MISSES[code]}): ${someOf(t, people, labelOf)}.`,
-    })
-  return problems
+    }),
+  )
+  return [...risks, ...misses]
 }
 
 /** Returns the voters whose e-mail has failed. Waits a little for an e-mail that another run may be sending. */

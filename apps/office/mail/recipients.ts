@@ -30,7 +30,7 @@ export interface MailRecipient extends ListedPerson {
   /** The voter's first public credential, if `voter` is that of a spare code. */
   readonly first?: string
   /** The voter's e-mail address; undefined if the list has no valid one. */
-  readonly address?: string
+  readonly address?: string | undefined
   /** For the mailing `cast`: the names of the ballot papers on which a ballot counts for the voter. */
   readonly papers?: readonly string[]
 }

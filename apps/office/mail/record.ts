@@ -3,11 +3,15 @@
  * desk cannot know whether an e-mail was delivered. It only knows that the e-mail was handed to the office's
  * mail server.
  */
+
 import * as z from 'zod'
+import { addTo } from '../../../core/base/index.ts'
 import { MAILINGS, type Mailing } from './text.ts'
 
 const mailing = z.enum(MAILINGS)
-const mail = { at: z.number(), mailing, voter: z.string() }
+const at = z.number()
+const voter = z.string()
+const mail = { at, mailing, voter }
 
 /**
  * A line of the log. `voter` is a public credential in hexadecimal, `run` identifies one pass over
@@ -27,12 +31,12 @@ export const MAIL_ENTRY = z.discriminatedUnion('what', [
     seen: z.string().optional(),
   }),
   // A mailing to `voters` people starts or resumes.
-  z.object({ what: z.literal('begun'), at: z.number(), mailing, voters: z.number() }),
+  z.object({ what: z.literal('begun'), at, mailing, voters: z.number() }),
   // The mailing is sent once more. `round` counts the repetitions.
-  z.object({ what: z.literal('anew'), at: z.number(), mailing, round: z.number() }),
-  z.object({ what: z.literal('address'), at: z.number(), voter: z.string(), address: z.string() }),
+  z.object({ what: z.literal('anew'), at, mailing, round: z.number() }),
+  z.object({ what: z.literal('address'), at, voter, address: z.string() }),
   // The clerk has reached the voter by telephone or letter.
-  z.object({ what: z.literal('reached'), at: z.number(), voter: z.string() }),
+  z.object({ what: z.literal('reached'), at, voter }),
 ])
 
 export type MailEntry = Readonly<z.infer<typeof MAIL_ENTRY>>
@@ -159,17 +163,15 @@ export class MailRecord {
     }
   }
 
-  #setState({ mailing, voter, ...entry }: Extract<MailEntry, { mailing: Mailing; voter: string }>): void {
-    const { at, ...state } = entry
+  #setState({ mailing, voter, at, ...state }: Extract<MailEntry, { mailing: Mailing; voter: string }>): void {
     if ('seen' in state && state.seen !== this.stampOf(mailing, voter)) return
     if (state.what === 'handed') this.#handedAt.set(mailing, at)
     // If the e-mail has already been claimed, for example by another desk, ignore this claim. Only the first
     // claimant sends the e-mail.
     if (state.what === 'sending' && this.stateOf(mailing, voter).what !== 'waiting') return
-    if (state.what === 'sending') this.#tries.set(`${mailing} ${voter}`, this.triesOf(mailing, voter) + 1)
+    if (state.what === 'sending') addTo(this.#tries, `${mailing} ${voter}`)
 
-    const states = this.#states.get(mailing) ?? new Map<string, MailState>()
-    this.#states.set(mailing, states.set(voter, state))
+    this.#states.getOrInsert(mailing, new Map()).set(voter, state)
     if (state.what === 'refused' || state.what === 'returned')
       this.#failures.set(voter, { mailing, state, isReached: false })
     else if (state.what !== 'sending') this.#failures.delete(voter)

@@ -148,17 +148,15 @@ class Pass {
       throw error
     })
 
-    if (outcome.what === 'handed') await book.note({ what: 'handed', mailing, voter })
-    // If the e-mail may or may not have been sent, it stays in the state `sending` until the clerk decides
-    // what to do.
-    else if (outcome.what !== 'unknown')
-      await book.note({
-        what: outcome.what === 'refused' ? 'refused' : 'waiting',
-        mailing,
-        voter,
-        reason: outcome.reason,
-      })
-    if (outcome.what === 'handed') this.#job.onHanded?.()
+    if (outcome.what === 'handed') {
+      await book.note({ what: 'handed', mailing, voter })
+      this.#job.onHanded?.()
+    } else if (outcome.what !== 'unknown') {
+      // If the e-mail may or may not have been sent, it stays in the state `sending` until the clerk decides
+      // what to do.
+      const what = outcome.what === 'refused' ? 'refused' : 'waiting'
+      await book.note({ what, mailing, voter, reason: outcome.reason })
+    }
     this.#count(outcome)
     return outcome.what
   }

@@ -3,6 +3,9 @@
  * braces. Fields are replaced in a single pass, so if a voter's name contains "{code}", that text is not
  * expanded.
  */
+
+import { present } from '../../../core/base/index.ts'
+import { without } from '../base/lists.ts'
 import { cleanName } from '../importing/voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
 
@@ -66,7 +69,7 @@ export function mailTextErrors(
   quoted = '',
 ): Readonly<Partial<Record<keyof MailText, MailTextError>>> {
   const faults = { subject: checkSubject(subject, quoted), text: checkBody(mailing, text, quoted) }
-  return Object.fromEntries(Object.entries(faults).filter(([, fault]) => fault !== undefined))
+  return present(faults)
 }
 
 function checkSubject(subject: string, quoted: string): MailTextError | undefined {
@@ -75,7 +78,7 @@ function checkSubject(subject: string, quoted: string): MailTextError | undefine
 
   const fields = listFields(subject, quoted)
   // A subject must not contain the voting code, because phones show subjects on the lock screen.
-  if (fields.some((field) => field === 'code' || field === 'link')) return 'code-outside'
+  if (fields.some(isSecret)) return 'code-outside'
   return fields.every((field) => field === 'voter') ? undefined : 'unknown-field'
 }
 
@@ -84,11 +87,13 @@ function checkBody(mailing: Mailing, text: string, quoted: string): MailTextErro
   if (text.length > TEXT_LENGTH_MAX) return 'long'
 
   const fields = listFields(text, quoted)
-  const hasCode = fields.some((field) => field === 'code' || field === 'link')
-  const known = ['voter', 'code', 'link', 'papers']
-  if (fields.some((field) => !known.includes(field))) return 'unknown-field'
+  if (without(fields, ['voter', 'code', 'link', 'papers']).length > 0) return 'unknown-field'
   if (mailing === 'codes') return fields.includes('code') ? undefined : 'code-missing'
-  return hasCode ? 'code-outside' : undefined
+  return fields.some(isSecret) ? 'code-outside' : undefined
+}
+
+function isSecret(field: string): boolean {
+  return field === 'code' || field === 'link'
 }
 
 /** Returns the words in braces, known or not. Those inside `quoted` count only if they are fields. */

@@ -1,6 +1,9 @@
 /** Gets and renews the OAuth access token with which a desk signs in to the mail server (RFC 6749, 5). */
+
 import * as z from 'zod'
+import { jsonOf } from '../../../core/base/index.ts'
 import { OfficeError } from '../base/error.ts'
+import { readAtMost } from '../base/files/read-write.ts'
 import { fetchThroughProxy } from '../network/proxy-fetch.ts'
 import { buildGrant, type OAuth, type OAuthGrant } from './grants.ts'
 import { CONNECT_TIMEOUT_MS, TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from './limits.ts'
@@ -52,12 +55,8 @@ async function post({
     signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS),
   })
 
-  let bytes = Buffer.alloc(0)
-  for await (const chunk of response.body ?? []) {
-    bytes = Buffer.concat([bytes, chunk])
-    if (bytes.length > TOKEN_RESPONSE_BYTES_MAX) return { status: response.status, body: undefined }
-  }
-  return { status: response.status, body: await new Response(bytes).json().catch(() => undefined) }
+  const bytes = await readAtMost(response.body ?? [], TOKEN_RESPONSE_BYTES_MAX)
+  return { status: response.status, body: bytes && jsonOf(new TextDecoder().decode(bytes)) }
 }
 
 function describeCauses({ message, cause, code }: NodeJS.ErrnoException): string {

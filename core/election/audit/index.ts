@@ -3,7 +3,7 @@
  * needs to load just one small file.
  */
 
-export { type ByteSource, createReadAhead } from '../archive/tar.ts'
+export { type ByteSource, createReadAhead, sourceOf } from '../archive/tar.ts'
 export { isLists } from '../question-types.ts'
 export { choiceNames } from '../setup/questions.ts'
 export { addCounts } from '../tally/result.ts'

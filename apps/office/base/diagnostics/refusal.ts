@@ -39,11 +39,10 @@ export type RefusalData<C extends string> = CodedError<C> &
 /** Returns what a reader returns in place of throwing a {@link Refusal}. */
 export function refusal<C extends string>(
   code: C,
-  ...[message, remedy, values]: RefusalWords
+  ...wording: RefusalWords
 ): { readonly ok: false; readonly error: RefusalData<C> } {
-  const words = typeof message === 'string' ? undefined : message
-  const detail = words ? textOf(words) : String(message)
-  return { ok: false, error: { code, detail, words, values: { ...words?.values, ...values }, remedy } }
+  const { message: detail, words, values, remedy } = new Refusal(code, ...wording)
+  return { ok: false, error: { code, detail, words, values, remedy } }
 }
 
 /** Refuses the value of a setting, such as `timeZone`. */

@@ -129,8 +129,7 @@ async function waitForClaims(path: string, deadline: number): Promise<void> {
 
     const now = performance.now()
     for (const name of claims) {
-      const since = firstSeen.get(name) ?? now
-      firstSeen.set(name, since)
+      const since = firstSeen.getOrInsert(name, now)
       if (now - since > leaseOf(name)) await unlink(join(dirname(path), name)).catch(() => {})
     }
   }

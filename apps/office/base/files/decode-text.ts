@@ -32,7 +32,7 @@ const WINDOWS_PAGES = [
   ...[1252, 1250, 1251, 1253, 1254, 1255, 1256, 1257].map((number) => `windows-${number}`),
   ...['cp874', 'cp932', 'gb18030', 'big5', 'cp949'],
 ]
-const OTHER_PAGES = ['macintosh', 'koi8-r', 'ibm866', 'cp850', 'cp852']
+const CODE_PAGES = [...WINDOWS_PAGES, 'macintosh', 'koi8-r', 'ibm866', 'cp850', 'cp852']
 
 /** Maximum number of readings in an error, and of cells that show a reading. */
 const EXAMPLES_MAX = 3
@@ -66,7 +66,7 @@ function guessCodePages(bytes: Uint8Array): readonly { encoding: string; confide
 function decodeAs(bytes: Uint8Array, encoding: string): Result<DecodedText, TextRejection> {
   const decode = findDecoder(encoding)
   if (decode === undefined) {
-    const known = ['utf-8', 'utf-16le', ...WINDOWS_PAGES, ...OTHER_PAGES].join(', ')
+    const known = ['utf-8', 'utf-16le', ...CODE_PAGES].join(', ')
     return refuse('file-unreadable', `there is no encoding "${encoding}"; known are ${known}`)
   }
   const text = decode(bytes)
@@ -102,17 +102,13 @@ export interface Spelling {
  * the fewest other readings share.
  */
 export function listSpellings(bytes: Uint8Array): readonly Spelling[] {
-  const likeliest = [
-    ...guessCodePages(bytes).map(({ encoding }) => encoding),
-    ...WINDOWS_PAGES,
-    ...OTHER_PAGES,
-  ]
+  const likeliest = [...guessCodePages(bytes).map(({ encoding }) => encoding), ...CODE_PAGES]
   const lines = latin1(bytes)
     .split(/[\r\n]/)
     .filter(isAffected)
   const sample = Buffer.from(lines.slice(0, SAMPLE_LINES).join('\n'), 'latin1')
   const readings: { encoding: string; cells: ReadonlySet<string>; place: number }[] = []
-  for (const encoding of [...WINDOWS_PAGES, ...OTHER_PAGES]) {
+  for (const encoding of CODE_PAGES) {
     const decoded = decodeAs(sample, encoding)
     if (!decoded.ok) continue
     const cells = decoded.value.text.split(/[\n,;\t"|]/).filter(isAffected)
@@ -143,10 +139,6 @@ function isAffected(cell: string): boolean {
   return /[^\0-\x7f]/.test(cell)
 }
 
-function quoteCells(cells: readonly string[]): string {
-  return cells.map((cell) => `"${cell.slice(0, EXAMPLE_LENGTH_MAX)}"`).join(', ')
-}
-
 function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
   const spellings = listSpellings(bytes).slice(0, EXAMPLES_MAX)
   return ambiguousListError('file-unreadable', 'encoding', say.lists.unclearEncoding, 'choose-encoding', {
@@ -156,10 +148,12 @@ function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
 
 /** Names an encoding for a preview, with the first cells that would look wrong if it were the wrong one. */
 export function describeEncoding(encoding: string, cells: readonly string[], option = '--encoding'): string {
-  const affected = unique(cells.filter(isAffected)).slice(0, EXAMPLES_MAX)
+  const affected = unique(cells.filter(isAffected))
+    .slice(0, EXAMPLES_MAX)
+    .map((cell) => `"${cell.slice(0, EXAMPLE_LENGTH_MAX)}"`)
   return affected.length === 0 || encoding.startsWith('utf')
     ? `encoding ${encoding}`
-    : `encoding ${encoding}, which reads ${quoteCells(affected)} (if that is misspelt, give ${option})`
+    : `encoding ${encoding}, which reads ${affected.join(', ')} (if that is misspelt, give ${option})`
 }
 
 /** Maximum number of bytes at each end of a ZIP file that are searched for the names of its parts. */
@@ -197,7 +191,8 @@ export function detectBinaryKind(bytes: Uint8Array): string | undefined {
   return undefined
 }
 
-function latin1(bytes: Uint8Array): string {
+/** Reads each byte as one character. */
+export function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1')
 }
 
@@ -228,7 +223,7 @@ function refuseCell(
   message: typeof say.lists.garbled,
 ): Result<never, TextRejection> {
   const line = text.slice(0, index).split('\n').length
-  const start = /[^\r\n,;\t"]*$/.exec(text.slice(Math.max(0, index - 40), index))?.[0] ?? ''
-  const end = /^[^\r\n,;\t"]*/.exec(text.slice(index, index + 40))?.[0] ?? ''
+  const [start] = /[^\r\n,;\t"]*$/.exec(text.slice(Math.max(0, index - 40), index))!
+  const [end] = /^[^\r\n,;\t"]*/.exec(text.slice(index, index + 40))!
   return refusal('file-unreadable', say.lists.atLine({ line, text: message({ text: start + end }) }))
 }

@@ -135,10 +135,10 @@ export async function requireUnlocked(path: string): Promise<void> {
 
 /** Returns the kind that a file is stored as; undefined if it is plain or missing. */
 export async function loadKind(path: string): Promise<SecretKind | undefined> {
-  const file = await open(path, 'r').catch(() => undefined)
+  await using file = await open(path, 'r').catch(() => undefined)
   if (file === undefined) return undefined
   const head = new Uint8Array(firstLineOf('register').length)
-  await file.read(head, 0, head.length, 0).finally(() => file.close())
+  await file.read(head, 0, head.length, 0)
   return kindIn(head)
 }
 

@@ -3,7 +3,9 @@
  * list schemas create about a kilobyte of error details for each invalid element, so a few megabytes of bad
  * input would use up all memory.
  */
+
 import * as z from 'zod'
+import { isObject } from '../../../../core/base/index.ts'
 
 export function listOf<T>(element: z.ZodType<T>): z.ZodType<T[]> {
   return allOf(element).pipe(z.array(element))
@@ -15,7 +17,5 @@ export function recordOf<T>(element: z.ZodType<T>): z.ZodType<Record<string, T>>
 
 function allOf(element: z.ZodType): z.ZodType {
   const isRight = (item: unknown): boolean => element.safeParse(item).success
-  return z.custom(
-    (items) => typeof items === 'object' && items !== null && Object.values(items).every(isRight),
-  )
+  return z.custom((items) => isObject(items) && Object.values(items).every(isRight))
 }

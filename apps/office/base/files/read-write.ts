@@ -30,7 +30,7 @@ async function readStored(
   bytesMax: number,
   allocate: (bytes: number) => Uint8Array,
 ): Promise<Uint8Array> {
-  const file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
+  await using file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
     throw unreadable(path, error)
   })
   try {
@@ -43,8 +43,6 @@ async function readStored(
     return bytes
   } catch (error) {
     throw isFailure(error) ? error : unreadable(path, error)
-  } finally {
-    await file.close()
   }
 }
 

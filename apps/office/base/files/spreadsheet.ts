@@ -5,6 +5,8 @@
 
 import type { Row } from 'write-excel-file/universal-single-thread'
 import { csvLine } from '../../../../core/base/index.ts'
+import { measureWidths } from '../format/text.ts'
+import { compact } from '../lists.ts'
 import { writeNewFileOf } from './read-write.ts'
 import { tableFormatOf } from './table-format.ts'
 
@@ -66,12 +68,13 @@ export async function encodeWorkbook(
     columns: measureColumns(tableRows),
     stickyRowsCount: 1,
   }
-  if (cover === undefined) return new Uint8Array(await writeExcelFile([table]).toArrayBuffer())
-
-  // A sentence runs on into the empty cells beside it, so it needs no wide column.
-  const columns = measureColumns(cover.rows.filter(({ cells }) => cells.length > 1))
-  const readable = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
-  const sheets = cover.isLast === true ? [table, readable] : [readable, table]
+  const readable = cover && {
+    sheet: cover.name,
+    data: cover.rows.map(typedCells),
+    // A sentence runs on into the empty cells beside it, so it needs no wide column.
+    columns: measureColumns(cover.rows.filter(({ cells }) => cells.length > 1)),
+  }
+  const sheets = compact(cover?.isLast ? [table, readable] : [readable, table])
   return new Uint8Array(await writeExcelFile(sheets).toArrayBuffer())
 }
 
@@ -83,9 +86,7 @@ function typedCells({ cells, isBold = false }: SheetRow): Row {
 }
 
 function measureColumns(rows: readonly SheetRow[]): { width: number }[] {
-  const widths: number[] = []
-  for (const { cells } of rows.slice(0, 200))
-    for (const [i, cell] of cells.entries()) widths[i] = Math.max(widths[i] ?? 0, [...String(cell)].length)
+  const widths = measureWidths(rows.slice(0, 200).map(({ cells }) => cells.map(String)))
   return widths.map((width) => ({ width: Math.min(MAX_WIDTH, width + 2) }))
 }
 

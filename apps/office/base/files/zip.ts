@@ -10,27 +10,22 @@ export interface ZippedFile {
 
 /** Yields the bytes of the zip. The files' total size must not exceed `ZIP_BYTES_MAX`. */
 export async function* streamZip(files: Iterable<ZippedFile>): AsyncGenerator<Uint8Array> {
-  let ready: Uint8Array[] = []
+  const ready: Uint8Array[] = []
   const zip = new Zip((error, chunk) => {
     if (error !== null) throw error
     ready.push(chunk)
   })
-  const takeReady = (): readonly Uint8Array[] => {
-    const chunks = ready
-    ready = []
-    return chunks
-  }
 
   for (const { name, content } of files) {
     const entry = new ZipPassThrough(name)
     zip.add(entry)
     for await (const chunk of content) {
       entry.push(chunk)
-      yield* takeReady()
+      yield* ready.splice(0)
     }
     entry.push(new Uint8Array(0), true)
-    yield* takeReady()
+    yield* ready.splice(0)
   }
   zip.end()
-  yield* takeReady()
+  yield* ready.splice(0)
 }

@@ -17,7 +17,7 @@ export type HtmlPart = Html | string | number | bigint | undefined | readonly Ht
 
 /** Builds HTML from a template. Lists are joined, and undefined becomes an empty string. */
 export function html(strings: TemplateStringsArray, ...parts: readonly HtmlPart[]): Html {
-  return new Html(strings.map((text, i) => text + (i < parts.length ? formatPart(parts[i]) : '')).join(''))
+  return new Html(strings.map((text, i) => text + formatPart(parts[i])).join(''))
 }
 
 function formatPart(part: HtmlPart): string {

@@ -5,7 +5,7 @@ import { sumOf } from '../../../../core/base/index.ts'
 import { indent, measureWidths, table } from '../format/text.ts'
 
 /** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */
-export function figuresTable(rows: readonly (readonly string[])[], textColumns = 1): string {
+export function figuresTable(rows: readonly (readonly string[])[], textColumns: number): string {
   const widths = measureWidths(rows)
   return indent(
     table(rows.map((row) => row.map((cell, i) => (i < textColumns ? cell : cell.padStart(widths[i]!))))),
@@ -21,13 +21,13 @@ export function divideTable(
   textColumns: number,
 ): readonly (readonly (readonly string[])[])[] {
   const widths = measureWidths(rows).map((width) => width + 2)
-  const sum = (parts: readonly number[]): number => sumOf(parts)
-  const texts = sum(widths.slice(0, textColumns))
+
+  const texts = sumOf(widths.slice(0, textColumns))
 
   const tables: (readonly (readonly string[])[])[] = []
   for (let from = textColumns, to = from; from < widths.length || tables.length === 0; from = to) {
     to = from + 1
-    while (to < widths.length && texts + sum(widths.slice(from, to + 1)) <= WIDTH) to++
+    while (to < widths.length && texts + sumOf(widths.slice(from, to + 1)) <= WIDTH) to++
     tables.push(rows.map((row) => [...row.slice(0, textColumns), ...row.slice(from, to)]))
   }
   return tables

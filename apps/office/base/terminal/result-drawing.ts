@@ -94,5 +94,5 @@ function linesText(lines: readonly string[]): string {
 }
 
 function paragraphs(texts: readonly string[], gap = '\n\n'): string {
-  return texts.filter((text) => text !== '').join(gap)
+  return texts.filter(Boolean).join(gap)
 }

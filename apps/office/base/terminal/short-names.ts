@@ -1,3 +1,4 @@
+import { addTo } from '../../../../core/base/index.ts'
 import { unique } from '../lists.ts'
 
 /** Shortens the names in a column of a table, so that the table fits in a terminal. */
@@ -14,10 +15,9 @@ const START_WIDTH = 12
  */
 export function shortenNames(names: readonly string[]): readonly string[] {
   const different = unique(names)
-  const forms = different.map((name) => [shorten(name, NAME_WIDTH - 1), shorten(name, START_WIDTH)])
+  const forms = different.map((name) => [shorten(name, NAME_WIDTH), shorten(name, NAME_WIDTH, START_WIDTH)])
   const uses = new Map<string, number>()
-  for (const nameForms of forms)
-    for (const key of new Set(nameForms.map(keyOf))) uses.set(key, (uses.get(key) ?? 0) + 1)
+  for (const nameForms of forms) for (const key of new Set(nameForms.map(keyOf))) addTo(uses, key)
 
   const chosen = new Map(
     different.map((name, i) => [name, forms[i]!.find((form) => uses.get(keyOf(form)) === 1)]),
@@ -30,9 +30,9 @@ function keyOf(form: string): string {
   return form.replace(/^\d+ /, '')
 }
 
-function shorten(name: string, startWidth: number): string {
-  const letters = [...name]
-  if (letters.length <= NAME_WIDTH) return name
-  letters.splice(startWidth, letters.length - NAME_WIDTH + 1, '…')
+/** Cuts a text to `width` characters. An ellipsis follows the first `startWidth` of them. */
+export function shorten(text: string, width: number, startWidth: number = width - 1): string {
+  const letters = [...text]
+  if (letters.length > width) letters.splice(startWidth, letters.length - width + 1, '…')
   return letters.join('')
 }

@@ -19,8 +19,10 @@ export function columnsOption(
   flag: '--leave-out' | '--places' | '--copies',
   ...columns: readonly { readonly name: string }[]
 ): string {
-  const names = columns.map(({ name }) => name)
-  return optionText(flag, names)
+  return optionText(
+    flag,
+    columns.map(({ name }) => name),
+  )
 }
 
 /** Adds a sentence to a text that may already end with a full stop. */

@@ -3,8 +3,9 @@
  * them; `psephos audit` does.
  */
 
-import { fromUtf8, jsonOf, ok, present, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { fromUtf8, jsonOf, type Result, toHex } from '../../../../core/base/index.ts'
 import {
+  type ArchiveFile,
   archiveDirectory,
   isNamedByItsHash,
   parseEvent,
@@ -18,22 +19,17 @@ import {
   parseAnyElection,
   statedMethod,
 } from '../../../../core/election/internal.ts'
+import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { KINDS } from './kinds.ts'
 import { asBallots } from './plain-lists.ts'
 import type { FileRankings, RankingsRejection } from './rankings.ts'
+import { rejectFile } from './rankings.ts'
 
 /** Whether these bytes begin like a Belenios archive. */
 export function isArchive(bytes: Uint8Array): boolean {
   return fromUtf8(bytes.subarray(0, 9)) === 'BELENIOS\0'
-}
-
-interface Ranked {
-  readonly number: number
-  readonly question: NumbersQuestion
-  readonly rows: unknown
-  readonly election: AnyElection
-  readonly voters: number
 }
 
 /**
@@ -44,60 +40,66 @@ export function readArchivedRankings(
   bytes: Uint8Array,
   number: number | undefined,
 ): Result<FileRankings, RankingsRejection> {
-  const questions = findRankedQuestions(bytes)
-  if (!questions.ok) return questions
-
-  const [question, ...others] = questions.value.filter(
-    (ranked) => number === undefined || ranked.number === number,
-  )
-  const listed = questions.value
-    .map((ranked) => `${ranked.number} "${oneLine(ranked.question.question)}"`)
-    .join(', ')
-  if (question === undefined || others.length > 0)
-    return refuse(
-      'rankings-invalid',
-      listed === ''
-        ? 'voters ranked or graded nothing in this election; psephos audit shows its result'
-        : `these questions are ranked or graded: ${listed}; choose one with --question`,
-    )
-
-  const { question: asked, rows } = question
-  const { answers } = asked
-  const isEmpty = Array.isArray(rows) && rows.length === 0
-  const ballots = isEmpty ? [] : asBallots(rows)
-  if (ballots === undefined || ballots.some((ballot) => ballot.length !== answers.length))
-    return refuse('rankings-invalid', `the result of question ${question.number} is malformed`)
-
-  const stated = statedMethod(asked)
-  const grades = findGrades(asked)
-  return ok({
-    title: asked.question,
-    answers,
-    ballots,
-    ...(stated?.settings.seats !== undefined && { seats: stated.settings.seats }),
-    ...present({ grades }),
-    ...(stated !== undefined && {
-      method: stated.method,
-      settings: stated.settings,
-      kind: KINDS[stated.method],
-    }),
-    ...(stated?.hasLot && { hasLot: true }),
-    archived: { ...question.election, index: question.number - 1 },
-    elections: [question.election.uuid],
-    voters: question.voters,
-    account: [
-      'the electronic ballots that the archive states; psephos audit proves them',
-      ...(stated?.hasLot ? ['without the lot that decides a tie; give its order with --tie-order'] : []),
-    ],
-  })
+  return catchRejection(() => readQuestion(splitArchive(orReject(archiveDirectory(bytes)).files), number))
 }
 
-/**
- * Returns the names of a question's grades. They are found as the only array of strings in the question's
- * `extra` field.
- */
-function findGrades({ extra }: NumbersQuestion): readonly string[] | undefined {
-  return Object.values(Object(jsonOf(extra ?? ''))).find(isTexts)
+function readQuestion(parts: ArchiveParts, wanted: number | undefined): FileRankings {
+  const { election } = parts
+  const result = parts.result()
+  if (result === '')
+    rejectFile('this election has no result yet; if a copy corrects it, give the archive of the copy')
+  const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result
+  if (election === undefined || !Array.isArray(rows))
+    rejectFile('the archive is malformed; psephos audit says where')
+  if (exchangeIn(election.questions) !== undefined)
+    rejectFile('this is an exchange of credentials, in which nobody ranked anything')
+
+  const { index, question } = chooseQuestion(election, wanted)
+  const { question: title, answers, extra = '' } = question
+  const row: unknown = rows[index]
+  const ballots = Array.isArray(row) && row.length === 0 ? [] : asBallots(row)
+  if (ballots === undefined || ballots.some((ballot) => ballot.length !== answers.length))
+    rejectFile(`the result of question ${index + 1} is malformed`)
+
+  const { method, settings, hasLot } = statedMethod(question) ?? {}
+  const roll = jsonOf(parts.roll())
+  return {
+    title,
+    answers,
+    ballots,
+    seats: settings?.seats,
+    // The names of the grades are the only array of strings in the field `extra`.
+    grades: Object.values(Object(jsonOf(extra))).find(isTexts),
+    method,
+    settings,
+    kind: method && KINDS[method],
+    hasLot,
+    archived: { ...election, index },
+    elections: [election.uuid],
+    voters: Array.isArray(roll) ? roll.length : 0,
+    account: compact([
+      'the electronic ballots that the archive states; psephos audit proves them',
+      hasLot && 'without the lot that decides a tie; give its order with --tie-order',
+    ]),
+  }
+}
+
+function chooseQuestion(
+  { questions }: AnyElection,
+  wanted: number | undefined,
+): { readonly index: number; readonly question: NumbersQuestion } {
+  const ranked = questions.flatMap((question, index) => (isNumbers(question) ? { index, question } : []))
+  const [chosen, other] = ranked.filter(({ index }) => wanted === undefined || index + 1 === wanted)
+  if (chosen !== undefined && other === undefined) return chosen
+
+  const listed = ranked
+    .map(({ index, question }) => `${index + 1} "${oneLine(question.question)}"`)
+    .join(', ')
+  rejectFile(
+    listed === ''
+      ? 'voters ranked or graded nothing in this election; psephos audit shows its result'
+      : `these questions are ranked or graded: ${listed}; choose one with --question`,
+  )
 }
 
 function isTexts(value: unknown): value is readonly string[] {
@@ -106,8 +108,8 @@ function isTexts(value: unknown): value is readonly string[] {
 
 /** Returns the election of an archive, even without a result; undefined if the archive is malformed. */
 export function findArchivedElection(bytes: Uint8Array): AnyElection | undefined {
-  const parts = splitArchive(bytes)
-  return parts.ok ? parts.value.election : undefined
+  const directory = archiveDirectory(bytes)
+  return directory.ok ? splitArchive(directory.value.files).election : undefined
 }
 
 interface ArchiveParts {
@@ -117,13 +119,9 @@ interface ArchiveParts {
   readonly result: () => string
 }
 
-function splitArchive(bytes: Uint8Array): Result<ArchiveParts, RankingsRejection> {
-  const directory = archiveDirectory(bytes)
-  if (!directory.ok) return directory
-  const { files } = directory.value
-
+function splitArchive(files: readonly ArchiveFile[]): ArchiveParts {
   const findText = (hash: Uint8Array | undefined): string => {
-    const name = hash === undefined ? '' : toHex(hash)
+    const name = hash && toHex(hash)
     const file = files.find(
       (entry) => entry.kind === 'data' && entry.hash === name && isNamedByItsHash(entry),
     )
@@ -140,35 +138,9 @@ function splitArchive(bytes: Uint8Array): Result<ArchiveParts, RankingsRejection
 
   const setup = parseSetup(findPayload('Setup'))
   const election = setup.ok ? parseAnyElection(findText(setup.value.election)) : setup
-  return ok({
+  return {
     election: election.ok ? election.value : undefined,
     roll: () => (setup.ok ? findText(setup.value.credentials) : ''),
     result: () => findPayload('Result'),
-  })
-}
-
-function findRankedQuestions(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejection> {
-  const parts = splitArchive(bytes)
-  if (!parts.ok) return parts
-  const { election } = parts.value
-  const result = parts.value.result()
-  if (result === '')
-    return refuse(
-      'rankings-invalid',
-      'this election has no result yet; if a copy corrects it, give the archive of the copy',
-    )
-
-  const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result
-  if (election === undefined || !Array.isArray(rows))
-    return refuse('rankings-invalid', 'the archive is malformed; psephos audit says where')
-  if (exchangeIn(election.questions) !== undefined)
-    return refuse('rankings-invalid', 'this is an exchange of credentials, in which nobody ranked anything')
-
-  const roll = jsonOf(parts.value.roll())
-  const voters = Array.isArray(roll) ? roll.length : 0
-  return ok(
-    election.questions.flatMap((question, i) =>
-      isNumbers(question) ? [{ number: i + 1, question, rows: rows[i], election, voters }] : [],
-    ),
-  )
+  }
 }

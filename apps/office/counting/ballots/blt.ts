@@ -11,7 +11,6 @@
  *     "Ann"            the names of the answers, then the title
  */
 
-import { present } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
 import { compact } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
@@ -48,7 +47,7 @@ export function readBlt(text: string): FileRankings {
   checkSize(size)
   if (seats < 1 || seats > size) rejectFile(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
 
-  const end = lines.map((line) => END.test(line.text)).lastIndexOf(true)
+  const end = lines.findLastIndex((line) => END.test(line.text))
   if (end === -1)
     rejectFile('the line with only a 0, which ends the ballots, is missing; is the file complete?')
 
@@ -56,14 +55,14 @@ export function readBlt(text: string): FileRankings {
   const { entries, joined } = parseBallots(lines.slice(start, end), size)
   const names = parseNames(lines.slice(end + 1), size)
   const answers = numberAnswers(size).map((number, i) => names[i]?.text || number)
-  const title = names[size]?.text
+
   const withdrawn = lines
     .slice(0, start)
     .flatMap(({ line, text }) => splitWords(text).map((word) => parseAnswer(negate(word), size, line)))
 
   return {
     ...expandBallots(entries, answers),
-    ...present({ title }),
+    title: names[size]?.text,
     kind: 'places',
     isUnnamed: names.length === 0,
     seats,
@@ -83,7 +82,7 @@ function splitWords(text: string): readonly string[] {
   const bare = text.replace(/^\([^)]*\)|#.*/g, '').replace(/ ?= ?/g, '=')
   // Between blanks, a comma inside a word belongs to a number such as 1,5.
   const words = /[^\s,;] +\d/.test(bare) ? bare.split(/\s|[,;"](?!\d)|^"/) : bare.split(/[\s,;"]/)
-  return words.filter((word) => word !== '')
+  return words.filter(Boolean)
 }
 
 function negate(word: string): string {

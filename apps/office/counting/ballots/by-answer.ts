@@ -3,6 +3,8 @@
 import { labelled, numberInName } from '../../../../client/counting/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
+import type { Optional } from '../../base/lists.ts'
+import { compact } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { columnsOption, optionText } from './advice.ts'
 import { isAmong, numberIn, rankIn, wordKey } from './cells.ts'
@@ -13,6 +15,7 @@ import {
   type CountColumns,
   columnText,
   countCopies,
+  nameAnswers,
   rowText,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
@@ -21,7 +24,6 @@ import {
   type FileRankings,
   listSome,
   neededKind,
-  numberAnswers,
   quote,
   type RankingOptions,
   rejectFile,
@@ -37,10 +39,10 @@ export function readByAnswer(
   const { hasHeading, rows, number } = table
   const { used } = parts
   const isUnnamed = !hasHeading && mapping.answers === undefined
-  const answers =
-    mapping.answers ?? (hasHeading ? used.map((column) => column.heading) : numberAnswers(used.length))
+  const answers = mapping.answers ?? nameAnswers(used, table)
   const counts = rows.map((row) => countCopies(row, parts, table))
 
+  const texts = used.flatMap((column) => column.texts)
   const twice = answers.findIndex((name, i) => isAmong(name, answers.slice(0, i)))
   if (twice !== -1)
     rejectFile(
@@ -63,22 +65,22 @@ export function readByAnswer(
     ),
   )
   refuseCrosses(table, used)
-  refuseOtherGrades(table, used, options)
+  refuseOtherGrades(table, texts, options)
 
-  const hasOrdinals = options.grades === undefined && used.some(({ texts }) => texts.some(rankIn))
+  const hasOrdinals = options.grades === undefined && texts.some(rankIn)
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
   const names = isUnnamed ? (options.answers ?? answers) : answers
   return {
     ...expandBallots(entries, answers),
-    ...(used.some(({ texts }) => texts.some(isWord)) && { kind: 'grades', grades: options.grades ?? [] }),
+    ...(texts.some(isWord) && { kind: 'grades', grades: options.grades }),
     ...(hasOrdinals && { kind: 'places' }),
     isUnnamed,
     account: [`a row for each ballot, a column for each answer: ${listText(names)}`],
-    warnings: [
-      ...(neededKind(options) === 'places' ? warnOfJoinedPlaces(table, ballots) : []),
-      ...warnOfNumberedGrades(table, used, options),
-    ],
+    warnings: compact([
+      neededKind(options) === 'places' && warnOfJoinedPlaces(table, ballots),
+      warnOfNumberedGrades(table, texts, options),
+    ]),
   }
 }
 
@@ -88,7 +90,7 @@ export function readByAnswer(
  */
 function refuseOtherGrades(
   { headingRow, number }: BallotTable,
-  used: readonly BallotColumn[],
+  texts: readonly string[],
   { grades = [] }: RankingOptions,
 ): void {
   if (isOwnHeading(headingRow?.cells[0])) return
@@ -99,9 +101,7 @@ function refuseOtherGrades(
     bareNames.indexOf(label) === bareNames.lastIndexOf(label) ? label : grades[i]!,
   )
   const namedBy = (text: string): number => labelled(labels, `${numberIn(text)}`)
-  const numbers = used
-    .flatMap(({ texts }) => texts)
-    .filter((text) => /\p{Nd}/u.test(text) && numberIn(text) !== undefined)
+  const numbers = texts.filter((text) => /\p{Nd}/u.test(text) && numberIn(text) !== undefined)
 
   for (const text of numbers) {
     const named = namedBy(text)
@@ -127,40 +127,42 @@ function refuseOtherGrades(
 /** Warns of numbers that stand for grades. They can be stars, of which the most are best. */
 function warnOfNumberedGrades(
   { headingRow }: BallotTable,
-  used: readonly BallotColumn[],
+  texts: readonly string[],
   { grades }: RankingOptions,
-): readonly string[] {
-  if (grades === undefined || isOwnHeading(headingRow?.cells[0])) return []
+): Optional<string> {
+  if (grades === undefined || isOwnHeading(headingRow?.cells[0])) return false
 
   const [best = 0, worst = 0] = [grades[0], grades.at(-1)].map((name = '') =>
     rankIn(name) ? Number.NaN : Number(numberInName(name)?.replace(',', '.')),
   )
   if (best < worst)
-    return [
+    return (
       `${grades[0]} counts as the best grade, and ${grades.at(-1)} as the worst. ` +
-        `If the highest number is best, give ${optionText('--grades', [...grades].reverse())}`,
-    ]
+      `If the highest number is best, give ${optionText('--grades', grades.toReversed())}`
+    )
 
   const isPosition = (text: string): boolean =>
     /^[1-9]/.test(text) && !isAmong(text, grades) && !grades.map(Number).includes(numberIn(text)!)
-  if (!used.some(({ texts }) => texts.some(isPosition))) return []
 
   const falling = optionText(
     '--grades',
     grades.map((_, i) => `${grades.length - i}`),
   )
-  return [`1 counts as the best grade, ${quote(grades[0]!)}. If the highest number is best, give ${falling}`]
+  return (
+    texts.some(isPosition) &&
+    `1 counts as the best grade, ${quote(grades[0]!)}. If the highest number is best, give ${falling}`
+  )
 }
 
 /** Warns of ballots whose best place is beyond the last one, such as 213 for 2, 1, 3. */
-function warnOfJoinedPlaces({ rows }: BallotTable, ballots: readonly NumbersBallot[]): readonly string[] {
+function warnOfJoinedPlaces({ rows }: BallotTable, ballots: readonly NumbersBallot[]): Optional<string> {
   const isBeyond = (ballot: NumbersBallot): boolean =>
-    ballot.some((place) => place > 0) && ballot.every((place) => place === 0 || place > ballot.length)
+    ballot.some(Boolean) && ballot.every((place) => place === 0 || place > ballot.length)
   const odd = rows.filter((_, i) => isBeyond(ballots[i]!)).map(rowText)
-  if (odd.length === 0) return []
-  return [
-    `the best place exceeds the number of answers in ${listSome(odd)}. Write each place in its own cell`,
-  ]
+  return (
+    odd.length > 0 &&
+    `the best place exceeds the number of answers in ${listSome(odd)}. Write each place in its own cell`
+  )
 }
 
 /** Refuses a cross beside a tick or a first place. There, it can mean "no". */

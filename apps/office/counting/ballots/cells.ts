@@ -149,8 +149,5 @@ export function isAmong(name: string, names: readonly string[] = []): boolean {
 /** Caches the results of a function, because long lists repeat the same cells and ballots. */
 export function memoizeCells<K, T>(read: (key: K) => T): (key: K) => T {
   const cache = new Map<K, T>()
-  return (key) => {
-    if (!cache.has(key)) cache.set(key, read(key))
-    return cache.get(key) as T
-  }
+  return (key) => cache.getOrInsertComputed(key, read)
 }

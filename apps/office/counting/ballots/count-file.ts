@@ -2,21 +2,22 @@
 
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
 import { cutAtTie, withoutWinners } from '../../../../client/verdict/index.ts'
-import { appendTo, present } from '../../../../core/base/index.ts'
 import {
   countBallots,
   findDecisiveTie,
   type NumbersBallot,
 } from '../../../../core/election/counting/index.ts'
 import { electorateUuid, pollIdIn } from '../../../../core/ledger/index.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { ofFile, orFail, usageError } from '../../base/error.ts'
+import { compact } from '../../base/lists.ts'
 import { numberIn } from './cells.ts'
 import type { CountNote } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 import { type KnownBallots, prepareKnownBallots } from './known.ts'
 import { type LoadedFile, loadFiles } from './load-files.ts'
 import { findUnreachedQuorum, type UnreachedQuorum } from './quorum.ts'
-import { catchRejection, checkSize, type Lack } from './rankings.ts'
+import { checkSize, type Lack } from './rankings.ts'
 import { type CountOptions, type CountPlan, planCount } from './settings.ts'
 
 export interface CountedFile extends KnownBallots {
@@ -25,11 +26,11 @@ export interface CountedFile extends KnownBallots {
 
 /** A count. In `outcome.invalid`, the indexes beyond `ballots` stand for the files' spoiled ballots. */
 export interface FileCount extends CountedNumbers, Pick<CountNote, 'hasLot' | 'elections'> {
-  readonly title?: string
+  readonly title?: string | undefined
   /** What the files are known to lack. The count has winners only if this is empty. */
   readonly lacks: readonly Lack[]
   /** Set if all ballots are there, but do not reach the quorum of their archives. */
-  readonly quorum?: UnreachedQuorum
+  readonly quorum?: UnreachedQuorum | undefined
   readonly files: readonly CountedFile[]
   /** The ballots of all files, in the order of `files`. */
   readonly ballots: readonly NumbersBallot[]
@@ -48,7 +49,8 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     answers,
     grades,
     withdrawn,
-    ...present({ mistakes, points: max }),
+    mistakes,
+    points: max,
   }
   const general = checkUnusedOptions(loaded, plan, options)
   const files = loaded.map((loadedFile, i) => {
@@ -80,14 +82,13 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const untied = tie === undefined ? plain : cutAtTie(plain, tie)
   const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
 
-  const { title } = files[0]!
   return {
     ...counted,
     lacks,
     elections: loaded.flatMap(({ elections = [] }) => elections),
-    ...(hasLot && { hasLot }),
-    ...(quorum && { quorum }),
-    ...present({ title }),
+    hasLot: hasLot || undefined,
+    quorum,
+    title: files[0]!.title,
     files,
     ballots,
     outcome: { ...outcome, invalid: [...outcome.invalid, ...spoiled] },
@@ -106,10 +107,7 @@ function findLackingVotes(files: readonly LoadedFile[], options: CountOptions): 
     !options.noPaper &&
     files.every(({ elections = [] }) => elections.length > 0) &&
     files.some(({ lacks }) => lacks?.includes('paper'))
-  const missing: Lack[] = []
-  if (lacksElectorate(files, options.electorates)) missing.push('part-of-poll')
-  if (lacksPaper) missing.push('paper')
-  return missing
+  return compact([lacksElectorate(files, options.electorates) && 'part-of-poll', lacksPaper && 'paper'])
 }
 
 /**
@@ -117,11 +115,7 @@ function findLackingVotes(files: readonly LoadedFile[], options: CountOptions): 
  * because the last ones leave no hole. A saved file does not say which electorates it has, but only how many.
  */
 function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
-  const polls = new Map<string | undefined, LoadedFile[]>()
-  for (const file of files.filter(isPartOfPoll)) {
-    const id = pollIdIn(file.electorate ?? '')
-    appendTo(polls, id, file)
-  }
+  const polls = Map.groupBy(files.filter(isPartOfPoll), (file) => pollIdIn(file.electorate ?? ''))
 
   return [...polls].some(([id, parts]) => {
     const length = Math.max(stated, ...parts.map(({ pollSize = 0 }) => pollSize))

@@ -5,14 +5,17 @@
  *
  *     psephos ballot: method=stv answers=3 seats=2 tie-order=3/1/2
  */
+
 import { unescape as decodeEscapes } from 'node:querystring'
 import * as z from 'zod'
+import { present } from '../../../../core/base/index.ts'
 import {
   type CountingMethod,
   type CountSettings,
   METHODS,
   MISTAKES,
 } from '../../../../core/election/counting/index.ts'
+import { hasRepeats } from '../../base/lists.ts'
 import { KINDS } from './kinds.ts'
 import { type FileRankings, LACKS, rejectFile } from './rankings.ts'
 
@@ -91,7 +94,7 @@ export function applyNote(read: FileRankings): FileRankings {
     fields?.answers !== size ||
     (fields.seats ?? 1) > size ||
     [...withdrawn, ...(tieOrder ?? [])].some((answer) => answer >= size) ||
-    (tieOrder !== undefined && (tieOrder.length !== size || new Set(tieOrder).size !== size))
+    (tieOrder !== undefined && (tieOrder.length !== size || hasRepeats(tieOrder)))
   )
     rejectFile(
       `its note "${START}…" says how to count, but is damaged or does not fit its ${size} answers; ` +
@@ -100,21 +103,19 @@ export function applyNote(read: FileRankings): FileRankings {
 
   const { method, seats = 1, grades, points, mistakes, ties, elections, lacks } = fields
   return {
-    seats,
     ...read,
+    seats: read.seats ?? seats,
     method,
     kind: KINDS[method],
     withdrawn,
     settings: {
       answers: size,
       looksBack: ties !== undefined,
-      ...(points && { most: points }),
-      ...(mistakes && { mistakes }),
-      ...(tieOrder && { tieOrder }),
+      ...present({ most: points, mistakes, tieOrder }),
     },
-    ...(grades && { grades }),
-    ...(order === 'lot' && { hasLot: true }),
-    ...(elections && { elections }),
-    ...(lacks && { lacks }),
+    grades: grades ?? read.grades,
+    hasLot: order === 'lot' || undefined,
+    elections,
+    lacks,
   }
 }

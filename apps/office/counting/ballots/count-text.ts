@@ -1,14 +1,14 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
 import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
-import { present } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
   CountSettings,
   NumbersBallot,
 } from '../../../../core/election/counting/index.ts'
 import { count, oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
+import type { Optional } from '../../base/lists.ts'
+import { compact, joinLines } from '../../base/lists.ts'
 import { partsText } from '../../base/terminal/parts-text.ts'
 import { memoizeCells } from './cells.ts'
 import { countFileBallots, type FileCount } from './count-file.ts'
@@ -38,8 +38,8 @@ export function countText(counted: FileCount): string {
   return compact([
     counted.title !== undefined && oneLine(counted.title),
     outcomeText(counted),
-    ...(counted.openTie ? [GIVE_ORDER] : []),
-    ...invalidText(counted),
+    counted.openTie && GIVE_ORDER,
+    invalidText(counted),
   ]).join('\n\n')
 }
 
@@ -71,21 +71,21 @@ export function fileCountView(counted: FileCount): object {
       understood: account,
       leftOut,
       warnings,
-      ...(table && { mapping: table.mapping }),
+      mapping: table?.mapping,
     }
   })
 
   return {
-    ...present({ title }),
+    title,
     ...countView(counted),
-    ...(withheld && { withheld }),
-    ...(openTie && { tied: openTie.answers.map((answer) => answers[answer]) }),
+    withheld,
+    tied: openTie?.answers.map((answer) => answers[answer]),
     files,
   }
 }
 
 /** Lists the first lines with invalid ballots. An archive has no lines, so its ballots are never shown. */
-function invalidText({ files, answers, method, settings, outcome }: FileCount): readonly string[] {
+function invalidText({ files, answers, method, settings, outcome }: FileCount): Optional<string> {
   const invalid = new Set(outcome.invalid)
   const reason = memoizeCells((ballot: readonly number[]) => explainFault(ballot, method, settings, answers))
 
@@ -98,13 +98,18 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
     const where = files.length === 1 ? 'line' : `${file}, line`
     return [...reasons].sort(([a], [b]) => a - b).map(([line, why]) => `${where} ${line}: ${why}`)
   })
-  if (faults.length === 0) return []
-
-  const text = ['Invalid ballots:', ...faults.slice(0, LISTED_MAX).map((fault) => `  ${oneLine(fault)}`)]
-  if (faults.length > LISTED_MAX) text.push(`  and ${count(faults.length - LISTED_MAX, 'more line')}`)
-  if (settings.mistakes === undefined && mistakesOf(method) === 'invalid')
-    text.push('If your rules count a part of such ballots, say so with --mistakes.')
-  return [text.join('\n')]
+  const more = faults.length - LISTED_MAX
+  return (
+    faults.length > 0 &&
+    joinLines(
+      'Invalid ballots:',
+      ...faults.slice(0, LISTED_MAX).map((fault) => `  ${oneLine(fault)}`),
+      more > 0 && `  and ${count(more, 'more line')}`,
+      settings.mistakes === undefined &&
+        mistakesOf(method) === 'invalid' &&
+        'If your rules count a part of such ballots, say so with --mistakes.',
+    )
+  )
 }
 
 /** Says why a ballot is invalid, such as `place 2 is missing`. */

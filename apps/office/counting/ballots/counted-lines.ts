@@ -1,8 +1,3 @@
-/**
- * Reads texts with a ranking and its number of ballots on each line: `12: Ann > Bob = Cy`, or
- * `Ann > Bob = Cy * 12` as in the Condorcet Election Format. That format's weights are refused.
- */
-import { present } from '../../../../core/base/index.ts'
 import { wholeNumberIn } from '../../importing/tables/numbers.ts'
 import { type NamedEntry, resolveNames } from './names.ts'
 import { type FileRankings, lineText, type RankingOptions, rejectFile, splitLines } from './rankings.ts'
@@ -75,7 +70,7 @@ export function readCountedLines(text: string, options: RankingOptions): FileRan
   return {
     ...read,
     ...(isNumbered && { warnings: [...(read.warnings ?? []), doubt] }),
-    ...present({ seats }),
+    seats,
     kind: 'places',
     account: ['a line for each ranking, with its number of ballots', ...read.account],
     leftOut,

@@ -2,6 +2,7 @@
 
 import { sumOf } from '../../../../core/base/index.ts'
 import type { CountingMethod, NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { isMost } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isAmong, isMark, memoizeCells, wordKey } from './cells.ts'
 import { type BallotKind, isStrictRanking, KINDS } from './kinds.ts'
@@ -10,11 +11,11 @@ import { type FileRankings, quote, rejectFile } from './rankings.ts'
 export interface FitOptions {
   readonly method: CountingMethod
   /** The grades of the count, best first. */
-  readonly grades?: readonly string[]
+  readonly grades?: readonly string[] | undefined
   /** The grades that count as a mark for `approval`. */
   readonly marks?: readonly string[]
   /** Maximum number of points that a ballot may give one answer. */
-  readonly points?: number
+  readonly points?: number | undefined
 }
 
 /** Returns the ballots as the method needs them. Places are never taken for points, nor points for places. */
@@ -51,18 +52,15 @@ function fitBareNumbers(read: FileRankings, { method, points, grades = [] }: Fit
   const { ballots, warnings = [] } = read
   const needed = KINDS[method]
   const isRanking = (ballot: NumbersBallot): boolean => isStrictRanking(ballot) && ballot.includes(2)
-  const isMost = (test: (ballot: NumbersBallot) => boolean, among = ballots): boolean =>
-    among.filter(test).length * 2 > among.length
-
-  if (needed === 'points' && points === undefined && isMost(isRanking, ballots.filter(showsKind)))
+  if (needed === 'points' && points === undefined && isMost(ballots.filter(showsKind), isRanking))
     rejectKind(
       read,
       method,
       'places',
       '. If the numbers are points, give the most that a voter may give with --points',
     )
-  if (needed === 'marks' && isMost((ballot) => ballot.some((number) => number > 1)))
-    rejectKind(read, method, isMost(isRanking) ? 'places' : 'points')
+  if (needed === 'marks' && isMost(ballots, (ballot) => ballot.some((number) => number > 1)))
+    rejectKind(read, method, isMost(ballots, isRanking) ? 'places' : 'points')
 
   const [best = ''] = grades
   if (needed === 'grades' && !read.table && /^\P{L}*\d/u.test(best)) {
@@ -72,8 +70,8 @@ function fitBareNumbers(read: FileRankings, { method, points, grades = [] }: Fit
 
   // In a sheet, the order of the grades says which number is best.
   if (needed !== 'places' || (read.table && grades.length > 0)) return read
-  const marked = ballots.filter((ballot) => ballot.some((number) => number > 0))
-  if (!isMost((ballot) => !isStrictRanking(ballot), marked))
+  const marked = ballots.filter((ballot) => ballot.some(Boolean))
+  if (!isMost(marked, (ballot) => !isStrictRanking(ballot)))
     return { ...read, account: [...read.account, 'each number is a place, and 1 is the best'] }
   const doubt = `most ballots share or skip places. For ${method}, 1 is best; points need --method score`
   return { ...read, warnings: [...warnings, doubt] }

@@ -1,5 +1,7 @@
 /** Says what each counting method needs from a ballot. */
+
 import type { CountingMethod, NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { hasRepeats } from '../../base/lists.ts'
 
 /** The meaning of the numbers on a ballot. */
 export type BallotKind = 'places' | 'grades' | 'points' | 'marks'
@@ -19,5 +21,5 @@ export const KINDS: Readonly<Record<CountingMethod, BallotKind>> = {
 /** Whether a ballot has the places 1, 2, 3 and so on, each once. It may stop early, or be blank. */
 export function isStrictRanking(ballot: NumbersBallot): boolean {
   const places = ballot.filter((place) => place > 0)
-  return places.every((place) => place <= places.length) && new Set(places).size === places.length
+  return places.every((place) => place <= places.length) && !hasRepeats(places)
 }

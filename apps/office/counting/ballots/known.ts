@@ -1,21 +1,15 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
 
-import { present, type Result } from '../../../../core/base/index.ts'
+import { isSameValue, present, type Result } from '../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
+import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { hasCodePage, listSpellings, readTextBytes } from '../../base/files/decode-text.ts'
-import { compact } from '../../base/lists.ts'
+import { compact, findRepeat } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { memoizeCells, wordKey } from './cells.ts'
 import { type FitOptions, fitToMethod } from './fit.ts'
-import {
-  catchRejection,
-  type FileRankings,
-  listSome,
-  quote,
-  type RankingsRejection,
-  rejectFile,
-} from './rankings.ts'
+import { type FileRankings, listSome, quote, type RankingsRejection, rejectFile } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 import { type IrregularMarkOptions, type SettledBallots, settleBallots } from './scanned.ts'
 
@@ -39,11 +33,9 @@ export function readKnownBallots(
   const options = { ...known, isInherited: true, ...(grades.length > 0 && { grades }) }
   const encoding =
     options.encoding ?? options.mapping?.encoding ?? chooseSpelling(bytes, [...known.answers, ...grades])
-  const read = readRankings(bytes, { ...options, ...present({ encoding }) })
-  if (!read.ok) return read
-
   return catchRejection(() => {
-    const { answers, withdrawn = [], isUnnamed } = read.value
+    const read = orReject(readRankings(bytes, { ...options, ...present({ encoding }) }))
+    const { answers, withdrawn = [], isUnnamed } = read
     if (isUnnamed) rejectFile(`it does not name its answers; they are ${listText(options.answers)}`)
     const names = withdrawn.map((answer) => answers[answer]!)
     if (names.length > 0)
@@ -51,7 +43,7 @@ export function readKnownBallots(
         `it says that ${listText(names)} withdrew; delete that line`,
         say.rankings.withdrawn({ names }),
       )
-    return prepareKnownBallots(read.value, options)
+    return prepareKnownBallots(read, options)
   })
 }
 
@@ -93,22 +85,20 @@ export function prepareKnownBallots(read: FileRankings, options: KnownOptions): 
 
 /** Lists every column that was left out, and the first lines. */
 function leftOutText(parts: readonly string[]): string {
-  const lines = parts.filter((part) => part.startsWith('line'))
-  const columns = parts.filter((part) => !part.startsWith('line'))
-  return compact([lines.length > 0 && listSome(lines), ...columns]).join(', ')
+  const { lines, columns = [] } = Object.groupBy(parts, (part) =>
+    part.startsWith('line') ? 'lines' : 'columns',
+  )
+  return compact([lines && listSome(lines), ...columns]).join(', ')
 }
 
 /** Returns the index in `fileAnswers` of each answer, or -1 if the file does not have it. */
 function matchAnswers(fileAnswers: readonly string[], answers: readonly string[]): readonly number[] {
-  if (fileAnswers.length === answers.length && fileAnswers.every((name, i) => name === answers[i]))
-    return [...fileAnswers.keys()]
+  if (isSameValue(fileAnswers, answers)) return [...fileAnswers.keys()]
 
   const keys = fileAnswers.map(wordKey)
   const sources = answers.map((name) => keys.indexOf(wordKey(name)))
-  const twice = [keys, answers.map(wordKey)].flatMap((names) =>
-    names.filter((key, i) => names.indexOf(key) !== i),
-  )
-  if (twice.length > 0) rejectFile(`two answers are called ${quote(twice[0]!)}; rename one`)
+  const twice = findRepeat(keys) ?? findRepeat(answers.map(wordKey))
+  if (twice !== undefined) rejectFile(`two answers are called ${quote(twice)}; rename one`)
 
   const unknown = fileAnswers.find((_, at) => !sources.includes(at))
   if (unknown !== undefined)

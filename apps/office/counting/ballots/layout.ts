@@ -9,11 +9,12 @@ import {
 } from '../../importing/tables/mapping.ts'
 import { expandExponent, normaliseSigns, wholeNumberIn } from '../../importing/tables/numbers.ts'
 import type { TableRow } from '../../importing/tables/table.ts'
+import { columnCells } from '../../importing/tables/table.ts'
 import { columnsOption } from './advice.ts'
 import { isAmong, memoizeCells, numberIn, wordKey } from './cells.ts'
 import { isOwnHeading } from './count-note.ts'
 import type { BallotMapping, BallotRole } from './mapping.ts'
-import { lineText, listSome, quote, type RankingOptions, rejectFile } from './rankings.ts'
+import { lineText, listSome, numberAnswers, quote, type RankingOptions, rejectFile } from './rankings.ts'
 
 export interface BallotColumn {
   readonly at: number
@@ -84,7 +85,7 @@ export function layOutTable(
 }
 
 function columnAt({ headings, rows }: Pick<BallotTable, 'headings' | 'rows'>, at: number): BallotColumn {
-  const cells = rows.map((row) => row.cells[at] ?? '')
+  const cells = columnCells(rows, at)
   const heading = headings[at] ?? ''
   const isUnique = /^\P{C}+$/u.test(heading) && !isAmong(heading, headings.slice(0, at))
   return {
@@ -140,6 +141,15 @@ export function rolesIn({ role, used, copies }: CountColumns): RoleColumns<Ballo
   return { [role]: used.map(({ at }) => at), ...(copies && { copies: [copies.at] }) }
 }
 
+export function columnHeadings(columns: readonly BallotColumn[]): readonly string[] {
+  return columns.map(({ heading }) => heading)
+}
+
+/** Returns the default names of the answers in these columns: their headings, or else their numbers. */
+export function nameAnswers(used: readonly BallotColumn[], { hasHeading }: BallotTable): readonly string[] {
+  return hasHeading ? columnHeadings(used) : numberAnswers(used.length)
+}
+
 /** Returns the number of ballots that a row stands for. */
 export function countCopies(
   { number: line, cells }: TableRow,
@@ -163,7 +173,7 @@ export function countCopies(
 
 /** Returns the cells that are not empty. */
 export function dropEmpty(cells: readonly string[]): readonly string[] {
-  return cells.filter((cell) => cell !== '')
+  return cells.filter(Boolean)
 }
 
 /** Names a row and quotes it. */

@@ -1,25 +1,28 @@
 /** Reads the files of one count, such as an archive and a list of paper ballots. */
+
 import { realpath } from 'node:fs/promises'
 import { archivedElectorate, missingVotes } from '../../../../client/archive/index.ts'
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
-import { shell } from '../../../../core/base/index.ts'
+import { present, shell } from '../../../../core/base/index.ts'
 import type { MistakeRule } from '../../../../core/election/counting/index.ts'
 import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { loadArchiveStatus } from '../../audit/archive-status.ts'
 import { companionNote, readCompanion } from '../../audit/companion.ts'
 import { requireUnpacked, sourceOfShared } from '../../audit/file-source.ts'
 import { loadPollSize } from '../../audit/poll-size.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { OfficeError, ofFile, usageError } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
+import { compact } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isZip } from '../../importing/tables/workbook.ts'
 import { findArchivedElection, isArchive } from './archive.ts'
 import { isAmong } from './cells.ts'
 import { applyNote } from './count-note.ts'
 import { columnIndex } from './layout.ts'
-import { catchRejection, type FileRankings } from './rankings.ts'
+import type { FileRankings, Lack } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 
 export interface BallotLoadOptions extends ReadRankingsOptions {
@@ -100,7 +103,7 @@ export async function loadFiles(
         read.table && !known.answers && !isMapped ? [...read.account, inferredText(answers)] : read.account,
       warnings: twin === undefined ? warnings : [...warnings, `it equals ${twin.file}. Both are counted`],
     })
-    known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
+    known = { answers, ...present({ method, grades }), ...known }
   }
 
   checkSheetOptions(loaded.filter(({ table }) => table).length, options)
@@ -114,7 +117,7 @@ function addNote(file: string, read: FileRankings, hasArchive: boolean): FileRan
     file,
     catchRejection(() => applyNote(read)),
   )
-  const { elections = [], lacks = [] } = noted
+  const { elections, lacks } = noted
   return hasArchive ? { ...read, elections, lacks } : noted
 }
 
@@ -221,11 +224,11 @@ async function addRules(
 
   const isStated = options.withdraw !== undefined || options.noneWithdrawn === true
   const counting = options.method ?? method
-  const unstated = [
-    ...(counting && mistakesOf(counting) && options.mistakes === undefined ? ['--mistakes RULE'] : []),
-    ...(isStated ? [] : ['--withdraw NAMES or --none-withdrawn']),
-    ...(isPaperStated ? [] : ['the file of the paper ballots or --no-paper']),
-  ]
+  const unstated = compact([
+    counting && mistakesOf(counting) && options.mistakes === undefined && '--mistakes RULE',
+    !isStated && '--withdraw NAMES or --none-withdrawn',
+    !isPaperStated && 'the file of the paper ballots or --no-paper',
+  ])
   if (note !== undefined && unstated.length > 0)
     throw new OfficeError('rankings-invalid', `${file}: ${note} Or give ${unstated.join(', and ')}.`)
   if (companion?.provisions?.withdrawals && !isStated)
@@ -235,7 +238,7 @@ async function addRules(
         shell`psephos election show ${archived.uuid} --home DIR`,
     )
 
-  const lacks = [...missingVotes(archived, companion), ...(hasPaper ? (['paper'] as const) : [])]
+  const lacks = compact<Lack>([...missingVotes(archived, companion), hasPaper && 'paper'])
   // A copy of a copy does not name its poll.
   const named = archivedElectorate(archived, companion) ?? replaces[0]?.electorate
   const { electorate = named, electorates: pollSize = electorates } = (await loadPollSize(file, named)) ?? {}
@@ -243,16 +246,14 @@ async function addRules(
   const part = {
     ...read,
     lacks,
-    ...(electorate && { electorate }),
-    ...(pollSize && { pollSize }),
-    ...(companion && { companion }),
-    account: [
+    electorate,
+    pollSize,
+    companion,
+    account: compact([
       ...read.account,
       ...replaces.map((original) => `it corrects ${original.file}, which is not counted`),
-      ...(lacks.includes('paper') && !options.noPaper
-        ? ['it lacks the paper ballots; a count needs them, too']
-        : []),
-    ],
+      lacks.includes('paper') && !options.noPaper && 'it lacks the paper ballots; a count needs them, too',
+    ]),
   }
 
   if (method === undefined || settings === undefined) return part

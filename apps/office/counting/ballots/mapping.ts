@@ -6,6 +6,7 @@
 
 import * as z from 'zod'
 import { COLUMNS_MAX } from '../../base/limits.ts'
+import { hasRepeats } from '../../base/lists.ts'
 import { mappingSchema, type RoleColumns, type TableMapping } from '../../importing/tables/mapping.ts'
 import type { TableRow } from '../../importing/tables/table.ts'
 import { wordKey } from './cells.ts'
@@ -31,7 +32,7 @@ export const BALLOT_MAPPING: z.ZodType<BallotMapping> = mappingSchema(ROLES).ext
     .array(z.string().min(1))
     .min(1)
     .max(COLUMNS_MAX)
-    .refine((names) => new Set(names.map(wordKey)).size === names.length, 'name every answer once')
+    .refine((names) => !hasRepeats(names.map(wordKey)), 'name every answer once')
     .exactOptional(),
   nameSeparator: z.string().min(1).exactOptional(),
   namesAre: z.enum(['places', 'marks']).exactOptional(),

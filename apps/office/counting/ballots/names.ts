@@ -55,7 +55,7 @@ export function resolveNames(entries: readonly NamedEntry[], known?: readonly st
         seen.set(key(name), { ...best, times: (before?.times ?? 0) + count })
       }
 
-  const guessed = known === undefined ? [...seen.values()] : []
+  const guessed = known ? [] : [...seen.values()]
   if (known === undefined) {
     refuseBars(entries)
     refuseUnclear(guessed, entries.length)
@@ -70,12 +70,11 @@ export function resolveNames(entries: readonly NamedEntry[], known?: readonly st
   })
   const rankings = entries.map(({ line, count, cells }) => ({ line, count, places: cells.map(resolvePlace) }))
 
-  const blanks = known === undefined ? warnOfBlanks(entries) : []
   return {
     ...expandBallots(rankings, answers),
     account: [`${count(answers.length, 'different answer')}: ${listText(answers)}`],
     warnings: [
-      ...blanks,
+      ...(known ? [] : warnOfBlanks(entries)),
       ...guessed.flatMap(({ name, line, times }) => {
         if (NOBODY.test(name)) return `${quote(name)} counts as an answer. If it is none, give --withdraw`
         return times === 1 ? `only line ${line} names ${quote(name)}, which counts as an answer` : []
@@ -113,28 +112,19 @@ function refuseUnclear(names: readonly SeenName[], rows: number): void {
   )
 
   for (const [i, { name, line }] of names.entries()) {
+    const refuseName = (fault: string): never =>
+      rejectFile(`line ${line}: ${quote(name)} ${fault} ${describeRemedy(names)}`)
     if (NOTATION.test(name) || isDitto(name) || rankIn(name)?.rest === '')
-      rejectFile(
-        `line ${line}: ${quote(name)} does not look like the name of an answer; ${describeRemedy(names)}`,
-      )
+      refuseName('does not look like the name of an answer;')
     if (BLANK.test(name) || isInvalidWord(name))
-      rejectFile(
-        `line ${line}: ${quote(name)} would count as an answer; write - for an empty place, delete ` +
-          `an invalid ballot, or ${describeRemedy(names)}`,
-      )
-
+      refuseName('would count as an answer; write - for an empty place, delete an invalid ballot, or')
     const last = reduceToLetters(name.split(/[,/<、，،]/).at(-1)!)
-    if (last !== letters[i] && letters.includes(last))
-      rejectFile(`line ${line}: ${quote(name)} can be one name or several; ${describeRemedy(names)}`)
-
+    if (last !== letters[i] && letters.includes(last)) refuseName('can be one name or several;')
     const bare = letters[i]!.replace(/^\d+x?|x?\d+$/, '')
     const twin = names.find(
       (_, j) => j !== i && ([letters[i], bare].includes(letters[j]) || words[i] === words[j]),
     )
-    if (twin !== undefined)
-      rejectFile(
-        `line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${describeRemedy(names)}`,
-      )
+    if (twin !== undefined) refuseName(`can be the same answer as ${quote(twin.name)};`)
   }
 }
 
@@ -156,8 +146,7 @@ function refuseBars(entries: readonly NamedEntry[]): void {
 
 /** Warns of each word or number that makes ballots blank, because it can be an answer. */
 function warnOfBlanks(entries: readonly NamedEntry[]): readonly string[] {
-  const firsts = new Set(entries.map(({ cells }) => cells[0]?.trim() ?? ''))
-  return [...firsts]
+  return unique(entries.map(({ cells }) => cells[0]?.trim() ?? ''))
     .filter((text) => NAME_OR_EMPTY.test(text))
     .map((text) => `${quote(text)} counts as an empty place. If it is an answer, name it in --answers`)
 }

@@ -35,6 +35,7 @@ import { OfficeError } from '../../base/error.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { count, oneLine } from '../../base/format/text.ts'
 import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
+import { without } from '../../base/lists.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { readStructured } from '../../importing/tables/yaml-or-json.ts'
 import { totalIn } from '../../importing/voters/weights.ts'
@@ -131,10 +132,10 @@ export function readPaperRankings(
     answers: question.answers,
     method,
     grades,
-    ...(mapping && { mapping }),
+    mapping,
     withdrawn: withdrawals.map(({ answer }) => answer),
-    ...(settings?.most !== undefined && { points: settings.most }),
-    ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
+    points: settings?.most,
+    mistakes: rule?.kind === 'ranked' ? rule.mistakes : undefined,
   })
   if (!read.ok) {
     const { code, detail, words = describeFault(detail) } = read.error
@@ -267,10 +268,10 @@ function findCountFault(countFile: PaperCountFile, record: ElectionRecord): stri
     return 'voters have weights; add "weight", the total weight of all paper ballots, invalid ones included'
 
   const ranked = questions.flatMap((question, i) => (isNumbers(question) ? [i + 1] : []))
-  const unknown = Object.keys(rankings).find((key) => !ranked.map(String).includes(key))
+  const [unknown] = without(Object.keys(rankings), ranked.map(String))
   if (unknown !== undefined)
     return `"rankings" has "${oneLine(unknown)}", which is not the number of a ranked or graded question; count from 1`
-  const unused = Object.keys(countFile.mappings ?? {}).find((key) => !Object.hasOwn(rankings, key))
+  const [unused] = without(Object.keys(countFile.mappings ?? {}), Object.keys(rankings))
   if (unused !== undefined)
     return `"mappings" has "${oneLine(unused)}", but "rankings" has no such file; use the same number`
 

@@ -9,7 +9,7 @@
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
 
-import { present, sumOf } from '../../../../core/base/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import { compact } from '../../base/lists.ts'
 import {
   expandBallots,
@@ -72,7 +72,7 @@ export function readPrefLib(text: string): FileRankings {
       entries,
       names.map(([, name]) => name),
     ),
-    ...present({ title }),
+    title,
     ...(grades.length > 0 && { grades }),
     kind: isGraded ? 'grades' : 'places',
     account: compact([

@@ -1,6 +1,6 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import { ok, type Result, sumOf } from '../../../../core/base/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
   CountSettings,
@@ -10,6 +10,7 @@ import type { AnyElection } from '../../../../core/election/internal.ts'
 import type { Companion } from '../../../../core/election/rules/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import type { RefusalData } from '../../base/diagnostics/refusal.ts'
+import { reject } from '../../base/diagnostics/rejection.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
 import type { ReadOptions } from '../../importing/tables/read.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
@@ -20,7 +21,7 @@ export const LACKS = ['part-of-poll', 'paper', 'quorum'] as const
 export type Lack = (typeof LACKS)[number]
 
 export interface FileRankings {
-  readonly title?: string
+  readonly title?: string | undefined
   readonly answers: readonly string[]
   /** Whether the file has no names, so that `answers` only numbers the answers. */
   readonly isUnnamed?: boolean
@@ -34,33 +35,33 @@ export interface FileRankings {
    */
   readonly irregular?: ReadonlyMap<NumbersBallot, readonly RankGroup[]>
   /** The meaning of the numbers, if the file shows it. A list of `names` is a ranking or a set of marks. */
-  readonly kind?: BallotKind | 'names'
+  readonly kind?: BallotKind | 'names' | undefined
   /** The number of answers that win, if the file specifies it. */
-  readonly seats?: number
+  readonly seats?: number | undefined
   /** The indexes of the answers that have withdrawn. */
   readonly withdrawn?: readonly number[]
   /** Names of the grades, best first, if the file has them. */
-  readonly grades?: readonly string[]
+  readonly grades?: readonly string[] | undefined
   /** The counting method and its settings, if an archive's question or the file's note states them. */
-  readonly method?: CountingMethod
-  readonly settings?: CountSettings
+  readonly method?: CountingMethod | undefined
+  readonly settings?: CountSettings | undefined
   /** The election and the index of the question, if the file is an archive. */
   readonly archived?: AnyElection & { readonly index: number }
   /** The number of credentials on an archive's roll. */
   readonly voters?: number
   /** An archive's companion, if it is at hand and belongs to the archive. */
-  readonly companion?: Companion
+  readonly companion?: Companion | undefined
   /** The ids of the elections or the poll whose electronic ballots the file has. */
-  readonly elections?: readonly string[]
-  readonly lacks?: readonly Lack[]
+  readonly elections?: readonly string[] | undefined
+  readonly lacks?: readonly Lack[] | undefined
   /** The comment in the last line of a BLT file. */
   readonly lastComment?: string
   /** The uuid of the electorate, if an archive has a part of a poll. */
-  readonly electorate?: string
+  readonly electorate?: string | undefined
   /** The number of that poll's electorates, if a file beside the archive states it. */
-  readonly pollSize?: number
+  readonly pollSize?: number | undefined
   /** Set if a lot decides ties, and the file lacks that lot. */
-  readonly hasLot?: true
+  readonly hasLot?: true | undefined
   /** How the file was read, if it is a spreadsheet or CSV. */
   readonly table?: MappedSheet
   /** Lines that tell the user how the file was read. */
@@ -73,11 +74,11 @@ export interface FileRankings {
 }
 
 export interface RankingOptions extends ReadOptions {
-  readonly method?: CountingMethod
+  readonly method?: CountingMethod | undefined
   /** The words for grades or places in the file, best first. */
-  readonly grades?: readonly string[]
+  readonly grades?: readonly string[] | undefined
   /** The names of all answers. */
-  readonly answers?: readonly string[]
+  readonly answers?: readonly string[] | undefined
   /** Whether `answers` come from another file or an election, so that the user has not chosen columns. */
   readonly isInherited?: boolean
   /** The columns whose cells name answers, from the first place to the last, by heading or number. */
@@ -89,7 +90,7 @@ export interface RankingOptions extends ReadOptions {
   /** Whether the count has other files, so that this one may lack a column of `leaveOut` or `copies`. */
   readonly hasOtherFiles?: boolean
   /** What the rows and columns of a sheet mean. The other options override its fields. */
-  readonly mapping?: BallotMapping
+  readonly mapping?: BallotMapping | undefined
   /** The number of the row with the headings, or 0 if there is none. */
   readonly headingRow?: number
   /** The numbers of further rows that are no ballots. */
@@ -103,23 +104,9 @@ export function neededKind({ method = 'stv', grades }: RankingOptions): BallotKi
 
 export type RankingsRejection = RefusalData<string>
 
-class FileFault extends Error {
-  words?: TranslatableMessage | undefined
-}
-
-/** Stops reading a file, up to the surrounding {@link catchRejection}. Commands print `detail`, the desk `words`. */
+/** Stops reading a file, up to the surrounding `catchRejection`. Commands print `detail`, the desk `words`. */
 export function rejectFile(detail: string, words?: TranslatableMessage): never {
-  throw Object.assign(new FileFault(detail), { words })
-}
-
-/** Runs a reader that can call {@link rejectFile}. */
-export function catchRejection<T>(read: () => T): Result<T, RankingsRejection> {
-  try {
-    return ok(read())
-  } catch (error) {
-    if (!(error instanceof FileFault)) throw error
-    return { ok: false, error: { code: 'rankings-invalid', detail: error.message, words: error.words } }
-  }
+  reject({ ok: false, error: { code: 'rankings-invalid', detail, words } })
 }
 
 /** The answers in one place of a ranking. An `overvote` has several, but the file does not say which. */
@@ -149,7 +136,7 @@ export function expandBallots(
   const irregular = new Map<NumbersBallot, readonly RankGroup[]>()
   for (const entry of entries) {
     const ballot = 'ballot' in entry ? entry.ballot : placesToBallot(entry.places, answers.length)
-    if ('places' in entry && entry.places.flat().length !== ballot.filter((place) => place > 0).length)
+    if ('places' in entry && entry.places.flat().length !== ballot.filter(Boolean).length)
       irregular.set(ballot, entry.places)
     for (let copy = 0; copy < entry.count; copy++) {
       ballots.push(ballot)

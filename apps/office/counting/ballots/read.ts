@@ -4,9 +4,10 @@
  * the file.
  */
 
-import { ok, type Result } from '../../../../core/base/index.ts'
-import { type DecodedText, describeEncoding, readTextBytes } from '../../base/files/decode-text.ts'
-import { readDelimited, SEPARATORS, type Separator } from '../../importing/tables/delimited.ts'
+import type { Result } from '../../../../core/base/index.ts'
+import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
+import { describeEncoding, readTextBytes } from '../../base/files/decode-text.ts'
+import { SEPARATORS, type Separator } from '../../importing/tables/delimited.ts'
 import { readList } from '../../importing/tables/read.ts'
 import { isZip } from '../../importing/tables/workbook.ts'
 import { isArchive, readArchivedRankings } from './archive.ts'
@@ -15,7 +16,7 @@ import { OWN_HEADING } from './count-note.ts'
 import { isCountedLines, readCountedLines } from './counted-lines.ts'
 import { isTallySheet, readJsonBallots, readTallySheet } from './plain-lists.ts'
 import { isPrefLib, readPrefLib } from './preflib.ts'
-import { catchRejection, type FileRankings, type RankingOptions, type RankingsRejection } from './rankings.ts'
+import type { FileRankings, RankingOptions, RankingsRejection } from './rankings.ts'
 import { readBallotSheet } from './sheet.ts'
 
 export interface ReadRankingsOptions extends RankingOptions {
@@ -29,36 +30,31 @@ export function readRankings(
   options: ReadRankingsOptions = {},
 ): Result<FileRankings, RankingsRejection> {
   if (isArchive(bytes)) return readArchivedRankings(bytes, options.question)
-  if (isZip(bytes)) {
-    const list = readList(bytes)
-    return list.ok ? catchRejection(() => readBallotSheet({ ...list.value, bytes }, options)) : list
-  }
-
-  const decoded = readTextBytes(bytes, options.encoding ?? options.mapping?.encoding)
-  if (!decoded.ok) return decoded
-  const { encoding } = decoded.value
-  const read = readText(bytes, decoded.value, options)
-  if (!read.ok || encoding === 'utf-8') return read
-  const { account, answers } = read.value
-  return ok({ ...read.value, account: [...account, describeEncoding(encoding, answers)] })
+  return catchRejection(() =>
+    isZip(bytes)
+      ? readBallotSheet({ ...orReject(readList(bytes)), bytes }, options)
+      : readText(bytes, options),
+  )
 }
 
-function readText(
-  bytes: Uint8Array,
-  { text, encoding }: DecodedText,
-  options: ReadRankingsOptions,
-): Result<FileRankings, RankingsRejection> {
+function readText(bytes: Uint8Array, options: ReadRankingsOptions): FileRankings {
   const { mapping } = options
+  const decoded = readTextBytes(bytes, options.encoding ?? mapping?.encoding)
+  const { text, encoding } = orReject(decoded)
+  const readSheet = (): FileRankings => {
+    const separator = mapping?.separator ?? guessSeparator(text)
+    return readBallotSheet(
+      { ...orReject(readList(bytes, { separator }, decoded)), bytes, text, separator },
+      options,
+    )
+  }
+
   const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}`)
   const format = isSheet ? undefined : FORMATS.find(({ is }) => is(text))
-  if (format !== undefined) return catchRejection(() => format.read(text, options))
-
-  const separator = mapping?.separator ?? guessSeparator(text)
-  const rows = readDelimited(text, separator)
-  if (!rows.ok) return rows
-  const sheets = rows.value.length === 0 ? [] : [{ rows: rows.value }]
-  const file = { bytes, text, separator, sheets, ...(encoding !== 'utf-8' && { encoding }) }
-  return catchRejection(() => readBallotSheet(file, options))
+  const read = format ? format.read(text, options) : readSheet()
+  return encoding === 'utf-8'
+    ? read
+    : { ...read, account: [...read.account, describeEncoding(encoding, read.answers)] }
 }
 
 const FORMATS = [

@@ -8,12 +8,12 @@
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import type { CountingMethod, MistakeRule, NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { count } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
+import { compact, hasRepeats, unique, without } from '../../base/lists.ts'
 import { type FileRankings, placesToBallot, type RankGroup } from './rankings.ts'
 
 export interface IrregularMarkOptions {
   readonly method: CountingMethod
-  readonly mistakes?: MistakeRule
+  readonly mistakes?: MistakeRule | undefined
   /** Maximum number of empty places in a row that a ballot passes over. */
   readonly skipAtMost?: number
   /** The indexes of the withdrawn answers. Their marks are never a mistake. */
@@ -45,7 +45,7 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
     if (places !== undefined) {
       const named = places.flat().filter((answer) => answer !== 'overvote')
       overvotes += Number(places.includes('overvote'))
-      repeats += Number(new Set(named).size < named.length)
+      repeats += Number(hasRepeats(named))
       if (rule !== undefined) counting = cutAtOvervote(places, ballot.length, rule)
       else if (places.includes('overvote')) counting = undefined
     }
@@ -65,14 +65,13 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
     }
   }
 
-  const account = [...read.account]
-  if (overvotes > 0) account.push(`${count(overvotes, 'ballot')} with an overvote: it is a shared place`)
-  if (repeats > 0)
-    account.push(
+  const account = compact([
+    ...read.account,
+    overvotes > 0 && `${count(overvotes, 'ballot')} with an overvote: it is a shared place`,
+    repeats > 0 &&
       `${count(repeats, 'ballot')} with an answer twice: it keeps its best place, the other is empty`,
-    )
-  if (skipAtMost !== undefined)
-    account.push(`a ballot ends at more than ${count(skipAtMost, 'empty place')} in a row`)
+    skipAtMost !== undefined && `a ballot ends at more than ${count(skipAtMost, 'empty place')} in a row`,
+  ])
   return { ...read, ballots, ...(read.lines !== undefined && { lines }), spoiled, account }
 }
 
@@ -80,7 +79,7 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
 function dropWithdrawn(places: readonly RankGroup[], withdrawn: readonly number[]): readonly RankGroup[] {
   return places.flatMap((place): readonly RankGroup[] => {
     if (place === 'overvote' || place.length === 0) return [place]
-    const standing = place.filter((answer) => !withdrawn.includes(answer))
+    const standing = without(place, withdrawn)
     return standing.length === 0 ? [] : [standing]
   })
 }

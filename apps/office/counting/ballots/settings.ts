@@ -9,7 +9,7 @@ import { type CountedNumbers, mistakesOf } from '../../../../client/counting/ind
 import { present } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { usageError } from '../../base/error.ts'
-import { unique } from '../../base/lists.ts'
+import { findRepeat, unique, without } from '../../base/lists.ts'
 import { wordKey } from './cells.ts'
 import { KINDS } from './kinds.ts'
 import type { BallotLoadOptions, LoadedFile } from './load-files.ts'
@@ -41,7 +41,7 @@ export function planCount(files: readonly LoadedFile[], options: CountOptions): 
     throw usageError('say with --method how to count; psephos count --help explains the methods')
 
   const answers = first.archived === undefined ? (options.answers ?? first.answers) : first.answers
-  const twice = options.answers?.map(wordKey).find((key, i, keys) => keys.indexOf(key) !== i)
+  const twice = findRepeat(options.answers?.map(wordKey) ?? [])
   if (twice !== undefined) throw usageError(`--answers: "${twice}" stands twice; name every answer once`)
 
   const grades = options.grades ?? files.find((file) => file.grades)?.grades ?? []
@@ -82,9 +82,7 @@ export function planCount(files: readonly LoadedFile[], options: CountOptions): 
     answers: answers.length,
     seats,
     looksBack: options.ties === undefined ? stated?.looksBack === true : options.ties === 'earlier-rounds',
-    ...present({ tieOrder }),
-    grades: grades.length,
-    ...present({ most: options.points, mistakes }),
+    ...present({ tieOrder, grades: grades.length, most: options.points, mistakes }),
     ...(withdrawn.length > 0 && { withdrawn }),
   }
   return { method, answers, grades, settings }
@@ -168,7 +166,7 @@ function parseTieOrder(
   withdrawn: readonly number[],
 ): readonly number[] {
   const named = findAnswers('--tie-order', names, answers)
-  const order = [...named, ...withdrawn.filter((answer) => !named.includes(answer))]
+  const order = [...named, ...without(withdrawn, named)]
   const missing = answers.filter((_, answer) => !order.includes(answer))
   if (missing.length === 0 && order.length === answers.length) return order
   const fault = missing.length > 0 ? `${missing.join(', ')} missing` : 'an answer stands twice'

@@ -1,8 +1,10 @@
 /** Reads a spreadsheet or CSV file: `proposal/` completes its mapping, and `table.ts` reads by that alone. */
 
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
+import { present } from '../../../../core/base/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { unique } from '../../base/lists.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
+import { compact, unique } from '../../base/lists.ts'
 import type { Separator } from '../../importing/tables/delimited.ts'
 import { asciiDigits } from '../../importing/tables/numbers.ts'
 import type { TableFile } from '../../importing/tables/read.ts'
@@ -11,7 +13,8 @@ import { layOutTable } from './layout.ts'
 import { proposeColumns } from './proposal/propose.ts'
 import { warnOfSecondHeading } from './proposal/row-warnings.ts'
 import { proposeRows } from './proposal/rows.ts'
-import { catchRejection, type FileRankings, quote, type RankingOptions, rejectFile } from './rankings.ts'
+import type { RankingsRejection } from './rankings.ts'
+import { type FileRankings, quote, type RankingOptions, rejectFile } from './rankings.ts'
 import { readMappedBallots, warnOfEmptyEnd } from './table.ts'
 
 interface SheetFile extends TableFile {
@@ -32,27 +35,22 @@ export function readBallotSheet(file: SheetFile, options: RankingOptions): FileR
     rows: shown.rows.map((row) => withAsciiNumbers({ ...row, cells: row.stored ?? row.cells })),
   }
 
-  const fileHash = createHash('sha256').update(file.bytes).digest('hex')
+  const fileHash = hash('sha256', file.bytes)
   // Another sheet of the same workbook has other rows, too.
   const isOtherFile =
     (stated?.fileHash ?? fileHash) !== fileHash ||
     (stated?.sheet ?? sheet.name)?.trim() !== sheet.name?.trim()
-  const source = {
-    ...(encoding && { encoding }),
-    ...(separator && { separator }),
-    ...(sheet.name && { sheet: sheet.name }),
-    fileHash,
-  }
+  const source = present({ encoding, separator, sheet: sheet.name || undefined, fileHash })
 
   const formulas = sheet.unclear?.filter((cell) => cell.fault === 'formula') ?? []
   const causes = formulas.slice(0, 1).map(unclearText)
-  const read = catchRejection(() => {
+  const read = catchRejection<FileRankings, RankingsRejection>(() => {
     const rows = proposeRows(sheet.rows, options, isOtherFile)
     const table = layOutTable(sheet.rows, rows, options)
     if (stated?.skippedRows === undefined || isOtherFile) causes.push(...warnOfSecondHeading(table))
     const { mapping, doubts } = proposeColumns(table, options, isOtherFile)
     const { warnings = [], ...rest } = readMappedBallots(sheet, { ...source, ...rows, ...mapping }, options)
-    return { ...rest, warnings: [...causes, ...doubts, ...warnings, ...warnOfEmptyEnd(text)] }
+    return { ...rest, warnings: compact([...causes, ...doubts, ...warnings, warnOfEmptyEnd(text)]) }
   })
   return read.ok
     ? read.value

@@ -8,12 +8,14 @@
 
 import { sumOf } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
+import type { Optional } from '../../base/lists.ts'
 import { compact } from '../../base/lists.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { takeEndRows } from '../../importing/tables/mapping.ts'
 import {
   countExtraCells,
   findCommentedRows,
+  rowNumbers,
   type TableRow,
   type TableSheet,
   unclearText,
@@ -69,9 +71,10 @@ export function readMappedBallots(
   const start = compact([
     sheet.name !== undefined && `only the sheet ${quote(sheet.name)} is counted`,
     !headingRow && `it has no heading, so ${rowText(rows[0]!)} counts as a ballot`,
-    ...(headingRow && role === 'place' && !rankIn(used[0]!.heading)
-      ? [`${rowText(headingRow)} is the heading, and no ballot`]
-      : []),
+    headingRow &&
+      role === 'place' &&
+      !rankIn(used[0]!.heading) &&
+      `${rowText(headingRow)} is the heading, and no ballot`,
     others.length > 0 && 'every row counts, whatever a column that is left out says',
   ])
 
@@ -86,21 +89,21 @@ export function readMappedBallots(
     },
     account: [...read.account, ...start, ...remarks],
     leftOut: [...table.leftOut, ...others.map(columnText)],
-    warnings: [
+    warnings: compact([
       ...(read.warnings ?? []),
-      ...warnOfEmptyRows(sheet.rows.filter(({ number }) => number >= top)),
-      ...warnOfBlankRows(cast, used, isOwn),
-      ...warnOfShiftedRows(table, role === 'place' ? [] : used),
-      ...warnOfJoinedRows(rows),
-      ...(used.some(({ at }) => at === 0) ? [] : warnOfComments(rows)),
-      ...others.flatMap((column) => warnOfRepeatedVoters(column, rows)),
-    ],
+      warnOfEmptyRows(sheet.rows.filter(({ number }) => number >= top)),
+      warnOfBlankRows(cast, used, isOwn),
+      warnOfShiftedRows(table, role === 'place' ? [] : used),
+      warnOfJoinedRows(rows),
+      !used.some(({ at }) => at === 0) && warnOfComments(rows),
+      ...others.map((column) => warnOfRepeatedVoters(column, rows)),
+    ]),
     isDoubtful: read.isDoubtful === true || remarks.length > 0,
   }
 }
 
 /** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */
-function warnOfEmptyRows(rows: readonly TableRow[]): readonly string[] {
+function warnOfEmptyRows(rows: readonly TableRow[]): Optional<string> {
   const gaps = rows.slice(1).flatMap((next, i) => {
     const { number, lineCount = 1 } = rows[i]!
     const from = number + lineCount
@@ -108,21 +111,21 @@ function warnOfEmptyRows(rows: readonly TableRow[]): readonly string[] {
   })
   const empty = sumOf(gaps, ({ size }) => size)
   const lines = gaps.map(({ from, size }) => (size === 1 ? from : `${from} to ${from + size - 1}`))
-  if (empty === 0) return []
-  return [
-    `not counted: ${count(empty, 'empty row')} between the ballots (line ${listSome(lines)}). ${AS_BLANK}`,
-  ]
+  return (
+    empty > 0 &&
+    `not counted: ${count(empty, 'empty row')} between the ballots (line ${listSome(lines)}). ${AS_BLANK}`
+  )
 }
 
 const AS_BLANK = 'To count a row as a blank ballot, write - in it'
 
 /** Warns of the rows at the end of a text that have only separators. They can be blank ballots, too. */
-export function warnOfEmptyEnd(text: string): readonly string[] {
+export function warnOfEmptyEnd(text: string): Optional<string> {
   let end = text.length
   while (/[\s,;|"]/.test(text[end - 1] ?? '')) end--
   const [, ...lines] = text.slice(end).split('\n')
   const empty = lines.filter((line) => /^ *(?:[\t,;|]|"")/.test(line)).length
-  return empty === 0 ? [] : [`not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`]
+  return empty > 0 && `not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`
 }
 
 /** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
@@ -130,66 +133,63 @@ function warnOfBlankRows(
   rows: readonly TableRow[],
   used: readonly BallotColumn[],
   isOwn: boolean,
-): readonly string[] {
+): Optional<string> {
   const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
   const blank = rows
     .filter(({ cells }) => used.every(({ at }) => !cells[at]) && !meantBlank.test(cells.join('')))
     .map(rowText)
-  if (blank.length === 0) return []
-  return [
-    `counted as blank ballots: ${listSome(blank)}. Delete a line that is a note, or add missing separators`,
-  ]
+  return (
+    blank.length > 0 &&
+    `counted as blank ballots: ${listSome(blank)}. Delete a line that is a note, or add missing separators`
+  )
 }
 
 /** Warns of rows that are wider than the heading, or that have a vote but end before one of `answers`. */
 function warnOfShiftedRows(
   { rows, headingRow }: BallotTable,
   answers: readonly BallotColumn[],
-): readonly string[] {
+): Optional<string> {
   const shifted = rows.filter((row) => {
     const extra = countExtraCells(row, headingRow)
     const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
     return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyRank(row.cells[at] ?? '')))
   })
-  if (shifted.length === 0) return []
-  return [
+  return (
+    shifted.length > 0 &&
     `more or fewer cells than the heading: ${listSome(shifted.map(rowText))}. ` +
-      'Check that each vote is in its column',
-  ]
+      'Check that each vote is in its column'
+  )
 }
 
 /** Warns of rows with several lines. Two stray quotation marks can have joined ballots. */
-function warnOfJoinedRows(rows: readonly TableRow[]): readonly string[] {
+function warnOfJoinedRows(rows: readonly TableRow[]): Optional<string> {
   const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
-  if (joined.length === 0) return []
-  return [
-    `a ballot with several lines begins on line ${listSome(joined.map(({ number }) => number))}. ` +
-      'If these lines are several ballots, remove the quotation marks that join them',
-  ]
+  return (
+    joined.length > 0 &&
+    `a ballot with several lines begins on line ${listSome(rowNumbers(joined))}. ` +
+      'If these lines are several ballots, remove the quotation marks that join them'
+  )
 }
 
 /** Warns of rows that someone may have tried to take out of the count. */
-function warnOfComments(rows: readonly TableRow[]): readonly string[] {
+function warnOfComments(rows: readonly TableRow[]): Optional<string> {
   const marked = findCommentedRows(rows).map(rowText)
-  if (marked.length === 0) return []
-  return [`counted despite # or //: ${listSome(marked)}. Delete a line that must not count`]
+  return (
+    marked.length > 0 && `counted despite # or //: ${listSome(marked)}. Delete a line that must not count`
+  )
 }
 
 /** Warns if a column of addresses, names or ids has the same voter in several rows. */
-function warnOfRepeatedVoters(column: BallotColumn, rows: readonly TableRow[]): readonly string[] {
+function warnOfRepeatedVoters(column: BallotColumn, rows: readonly TableRow[]): Optional<string> {
   const { heading, cells, texts } = column
   const hasNames = (classifyHeading(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
-  if (!hasNames && !texts.some((text) => text.includes('@'))) return []
+  if (!hasNames && !texts.some((text) => text.includes('@'))) return false
 
-  const lines = new Map<string, number[]>()
-  for (const [i, key] of cells.map(wordKey).entries()) {
-    if (!lines.has(key)) lines.set(key, [])
-    lines.get(key)!.push(rows[i]!.number)
-  }
-
-  const repeated = [...lines]
+  const repeated = [...Map.groupBy(rowNumbers(rows), (_, i) => wordKey(cells[i]!))]
     .filter(([key, numbers]) => key !== '' && numbers.length > 1)
     .map(([key, numbers]) => `${quote(key)} (lines ${listSome(numbers)})`)
-  if (repeated.length === 0) return []
-  return [`${columnText(column)} has several rows for ${listSome(repeated)}. Each of these rows is counted`]
+  return (
+    repeated.length > 0 &&
+    `${columnText(column)} has several rows for ${listSome(repeated)}. Each of these rows is counted`
+  )
 }

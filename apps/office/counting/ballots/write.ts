@@ -13,7 +13,7 @@ interface NamedBallots {
 }
 
 export interface BallotsToWrite extends NamedBallots, CountNote {
-  readonly title?: string
+  readonly title?: string | undefined
 }
 
 /**

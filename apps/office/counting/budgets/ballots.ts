@@ -1,12 +1,13 @@
 /** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
 
 import { sumOf } from '../../../../core/base/index.ts'
+import { hasRepeats } from '../../base/lists.ts'
 import {
   cellOf,
-  malformed,
   type PabulibCell,
   type PabulibSection,
   type PabulibSections,
+  rejectBudget,
   toCents,
   toWhole,
 } from './sections.ts'
@@ -48,7 +49,7 @@ export function hasPoints(type: VoteType): boolean {
   return type !== 'approval' && type !== 'choose-1'
 }
 
-/** Reads all ballots. Throws an `OfficeError` at the first one that is unclear or breaks a limit. */
+/** Reads all ballots. Rejects the file at the first one that is unclear or breaks a limit. */
 export function extractBallots(sections: PabulibSections, form: BallotForm): readonly BudgetBallot[] {
   const { VOTES } = sections
   if (VOTES.rows.length === 0) return []
@@ -56,14 +57,13 @@ export function extractBallots(sections: PabulibSections, form: BallotForm): rea
   const pointsOf = createPointsReader(sections, form)
   const numbers = new Map(form.ids.map((id, project) => [id, project]))
   const ballots = VOTES.rows.map((row) => {
-    const projects = splitItems(cellOf(VOTES, row, 'vote')!).map(({ text, line }) => {
-      const project = numbers.get(text)
-      if (project === undefined) throw malformed(`there is no project "${text}"; correct the ballot`, line)
-      return project
-    })
+    const projects = splitItems(cellOf(VOTES, row, 'vote')!).map(
+      ({ text, line }) =>
+        numbers.get(text) ?? rejectBudget(`there is no project "${text}"; correct the ballot`, line),
+    )
     const ballot = { projects, points: pointsOf(projects, cellOf(VOTES, row, 'points')) }
     const fault = findBallotFault(ballot, form.type)
-    if (fault !== undefined) throw malformed(`the ballot ${fault}; correct it or remove it`, row.number)
+    if (fault !== undefined) rejectBudget(`the ballot ${fault}; correct it or remove it`, row.number)
     return ballot
   })
 
@@ -76,14 +76,14 @@ function createPointsReader(
   { type, meta, ids }: BallotForm,
 ): (projects: readonly number[], points: PabulibCell | undefined) => readonly number[] {
   if (VOTES.columns.includes('points')) {
-    if (!hasPoints(type)) throw malformed(`VOTES has points, but vote_type is ${type}; correct one of them`)
+    if (!hasPoints(type)) rejectBudget(`VOTES has points, but vote_type is ${type}; correct one of them`)
     return (_, points) => splitItems(points!).map(toWhole)
   }
   if (!hasPoints(type)) return (projects) => projects.map(() => 1)
 
   // Places give points such as 3, 2, 1. This is safe to assume only if the stated scores can confirm it.
   if (type !== 'ordinal' || !PROJECTS.columns.includes('score'))
-    throw malformed('the file does not say how many points a ballot gives; add a column points to VOTES')
+    rejectBudget('the file does not say how many points a ballot gives; add a column points to VOTES')
   const length = meta.get('max_length')
   const max = length === undefined ? ids.length : toWhole(length)
   return (projects) => projects.map((_, place) => max - place)
@@ -94,7 +94,7 @@ function splitItems(cell: PabulibCell): readonly PabulibCell[] {
 }
 
 function findBallotFault({ projects, points }: BudgetBallot, type: VoteType): string | undefined {
-  if (new Set(projects).size < projects.length) return 'names a project twice'
+  if (hasRepeats(projects)) return 'names a project twice'
   if (points.length !== projects.length) return 'does not have one number of points for each of its projects'
   return type === 'choose-1' && projects.length > 1 ? 'chooses more than one project' : undefined
 }
@@ -111,6 +111,6 @@ function checkLimits(ballots: readonly BudgetBallot[], { rows }: PabulibSection,
       )
       if (index === -1) continue
       const remedy = `remove the ballot, or remove the limit on line ${cell.line}`
-      throw malformed(`the ballot breaks ${cell.name} ${cell.text}; ${remedy}`, rows[index]!.number)
+      rejectBudget(`the ballot breaks ${cell.name} ${cell.text}; ${remedy}`, rows[index]!.number)
     }
 }

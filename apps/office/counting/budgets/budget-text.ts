@@ -1,7 +1,9 @@
 /** Shows the count of a budget file, as text for a terminal and as JSON. */
+
 import { decimalText } from '../../../../core/election/counting/index.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { count, oneLine } from '../../base/format/text.ts'
+import { compact } from '../../base/lists.ts'
 import { figuresTable } from '../../base/terminal/figures.ts'
 import { shortenNames } from '../../base/terminal/short-names.ts'
 import { listSome } from '../ballots/rankings.ts'
@@ -28,7 +30,7 @@ export function budgetText(counted: BudgetCount): string {
     projectsTable(counted),
     paragraph([...methodLines(counted), ...fileLines(counted)]),
   ]
-    .filter((part) => part !== '')
+    .filter(Boolean)
     .join('\n\n')
 }
 
@@ -106,36 +108,34 @@ function projectsTable(counted: BudgetCount): string {
 }
 
 function methodLines({ budget, funding, rule, shares, comparison }: BudgetCount): readonly string[] {
-  const lines = [FUNDING_TEXTS[funding]]
   const unit = hasPoints(budget.type) ? 'point' : 'vote'
-  if (rule.minimumVotes > 1) lines.push(`A project needs at least ${count(rule.minimumVotes, unit)}.`)
-  if (shares?.share !== undefined)
-    lines.push(`Each voter's share: ${moneyText(Number(decimalText(shares.share, 0)), rule.currency)}.`)
-  if (comparison !== undefined)
-    lines.push(
+  return compact([
+    FUNDING_TEXTS[funding],
+    rule.minimumVotes > 1 && `A project needs at least ${count(rule.minimumVotes, unit)}.`,
+    shares?.share && `Each voter's share: ${moneyText(Number(decimalText(shares.share, 0)), rule.currency)}.`,
+    comparison &&
       `Ballots that get more of their projects by Equal Shares: ${comparison.forShares}; ` +
         `by votes: ${comparison.forVotes}.`,
-      shares === undefined ? 'So the projects are funded by votes.' : 'So Equal Shares decides.',
-    )
-  return lines
+    comparison && (shares ? 'So Equal Shares decides.' : 'So the projects are funded by votes.'),
+  ])
 }
 
 function fileLines(counted: BudgetCount): readonly string[] {
   const { voters, ballots } = counted.budget
   const differing = compareWithFile(counted)
 
-  const lines = voters === undefined ? [] : [`${count(voters, 'ballot')}.`]
   const blank = findBlankLines(counted)
-  if (blank.length > 0) lines.push(`Blank ballots among them: ${blank.length} (line ${listSome(blank)}).`)
-  if (ballots === undefined) lines.push('The file has no single ballots, so its totals could not be checked.')
-  if (differing?.length === 0) lines.push('The column "selected" of the file names the same projects.')
-  else if (differing !== undefined)
-    lines.push(
-      `The column "selected" of the file differs for these projects: ${idsText(counted, differing)}.`,
-    )
-  if (counted.unappliedComments !== '')
-    lines.push(`Comment in the file, which the count does not apply: ${counted.unappliedComments}`)
-  return lines
+  const { unappliedComments } = counted
+  return compact([
+    voters !== undefined && `${count(voters, 'ballot')}.`,
+    blank.length > 0 && `Blank ballots among them: ${blank.length} (line ${listSome(blank)}).`,
+    ballots === undefined && 'The file has no single ballots, so its totals could not be checked.',
+    differing &&
+      (differing.length === 0
+        ? 'The column "selected" of the file names the same projects.'
+        : `The column "selected" of the file differs for these projects: ${idsText(counted, differing)}.`),
+    unappliedComments !== '' && `Comment in the file, which the count does not apply: ${unappliedComments}`,
+  ])
 }
 
 /** Returns the lines that count as blank ballots. A note in a spreadsheet looks the same. */

@@ -13,7 +13,7 @@ import { OfficeError, ofFile, usageError } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
+import { hasRepeats, unique, without } from '../../base/lists.ts'
 import { hasPoints } from './ballots.ts'
 import { FUNDINGS, type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { BUDGET_BYTES_MAX, SHARES_STEPS_MAX } from './limits.ts'
@@ -105,7 +105,7 @@ function fundLeavingTies(
   // Equal Shares asks the order only about projects of the same cost. The comparison by votes ignores costs.
   const keyOf = (project: number): string =>
     `${votes[project]} ${funding.endsWith('comparison') ? '' : rule.costs[project]}`
-  if (rule.tieOrder !== undefined || new Set(projects.map(keyOf)).size === projects.length) return forward
+  if (rule.tieOrder !== undefined || !hasRepeats(projects.map(keyOf))) return forward
 
   const { funded } = forward.verdict
   const reversed = { ...count, rule: { ...rule, tieOrder: projects.toReversed() } }
@@ -120,8 +120,8 @@ function fundLeavingTies(
   )
   const isTied = (project: number): boolean =>
     open.some((other) => other !== project && keyOf(other) === keyOf(project))
-  const answers = open.filter((project) => isTied(project))
-  const undecided = open.filter((project) => !answers.includes(project))
+  const answers = open.filter(isTied)
+  const undecided = without(open, answers)
   return { verdict: { ...buildVerdict(rule, certain), status: 'tied', ties: [{ answers }], undecided } }
 }
 
@@ -135,7 +135,6 @@ function fundByEqualShares(
   }
 
   const ballots = budget.ballots.map(({ projects }) => projects)
-  const projects = [...votes.keys()]
   const shares = countEqualShares(ballots, {
     ...rule,
     withdrawn,
@@ -151,7 +150,7 @@ function fundByEqualShares(
   const verdict = buildVerdict(rule, shares.funded)
   if (!funding.endsWith('comparison')) return { verdict, shares }
 
-  const byVotes = fundProjects({ tieOrder: projects, ...rule }, votes)
+  const byVotes = fundProjects({ tieOrder: [...votes.keys()], ...rule }, votes)
   const forShares = countPreferring(ballots, shares.funded, byVotes.funded)
   const forVotes = countPreferring(ballots, byVotes.funded, shares.funded)
   const comparison = { forShares, forVotes }
@@ -206,10 +205,10 @@ function findComment(
 }
 
 function findProjects({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {
-  const unknown = named.find((id) => !ids.includes(id))
+  const [unknown] = without(named, ids)
   if (unknown !== undefined)
     throw usageError(`${option}: there is no project_id "${unknown}"; the file has ${ids.join(', ')}`)
-  if (new Set(named).size < named.length) throw usageError(`${option}: name each project only once`)
+  if (hasRepeats(named)) throw usageError(`${option}: name each project only once`)
   return named.map((id) => ids.indexOf(id))
 }
 

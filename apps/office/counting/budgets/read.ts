@@ -9,8 +9,11 @@
  *
  * Amounts can have two decimal places.
  */
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { isFailure } from '../../base/error.ts'
+
+import type { CodedError, Result } from '../../../../core/base/index.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
+import type { Optional } from '../../base/lists.ts'
+import { compact, without } from '../../base/lists.ts'
 import {
   type BallotForm,
   type BudgetBallot,
@@ -22,10 +25,10 @@ import {
 import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
 import {
   cellOf,
-  malformed,
   type PabulibCell,
   type PabulibSection,
   type PabulibSections,
+  rejectBudget,
   splitSections,
   toCents,
   toWhole,
@@ -74,12 +77,7 @@ const USED_KEYS = [
 
 /** Reads the text of a Pabulib file. */
 export function readPabulib(text: string): Result<PabulibBudget, CodedError> {
-  try {
-    return ok(parseBudget(splitSections(text)))
-  } catch (error) {
-    if (isFailure(error)) return refuse(error.code, error.message)
-    throw error
-  }
+  return catchRejection(() => parseBudget(splitSections(text)))
 }
 
 function parseBudget(sections: PabulibSections): PabulibBudget {
@@ -124,19 +122,18 @@ function parseForm({ META, PROJECTS }: PabulibSections): BallotForm {
   )
 
   const { text, line } = requireKey(meta, 'vote_type')
-  const type = VOTE_TYPES.find((known) => known === text)
-  if (type === undefined)
-    throw malformed(`vote_type is "${text}"; write one of ${VOTE_TYPES.join(', ')}`, line)
+  const type =
+    VOTE_TYPES.find((known) => known === text) ??
+    rejectBudget(`vote_type is "${text}"; write one of ${VOTE_TYPES.join(', ')}`, line)
   const unmarked = meta.get('default_score')
   if (unmarked !== undefined && toWhole(unmarked) !== 0)
-    throw malformed('default_score must be 0; write all points on the ballots', unmarked.line)
+    rejectBudget('default_score must be 0; write all points on the ballots', unmarked.line)
 
   const ids = columnOf(PROJECTS, 'project_id')!
   if (ids.length === 0 || ids.length > PROJECTS_MAX)
-    throw malformed(`there are ${ids.length} projects; a file can have 1 to ${PROJECTS_MAX}`)
+    rejectBudget(`there are ${ids.length} projects; a file can have 1 to ${PROJECTS_MAX}`)
   const divided = ids.find((id) => id.text.includes(','))
-  if (divided !== undefined)
-    throw malformed(`remove the comma from project_id "${divided.text}"`, divided.line)
+  if (divided !== undefined) rejectBudget(`remove the comma from project_id "${divided.text}"`, divided.line)
   checkStated(meta.get('num_projects'), ids.length, 'PROJECTS')
   return { meta, type, ids: ids.map((id) => id.text), costs: columnOf(PROJECTS, 'cost')!.map(toCents) }
 }
@@ -159,7 +156,7 @@ function addUpBallots(
 
   for (const [project, row] of section.rows.entries()) {
     if (scores[project]! > NUMBER_MAX)
-      throw malformed(`a project can get at most ${NUMBER_MAX} points`, row.number)
+      rejectBudget(`a project can get at most ${NUMBER_MAX} points`, row.number)
     checkStated(cellOf(section, row, 'votes'), votes[project]!, 'VOTES')
     checkStated(cellOf(section, row, 'score'), scores[project]!, 'VOTES', 'add or correct its column points')
   }
@@ -174,13 +171,11 @@ function checkStated(
 ): void {
   if (stated === undefined || toWhole(stated) === actual) return
   const fault = `${stated.name} is ${stated.text}, but the section ${section} gives ${actual}`
-  throw malformed(`${fault}; ${remedy}`, stated.line)
+  rejectBudget(`${fault}; ${remedy}`, stated.line)
 }
 
 function requireKey(meta: BallotForm['meta'], key: string): PabulibCell {
-  const cell = meta.get(key)
-  if (cell === undefined) throw malformed(`META has no line for ${key}; add it`)
-  return cell
+  return meta.get(key) ?? rejectBudget(`META has no line for ${key}; add it`)
 }
 
 function columnOf(section: PabulibSection, name: string): readonly PabulibCell[] | undefined {
@@ -193,14 +188,14 @@ function listLeftOut(
   usedKeys: readonly string[],
   usedTotals: readonly string[],
 ): readonly string[] {
-  const unused = (section: string, names: readonly string[], used: readonly string[]): readonly string[] => {
-    const others = names.filter((name) => !used.includes(name))
-    return others.length === 0 ? [] : [`${section}: ${others.join(', ')}`]
+  const unused = (section: string, names: readonly string[], used: readonly string[]): Optional<string> => {
+    const others = without(names, used)
+    return others.length > 0 && `${section}: ${others.join(', ')}`
   }
-  return [
-    ...unused('META', META.columns, ['key', 'value']),
-    ...unused('META', [...meta.keys()], usedKeys),
-    ...unused('PROJECTS', PROJECTS.columns, ['project_id', 'cost', 'name', 'selected', ...usedTotals]),
-    ...unused('VOTES', VOTES.columns, ['voter_id', 'vote', 'points']),
-  ]
+  return compact([
+    unused('META', META.columns, ['key', 'value']),
+    unused('META', [...meta.keys()], usedKeys),
+    unused('PROJECTS', PROJECTS.columns, ['project_id', 'cost', 'name', 'selected', ...usedTotals]),
+    unused('VOTES', VOTES.columns, ['voter_id', 'vote', 'points']),
+  ])
 }

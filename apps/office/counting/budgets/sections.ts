@@ -2,8 +2,10 @@
  * Reads and writes the outer form of a Pabulib file (https://pabulib.org): the sections META, PROJECTS and
  * VOTES. Each is a table with a heading row, and with semicolons between its cells.
  */
-import { csvLine } from '../../../../core/base/index.ts'
-import { OfficeError, orFail } from '../../base/error.ts'
+
+import { csvLine, refuse } from '../../../../core/base/index.ts'
+import { orReject, reject } from '../../base/diagnostics/rejection.ts'
+import { hasRepeats } from '../../base/lists.ts'
 import { readDelimited } from '../../importing/tables/delimited.ts'
 import { findCommentedRows, type TableRow } from '../../importing/tables/table.ts'
 import { NUMBER_MAX } from './limits.ts'
@@ -31,21 +33,21 @@ export interface PabulibCell {
   readonly line: number
 }
 
-/** Splits a text into its sections. Throws an `OfficeError` if a line or a cell belongs to none of them. */
+/** Splits a text into its sections. Rejects it if a line or a cell belongs to none of them. */
 export function splitSections(text: string): PabulibSections {
-  const rows = orFail(readDelimited(text, ';'))
+  const rows = orReject(readDelimited(text, ';'))
   const parts: TableRow[][] = []
   for (const row of rows) {
     const title = SECTIONS.find((name) => row.cells.length === 1 && row.cells[0]!.toUpperCase() === name)
     if (title === undefined && parts.length > 0) parts.at(-1)!.push(row)
     else if (title === SECTIONS[parts.length]) parts.push([])
-    else throw malformed('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
+    else rejectBudget('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
   }
 
   const [meta = [], projects = [], votes = []] = parts
   const [comment] = [projects, votes].flatMap((part) => findCommentedRows(part.slice(1)))
   if (comment !== undefined)
-    throw malformed('this seems to be a comment; remove the line, or its # or //', comment.number)
+    rejectBudget('this seems to be a comment; remove the line, or its # or //', comment.number)
 
   const sections = {
     META: parseSection('META', meta),
@@ -61,30 +63,30 @@ function checkBallotLines(rows: readonly TableRow[], text: string): void {
   const lines = text.split(/\r\n?|\n/)
   const bare = rows.find(({ number, cells }) => cells.length === 1 && !lines[number - 1]?.includes(';'))
   if (bare !== undefined)
-    throw malformed('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
+    rejectBudget('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
 }
 
 function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
   const columns = head?.cells.map((cell) => cell.toLowerCase()) ?? []
   if (!REQUIRED[name].every((column) => columns.includes(column)))
-    throw malformed(
+    rejectBudget(
       `the file needs a section ${name} with the headings ${REQUIRED[name].join(';')}`,
       head?.number,
     )
-  if (columns.includes('') || new Set(columns).size < columns.length)
-    throw malformed('give each column a heading of its own', head?.number)
+  if (columns.includes('') || hasRepeats(columns))
+    rejectBudget('give each column a heading of its own', head?.number)
 
   const lines = new Map<string, number>()
   for (const row of rows) {
     if (row.cells.length > columns.length)
-      throw malformed(
+      rejectBudget(
         'there are more cells than headings; put quotation marks around a text with ";"',
         row.number,
       )
     const id = cellOf({ columns }, row, REQUIRED[name][0])!
-    if (id.text === '') throw malformed(`${id.name} is empty; fill it in`, id.line)
+    if (id.text === '') rejectBudget(`${id.name} is empty; fill it in`, id.line)
     if (lines.has(id.text))
-      throw malformed(`${id.name} "${id.text}" is also on line ${lines.get(id.text)}; keep only one`, id.line)
+      rejectBudget(`${id.name} "${id.text}" is also on line ${lines.get(id.text)}; keep only one`, id.line)
     lines.set(id.text, id.line)
   }
   return { columns, rows }
@@ -108,18 +110,18 @@ export function toCents({ name, text, line }: PabulibCell): number {
   const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d{1,2}))?$/.exec(text) ?? []
   const cents = Number(whole) * CENTS + Number(decimals.padEnd(2, '0'))
   if (cents <= NUMBER_MAX * CENTS) return cents
-  throw malformed(`${name} is "${text}"; write an amount such as 1500 or 1500.50, up to ${NUMBER_MAX}`, line)
+  rejectBudget(`${name} is "${text}"; write an amount such as 1500 or 1500.50, up to ${NUMBER_MAX}`, line)
 }
 
 /** Reads a whole number. */
 export function toWhole({ name, text, line }: PabulibCell): number {
   if (/^\d+(\.0)?$/.test(text) && Number(text) <= NUMBER_MAX) return Number(text)
-  throw malformed(`${name} is "${text}"; write a whole number from 0 to ${NUMBER_MAX}`, line)
+  rejectBudget(`${name} is "${text}"; write a whole number from 0 to ${NUMBER_MAX}`, line)
 }
 
-/** Returns the error for a fault in a budget file. */
-export function malformed(detail: string, line?: number): OfficeError {
-  return new OfficeError('budget-malformed', line === undefined ? detail : `line ${line}: ${detail}`)
+/** Stops reading a budget file, up to the surrounding `catchRejection`. */
+export function rejectBudget(detail: string, line?: number): never {
+  reject(refuse('budget-malformed', line === undefined ? detail : `line ${line}: ${detail}`))
 }
 
 /** Writes a file from the rows of each section. The first row has the headings. */

@@ -6,7 +6,8 @@
 
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { type BudgetVerdict, compareVotes } from '../../../../core/election/verdict/index.ts'
-import { compact } from '../../base/lists.ts'
+import type { Optional } from '../../base/lists.ts'
+import { compact, without } from '../../base/lists.ts'
 import type { BudgetCount } from './count-budget.ts'
 import { type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { COMMENTS, MINIMUM_KEY } from './read.ts'
@@ -50,15 +51,12 @@ export function formatElectionBudget(budget: ElectionBudget): string {
   ])
   setRule(meta, rule.tooCostly === 'skip' ? 'greedy' : 'greedy-no-skip', rule)
   meta.set('currency', rule.currency)
-  addComments(
-    meta,
-    compact([
-      'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
-      ...withdrawn.map((project) => `Project ${ids[project]} was withdrawn, and is left out.`),
-      budget.isWeighted && "The votes are sums of the voters' weights.",
-      ...commentOnVerdict(rule, verdict, ids),
-    ]),
-  )
+  addComments(meta, [
+    'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
+    ...withdrawn.map((project) => `Project ${ids[project]} was withdrawn, and is left out.`),
+    budget.isWeighted && "The votes are sums of the voters' weights.",
+    commentOnVerdict(rule, verdict, ids),
+  ])
 
   const rows = order.map((project) => [
     ids[project]!,
@@ -79,14 +77,11 @@ export function formatCountedBudget({ budget, funding, rule, withdrawn, verdict 
   const meta = new Map([...budget.meta].map(([key, { text }]) => [key, text]))
   const withdrawnIds = withdrawn.map((project) => ids[project]).join(', ')
   setRule(meta, funding, rule)
-  addComments(
-    meta,
-    compact([
-      'The rule and the column selected are those of a count by psephos.',
-      withdrawn.length > 0 && `${COMMENTS.withdrawn}${withdrawnIds}.`,
-      ...commentOnVerdict(rule, verdict, ids),
-    ]),
-  )
+  addComments(meta, [
+    'The rule and the column selected are those of a count by psephos.',
+    withdrawn.length > 0 && `${COMMENTS.withdrawn}${withdrawnIds}.`,
+    commentOnVerdict(rule, verdict, ids),
+  ])
 
   return sectionsText({
     META: [['key', 'value'], ...meta],
@@ -102,24 +97,25 @@ function setRule(meta: Map<string, string>, funding: FundingRule, { minimumVotes
 }
 
 /** Appends comments. Pabulib keeps them all in one value, as "#1: … #2: …". */
-function addComments(meta: Map<string, string>, comments: readonly string[]): void {
+function addComments(meta: Map<string, string>, comments: readonly Optional<string>[]): void {
   const earlier = meta.get('comment') ?? ''
   const first = earlier.split(/#\d+:/).length
-  meta.set('comment', [earlier, ...comments.map((text, i) => `#${first + i}: ${text}`)].join(' '))
+  meta.set('comment', [earlier, ...compact(comments).map((text, i) => `#${first + i}: ${text}`)].join(' '))
 }
 
 function commentOnVerdict(
   { tieOrder, cannotWin = [] }: BudgetRule,
   verdict: BudgetVerdict | undefined,
   ids: readonly string[],
-): readonly string[] {
-  if (verdict === undefined) return [COMMENTS.undecided]
-  if (verdict.status === 'tied') return ['A tie is open, so the file does not say which projects are funded.']
-  const order = tieOrder
-    ?.filter((project) => !cannotWin.includes(project))
-    .map((project) => ids[project])
-    .join(', ')
-  return order === undefined ? [] : [`${COMMENTS.tieOrder}${order}.`]
+): string | undefined {
+  if (verdict === undefined) return COMMENTS.undecided
+  if (verdict.status === 'tied') return 'A tie is open, so the file does not say which projects are funded.'
+  return (
+    tieOrder &&
+    `${COMMENTS.tieOrder}${without(tieOrder, cannotWin)
+      .map((project) => ids[project])
+      .join(', ')}.`
+  )
 }
 
 /** Sets the column `selected`, or removes it if the result is open. `order` has the project of each row. */
@@ -130,7 +126,7 @@ function setSelected(rows: Rows, order: readonly number[], verdict: BudgetVerdic
   const column = isDecided
     ? ['selected', ...order.map((project) => (verdict.funded.includes(project) ? '1' : '0'))]
     : []
-  return rows.map((row, i) => [...row.slice(0, at), ...column.slice(i, i + 1), ...row.slice(at + 1)])
+  return rows.map((row, i) => row.toSpliced(at, 1, ...column.slice(i, i + 1)))
 }
 
 function rowsOf(section: PabulibSection): Rows {

@@ -92,20 +92,16 @@ export function correctionRejection(
   draft: AccompaniedDraft,
   { administrator }: { readonly administrator: Uint8Array },
 ): string | undefined {
-  const isSame = doesCopyKeepOfficers({ administrator, draft }, record, NEWEST_VERSION)
-  const keepsTexts = record.ending?.electorates === undefined || haveSameTexts(record, { ...draft, draft })
-  const original = originalOf(record)
+  const obstacle = whyUncorrectable(record)
+  if (obstacle) return obstacle
 
-  return (
-    whyUncorrectable(record) ??
-    (original === record.draft.uuid
-      ? undefined
-      : `is a copy without a roll; name its original, ${original}`) ??
-    (isSame ? undefined : 'has another administrator or other registrars; a copy keeps them') ??
-    (keepsTexts
-      ? undefined
-      : 'is an electorate, so its copy must keep its description, translations, statements and files')
-  )
+  const original = originalOf(record)
+  if (original !== record.draft.uuid) return `is a copy without a roll; name its original, ${original}`
+  if (!doesCopyKeepOfficers({ administrator, draft }, record, NEWEST_VERSION))
+    return 'has another administrator or other registrars; a copy keeps them'
+  return record.ending?.electorates !== undefined && !haveSameTexts(record, { ...draft, draft })
+    ? 'is an electorate, so its copy must keep its description, translations, statements and files'
+    : undefined
 }
 
 /** Whether a copy names another maker than the publisher of the original's roll, who has its codes. */
@@ -154,10 +150,9 @@ export function contentFields(record: ElectionRecord): Fields {
     name: draft.name,
     description,
     telephone,
-    questions: draft.questions.map((question, i) => ({
-      ...questionFields(question),
-      ...ruleFields(question, rules?.questions[i], weightScale),
-    })),
+    questions: draft.questions.map((question, i) =>
+      present({ ...questionFields(question), ...ruleFields(question, rules?.questions[i], weightScale) }),
+    ),
     quorum: rules?.quorum && quorumText(rules.quorum, weightScale),
     eligible: writtenEligible(record),
     weightScale,
@@ -200,14 +195,15 @@ function officerFields(record: ElectionRecord, { registrars, trustees }: Parties
   const draft = buildDraftWithCurrentOfficers(record)
   const maker = findNamedCodeMaker(record)
   const nameIn = (parties: readonly Party[], key: Uint8Array): string | undefined =>
-    parties.find(({ publicKey }) => toHex(publicKey) === toHex(key))?.name
+    parties.find(({ publicKey }) => equalBytes(publicKey, key))?.name
+  const registrar = (key: Uint8Array): string => nameIn(registrars, key) ?? toHex(key)
   const trustee = ({ name, publicKey }: Party): unknown =>
     nameIn(trustees, publicKey) ?? { name, publicKey: toHex(publicKey) }
   return present({
     credentialAuthority: draft.credentialAuthorityName,
-    registrars: draft.registrars.map((key) => nameIn(registrars, key) ?? toHex(key)),
+    registrars: draft.registrars.map(registrar),
     registrarThreshold: draft.registrarThreshold,
-    maker: maker && (nameIn(registrars, maker) ?? toHex(maker)),
+    maker: maker && registrar(maker),
     trustees: draft.trustees.map(trustee),
     trusteeThreshold: draft.trusteeThreshold,
     mandatoryTrustees: draft.mandatoryTrustees.map(trustee),
@@ -218,12 +214,11 @@ function questionFields(asked: AnyQuestion): Fields {
   const { question, answers } = asked
   if (isLists(asked))
     return { question, lists: asked.answers.map(([name, ...candidates]) => ({ name, candidates })) }
-  if (!isNumbers(asked))
-    return present({ question, answers, min: asked.min, max: asked.max, blank: asked.blank })
+  if (!isNumbers(asked)) return { question, answers, min: asked.min, max: asked.max, blank: asked.blank }
   const stated = statedMethod(asked)
   if (stated === undefined) return (JSON.parse(anyQuestionsJson([asked])) as readonly Fields[])[0]!
   const { method, settings, grades, isBlankAllowed } = stated
-  return present({
+  return {
     question,
     answers,
     method,
@@ -234,7 +229,7 @@ function questionFields(asked: AnyQuestion): Fields {
     tieOrder: settings.tieOrder?.map((answer) => answers[answer]),
     lot: stated.hasLot,
     blank: isBlankAllowed,
-  })
+  }
 }
 
 /** Writes a rule in the form that `rules.ts` reads. */
@@ -254,29 +249,29 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
         majority: rule.majorities.map(majorityText),
       }
     case 'seats':
-      return present({
+      return {
         seats: rule.seats,
         majority: rule.majority && majorityText(rule.majority),
         tieOrder,
         cannotWin,
-      })
+      }
     case 'lists': {
       const { seats, method, candidates, unfilled } = rule
       const threshold = rule.threshold && majorityText(rule.threshold)
-      return present({
+      return {
         seats,
         method,
         threshold,
         ...(isLists(question) && { candidates, unfilled }),
         tieOrder,
         cannotWin,
-      })
+      }
     }
     case 'budget': {
       const { amount, currency, tooCostly } = rule
       const minimumVotes = rule.minimumVotes && writtenVotes(rule.minimumVotes, scale)
       const costs = Object.fromEntries(names.map((name, k) => [name, rule.costs[k]]))
-      return present({ budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder, cannotWin })
+      return { budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder, cannotWin }
     }
   }
 }

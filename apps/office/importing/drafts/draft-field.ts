@@ -2,11 +2,16 @@
  * Collects the problems of a draft while it is read. A command prints the first one, and the desk shows each
  * at its field. A mistake that only a hand-written file can have throws a `fault`, which ends the reading.
  */
+
+import type { z } from 'zod'
 import type { CodedError, Result } from '../../../../core/base/index.ts'
+import { refuse } from '../../../../core/base/index.ts'
 import { checkedJson } from '../../../../core/base/json/index.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { reject } from '../../base/diagnostics/rejection.ts'
 
 type Code = keyof Texts['draft']
 type Values<C extends Code> = Texts['draft'][C] extends (values: infer V) => string ? [values: V] : []
@@ -90,4 +95,20 @@ export function collectProblems<T>(
   const { problems } = draft
   if (problems[0] === undefined) return { ok: true, value: value as T }
   return { ok: false, error: { code: 'draft-invalid', detail: problems[0].detail, problems } }
+}
+
+/** Stops reading a draft file, up to the surrounding `catchRejection`. */
+export function rejectDraft(detail: string): never {
+  reject(refuse('draft-invalid', detail))
+}
+
+/** Returns the value of a result, or rejects the draft. The error begins with the name of the `part`. */
+export function requirePart<T>(part: string, result: Result<T, CodedError>): T {
+  return result.ok ? result.value : rejectDraft(`${part}: ${result.error.detail}`)
+}
+
+/** Parses a draft file by a schema, or rejects it. The error about an unknown field lists the `known` ones. */
+export function requireDraftFile<T>(schema: z.ZodType<T>, json: unknown, known?: object): T {
+  const parsed = schema.safeParse(json)
+  return parsed.data ?? rejectDraft(describeIssue(parsed.error!, known))
 }

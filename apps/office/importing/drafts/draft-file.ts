@@ -6,7 +6,7 @@
 
 import * as z from 'zod'
 import { isVacancy } from '../../../../client/index.ts'
-import { type CodedError, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { type CodedError, present, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import type { ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
@@ -16,14 +16,21 @@ import {
   type Party,
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
-import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
+import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'
+import { hasFields } from '../../base/lists.ts'
 import { readTime } from '../tables/times.ts'
 import { commonMultiple } from '../voters/weights.ts'
 import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
-import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
+import {
+  collectProblems,
+  type DraftField,
+  type DraftRejection,
+  rejectDraft,
+  requireDraftFile,
+} from './draft-field.ts'
 import { findParty, readTrustees } from './draft-trustees.ts'
 import { makerNameOf, timeIn, type WrittenProvisions, writtenProvisions } from './provisions.ts'
 import { checkText } from './questions.ts'
@@ -61,6 +68,13 @@ export interface DraftFileContext {
 /** Parses the JSON value of a draft file, and checks the draft against the ledger's limits. */
 export function readDraft(
   json: unknown,
+  context: DraftFileContext,
+): Result<AccompaniedDraft, DraftRejection> {
+  return catchRejection(() => parseDraft(json, context))
+}
+
+function parseDraft(
+  json: unknown,
   {
     genesis,
     now,
@@ -71,64 +85,55 @@ export function readDraft(
     vacantSeats = [],
     listedScale = 1n,
   }: DraftFileContext,
-): Result<AccompaniedDraft, DraftRejection> {
-  const parsed = FILE.safeParse(json)
-  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error, FILE.shape))
-  const file = { ...parsed.data, weightScale: parsed.data.weightScale ?? Number(listedScale) }
-
-  const split = splitAppearance(file, loaded)
-  if (!split.ok) return split
-  const content = collectProblems((root) =>
-    checkContent({ ...file, questions: split.value.questions }, now, root),
-  )
-  if (!content.ok) return content
-  const { questions, rules, opensAt, closesAt } = content.value
+): AccompaniedDraft {
+  const parsed = requireDraftFile(FILE, json, FILE.shape)
+  const file = { ...parsed, weightScale: parsed.weightScale ?? Number(listedScale) }
+  const { questions: written, appearance, statements, files } = orReject(splitAppearance(file, loaded))
+  const {
+    questions,
+    rules,
+    opensAt,
+    closesAt,
+    provisions: stated,
+  } = orReject(collectProblems((root) => checkContent({ ...file, questions: written }, now, root)))
 
   const scale = commonMultiple(listedScale, BigInt(rules?.weightScale ?? 1))
   if (scale > (rules?.weightScale ?? 1))
-    return refuse(
-      'draft-invalid',
-      `the list of voters has finer numbers of votes; write weightScale: ${scale}`,
-    )
+    rejectDraft(`the list of voters has finer numbers of votes; write weightScale: ${scale}`)
   if (rules !== undefined && pollIdIn(file.uuid ?? '') !== undefined)
-    return refuse(
-      'draft-invalid',
-      '"uuid": only the electorates of a poll have this length; choose another one',
-    )
+    rejectDraft('"uuid": only the electorates of a poll have this length; choose another one')
 
   if (genesis.registrars.every(isVacancy))
-    return refuse('draft-invalid', 'the network has no registrar yet; its validators must admit one first')
+    rejectDraft('the network has no registrar yet; its validators must admit one first')
   const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
   const registrars = findRegistrars(file, [...genesis.registrars, ...vacant])
-  if (!registrars.ok) return registrars
-  const trustees = readTrustees(file, genesis)
-  if (!trustees.ok) return trustees
+
+  const trustees = orReject(readTrustees(file, genesis))
 
   if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
-    return refuse('draft-invalid', '"timeZone": there is no such zone; write for example Europe/Athens')
+    rejectDraft('"timeZone": there is no such zone; write for example Europe/Athens')
   const { description, translations } = publishedTexts(file, json)
   const draft: ElectionDraft = {
     uuid: file.uuid ?? newUuid(),
     name: file.name,
     description,
     questions,
-    ...(file.administrator === undefined ? {} : { administratorName: file.administrator }),
-    ...(file.credentialAuthority === undefined ? {} : { credentialAuthorityName: file.credentialAuthority }),
-    registrars: registrars.value,
-    registrarThreshold: file.registrarThreshold ?? Math.floor(registrars.value.length / 2) + 1,
-    ...trustees.value,
+    ...present({ administratorName: file.administrator, credentialAuthorityName: file.credentialAuthority }),
+    registrars,
+    registrarThreshold: file.registrarThreshold ?? Math.floor(registrars.length / 2) + 1,
+    ...trustees,
     opensAt,
     closesAt,
   }
 
-  const allProvisions = { ...content.value.provisions, ...added }
+  const allProvisions = { ...stated, ...added }
   const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees)
-  if (unfit) return refuse('draft-invalid', `"returnCodes": ${textOf(unfit)}`)
-  const provisions = Object.keys(allProvisions).length === 0 ? undefined : allProvisions
+  if (unfit) rejectDraft(`"returnCodes": ${textOf(unfit)}`)
+  const provisions = hasFields(allProvisions) ? allProvisions : undefined
   const { timeZone, corrects } = file
-  const { appearance, statements, files } = split.value
+
   const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
-  return attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, statements)
+  return orReject(attachCompanion({ ...draft, ...(files.length > 0 && { files }) }, attachments, statements))
 }
 
 type TextField = 'name' | 'description' | 'telephone' | 'opensAt' | 'closesAt'
@@ -160,44 +165,25 @@ export function checkContent(file: WrittenContent, now: number, draft: DraftFiel
 function findRegistrars(
   file: Pick<z.infer<typeof FILE>, 'registrars' | 'printer' | 'maker'>,
   parties: readonly Party[],
-): ReturnType<typeof findKeys> {
-  const keys = findKeys('registrars', file.registrars, parties)
+): readonly Uint8Array[] {
+  const keys =
+    file.registrars?.map(
+      (name) =>
+        findParty(name, parties)?.publicKey ??
+        rejectDraft(
+          `"registrars": the network has no "${name}"; it has ${parties.map((party) => party.name).join(', ')}`,
+        ),
+    ) ?? parties.map((party) => party.publicKey)
   const maker = makerNameOf(file)
   const [field, name] = maker === undefined ? ['printer', file.printer] : ['maker', maker]
-  if (!keys.ok || name === undefined) return keys
+  if (name === undefined) return keys
 
   const first = findParty(name, parties)?.publicKey
-  if (first === undefined || !keys.value.includes(first))
-    return refuse(
-      'draft-invalid',
-      `"${field}": "${name}" is not a registrar of this election; name one of them`,
-    )
-  return findParty(file.printer ?? name, parties)?.publicKey === first
-    ? ok([first, ...keys.value.filter((key) => key !== first)])
-    : refuse(
-        'draft-invalid',
-        '"printer": the maker of the codes also prints the letters; leave out "printer"',
-      )
-}
-
-function findKeys(
-  field: string,
-  names: readonly string[] | undefined,
-  parties: readonly Party[],
-): Result<readonly Uint8Array[], CodedError<'draft-invalid'>> {
-  if (names === undefined) return ok(parties.map((party) => party.publicKey))
-  const keys: Uint8Array[] = []
-  for (const name of names) {
-    const party = findParty(name, parties)
-    if (party === undefined)
-      return refuse(
-        'draft-invalid',
-        `"${field}": the network has no "${name}"; ` +
-          `it has ${parties.map((candidate) => candidate.name).join(', ')}`,
-      )
-    keys.push(party.publicKey)
-  }
-  return ok(keys)
+  if (first === undefined || !keys.includes(first))
+    rejectDraft(`"${field}": "${name}" is not a registrar of this election; name one of them`)
+  if (findParty(file.printer ?? name, parties)?.publicKey !== first)
+    rejectDraft('"printer": the maker of the codes also prints the letters; leave out "printer"')
+  return [first, ...keys.filter((key) => key !== first)]
 }
 
 /** Parses a time in a draft file (see `apps/office/importing/tables/times.ts`). An error names the field. */
@@ -213,6 +199,5 @@ export function readTimeField(
 
 /** Returns the `timeZone` field of a draft file, if it has one. */
 export function timeZoneOf(json: unknown): string | undefined {
-  const named = z.looseObject({ timeZone: z.string() }).safeParse(json)
-  return named.success ? named.data.timeZone : undefined
+  return z.looseObject({ timeZone: z.string() }).safeParse(json).data?.timeZone
 }

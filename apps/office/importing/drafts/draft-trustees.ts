@@ -8,10 +8,12 @@
  */
 
 import { quorum } from '../../../../consensus/index.ts'
-import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { type CodedError, equalBytes, fromHex, type Result, toHex } from '../../../../core/base/index.ts'
 import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/index.ts'
 import { extractTrusteeCard, type TrusteeCard } from '../../../../node/home/index.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
+import { rejectDraft } from './draft-field.ts'
 
 /**
  * The name of one of the network's trustees, or an outside trustee's card. If the card is signed, its
@@ -34,65 +36,44 @@ type DraftRefusal = CodedError<'draft-invalid'>
  * `checkDraft`.
  */
 export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<DraftTrustees, DraftRefusal> {
-  const mandatory = findParties('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
-  if (!mandatory.ok) return mandatory
-  const others = findOtherTrustees(file, mandatory.value, genesis)
-  if (!others.ok) return others
+  return catchRejection(() => chooseTrustees(file, genesis))
+}
 
-  const mandatoryTrustees = mandatory.value
-  const trustees = others.value
+function chooseTrustees(file: TrusteeFields, genesis: Genesis): DraftTrustees {
+  const mandatoryTrustees = findParties('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
+  const isOther = ({ publicKey }: Party): boolean =>
+    !mandatoryTrustees.some((mandatory) => equalBytes(mandatory.publicKey, publicKey))
+  const trustees = file.trustees
+    ? findParties('trustees', file.trustees, genesis)
+    : genesis.trustees.filter(isOther)
   const twice = describeRepeat([...mandatoryTrustees, ...trustees])
-  if (twice !== undefined)
-    return refuse('draft-invalid', `"trustees": ${twice}; do not list mandatory trustees again`)
+  if (twice !== undefined) rejectDraft(`"trustees": ${twice}; do not list mandatory trustees again`)
   if (mandatoryTrustees.length + trustees.length === 0) {
     const reason = genesis.trustees.length === 0 ? ', since the network has none' : ''
-    return refuse(
-      'draft-invalid',
-      `"trustees": nobody would hold the key; name at least one trustee${reason}`,
-    )
+    rejectDraft(`"trustees": nobody would hold the key; name at least one trustee${reason}`)
   }
 
   const preset = trustees.length === 0 ? 0 : quorum(trustees.length)
   const trusteeThreshold = file.trusteeThreshold ?? preset
   if (trustees.length === 0 && trusteeThreshold !== 0)
-    return refuse(
-      'draft-invalid',
+    rejectDraft(
       `"trusteeThreshold" is ${trusteeThreshold}, but all trustees are mandatory; ` +
         'leave it out, or also name other trustees in "trustees"',
     )
   if (trustees.length > 0 && (trusteeThreshold < 1 || trusteeThreshold > trustees.length))
-    return refuse(
-      'draft-invalid',
+    rejectDraft(
       `"trusteeThreshold" is ${trusteeThreshold}; it must be a whole number from 1 to ` +
         `${trustees.length}, and says how many of the ${trustees.length} trustees decrypt together`,
     )
-  return ok({ mandatoryTrustees, trustees, trusteeThreshold })
+  return { mandatoryTrustees, trustees, trusteeThreshold }
 }
 
-function findOtherTrustees(
-  { trustees }: TrusteeFields,
-  mandatory: readonly Party[],
-  genesis: Genesis,
-): Result<readonly Party[], DraftRefusal> {
-  if (trustees !== undefined) return findParties('trustees', trustees, genesis)
-  const taken = new Set(mandatory.map(({ publicKey }) => toHex(publicKey)))
-  return ok(genesis.trustees.filter(({ publicKey }) => !taken.has(toHex(publicKey))))
-}
-
-function findParties(
-  field: string,
-  items: readonly TrusteeItem[],
-  genesis: Genesis,
-): Result<readonly Party[], DraftRefusal> {
-  const parties: Party[] = []
-  for (const item of items) {
-    const party =
-      typeof item === 'string' ? requireNamedTrustee(field, item, genesis) : parseCard(field, item)
-    if (!party.ok) return party
-    parties.push(party.value)
-  }
+function findParties(field: string, items: readonly TrusteeItem[], genesis: Genesis): readonly Party[] {
+  const parties = items.map((item) =>
+    typeof item === 'string' ? requireNamedTrustee(field, item, genesis) : parseCard(field, item),
+  )
   const twice = describeRepeat(parties)
-  return twice === undefined ? ok(parties) : refuse('draft-invalid', `"${field}": ${twice}`)
+  return twice === undefined ? parties : rejectDraft(`"${field}": ${twice}`)
 }
 
 /**
@@ -105,36 +86,27 @@ export function findParty(text: string, parties: readonly Party[]): Party | unde
   )
 }
 
-function requireNamedTrustee(
-  field: string,
-  name: string,
-  { trustees }: Genesis,
-): Result<Party, DraftRefusal> {
+function requireNamedTrustee(field: string, name: string, { trustees }: Genesis): Party {
   const party = findParty(name, trustees)
-  if (party !== undefined) return ok(party)
+  if (party !== undefined) return party
   const known = trustees.length === 0 ? 'none' : trustees.map((trustee) => trustee.name).join(', ')
-  return refuse(
-    'draft-invalid',
+  rejectDraft(
     `"${field}": the network has no trustee "${name}"; it has ${known}; ` +
       'name a trustee from outside the network by its card, {"name": "...", "publicKey": "..."}',
   )
 }
 
-function parseCard(field: string, item: Exclude<TrusteeItem, string>): Result<Party, DraftRefusal> {
+function parseCard(field: string, item: Exclude<TrusteeItem, string>): Party {
   const card = 'office' in item ? extractTrusteeCard(item) : item
   if (card === undefined)
-    return refuse(
-      'draft-invalid',
-      `"${field}": a card was changed after its institution signed it; copy card.json again`,
-    )
+    rejectDraft(`"${field}": a card was changed after its institution signed it; copy card.json again`)
   const { name, publicKey } = card
   const key = fromHex(publicKey.toLowerCase(), PUBLIC_KEY_BYTES)
   // About half of all mistyped keys are not valid Ed25519 keys, so this check catches many typing errors. A
   // trustee with a wrong key could not take part in the key ceremony.
   return key !== undefined && isStrictPublicKey(key)
-    ? ok({ name, publicKey: key })
-    : refuse(
-        'draft-invalid',
+    ? { name, publicKey: key }
+    : rejectDraft(
         `"${field}": the publicKey of "${name}" is not an Ed25519 key of 64 hexadecimal digits; ` +
           "compare it with the trustee's card",
       )

@@ -4,7 +4,7 @@
  */
 
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, sumBigInts, sumOf } from '../../../../core/base/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -14,8 +14,7 @@ import { writtenVotes } from './shares.ts'
 
 /** Returns `eligible` for a list of voters, whose weights are multiplied by `scale`. */
 export function eligibleOn(listed: readonly bigint[], scale = 1n): { people: number; weight: unknown } {
-  const weight = listed.reduce((sum, votes) => sum + Number(votes), 0)
-  return { people: listed.length, weight: writtenVotes(weight, Number(scale)) }
+  return { people: listed.length, weight: writtenVotes(sumOf(listed, Number), Number(scale)) }
 }
 
 /** Returns an election's `eligible` as a draft file has it. */
@@ -43,7 +42,7 @@ export function checkEligible(
         'say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
     )
 
-  const weight = listed.reduce((sum, voterWeight) => sum + Number(voterWeight), 0)
+  const weight = sumOf(listed, Number)
   if (eligible.people < listed.length || eligible.weight < weight)
     return refuse(
       'draft-invalid',
@@ -70,7 +69,7 @@ export function requireEligible(
   const { rules } = companionOf(record)
   if (record.roll !== undefined || rules === undefined || !dependsOnEligible(rules)) return
   const { eligible } = rules
-  const weight = listed.reduce((sum, voterWeight) => sum + voterWeight, 0n)
+  const weight = sumBigInts(listed)
   const { questions, quorum } = rules
   const countsWeight = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
   if (eligible && eligible.people >= listed.length && (!countsWeight || eligible.weight >= weight)) return

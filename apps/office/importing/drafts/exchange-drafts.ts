@@ -51,9 +51,10 @@ export function serialiseDraft({
   files: _files,
   ...draft
 }: AccompaniedDraft): string {
-  const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
   const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
-  const json = JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))
+  const json = JSON.stringify(fields, (_, value: unknown) =>
+    value instanceof Uint8Array ? toHex(value) : value,
+  )
   return json + anyQuestionsJson(questions)
 }
 
@@ -65,7 +66,7 @@ export function exchangeDrafts(
   { companion: _, files: _files, ...election }: AccompaniedDraft,
   { sizes, first, reserve }: ExchangePlan,
 ): readonly ElectionDraft[] {
-  const rounds = [{ ...first, isReserve: false }, ...(reserve ? [{ ...reserve, isReserve: true }] : [])]
+  const rounds = compact([{ ...first, isReserve: false }, reserve && { ...reserve, isReserve: true }])
   const exchanges = rounds.flatMap((round) =>
     sizes.map(({ voters: _voters, ...size }) => ({ ...round, ...size })),
   )
@@ -107,34 +108,27 @@ export function exchangeProblems(
   { opensAt }: ElectionDraft,
   timeZone: string,
 ): readonly Problem[] {
-  const problems: Problem[] = []
   const few = sizes.filter(({ voters = EXCHANGE_VOTERS_MIN }) => voters < EXCHANGE_VOTERS_MIN)
-  if (few.length > 0)
-    problems.push({
+  return compact<Problem>([
+    few.length > 0 && {
       code: 'few-alike',
       message: say.publish.fewAlike({ sizes: few.map(({ voters }) => voters).join(', ') }),
-      ...(sizes.length > 1 && {
-        advice: `round the weights (${few.map(ownVotes).join(', ')})`,
-      }),
-    })
-  if (safeOpensAt !== undefined)
-    problems.push({
+      ...(sizes.length > 1 && { advice: `round the weights (${few.map(ownVotes).join(', ')})` }),
+    },
+    safeOpensAt !== undefined && {
       code: 'tight-exchange',
       message: say.publish.tightExchange({ time: fieldTime(safeOpensAt, timeZone) }),
       advice: tightText(safeOpensAt, safeExchangeAt),
-    })
-  if (signingMs !== undefined) problems.push({ code: 'short-signing', message: say.publish.shortSigning })
-
-  // Released programs accept both of these under one code.
-  if (sizes.some(({ voters }) => voters === undefined))
-    problems.push({
+    },
+    signingMs !== undefined && { code: 'short-signing', message: say.publish.shortSigning },
+    // Released programs accept both of these under one code.
+    sizes.some(({ voters }) => voters === undefined) && {
       code: 'exchanges',
       message: say.publish.unsized,
       advice: 'say how many with "exchange": {"voters": 240}',
-    })
-  if (isKeyGapLong(first.opensAt, opensAt))
-    problems.push({ code: 'exchanges', message: say.publish.times['key-gap'] })
-  return problems
+    },
+    isKeyGapLong(first.opensAt, opensAt) && { code: 'exchanges', message: say.publish.times['key-gap'] },
+  ])
 }
 
 function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {

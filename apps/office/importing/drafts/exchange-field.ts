@@ -3,8 +3,11 @@
  * credentials before the election, which hides who votes. In a poll, each electorate has its own exchanges,
  * and the file can give the number of voters for each electorate.
  */
+
 import type * as z from 'zod'
 import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
+import { rejectDraft } from './draft-field.ts'
 import { ELECTION, type EXCHANGE, EXCHANGE_SIZE, type EXCHANGE_TIMES } from './schema.ts'
 
 /** Opening and closing times as they are written in the file, not yet parsed. */
@@ -42,17 +45,17 @@ export function splitExchange(json: unknown): Result<DividedFile, FieldRefusal> 
 
   if (read.data === false) return ok({ draft })
   const exchange = read.data === true ? {} : read.data
-  if (!('electorates' in draft) || !Array.isArray(draft.electorates)) return ok({ draft, exchange })
+  const { electorates } = draft
+  if (!Array.isArray(electorates)) return ok({ draft, exchange })
 
-  const electorates: unknown[] = []
-  const ofElectorates: ExchangeFields[] = []
-  for (const electorate of draft.electorates as readonly unknown[]) {
-    const divided = splitElectorate(electorate, exchange)
-    if (!divided.ok) return divided
-    electorates.push(divided.value.draft)
-    ofElectorates.push(divided.value.exchange)
-  }
-  return ok({ draft: { ...draft, electorates }, exchange, ofElectorates })
+  return catchRejection(() => {
+    const parts = electorates.map((electorate) => splitElectorate(electorate, exchange))
+    return {
+      draft: { ...draft, electorates: parts.map((part) => part.draft) },
+      exchange,
+      ofElectorates: parts.map((part) => part.exchange),
+    }
+  })
 }
 
 /**
@@ -62,17 +65,16 @@ export function splitExchange(json: unknown): Result<DividedFile, FieldRefusal> 
 function splitElectorate(
   electorate: unknown,
   { voters, weights, ...times }: ExchangeFields,
-): Result<Required<Pick<DividedFile, 'draft' | 'exchange'>>, FieldRefusal> {
+): Required<Pick<DividedFile, 'draft' | 'exchange'>> {
   const common = { ...times, voters, weights }
-  if (!isObject(electorate) || !('exchange' in electorate)) return ok({ draft: electorate, exchange: common })
+  if (!isObject(electorate) || !('exchange' in electorate)) return { draft: electorate, exchange: common }
 
   const { exchange, ...draft } = electorate
   const sizes = EXCHANGE_SIZE.safeParse(exchange)
   const quotedName = JSON.stringify('name' in draft ? draft.name : '')
   return sizes.success
-    ? ok({ draft, exchange: { ...times, ...sizes.data } })
-    : refuse(
-        'draft-invalid',
+    ? { draft, exchange: { ...times, ...sizes.data } }
+    : rejectDraft(
         `"exchange" of electorate ${quotedName} has voters (their number) or weights (such as {1: ` +
           '240, 5: 30}); times and reserve are the same for all electorates',
       )

@@ -3,7 +3,8 @@
  * are split by weight. Each weight gets one exchange, and by default also a reserve exchange. See `core/election/exchange/exchange.ts`.
  */
 
-import { ok, type Result, refuse } from '../../../../core/base/index.ts'
+import type { Result } from '../../../../core/base/index.ts'
+import { sumOf } from '../../../../core/base/index.ts'
 import { MAX_TICKETS } from '../../../../core/election/index.ts'
 import {
   type ElectionDraft,
@@ -14,8 +15,10 @@ import {
   reserveFault,
 } from '../../../../core/ledger/index.ts'
 import type { RefusalData } from '../../base/diagnostics/refusal.ts'
+import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { ASSUMED_VOTERS, EXCHANGE_SIGNING_MS, HAND_SIGNING_MS } from '../../base/limits.ts'
 import { weightIn } from '../voters/weights.ts'
+import { rejectDraft } from './draft-field.ts'
 import { readTimeField } from './draft-file.ts'
 import type { ExchangeFields, WrittenTimes } from './exchange-field.ts'
 
@@ -68,8 +71,8 @@ type Obstacle = 'weights' | 'times'
 
 export type ExchangePlanRejection = RefusalData<'draft-invalid'> & { readonly obstacle?: Obstacle }
 
-function refusePlan(obstacle: Obstacle, detail: string): Result<never, ExchangePlanRejection> {
-  return { ok: false, error: { code: 'draft-invalid', detail, obstacle } }
+function rejectPlan(obstacle: Obstacle, detail: string): never {
+  reject({ ok: false, error: { code: 'draft-invalid', detail, obstacle } })
 }
 
 /** The context that is needed to plan exchanges. */
@@ -96,41 +99,22 @@ export function planExchanges(
   elections: readonly ElectionWithExchange[],
   context: ExchangePlanContext,
 ): Result<readonly ExchangePlan[], ExchangePlanRejection> {
-  const sized: (readonly PlannedExchangeSize[])[] = []
-  let safeMs = 0
-  for (const { election, exchange } of elections) {
-    const sizes = checkSizes(exchange, context)
-    if (!sizes.ok) return sizes
-    sized.push(sizes.value)
-    safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, context.parameters))
-  }
-
-  const plans: ExchangePlan[] = []
-  for (const [i, planned] of elections.entries()) {
-    const plan = planTimes(planned, sized[i]!, safeMs, context)
-    if (!plan.ok) return plan
-    const timed = addSigningTime(plan.value, planned.election, safeMs, context.parameters)
-    plans.push(addSafeOpening(timed, planned, safeMs, context))
-  }
-  return ok(plans)
-}
-
-function checkSizes(
-  fields: ExchangeFields,
-  context: ExchangePlanContext,
-): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
-  const sizes = planSizes(fields, context)
-  if (!sizes.ok) return sizes
-
-  const rounds = roundsOf(fields)
-  const weightsMax = MAX_TICKETS / rounds
-  if (sizes.value.length > weightsMax)
-    return refusePlan(
-      'weights',
-      `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, ` +
-        'because each needs an exchange of its own; round the weights, or leave out the exchange',
+  const { parameters } = context
+  return catchRejection(() => {
+    const sized = elections.map(({ exchange }) => planSizes(exchange, context))
+    const safeMs = Math.max(
+      ...elections.map(({ election }, i) => safeRoomMs(election, sized[i]!, parameters)),
     )
-  return sizes
+    return elections.map((planned, i) => {
+      const plan = planTimes(planned, sized[i]!, safeMs, context)
+      return addSafeOpening(
+        addSigningTime(plan, planned.election, safeMs, parameters),
+        planned,
+        safeMs,
+        context,
+      )
+    })
+  })
 }
 
 function roundsOf({ reserve }: ExchangeFields): number {
@@ -142,32 +126,26 @@ function planTimes(
   sizes: readonly PlannedExchangeSize[],
   safeMs: number,
   context: ExchangePlanContext,
-): Result<ExchangePlan, ExchangePlanRejection> {
+): ExchangePlan {
   const { drafted, draftedReserve, parameters } = context
   const { reserve: wanted = true } = exchange
   const closesBy = election.opensAt - safeMs
-  const preset = defaultFirst(exchange, election, closesBy, context)
-  const first = drafted === undefined ? parsePeriod('exchange', exchange, preset, context) : ok(drafted)
-  if (!first.ok) return first
-
-  const room = checkRoom('the exchange', first.value, election, sizes, parameters)
+  const first =
+    drafted ?? parsePeriod('exchange', exchange, defaultFirst(exchange, election, closesBy, context), context)
+  const room = checkRoom('the exchange', first, election, sizes, parameters)
   if (room !== undefined)
-    return refusePlan('times', `${room}; open the election later, or close the exchange earlier`)
-  if (wanted === false) return ok({ sizes, first: first.value })
+    rejectPlan('times', `${room}; open the election later, or close the exchange earlier`)
+  if (wanted === false) return { sizes, first }
 
-  const second = defaultReserve(first.value, election, closesBy)
   const written = wanted === true ? {} : wanted
-  const reserve = draftedReserve
-    ? ok(draftedReserve)
-    : parsePeriod('exchange.reserve', written, second, context)
-  if (!reserve.ok) return reserve
-
+  const reserve =
+    draftedReserve ??
+    parsePeriod('exchange.reserve', written, defaultReserve(first, election, closesBy), context)
   const fault =
-    reserveFault(reserve.value, first.value) ??
-    checkRoom('the exchange in reserve', reserve.value, election, sizes, parameters)
-  return fault === undefined
-    ? ok({ sizes, first: first.value, reserve: reserve.value })
-    : refusePlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
+    reserveFault(reserve, first) ?? checkRoom('the exchange in reserve', reserve, election, sizes, parameters)
+  if (fault !== undefined)
+    rejectPlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
+  return { sizes, first, reserve }
 }
 
 /** Convenient durations in seconds, longest first. `defaultFirst` picks one of them as its unit of time. */
@@ -276,60 +254,51 @@ function parsePeriod(
   written: WrittenTimes,
   preset: ExchangePeriod,
   { now, timeZone }: ExchangePlanContext,
-): Result<ExchangePeriod, ExchangePlanRejection> {
-  const opensAt = written.opensAt
-    ? readTimeField(`${field}.opensAt`, written.opensAt, now, timeZone)
-    : undefined
-  if (opensAt?.ok === false) return opensAt
-  const opens = opensAt?.value ?? preset.opensAt
-  const closesAt = written.closesAt
-    ? readTimeField(`${field}.closesAt`, written.closesAt, now, timeZone)
-    : ok(opens + preset.closesAt - preset.opensAt)
-  if (!closesAt.ok) return closesAt
-  if (opens <= now) return refusePlan('times', `"${field}": it would open in the past; voters log in before`)
-  return closesAt.value > opens
-    ? ok({ opensAt: opens, closesAt: closesAt.value })
-    : refuse('draft-invalid', `"${field}": closesAt must be after opensAt`)
+): ExchangePeriod {
+  const timeOf = (name: keyof WrittenTimes, otherwise: number): number =>
+    written[name] ? orReject(readTimeField(`${field}.${name}`, written[name], now, timeZone)) : otherwise
+  const opensAt = timeOf('opensAt', preset.opensAt)
+  const closesAt = timeOf('closesAt', opensAt + preset.closesAt - preset.opensAt)
+  if (opensAt <= now) rejectPlan('times', `"${field}": it would open in the past; voters log in before`)
+  return closesAt > opensAt
+    ? { opensAt, closesAt }
+    : rejectDraft(`"${field}": closesAt must be after opensAt`)
 }
 
-const isList = (weights: ExchangeFields['weights']): weights is (number | string)[] => Array.isArray(weights)
-
 function planSizes(
-  { voters, weights }: ExchangeFields,
+  fields: ExchangeFields,
   { listed, weightScale = 1 }: ExchangePlanContext,
-): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
+): readonly PlannedExchangeSize[] {
+  const { voters, weights } = fields
   if (listed !== undefined && (voters ?? weights) !== undefined)
-    return refuse(
-      'draft-invalid',
-      '"exchange": leave out voters and weights, because the list of voters has them',
-    )
+    rejectDraft('"exchange": leave out voters and weights, because the list of voters has them')
 
   const scaled = (votes: number | string): bigint => BigInt(weightIn(votes, weightScale) ?? 0)
   const counts = new Map<bigint, number | undefined>()
   if (listed !== undefined) for (const weight of listed) counts.set(weight, (counts.get(weight) ?? 0) + 1)
-  else if (isList(weights)) for (const weight of weights) counts.set(scaled(weight), undefined)
+  else if (Array.isArray(weights)) for (const weight of weights) counts.set(scaled(weight), undefined)
   else for (const [weight, count] of Object.entries(weights ?? {})) counts.set(scaled(weight), count)
   if (voters !== undefined && counts.size > 0)
-    return refuse(
-      'draft-invalid',
-      '"exchange": say with weights how many voters have each weight, and leave out voters',
-    )
+    rejectDraft('"exchange": say with weights how many voters have each weight, and leave out voters')
   if (counts.size === 0) counts.set(scaled(1), voters)
 
   if ([...counts.keys()].some((weight) => weight < 1n || weight > MAX_TOTAL_WEIGHT))
-    return refuse(
-      'draft-invalid',
-      `"exchange": a weight is a number from 1 to ${MAX_TOTAL_WEIGHT}; decimals need a weightScale`,
+    rejectDraft(`"exchange": a weight is a number from 1 to ${MAX_TOTAL_WEIGHT}; decimals need a weightScale`)
+  const weightsMax = MAX_TICKETS / roundsOf(fields)
+  if (counts.size > weightsMax)
+    rejectPlan(
+      'weights',
+      `"exchange": ${counts.size} different weights, at most ${weightsMax}, ` +
+        'because each needs an exchange of its own; round the weights, or leave out the exchange',
     )
-  return ok(
-    [...counts]
-      .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([weight, of]) => ({
-        weight,
-        ...(weightScale > 1 && { weightScale: BigInt(weightScale) }),
-        ...(of !== undefined && { voters: of }),
-      })),
-  )
+
+  return [...counts]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([weight, of]) => ({
+      weight,
+      ...(weightScale > 1 && { weightScale: BigInt(weightScale) }),
+      ...(of !== undefined && { voters: of }),
+    }))
 }
 
 /**
@@ -342,7 +311,7 @@ export function mixingTimes(
   parameters: Parameters,
 ): { readonly leastMs: number; readonly mostMs: number } {
   const turns = election.mandatoryTrustees.length + election.trusteeThreshold
-  const voters = sizes.reduce((sum, size) => sum + (size.voters ?? 0), 0)
+  const voters = sumOf(sizes, (size) => size.voters ?? 0)
   const { blockIntervalMs } = parameters
   const quick = { heartbeatMs: blockIntervalMs, roundTimeoutMs: blockIntervalMs }
   const allMs = (of: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>): number =>

@@ -4,21 +4,14 @@
  */
 
 import * as z from 'zod'
-import {
-  bigEndian,
-  type CodedError,
-  isObject,
-  ok,
-  type Result,
-  refuse,
-  utf8,
-} from '../../../../core/base/index.ts'
+import { bigEndian, type CodedError, isObject, type Result, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../../../core/ledger/index.ts'
-import { describeIssue } from '../../base/diagnostics/issue.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { bookletIn } from './appearance/text.ts'
+import { rejectDraft, requireDraftFile, requirePart } from './draft-field.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
 import { PAPERS } from './schema.ts'
 import { selectTranslations, shortTexts } from './translations.ts'
@@ -71,28 +64,31 @@ export function planPapers(
   context: DraftFileContext,
   written: unknown = json,
 ): Planned<PlannedPapers> {
-  const parsed = FILE.safeParse(json)
-  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error))
+  return catchRejection(() => draftPapers(json, origin, context, written))
+}
 
-  const { name, papers, translations } = parsed.data
-  const untranslated = splitPapers(parsed.data)
-  const alone = readPaperDrafts(untranslated, () => context)
-  if (!alone.ok) return alone
+function draftPapers(
+  json: unknown,
+  origin: SeriesOrigin,
+  context: DraftFileContext,
+  written: unknown,
+): PlannedPapers {
+  const parsed = requireDraftFile(FILE, json)
+  const { name, papers, translations } = parsed
+  const untranslated = splitPapers(parsed)
+  const alone = untranslated.map((file) => readPaper(file, context))
 
-  const texts = untranslated.map((file, i) => new Set([name, ...listTexts(file, alone.value[i]!)]))
+  const texts = untranslated.map((file, i) => new Set([name, ...listTexts(file, alone[i]!)]))
   const originals = Object.values(translations ?? {}).flatMap(Object.keys)
   const stray = originals.find((original) => !texts.some((paperTexts) => paperTexts.has(original)))
   if (stray !== undefined)
-    return refuse(
-      'draft-invalid',
-      `"translations": no ballot paper has the text "${stray}"; correct or remove it`,
-    )
+    rejectDraft(`"translations": no ballot paper has the text "${stray}"; correct or remove it`)
   const files = untranslated.map((file, i) => ({
     ...file,
     translations: selectTranslations(texts[i]!, translations),
   }))
 
-  const first = alone.value[0]!
+  const first = alone[0]!
   const series: PaperSeries = {
     kind: 'papers',
     name,
@@ -102,8 +98,10 @@ export function planPapers(
   }
 
   const id = seriesId(origin.networkId, origin.administrator, first, series)
-  const drafts = readPaperDrafts(files, (i) => ({ ...context, series, newUuid: () => memberUuid(id, i) }))
-  return drafts.ok ? ok({ id, series, drafts: drafts.value, files }) : drafts
+  const drafts = files.map((file, i) =>
+    readPaper(file, { ...context, series, newUuid: () => memberUuid(id, i) }),
+  )
+  return { id, series, drafts, files }
 }
 
 function splitPapers({ papers, translations: _translations, nonce: _nonce, ...common }: PapersFile) {
@@ -113,23 +111,14 @@ function splitPapers({ papers, translations: _translations, nonce: _nonce, ...co
 function deriveNonce(file: PapersFile, first: AccompaniedDraft, context: DraftFileContext): string {
   // The companions cover the contents of pictures and documents, of which the file has only the paths.
   // A file that is incomplete without its defaults has no companions.
-  const read = readPaperDrafts(splitPapers(file), () => context)
+  const read = catchRejection(() => splitPapers(file).map((paper) => readPaper(paper, context)))
   const companions = read.ok ? read.value.filter((draft) => draft.files).map((draft) => draft.companion) : []
   const content = JSON.stringify([file, first.opensAt, first.closesAt, ...companions])
   return base58Digits(bigEndian(sha256(utf8(content))), NONCE_LENGTH)
 }
 
-function readPaperDrafts(
-  files: readonly { readonly name: string }[],
-  surroundingsOf: (paper: number) => DraftFileContext,
-): Planned<readonly AccompaniedDraft[]> {
-  const drafts: AccompaniedDraft[] = []
-  for (const [i, file] of files.entries()) {
-    const draft = readDraft(file, surroundingsOf(i))
-    if (!draft.ok) return refuse('draft-invalid', `paper "${file.name}": ${draft.error.detail}`)
-    drafts.push(draft.value)
-  }
-  return ok(drafts)
+function readPaper(file: { readonly name: string }, context: DraftFileContext): AccompaniedDraft {
+  return requirePart(`paper "${file.name}"`, readDraft(file, context))
 }
 
 function listTexts(

@@ -5,7 +5,7 @@
  */
 
 import * as z from 'zod'
-import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, isObject, type Result } from '../../../../core/base/index.ts'
 import {
   type AccompaniedDraft,
   checkDraft,
@@ -15,7 +15,8 @@ import {
   pollFault,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { describeIssue } from '../../base/diagnostics/issue.ts'
+import { catchRejection } from '../../base/diagnostics/rejection.ts'
+import { rejectDraft, requireDraftFile, requirePart } from './draft-field.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
 import { OFFICES } from './schema.ts'
 
@@ -58,28 +59,24 @@ export function readPollDraft(
   json: unknown,
   context: DraftFileContext,
 ): Result<PollDraft, CodedError<'draft-invalid'>> {
-  const parsed = POLL.safeParse(json)
-  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error))
+  return catchRejection(() => {
+    const { electorates, uuid: _, ...common } = requireDraftFile(POLL, json)
+    const stated = electorates.map((electorate) =>
+      typeof electorate === 'string' ? { name: electorate } : electorate,
+    )
+    const names: PollNames = { poll: common.name, electorates: stated.map(({ name }) => name) }
+    const fault = pollFault(names)
+    if (fault !== undefined) rejectDraft(`"electorates": ${fault}`)
 
-  const { electorates, uuid: _, ...common } = parsed.data
-  const stated = electorates.map((electorate) =>
-    typeof electorate === 'string' ? { name: electorate } : electorate,
-  )
-  const names: PollNames = { poll: common.name, electorates: stated.map(({ name }) => name) }
-  const fault = pollFault(names)
-  if (fault !== undefined) return refuse('draft-invalid', `"electorates": ${fault}`)
+    const drafts = stated.map(({ name, ...fields }) =>
+      requirePart(`electorate "${name}"`, readDraft({ ...common, ...fields }, context)),
+    )
 
-  const drafts: AccompaniedDraft[] = []
-  for (const { name, ...fields } of stated) {
-    const draft = readDraft({ ...common, ...fields }, context)
-    if (!draft.ok) return refuse('draft-invalid', `electorate "${name}": ${draft.error.detail}`)
-    drafts.push(draft.value)
-  }
-
-  // The poll's id covers the provisions, so they cannot differ.
-  if (new Set(drafts.map((draft) => provisionsOf({ ...draft, draft }).maker)).size > 1)
-    return refuse('draft-invalid', '"maker": name one for each electorate, or for none')
-  return ok({ names, drafts })
+    // The poll's id covers the provisions, so they cannot differ.
+    if (new Set(drafts.map((draft) => provisionsOf({ ...draft, draft }).maker)).size > 1)
+      rejectDraft('"maker": name one for each electorate, or for none')
+    return { names, drafts }
+  })
 }
 
 /** Gives the drafts their uuids and checks them again. Also returns the id of the poll. */
@@ -88,9 +85,8 @@ export function identifyDrafts(
   { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
 ): Result<IdentifiedPoll, CodedError<'draft-invalid'>> {
   const identified = pollDrafts(networkId, administrator, names, drafts)
-  for (const draft of identified.drafts) {
-    const checked = checkDraft(draft)
-    if (!checked.ok) return refuse('draft-invalid', `"${draft.name}": ${checked.error.detail}`)
-  }
-  return ok(identified)
+  return catchRejection(() => {
+    for (const draft of identified.drafts) requirePart(`"${draft.name}"`, checkDraft(draft))
+    return identified
+  })
 }

@@ -92,10 +92,12 @@ function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): obje
   const order = tieOrder && checkTieOrder(tieOrder, field, answers)
   const settings = {
     answers: answers.length,
-    ...present({ seats }),
-    ...(method === 'score' && { most: points ?? SCORE_POINTS }),
-    ...(ties && { looksBack: true }),
-    ...(order && { tieOrder: order }),
+    ...present({
+      seats,
+      most: method === 'score' ? (points ?? SCORE_POINTS) : undefined,
+      looksBack: ties && true,
+      tieOrder: order,
+    }),
   }
   const extra = methodExtra({ method, settings, grades, isBlankAllowed: blank, ...(lot && { hasLot: lot }) })
   const draft: NumbersQuestion = { type: 'NonHomomorphic', question, answers, extra }

@@ -23,6 +23,7 @@ import {
   type QuestionRule,
   requireCurrency,
 } from '../../../../core/election/rules/index.ts'
+import { hasFields, without } from '../../base/lists.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { checkQuestions, checkTieOrder } from './questions.ts'
 import { RULE } from './schema.ts'
@@ -119,7 +120,7 @@ export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestion
 
 /** Whether a draft file has any field of a rule. */
 export function statesRules({ questions, quorum, eligible }: WrittenRules): boolean {
-  const hasRule = (question: unknown): boolean => Object.keys(splitRule(question).rule).length > 0
+  const hasRule = (question: unknown): boolean => hasFields(splitRule(question).rule)
   return quorum !== undefined || eligible !== undefined || questions.some(hasRule)
 }
 
@@ -151,12 +152,12 @@ interface Asked {
 /** Converts a question's rule to the JSON that `parseRules` checks. */
 function parseRule(fields: Fields, field: DraftField, question: AnyQuestion, scale: number): Fields {
   const { where } = field
-  if (Object.keys(fields).length === 0) return { kind: 'none' }
+  if (!hasFields(fields)) return { kind: 'none' }
 
   const kind = chooseKind(fields, where, question)
   const { needed, optional } = FIELDS[kind]
   const known: readonly string[] = [...needed, ...optional]
-  const stray = Object.keys(fields).find((key) => !known.includes(key))
+  const [stray] = without(Object.keys(fields), known)
   if (stray !== undefined)
     throwJsonError(where, `"${stray}" does not fit this rule, which has ${known.join(', ')}`)
   const missing = needed.find((key) => fields[key] === undefined)
@@ -183,12 +184,13 @@ function parseRule(fields: Fields, field: DraftField, question: AnyQuestion, sca
 function chooseKind(fields: Fields, where: string, question: AnyQuestion): keyof typeof FIELDS {
   if (isNumbers(question)) return 'ranked'
   if (isLists(question) || 'method' in fields) return 'lists'
-  const kind = (['motion', 'budget', 'seats'] as const).find((key) => key in fields)
-  if (kind !== undefined) return kind
-  return throwJsonError(
-    where,
-    `it has "${Object.keys(fields)[0]}", but does not say what it decides; ` +
-      `add seats: 1, motion: ${EXAMPLES.motion} or budget: ${EXAMPLES.budget}`,
+  return (
+    (['motion', 'budget', 'seats'] as const).find((key) => key in fields) ??
+    throwJsonError(
+      where,
+      `it has "${Object.keys(fields)[0]}", but does not say what it decides; ` +
+        `add seats: 1, motion: ${EXAMPLES.motion} or budget: ${EXAMPLES.budget}`,
+    )
   )
 }
 

@@ -14,7 +14,7 @@ import {
   type Translations,
   withTelephone,
 } from '../../../../client/index.ts'
-import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, isObject, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import {
   type Appearance,
@@ -29,7 +29,10 @@ import {
   lacksCompanion,
 } from '../../../../core/ledger/index.ts'
 import { replaceFileAtomically } from '../../../../node/system/index.ts'
+import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
+import { hasFields } from '../../base/lists.ts'
 import type { DraftField } from './draft-field.ts'
+import { rejectDraft } from './draft-field.ts'
 import { ELECTION } from './schema.ts'
 import { plainDigits } from './shares.ts'
 
@@ -63,7 +66,7 @@ const TEXT_FIELDS = [
 ]
 
 function hasText(json: unknown, text: string): boolean {
-  if (typeof json !== 'object' || json === null) return json === text
+  if (!isObject(json)) return json === text
   return Object.entries(json).some(
     ([key, part]) => (Array.isArray(json) || TEXT_FIELDS.includes(key)) && hasText(part, text),
   )
@@ -109,18 +112,23 @@ export function attachCompanion(
 
   const { translations, appearance, series } = attachments
   const texts = [...shortTexts(draft, appearance), ...(series ? [series.name] : [])]
-  const description = certifyDescription(draft.description, new Set([...texts, ...statements]), translations)
-  if (!description.ok) return description
-
-  const withFile = { ...draft, description: description.value }
-  const short = statements.length === 0 ? translations : selectTranslations(new Set(texts), translations)
-  const whole = addCompanion(draft, { ...attachments, translations: short })
-  return whole.ok ? whole : addCompanion(withFile, { ...attachments, translations: undefined })
+  return catchRejection(() => {
+    const description = certifyDescription(
+      draft.description,
+      new Set([...texts, ...statements]),
+      translations,
+    )
+    const short = statements.length === 0 ? translations : selectTranslations(new Set(texts), translations)
+    const whole = addCompanion(draft, { ...attachments, translations: short })
+    return whole.ok
+      ? whole.value
+      : orReject(addCompanion({ ...draft, description }, { ...attachments, translations: undefined }))
+  })
 }
 
 function addCompanion(draft: ElectionDraft, attachments: DraftAttachments): Accompanied {
   const companion = present(attachments)
-  if (Object.keys(companion).length === 0) return checkForm(draft)
+  if (!hasFields(companion)) return checkForm(draft)
 
   const text = encodeCompanion(companion, draft.questions)
   if (!text.ok) return text
@@ -143,33 +151,26 @@ function certifyDescription(
   description: string,
   texts: ReadonlySet<string>,
   translations: Translations | undefined,
-): Result<string, CodedError<'draft-invalid'>> {
-  if (translations === undefined) return ok(description)
+): string {
+  if (translations === undefined) return description
   for (const [language, translated] of Object.entries(translations)) {
     if (!isLanguage(language))
-      return refuse(
-        'draft-invalid',
-        `"translations": "${language}" is no language; write one as de, fr or pt-BR`,
-      )
+      rejectDraft(`"translations": "${language}" is no language; write one as de, fr or pt-BR`)
     for (const [original, text] of Object.entries(translated)) {
       if (!texts.has(original))
-        return refuse(
-          'draft-invalid',
+        rejectDraft(
           `"translations.${language}": the election has no text "${original}"; ` +
             'write the original exactly as it stands in the draft',
         )
       if (text.trim() === '')
-        return refuse(
-          'draft-invalid',
-          `"translations.${language}": the translation of "${original}" is empty`,
-        )
+        rejectDraft(`"translations.${language}": the translation of "${original}" is empty`)
     }
   }
 
   const certified = certifyTranslations(description, translations)
   if (certified.file.length > TRANSLATIONS_BYTES_MAX)
-    return refuse('draft-invalid', `"translations" has more than ${TRANSLATIONS_BYTES_MAX / 1024} kB`)
-  return ok(certified.description)
+    rejectDraft(`"translations" has more than ${TRANSLATIONS_BYTES_MAX / 1024} kB`)
+  return certified.description
 }
 
 /** Lists the texts that a companion can translate: all except the statements. */
@@ -211,8 +212,8 @@ function isLanguage(tag: string): boolean {
  * Returns the path; undefined if the draft has no translations.
  */
 export async function saveTranslations(json: unknown, home: string): Promise<string | undefined> {
-  const parsed = DESCRIBED.safeParse(json)
-  const translations = parsed.success ? publishedTexts(parsed.data, json).translations : undefined
+  const { data } = DESCRIBED.safeParse(json)
+  const translations = data && publishedTexts(data, json).translations
   if (translations === undefined) return undefined
 
   const { file, name } = certifyTranslations('', translations)

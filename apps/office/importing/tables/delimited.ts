@@ -163,7 +163,7 @@ function split(
 
 /** Makes a row of the cells on these lines, without the empty ones at its end. */
 function toRow(cells: readonly string[], firstLine: number, lastLine: number): TableRow {
-  const end = cells.findLastIndex((cell) => cell !== '') + 1
+  const end = cells.findLastIndex(Boolean) + 1
   const span = lastLine > firstLine ? { lineCount: lastLine - firstLine + 1 } : undefined
   // The copy also saves memory, because an array that grew by `push` reserves more than it needs.
   return { number: firstLine, cells: cells.slice(0, end), width: cells.length, ...span }

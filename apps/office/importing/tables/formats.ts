@@ -76,14 +76,15 @@ export function createCellFormat(id: number, customCode: string | undefined, is1
       : createCellFormat(id, simpler, is1904)
   }
 
+  const { isDate } = getFormatInfo(code)
   const changesTexts = format(code, 'a').trim() !== 'a'
   const text = (stored: string): TableCell => {
     const shown = format(code, stored).trim()
     return shown === '' && stored !== '' ? { text: stored, fault: 'format' } : { text: shown, stored }
   }
   return {
-    isDate: getFormatInfo(code).isDate,
-    isNumeric: /[0#]/.test(code) || getFormatInfo(code).isDate,
+    isDate,
+    isNumeric: /[0#]/.test(code) || isDate,
     number: createNumberFormat(code, is1904),
     text: changesTexts ? text : GENERAL.text,
   }

@@ -1,5 +1,7 @@
 /** Recognises the usual column headings in lists of people, in many languages. */
+
 import { normalised } from '../../../../core/base/index.ts'
+import { hasRepeats } from '../../base/lists.ts'
 
 /**
  * The kinds of column. `first` and `last` hold the first and last name. A `person` column has a heading such
@@ -58,11 +60,23 @@ const WORDS: Readonly<Record<ColumnKind, string>> = {
     지분 משקל קולות מספרקולות מניות الوزن الأصوات عددالأصوات الأسهم عددالأسهم وزن تعدادرای سهام`,
 }
 
-const KINDS: ReadonlyMap<string, ColumnKind> = new Map(
-  (Object.entries(WORDS) as [ColumnKind, string][]).flatMap(([kind, words]) =>
-    words.split(/\s+/).map((word) => [headingKey(word), kind] as const),
-  ),
-)
+const KINDS = indexHeadings(WORDS)
+
+/** Maps the key of each heading to its kind. The headings of a kind are separated by blanks. */
+export function indexHeadings<Kind extends string>(
+  words: Readonly<Record<Kind, string>>,
+): ReadonlyMap<string, Kind> {
+  return new Map(
+    (Object.entries(words) as [Kind, string][]).flatMap(([kind, text]) =>
+      headingKeys(text).map((key) => [key, kind] as const),
+    ),
+  )
+}
+
+/** Returns the keys of headings that are separated by blanks. */
+export function headingKeys(words: string): readonly string[] {
+  return words.split(/\s+/).map(headingKey)
+}
 
 /** Normalises a heading for comparison: lower case, without accents, blanks and punctuation. */
 export function headingKey(heading: string): string {
@@ -86,16 +100,13 @@ export function kindOf(heading: string): ColumnKind | undefined {
   return heading.endsWith(HOUSE_NUMBER_MARK) ? undefined : KINDS.get(headingKey(heading))
 }
 
-const ROW_NUMBERS: ReadonlySet<string> = new Set(
-  `no nr num number numero nummer numer lfdnr lfdnummer laufendenummer lp cislo poradovecislo sorszam broj
-  номер № n° п/п пп αριθμός αριθμος 番号 整理番号 連番 编号 編號 序号 序號 번호 순번 מספר رقم الرقم شماره ردیف`
-    .split(/\s+/)
-    .map(headingKey),
-)
+const ROW_NUMBERS =
+  headingKeys(`no nr num number numero nummer numer lfdnr lfdnummer laufendenummer lp cislo poradovecislo sorszam broj
+  номер № n° п/п пп αριθμός αριθμος 番号 整理番号 連番 编号 編號 序号 序號 번호 순번 מספר رقم الرقم شماره ردیف`)
 
 /** Whether a heading leaves open what its numbers count, as "No." does and "Voter number" does not. */
 export function mayNumberRows(heading: string): boolean {
-  return ROW_NUMBERS.has(headingKey(heading)) || /^(?:row|line|serial|seq)|^$/.test(headingKey(heading))
+  return ROW_NUMBERS.includes(headingKey(heading)) || /^(?:row|line|serial|seq)|^$/.test(headingKey(heading))
 }
 
 /**
@@ -103,10 +114,9 @@ export function mayNumberRows(heading: string): boolean {
  * repeated cell, and no number or e-mail address.
  */
 export function isHeading(cells: readonly string[]): boolean {
-  const kinds = cells.map(kindOf)
   return (
-    kinds.some((kind) => kind !== undefined && kind !== 'weight') &&
+    cells.map(kindOf).some((kind) => kind !== undefined && kind !== 'weight') &&
     cells.every((cell) => !/^[\d.,\s]+$|@/.test(cell)) &&
-    new Set(cells.filter((cell) => cell !== '')).size === cells.filter((cell) => cell !== '').length
+    !hasRepeats(cells.filter(Boolean))
   )
 }

@@ -1,5 +1,7 @@
 /** Shows a mapping in a terminal. Each column of the file gets a line, so that a wide file fits. */
+
 import { table } from '../../base/format/text.ts'
+import { shorten } from '../../base/terminal/short-names.ts'
 import type { RoleColumns } from './mapping.ts'
 import { columnLetter, type TableRow } from './table.ts'
 
@@ -19,17 +21,10 @@ export function drawMappingTable(
     Object.keys(roles)
       .filter((role) => roles[role]?.includes(column))
       .join(', ') || '-',
-    ...shown.map(({ cells }) => shorten(cells[column] ?? '')),
+    ...shown.map(({ cells }) => shorten(cells[column] ?? '', SHOWN_LENGTH_MAX)),
   ])
   return table([
     ['column', 'heading', 'read as', ...shown.map(({ number }) => `line ${number}`)],
     ...lines,
   ]).split('\n')
-}
-
-function shorten(text: string): string {
-  const characters = [...text]
-  return characters.length <= SHOWN_LENGTH_MAX
-    ? text
-    : `${characters.slice(0, SHOWN_LENGTH_MAX - 1).join('')}…`
 }

@@ -139,7 +139,7 @@ export function findTypedColumn(typed: string, headings: readonly string[]): num
 }
 
 function refuseMissing(name: ColumnName, headings: readonly string[]): FoundColumns {
-  const known = headings.filter((heading) => heading !== '').map((heading) => `"${heading}"`)
+  const known = headings.filter(Boolean).map((heading) => `"${heading}"`)
   const values = { name, hasHeadings: known.length > 0, headings: known.join(', '), count: headings.length }
   return refusal('column-missing', say.lists.noColumn(values))
 }

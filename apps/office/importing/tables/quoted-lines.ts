@@ -51,12 +51,8 @@ export class QuotedLines {
     if (dittoColumn !== undefined) this.#doubtful ??= span
     const isStray = hasTextAfterMark || dittoColumn === column
     const widths = isStray ? [Number.POSITIVE_INFINITY] : whole.map(widthOf)
-    for (const width of widths) this.#keepFirst(width, span)
+    for (const width of widths) this.#cells.getOrInsert(width, span)
     return lines.length - 1
-  }
-
-  #keepFirst(width: number, span: Span): void {
-    if (!this.#cells.has(width)) this.#cells.set(width, span)
   }
 
   /** Returns the column of a cell's closing mark, if both of its marks can stand alone in a column. */
@@ -68,7 +64,7 @@ export class QuotedLines {
 
   addRow(width: number): void {
     if (this.#doubtful !== undefined && width !== this.#widest)
-      this.#keepFirst(Number.POSITIVE_INFINITY, this.#doubtful)
+      this.#cells.getOrInsert(Number.POSITIVE_INFINITY, this.#doubtful)
     this.#doubtful = undefined
 
     if (width < this.#widest) this.#shiftedLine ??= this.#pairLine

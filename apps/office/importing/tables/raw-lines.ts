@@ -5,6 +5,7 @@
  * heading, quotation mark or byte-order mark in one person's text changes how the other lines are parsed.
  * Codes, credentials and proofs are ASCII, so they can always be found in the raw bytes.
  */
+import { latin1 } from '../../base/files/decode-text.ts'
 
 /**
  * Splits bytes into lines. ASCII characters are preserved in any encoding, even if the file switches to
@@ -12,8 +13,7 @@
  */
 export function splitRawLines(bytes: Uint8Array): readonly string[] {
   // Without the first byte-order mark, the second `replace` need not copy the text of a usual file.
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-    .toString('latin1')
+  return latin1(bytes)
     .replace(/^\xef\xbb\xbf/, '')
     .replace(/\0+|\xef\xbb\xbf|\xff\xfe|\xfe\xff/g, '')
     .split(/\r\n?|\n/)

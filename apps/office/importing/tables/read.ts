@@ -4,8 +4,9 @@
  * refuses ambiguous files.
  */
 
-import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
+import type { CodedError, Result } from '../../../../core/base/index.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
+import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { binaryMessage, detectBinaryKind, readTextBytes } from '../../base/files/decode-text.ts'
 import { readDelimited, type Separator } from './delimited.ts'
 import type { TableSheet } from './table.ts'
@@ -35,23 +36,16 @@ export type TableFileRejection = CodedError<'file-unreadable' | 'file-too-large'
  */
 export function readList(
   bytes: Uint8Array,
-  { encoding, separator }: ReadOptions = {},
+  options: ReadOptions = {},
   decoded?: ReturnType<typeof readTextBytes>,
 ): Result<TableFile, TableFileRejection> {
-  if (isZip(bytes)) {
-    const sheets = readWorkbook(bytes)
-    return sheets.ok ? ok({ sheets: sheets.value }) : sheets
-  }
+  return catchRejection(() => {
+    if (isZip(bytes)) return { sheets: orReject(readWorkbook(bytes)) }
+    const binary = detectBinaryKind(bytes)
+    if (binary !== undefined) reject(refusal('file-unreadable', binaryMessage(binary)))
 
-  const binary = detectBinaryKind(bytes)
-  if (binary !== undefined) return refusal('file-unreadable', binaryMessage(binary))
-
-  const text = decoded ?? readTextBytes(bytes, encoding)
-  if (!text.ok) return text
-  const rows = readDelimited(text.value.text, separator)
-  if (!rows.ok) return rows
-  return ok({
-    sheets: rows.value.length === 0 ? [] : [{ rows: rows.value }],
-    ...(text.value.encoding !== 'utf-8' && { encoding: text.value.encoding }),
+    const { text, encoding } = orReject(decoded ?? readTextBytes(bytes, options.encoding))
+    const rows = orReject(readDelimited(text, options.separator))
+    return { sheets: rows.length === 0 ? [] : [{ rows }], ...(encoding !== 'utf-8' && { encoding }) }
   })
 }

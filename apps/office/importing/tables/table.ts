@@ -71,6 +71,15 @@ export interface TableSheet {
   readonly unclear?: readonly UnclearCell[]
 }
 
+/** Returns the cell of each row in one column. */
+export function columnCells(rows: readonly TableRow[], column: number): readonly string[] {
+  return rows.map(({ cells }) => cells[column] ?? '')
+}
+
+export function rowNumbers(rows: readonly TableRow[]): readonly number[] {
+  return rows.map(({ number }) => number)
+}
+
 /** Returns the rows that begin with # or //. If all do, it is part of their ids, and none is returned. */
 export function findCommentedRows(rows: readonly TableRow[]): readonly TableRow[] {
   const marked = rows.filter(({ cells }) => /^(?:#|\/\/)/.test(cells[0] ?? ''))

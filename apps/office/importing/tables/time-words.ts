@@ -52,7 +52,7 @@ function indexNames(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<
   for (const language of LANGUAGES)
     for (const { name, number } of listNames(part, language))
       for (const word of tokenizeTime(name))
-        if (/^\p{L}/u.test(word)) names.set(word, (names.get(word) ?? new Set<number>()).add(number))
+        if (/^\p{L}/u.test(word)) names.getOrInsert(word, new Set()).add(number)
   return names
 }
 

@@ -54,6 +54,6 @@ function readSheets(archive: WorkbookZip): readonly TableSheet[] {
     if (content !== undefined) return readOds(content)
   }
 
-  const isOfApple = [...archive.names].some((name) => name.startsWith('index/'))
+  const isOfApple = archive.names.values().some((name) => name.startsWith('index/'))
   throw new Refusal('file-unreadable', binaryMessage(isOfApple ? 'numbers' : 'other'))
 }

@@ -64,16 +64,15 @@ function readRelations(archive: WorkbookZip, name: string): Relations {
   const folder = posix.dirname(name)
   const [part] = archive.unpack([posix.join(folder, '_rels', `${posix.basename(name)}.rels`)])
   const relations = new Map<string, { type: string; target: string }>()
-  if (part !== undefined)
-    readXml(part, {
-      open: (tag, { Id = '', Type = '', Target = '' }) => {
-        const target = partName(posix.resolve('/', folder, Target.replaceAll('\\', '/')))
-        if (tag === 'Relationship') relations.set(Id, { type: posix.basename(Type), target })
-      },
-    })
+  readXml(part, {
+    open: (tag, { Id = '', Type = '', Target = '' }) => {
+      const target = partName(posix.resolve('/', folder, Target.replaceAll('\\', '/')))
+      if (tag === 'Relationship') relations.set(Id, { type: posix.basename(Type), target })
+    },
+  })
   return relations
 }
 
 function targetOf(relations: Relations, type: string): string | undefined {
-  return [...relations.values()].find((relation) => relation.type === type)?.target
+  return relations.values().find((relation) => relation.type === type)?.target
 }

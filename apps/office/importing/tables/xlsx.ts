@@ -52,7 +52,7 @@ class RunReader {
   /** Returns the runs since the last call. They are joined unless an escape could arise from that. */
   take(): Runs {
     if (this.#runs.length === 0) return ''
-    const runs = this.#runs.splice(0).filter((run) => run !== '')
+    const runs = this.#runs.splice(0).filter(Boolean)
     const joined = runs.join('')
     return joined.includes('_x') ? runs : joined.trim()
   }
@@ -68,12 +68,11 @@ function decodeEscapes(text: string): string {
 function readStrings(part: Uint8Array | undefined): readonly Runs[] {
   const strings: Runs[] = []
   const runs = new RunReader()
-  if (part !== undefined)
-    readXml(part, {
-      open: (name) => runs.open(name),
-      text: (chunk) => runs.text(chunk),
-      close: (name) => (name === 'si' ? strings.push(runs.take()) : runs.close(name)),
-    })
+  readXml(part, {
+    open: (name) => runs.open(name),
+    text: (chunk) => runs.text(chunk),
+    close: (name) => (name === 'si' ? strings.push(runs.take()) : runs.close(name)),
+  })
   return strings
 }
 
@@ -81,25 +80,24 @@ function readStyles({ styles: part, is1904 }: XlsxParts): Tables['styleOf'] {
   const codes = new Map<number, string>()
   const ids: number[] = []
   let list: string | undefined
-  if (part !== undefined)
-    readXml(part, {
-      open: (name, { numFmtId = '0', formatCode = '' }) => {
-        if (name === 'numFmts' || name === 'cellXfs') list = name
-        if (name === 'numFmt' && list === 'numFmts')
-          codes.set(Number(numFmtId), formatCode.slice(0, FORMAT_LENGTH_MAX))
-        if (name === 'xf' && list === 'cellXfs') ids.push(Number(numFmtId))
-      },
-      close: (name) => {
-        if (name === list) list = undefined
-      },
-    })
+  readXml(part, {
+    open: (name, { numFmtId = '0', formatCode = '' }) => {
+      if (name === 'numFmts' || name === 'cellXfs') list = name
+      if (name === 'numFmt' && list === 'numFmts')
+        codes.set(Number(numFmtId), formatCode.slice(0, FORMAT_LENGTH_MAX))
+      if (name === 'xf' && list === 'cellXfs') ids.push(Number(numFmtId))
+    },
+    close: (name) => {
+      if (name === list) list = undefined
+    },
+  })
 
   const styles = new Map<string | number, CellFormat>()
   return (index) => {
     const id = ids[index] ?? 0
     const code = codes.get(id)
-    if (!styles.has(code ?? id)) styles.set(code ?? id, createCellFormat(id, code, is1904))
-    if (styles.size <= FORMATS_MAX) return styles.get(code ?? id)!
+    const style = styles.getOrInsertComputed(code ?? id, () => createCellFormat(id, code, is1904))
+    if (styles.size <= FORMATS_MAX) return style
     throw new Refusal('file-unreadable', say.lists.overLimit({ unit: 'formats', most: FORMATS_MAX }))
   }
 }

@@ -15,18 +15,16 @@ export interface XmlEvents {
  */
 const PIECE_BYTES = 1 << 18
 
-/** Parses a document. Throws if the document is malformed or if an event handler throws. */
-export function readXml(bytes: Uint8Array, events: XmlEvents): void {
+/** Parses a document, unless it is missing. Throws if it is malformed or if an event handler throws. */
+export function readXml(bytes: Uint8Array | undefined, { open, text, close }: XmlEvents): void {
+  if (bytes === undefined) return
   const parser = new SaxesParser()
-  parser.on('error', (error) => {
-    throw error
-  })
-  parser.on('opentag', ({ name, attributes }) => events.open(localName(name), attributes))
-  if (events.text !== undefined) {
-    parser.on('text', (text) => events.text?.(text))
-    parser.on('cdata', (text) => events.text?.(text))
+  parser.on('opentag', ({ name, attributes }) => open(localName(name), attributes))
+  if (text) {
+    parser.on('text', text)
+    parser.on('cdata', text)
   }
-  if (events.close !== undefined) parser.on('closetag', ({ name }) => events.close?.(localName(name)))
+  if (close) parser.on('closetag', ({ name }) => close(localName(name)))
 
   const decoder = new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8')
   for (let at = 0; at < bytes.length; at += PIECE_BYTES)
@@ -40,6 +38,5 @@ export function isTrue(text: string | undefined): boolean {
 }
 
 function localName(name: string): string {
-  const colon = name.indexOf(':')
-  return colon === -1 ? name : name.slice(colon + 1)
+  return name.slice(name.indexOf(':') + 1)
 }

@@ -1,6 +1,7 @@
 /** Reads hand-written files in YAML 1.2 or JSON. Accepts the curly quotation marks of word processors. */
+
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { parseYaml } from '../../../../node/home/index.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 
@@ -83,7 +84,7 @@ export function readStructured(
   } catch {
     return refuse('file-malformed', 'it has an alias (*name); write the value again instead')
   }
-  return value !== null && typeof value === 'object'
+  return isObject(value)
     ? ok(value)
     : refuse(
         'file-malformed',

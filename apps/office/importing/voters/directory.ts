@@ -25,13 +25,8 @@ export class PersonDirectory<T extends ListedPerson> {
    * takes priority over the name.
    */
   find({ name, id = '', email = '' }: ListedPerson): T | 'several' | undefined {
-    const owners = [id, email, name]
-      .filter((text) => text !== '')
-      .map((text) => this.#people.get(nameKey(text)))
-    return (
-      owners.find((owner) => owner !== undefined && owner !== 'several') ??
-      owners.find((owner) => owner !== undefined)
-    )
+    const owners = [id, email, name].filter(Boolean).map((text) => this.#people.get(nameKey(text)))
+    return owners.find((owner) => typeof owner === 'object') ?? owners.find(Boolean)
   }
 }
 

@@ -3,10 +3,10 @@
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise warnings.
  */
 
-import { type CodedError, ok, present, type Result } from '../../../../core/base/index.ts'
+import { present } from '../../../../core/base/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
-import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
+import { reject } from '../../base/diagnostics/rejection.ts'
 import { unique } from '../../base/lists.ts'
 import {
   findMappedColumns,
@@ -17,6 +17,7 @@ import {
 } from '../tables/mapping.ts'
 import type { TableFile } from '../tables/read.ts'
 import type { TableRow, TableSheet } from '../tables/table.ts'
+import { rowNumbers } from '../tables/table.ts'
 import {
   ADDRESS_ROLES,
   type AddressColumns,
@@ -30,6 +31,7 @@ import {
   COLUMN_OPTIONS,
   type ColumnOption,
   type MappingOptions,
+  rejectList,
   VOTER_ROLES,
   type VoterMapping,
   type VoterRole,
@@ -53,17 +55,17 @@ export type ColumnMatch = 'identifies' | 'repeats' | 'differs'
 export interface VoterListLayout {
   readonly sheet: TableSheet
   /** Undefined if the list has no heading. */
-  readonly heading?: TableRow
+  readonly heading?: TableRow | undefined
   /** The heading of every column, or an empty text. */
   readonly headings: readonly string[]
   readonly roles: RoleColumns<VoterRole>
   readonly columns: VoterColumns
   /** The columns of the name by the headings' words alone, if the proposal has others. */
-  readonly nameByWords?: readonly number[]
+  readonly nameByWords?: readonly number[] | undefined
   /** The rows that are voters. */
   readonly rows: readonly TableRow[]
   /** Undefined if all rows are meant. */
-  readonly selection?: AppliedSelection
+  readonly selection?: AppliedSelection | undefined
   /** The titles, and the selected rows below the heading that are left out. */
   readonly leftOut: readonly TableRow[]
   /** The complete mapping. It gives the same layout again, without any proposal. */
@@ -78,49 +80,39 @@ export interface FileCells extends TableFile {
   readonly fileHash: string
 }
 
-type Found<T> = Result<T, CodedError<'voters-invalid'>>
-
 /**
- * Finds the layout. An error names the option that settles it. For `isByWords`, see
+ * Finds the layout, or rejects the list with the option that settles it. For `isByWords`, see
  * `proposal/mapping-warning.ts`.
  */
-export function findLayout(
-  cells: FileCells,
-  options: MappingOptions,
-  isByWords: boolean,
-): Found<VoterListLayout> {
-  const { mapping } = options
+export function findLayout(cells: FileCells, options: MappingOptions, isByWords: boolean): VoterListLayout {
+  const { mapping, skipRows = [], keepRows = [] } = options
   const { separator, decimalSign, hiddenRows, sheet: sheetName } = { ...mapping, ...options }
   const isSameFile =
     (mapping?.fileHash ?? cells.fileHash) === cells.fileHash && sheetName === (mapping?.sheet ?? sheetName)
   const chosen = chooseSheet(cells.sheets, isSameFile || cells.sheets.length > 1 ? sheetName : options.sheet)
-  if (!chosen.ok) return chosen
 
   const isBelenios =
-    !isByWords && (options.idColumn ?? mapping?.columns.id?.[0]) === undefined && isBeleniosText(chosen.value)
-  const sheet = isBelenios ? addBeleniosDefaults(chosen.value) : chosen.value
+    !isByWords && (options.idColumn ?? mapping?.columns.id?.[0]) === undefined && isBeleniosText(chosen)
+  const sheet = isBelenios ? addBeleniosDefaults(chosen) : chosen
 
   const visible = selectVisibleRows(sheet, isSameFile ? hiddenRows : options.hiddenRows)
-  if (!visible.ok) return visible
-  const unknown = findAbsentRow(sheet, options)
-  if (unknown !== undefined)
-    return ambiguousListError('voters-invalid', 'skipRows', say.lists.noLine({ line: unknown }))
 
-  const skips = new Set(options.skipRows)
-  const top = chooseHeading(
+  // A stated row after the end of the list is a typing error, or means another file.
+  const unknown = [...skipRows, ...keepRows].find((number) => number > sheet.rows.at(-1)!.number)
+  if (unknown !== undefined) rejectList('skipRows', say.lists.noLine({ line: unknown }))
+
+  const skips = new Set(skipRows)
+  const { heading, doubts: headingDoubts } = chooseHeading(
     sheet.rows.filter(({ number }) => !skips.has(number)),
     options,
     isSameFile,
     isByWords,
   )
-  if (!top.ok) return top
-  const { heading } = top.value
 
   const headingRow = heading?.number ?? 0
-  const body = visible.value.filter(({ number }) => number > headingRow)
+  const body = visible.filter(({ number }) => number > headingRow)
   const headings = listHeadings(heading, body)
   const stated = findStatedRoles(headings, options)
-  if (!stated.ok) return stated
 
   const rows = body.filter(({ number }) => !skips.has(number))
   const storedRows = isSameFile ? mapping?.skippedRows : undefined
@@ -130,7 +122,7 @@ export function findLayout(
     hasHeading: heading !== undefined,
     rows,
     profiles,
-    stated: stated.value,
+    stated,
   }
 
   const { roles, columns, doubts, nameByWords } = chooseRoles(
@@ -143,21 +135,21 @@ export function findLayout(
   const notes: RowProposal = storedRows
     ? { skipped: new Set(storedRows), doubts: [] }
     : proposeRows(table, body, heading, columns, isByWords)
-  const keeps = new Set(options.keepRows)
+  const keeps = new Set(keepRows)
   const isVoter = ({ number }: TableRow): boolean =>
     number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))
-  const skippedRows = body.filter((row) => !isVoter(row)).map(({ number }) => number)
+  const skippedRows = rowNumbers(body.filter((row) => !isVoter(row)))
 
-  const selected = findSelection(options, headings, body.filter(isVoter))
-  if (!selected.ok) return selected
-  const selection = selected.value
+  const selection = findSelection(options, headings, body.filter(isVoter))
   const unselected = listUnselected(selection, body)
-  const meant = visible.value.filter((row) => row !== heading && !unselected.has(row.number))
+  const meant = visible.filter((row) => row !== heading && !unselected.has(row.number))
   const isSettled = (line: number): boolean => [keeps, skips, unselected].some((lines) => lines.has(line))
 
-  return ok({
+  return {
     sheet,
-    ...present({ heading, nameByWords, selection }),
+    heading,
+    nameByWords,
+    selection,
     headings,
     roles,
     columns,
@@ -176,57 +168,42 @@ export function findLayout(
       }),
     },
     doubts: [
-      ...top.value.doubts,
+      ...headingDoubts,
       ...doubts,
       ...notes.doubts.filter(({ lines = [] }) => !lines.some(isSettled)),
       ...checkSelection(selection, headings),
       ...(isSameFile ? [] : [...warnOfOtherFile(options, skippedRows), ...warnOfNewColumns(table, options)]),
     ],
-  })
+  }
 }
 
-function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): Found<TableSheet> {
-  if (sheets.length === 0) return refusal('voters-invalid', say.lists.noVoter)
+function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): TableSheet {
+  if (sheets.length === 0) reject(refusal('voters-invalid', say.lists.noVoter))
 
   const known = sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')
   if (name !== undefined) {
     const named = sheets.find((sheet) => sheet.name?.trim() === name.trim())
-    if (named !== undefined) return ok(named)
-    return ambiguousListError('voters-invalid', 'sheet', say.lists.noSheet({ name, sheets: known }))
+    return named ?? rejectList('sheet', say.lists.noSheet({ name, sheets: known }))
   }
 
   const [only, other] =
     sheets.length === 1 ? sheets : sheets.filter(({ rows }) => findWordedHeading(rows, []))
-  if (only !== undefined && other === undefined) return ok(only)
-  return ambiguousListError(
-    'voters-invalid',
-    'sheet',
-    say.lists.severalSheets({ sheets: known }),
-    'choose-sheet',
-  )
+  if (only !== undefined && other === undefined) return only
+  rejectList('sheet', say.lists.severalSheets({ sheets: known }), 'choose-sheet')
 }
 
 function selectVisibleRows(
   { rows }: TableSheet,
   hiddenRows: MappingOptions['hiddenRows'],
-): Found<readonly TableRow[]> {
+): readonly TableRow[] {
   const hidden = rows.filter(({ isHidden }) => isHidden)
-  if (hidden.length === 0 || hiddenRows === 'keep') return ok(rows)
-  if (hiddenRows === 'skip') return ok(rows.filter(({ isHidden }) => !isHidden))
-  return ambiguousListError(
-    'voters-invalid',
+  if (hidden.length === 0 || hiddenRows === 'keep') return rows
+  if (hiddenRows === 'skip') return rows.filter(({ isHidden }) => !isHidden)
+  rejectList(
     'hiddenRows',
     say.lists.hiddenRows({ count: hidden.length, first: hidden[0]!.number }),
     'choose-hidden-rows',
   )
-}
-
-/** Finds a stated row after the end of the list, which is a typing error or means another file. */
-function findAbsentRow(
-  { rows }: TableSheet,
-  { skipRows = [], keepRows = [] }: MappingOptions,
-): number | undefined {
-  return [...skipRows, ...keepRows].find((number) => number > rows.at(-1)!.number)
 }
 
 function chooseHeading(
@@ -234,12 +211,12 @@ function chooseHeading(
   options: MappingOptions,
   isSameFile: boolean,
   isByWords: boolean,
-): Found<HeadingProposal> {
-  if (rows.length === 0) return ambiguousListError('voters-invalid', 'skipRows', say.lists.allLeftOut)
+): HeadingProposal {
+  if (rows.length === 0) rejectList('skipRows', say.lists.allLeftOut)
 
   const number = options.headingRow ?? (isSameFile ? options.mapping?.headingRow : undefined)
   if (number === undefined) {
-    const typed = listColumnOptions(options).flatMap(([, text]) =>
+    const typed = [...typedColumnsOf(options).values()].flatMap((text) =>
       isByWords ? [text] : [text, ...text.split(/[+,]/)],
     )
     const mapped = Object.values(options.mapping?.columns ?? {}).flat()
@@ -247,37 +224,31 @@ function chooseHeading(
       ...typed.filter((text) => !/^(?:[\d+,\s]*|none)$/i.test(text)),
       ...mapped.filter((name) => typeof name === 'string'),
     ]
-    return ok(proposeHeading(rows, named, isByWords))
+    return proposeHeading(rows, named, isByWords)
   }
 
   const heading = rows.find((row) => row.number === number)
-  if (heading !== undefined || number === 0) return ok({ heading, doubts: [] })
-  return ambiguousListError(
-    'voters-invalid',
-    'headingRow',
-    say.lists.emptyHeading({ line: number }),
-    'correct-setting',
-    { setting: 'headingRow' },
-  )
+  if (heading !== undefined || number === 0) return { heading, doubts: [] }
+  rejectList('headingRow', say.lists.emptyHeading({ line: number }), 'correct-setting', {
+    setting: 'headingRow',
+  })
 }
 
-function listColumnOptions(options: MappingOptions): readonly (readonly [ColumnOption, string])[] {
-  const names = Object.keys(COLUMN_OPTIONS) as ColumnOption[]
-  return names.flatMap((option) =>
-    options[option] === undefined ? [] : [[option, options[option]] as const],
-  )
+/** Returns the text of each option that names columns, by its role. */
+function typedColumnsOf(options: MappingOptions): ReadonlyMap<VoterRole, string> {
+  const typed = new Map<VoterRole, string>()
+  for (const [option, role] of Object.entries(COLUMN_OPTIONS)) {
+    const text = options[option as ColumnOption]
+    if (text !== undefined) typed.set(role, text)
+  }
+  return typed
 }
 
 /** The roles that take one column at most. */
 const SINGLE_ROLES = ['id', 'email', 'weight'] as const
 
-function findStatedRoles(
-  headings: readonly string[],
-  options: MappingOptions,
-): Found<RoleColumns<VoterRole>> {
-  const typed = new Map<VoterRole, string>(
-    listColumnOptions(options).map(([option, text]) => [COLUMN_OPTIONS[option], text]),
-  )
+function findStatedRoles(headings: readonly string[], options: MappingOptions): RoleColumns<VoterRole> {
+  const typed = typedColumnsOf(options)
 
   const roles: Partial<Record<VoterRole, readonly number[]>> = {}
   for (const role of VOTER_ROLES) {
@@ -286,22 +257,19 @@ function findStatedRoles(
       : options.mapping &&
         findMappedColumns(options.mapping.columns[role] ?? [], headings, options.mapping.headings)
     if (columns?.ok === false)
-      return refusal(
-        'voters-invalid',
-        columns.error.words!,
-        headings.length === 1 ? 'choose-separator' : undefined,
+      reject(
+        refusal(
+          'voters-invalid',
+          columns.error.words!,
+          headings.length === 1 ? 'choose-separator' : undefined,
+        ),
       )
     if (columns !== undefined) roles[role] = unique(columns.value)
   }
 
   const crowded = SINGLE_ROLES.find((role) => (roles[role]?.length ?? 0) > 1)
-  if (crowded === undefined) return ok(roles)
-  return ambiguousListError(
-    'voters-invalid',
-    `${crowded}Column`,
-    say.lists.oneColumn({ role: crowded }),
-    'choose-column',
-  )
+  if (crowded === undefined) return roles
+  rejectList(`${crowded}Column`, say.lists.oneColumn({ role: crowded }), 'choose-column')
 }
 
 function chooseRoles(

@@ -49,7 +49,7 @@ export function listSummary(list: VoterList): readonly string[] {
     weightScale !== 1n &&
       `all votes are multiplied by ${weightScale}: ${voters[0]!.typedWeight ?? ownVotes(voters[0]!)} counts as ${voters[0]!.weight}; ` +
         `state weightScale: ${weightScale} in the draft`,
-    ...(selection ? [textOf(selectionMessage(selection, headings))] : []),
+    selection && textOf(selectionMessage(selection, headings)),
     leftOut.length > 0 && `left out: ${leftOutText(list)}`,
   ])
 }

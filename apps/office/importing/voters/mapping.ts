@@ -1,7 +1,12 @@
 /** The mapping of a list of voters (`importing/tables/mapping.ts`), the options for its fields, and its file. */
+
 import { join } from 'node:path'
 import * as z from 'zod'
 import { pathExists } from '../../../../node/home/index.ts'
+import type { RefusalWords } from '../../base/diagnostics/refusal.ts'
+import { reject } from '../../base/diagnostics/rejection.ts'
+import type { ReadingOption } from '../../base/files/ambiguous-list.ts'
+import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
 import { COLUMN_NAME, type ColumnName, mappingSchema, type TableMapping } from '../tables/mapping.ts'
 import { loadMapping } from '../tables/mapping-file.ts'
 import type { ReadOptions } from '../tables/read.ts'
@@ -88,4 +93,9 @@ export const MAPPING_FILE = 'mapping.json'
 export async function loadAddress(directory: string): Promise<AddressColumns | undefined> {
   const path = join(directory, MAPPING_FILE)
   return (await pathExists(path)) ? (await loadMapping(path, VOTER_MAPPING)).addressHeadings : undefined
+}
+
+/** Stops reading a list that an option can settle, up to the surrounding `catchRejection`. */
+export function rejectList(option: ReadingOption, ...words: RefusalWords): never {
+  reject(ambiguousListError('voters-invalid', option, ...words))
 }

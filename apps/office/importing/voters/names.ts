@@ -51,7 +51,7 @@ export function unorderedKey(name: string): string {
   return name
     .split(/[\s,，、،]+/u)
     .map(nameKey)
-    .filter((word) => word !== '')
+    .filter(Boolean)
     .sort()
     .join(' ')
 }

@@ -8,9 +8,12 @@
  * A list of voters has nothing to be compared with. There, a column without a role is open if it has few values,
  * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
  */
+
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../base/limits.ts'
+import { isMost } from '../../base/lists.ts'
 import { optionValue } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
+import { columnCells } from '../tables/table.ts'
 import type { VoterListLayout } from './layout.ts'
 import type { RowSelection } from './mapping.ts'
 import { freeColumns } from './proposal/columns.ts'
@@ -91,10 +94,10 @@ function describeColumn(
   const words = valuesBesideNumerals(rows, column).filter(({ value }) => isFilled(value))
   const placeholder = words.length === 1 ? findPlaceholder(rows, column) : undefined
   const isTaken = filledTest(placeholder)
-  const filled = rows.filter(({ cells }) => isTaken(cells[column] ?? ''))
-  if (filled.length === 0) return undefined
+  const cells = columnCells(rows, column)
+  if (!cells.some(isTaken)) return undefined
 
-  const isPartial = filled.length < rows.length
+  const isPartial = !cells.every(isTaken)
   const isMany = groups.length > FEW_VALUES_MAX
   const hasRepeatedWord = words.some(({ places }) => places.length > 1)
   const areFew = !isMany && groups.length > 1 && groups.length < rows.length
@@ -103,8 +106,7 @@ function describeColumn(
   if (!(hasMarks || areFew || isPartial || hasWords || only)) return undefined
 
   const isDated = isMany && words.length === 1 && hasRepeatedWord
-  const isMark =
-    hasMarks || isDated || (filledRows(rows, column).length < rows.length && areNumerals(rows, column))
+  const isMark = hasMarks || isDated || (!cells.every(isFilled) && areNumerals(rows, column))
   const kinds = groups.filter(({ value }) => isTaken(value))
   const isMixed = areMixed(kinds) || (words.length > 0 && placeholder === undefined)
 
@@ -113,22 +115,15 @@ function describeColumn(
   const needsValues = !isPartial || hasMarks || (isMixed && !isMany) || (areFew && kinds.length === 1)
   if (needsValues) return { ...described, choices: canList ? groups : words }
 
-  const folded = groupValues(
-    rows.map(({ cells }) => (isTaken(cells[column] ?? '') ? FILLED : (cells[column] ?? ''))),
-  )
+  const folded = groupValues(cells.map((cell) => (isTaken(cell) ? FILLED : cell)))
   const isListed = areFew || (canList && (only?.values || (isMixed && words.length > 0)))
   const others = isListed ? groups : [...folded.values()].filter(({ value }) => value !== FILLED)
   return { ...described, choices: [{ places: folded.get(FILLED)!.places }, ...others] }
 }
 
-function filledRows(rows: readonly TableRow[], column: number): readonly TableRow[] {
-  return rows.filter(({ cells }) => isFilled(cells[column] ?? ''))
-}
-
 /** Whether most filled cells of a column have a date, a time or a number. */
 function areNumerals(rows: readonly TableRow[], column: number): boolean {
-  const sample = sampleRows(filledRows(rows, column))
-  return 2 * sample.filter(({ cells }) => isNumeral(cells[column]!)).length > sample.length
+  return isMost(sampleRows(columnCells(rows, column).filter(isFilled)), isNumeral)
 }
 
 /**
@@ -160,7 +155,7 @@ function findLeftOpen(
     const isTaken = filledTest(findPlaceholder(among, candidate.column))
     return {
       ...candidate,
-      isMark: candidate.isMark && rows.some(({ cells }) => !isTaken(cells[candidate.column] ?? '')),
+      isMark: candidate.isMark && !columnCells(rows, candidate.column).every(isTaken),
     }
   })
   const others = [...findValueColumns(layout, rows), ...inAll]

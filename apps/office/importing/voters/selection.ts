@@ -2,13 +2,15 @@
  * Selects the rows of a list by the values in one column. Offices often keep one list and mark it, as in
  * "Voted on paper: yes" or "Status: Deceased".
  */
-import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
+
+import { ok } from '../../../../core/base/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
 import { FEW_VALUES_MAX } from '../../base/limits.ts'
 import { findMappedColumns, findTypedColumn, nameColumns } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
+import { columnCells } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
+import { rejectList } from './mapping.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
 import { areMixed, isNumeral, isTick, maySayNo } from './proposal/marks.ts'
 import { groupValues, isFilled, type RowChoice, type ValueGroup, valueKey, valuesMessage } from './values.ts'
@@ -29,20 +31,20 @@ export function findSelection(
   { only: typed, allRows, mapping }: MappingOptions,
   headings: readonly string[],
   among: readonly TableRow[],
-): Result<AppliedSelection | undefined, CodedError<'voters-invalid'>> {
+): AppliedSelection | undefined {
   const only = typed ?? (allRows ? undefined : mapping?.only)
-  if (only === undefined) return ok(undefined)
+  if (only === undefined) return undefined
 
   const named = typeof typed?.column === 'string' ? findTypedColumn(typed.column, headings) : undefined
   const found =
     named === undefined
       ? findMappedColumns([only.column], headings, typed ? headings : mapping?.headings)
       : ok([named])
-  if (!found.ok) return ambiguousListError('voters-invalid', 'only', found.error.words!, 'choose-rows')
+  if (!found.ok) rejectList('only', found.error.words!, 'choose-rows')
 
   const column = nameColumns({ only: found.value }, headings).only![0]!
   const index = found.value[0]!
-  return ok({ only: { ...only, column }, column: index, among, placeholder: findPlaceholder(among, index) })
+  return { only: { ...only, column }, column: index, among, placeholder: findPlaceholder(among, index) }
 }
 
 /** Returns the numbers of those `rows` that have none of the selected values. */
@@ -56,8 +58,7 @@ export function listUnselected(
 
 /** Groups rows by one column. Stops after more than `max` groups. */
 export function groupRows(rows: readonly TableRow[], column: number, max?: number): readonly ValueGroup[] {
-  const cells = rows.map((row) => row.cells[column] ?? '')
-  return [...groupValues(cells, max).values()]
+  return [...groupValues(columnCells(rows, column), max).values()]
 }
 
 /** Returns the other values of a column that has dates, times or numbers; none unless they are few. */
@@ -65,7 +66,7 @@ export function valuesBesideNumerals(rows: readonly TableRow[], column: number):
   // The first values rule out most columns, which saves time in a long list.
   const first = groupRows(rows, column, FEW_VALUES_MAX)
   if (!first.some(({ value }) => isNumeral(value))) return []
-  const folded = rows.map(({ cells }) => (isNumeral(cells[column] ?? '') ? '0' : (cells[column] ?? '')))
+  const folded = columnCells(rows, column).map((cell) => (isNumeral(cell) ? '0' : cell))
   const groups = [...groupValues(folded, FEW_VALUES_MAX).values()]
   return groups.length > FEW_VALUES_MAX ? [] : groups.filter(({ value }) => value !== '0')
 }
@@ -91,7 +92,7 @@ function splitValues({
   among,
   placeholder,
 }: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
-  const groups = new Map(groupRows(among, column).map((group) => [valueKey(group.value), group]))
+  const groups = groupValues(columnCells(among, column))
   const values = only.values ?? [...groups.values()].map(({ value }) => value).filter(filledTest(placeholder))
   const wanted = new Map(values.map((value) => [valueKey(value), value]))
   return {

@@ -1,6 +1,7 @@
 /** Judges the cells of a list of voters that a spreadsheet program may show differently. */
+
 import { asciiDigits, expandExponent, listWholeReadings, wholeNumberIn } from '../tables/numbers.ts'
-import { cellName, type TableRow, type UnclearCell } from '../tables/table.ts'
+import { cellName, rowNumbers, type TableRow, type UnclearCell } from '../tables/table.ts'
 import type { VoterListLayout } from './layout.ts'
 
 /** An unclear cell. It is vital if it decides who votes, with how many votes, or where the code is sent. */
@@ -19,10 +20,9 @@ export function judgeUnclearCells({
   const weights = findDisguisedWeights(voters, columns.weight)
   if (sheet.unclear === undefined) return weights
 
-  const leftOut = new Set(sheet.rows.map(({ number }) => number))
-  const lines = new Set(voters.map(({ number }) => number))
-  for (const line of lines) leftOut.delete(line)
-  const selectable = new Set(selection?.among.map(({ number }) => number))
+  const lines = new Set(rowNumbers(voters))
+  const leftOut = new Set(rowNumbers(sheet.rows)).difference(lines)
+  const selectable = new Set(rowNumbers(selection?.among ?? []))
   const others = new Set(columns.others.values())
 
   const weigh = ({ row, column, fault }: UnclearCell): 'vital' | 'minor' | undefined => {

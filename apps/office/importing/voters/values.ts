@@ -33,10 +33,8 @@ export function groupValues(
   const groups = new Map<string, { value: string; places: number[] }>()
   const keys = new Map<string, string>()
   for (const [index, value] of cells.entries()) {
-    if (!keys.has(value)) keys.set(value, valueKey(value))
-    const key = keys.get(value)!
-    if (!groups.has(key)) groups.set(key, { value, places: [] })
-    groups.get(key)!.places.push(index)
+    const key = keys.getOrInsertComputed(value, valueKey)
+    groups.getOrInsert(key, { value, places: [] }).places.push(index)
     if (groups.size > max) break
   }
   return groups

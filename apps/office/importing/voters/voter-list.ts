@@ -3,21 +3,30 @@
  * (`layout.ts`), and this module reads each row strictly by that mapping.
  */
 
-import { createHash } from 'node:crypto'
-import { ok, present, type Result, refuse, sumBigInts } from '../../../../core/base/index.ts'
+import { hash } from 'node:crypto'
+import { present, type Result, sumBigInts } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { type RefusalData, type RefusalWords, refusal } from '../../base/diagnostics/refusal.ts'
-import { ambiguousListError } from '../../base/files/ambiguous-list.ts'
+import { catchRejection, orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
 import { readList, type TableFileRejection } from '../tables/read.ts'
-import { cellName, columnLetter, countExtraCells, type UnclearCell, unclearText } from '../tables/table.ts'
+import type { TableRow } from '../tables/table.ts'
+import {
+  cellName,
+  columnLetter,
+  countExtraCells,
+  rowNumbers,
+  type UnclearCell,
+  unclearText,
+} from '../tables/table.ts'
 import type { AddressColumns } from './addresses/address-roles.ts'
 import { convertBeleniosJson } from './belenios-list.ts'
 import { joinName, type VoterColumns } from './columns.ts'
 import { addressOf, type FileCells, findLayout, otherHeadingsOf, type VoterListLayout } from './layout.ts'
 import type { MappingOptions } from './mapping.ts'
+import { rejectList } from './mapping.ts'
 import { cleanName, nameKey, voterNameError } from './names.ts'
 import { isUnique } from './proposal/columns.ts'
 import { rowText } from './proposal/mapping-warning.ts'
@@ -98,16 +107,13 @@ export function readVoterList(
   bytes: Uint8Array,
   options: VoterOptions = {},
 ): Result<VoterList, VoterListRejection> {
-  const cells = readCells(bytes, options)
-  if (!cells.ok) return cells
-
-  const read = (byWords: boolean): Result<VoterList, VoterListRejection> => {
-    const layout = findLayout(cells.value, options, byWords)
-    return layout.ok ? extractVoters(layout.value, options) : layout
-  }
-  const isByWords = options.isByWords ?? (options.isInUse && options.mapping === undefined)
-  const list = isByWords ? read(true) : undefined
-  return list?.ok ? list : read(false)
+  return catchRejection(() => {
+    const cells = readCells(bytes, options)
+    const read = (byWords: boolean): VoterList => extractVoters(findLayout(cells, options, byWords), options)
+    const isByWords = options.isByWords ?? (options.isInUse && options.mapping === undefined)
+    const list = isByWords ? catchRejection(() => read(true)) : undefined
+    return list?.ok ? list.value : read(false)
+  })
 }
 
 /** Returns the mapping and its warnings without reading the voters, so that the user can correct it first. */
@@ -115,33 +121,28 @@ export function mapVoters(
   bytes: Uint8Array,
   options: MappingOptions = {},
 ): Result<VoterListLayout, VoterListRejection> {
-  const cells = readCells(bytes, options)
-  return cells.ok ? findLayout(cells.value, options, false) : cells
+  return catchRejection(() => findLayout(readCells(bytes, options), options, false))
 }
 
-function readCells(
-  bytes: Uint8Array,
-  { mapping, ...options }: MappingOptions,
-): Result<FileCells, TableFileRejection> {
-  const fileHash = createHash('sha256').update(bytes).digest('hex')
+function readCells(bytes: Uint8Array, { mapping, ...options }: MappingOptions): FileCells {
+  const fileHash = hash('sha256', bytes)
   const json = convertBeleniosJson(bytes)
-  if (json !== undefined) return ok({ sheets: [json], fileHash })
+  if (json !== undefined) return { sheets: [json], fileHash }
 
   // The next file may have been saved in another encoding.
   const encoding = (mapping?.fileHash ?? fileHash) === fileHash ? mapping?.encoding : undefined
-  const list = readList(bytes, { ...present({ encoding, separator: mapping?.separator }), ...options })
-  return list.ok ? ok({ ...list.value, sheets: list.value.sheets.map(withPlainNumbers), fileHash }) : list
+  const list = orReject(
+    readList(bytes, { ...present({ encoding, separator: mapping?.separator }), ...options }),
+  )
+  return { ...list, sheets: list.sheets.map(withPlainNumbers), fileHash }
 }
 
-function extractVoters(
-  layout: VoterListLayout,
-  options: VoterOptions,
-): Result<VoterList, VoterListRejection> {
+function extractVoters(layout: VoterListLayout, options: VoterOptions): VoterList {
   const { columns, rows, mapping } = layout
   const unclearCells = judgeUnclearCells(layout)
   const vital = unclearCells.filter(({ isVital }) => isVital)
   if (vital[0] !== undefined && !options.isInUse)
-    return refuseLines(
+    rejectLines(
       { kind: 'cell-unread', lines: [vital[0].row], name: cellName(vital[0]) },
       unclearText(vital[0]),
     )
@@ -150,58 +151,36 @@ function extractVoters(
   const blocking = layout.doubts.find(
     ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
   )
-  if (blocking !== undefined)
-    return ambiguousListError(
-      'voters-invalid',
-      blocking.option,
-      blocking.message,
-      blocking.remedy,
-      blocking.values,
-    )
+  if (blocking !== undefined) rejectList(blocking.option, blocking.message, blocking.remedy, blocking.values)
 
-  if (rows.length === 0) return refusal('voters-invalid', say.lists.noVoter)
+  if (rows.length === 0) reject(refusal('voters-invalid', say.lists.noVoter))
   if (columns.name.length === 0)
-    return ambiguousListError('voters-invalid', 'nameColumn', say.lists.noNames, 'choose-column', {
+    rejectList('nameColumn', say.lists.noNames, 'choose-column', {
       role: 'name',
     })
 
-  const stray = findStrayNumber(layout, options)
-  if (stray !== undefined) return stray
-  const weights = extractWeights(layout)
-  if (!weights.ok) return weights
+  checkStrayNumbers(layout, options)
 
-  const { scale } = weights.value
+  const { weights, scale } = extractWeights(layout)
   const cellsOf = createUnrounder(vital)
-  const voters: ListedVoter[] = []
-  for (const [i, row] of rows.entries()) {
+  const voters = rows.map((row, i) => {
     const votes = {
-      weight: weights.value.weights[i]!,
+      weight: weights[i]!,
       ...(scale > 1n && { typedWeight: row.cells[columns.weight!]!, weightScale: scale }),
     }
-    const voter = extractVoter(cellsOf(row), columns, votes)
-    if (!voter.ok) {
-      const fault = { kind: voter.error.code, lines: [row.number], name: joinName(row.cells, columns) }
-      const { words, detail } = voter.error
-      return refuseLines(
-        fault,
-        words ? say.lists.atLine({ line: row.number, text: words }) : `line ${row.number}: ${detail}`,
-        fault.kind === 'name-missing' ? 'skip-or-add-names' : 'skip-rows',
-      )
-    }
+    const voter = extractVoter(row, cellsOf(row), columns, votes)
     const column = columns.id ?? columns.name[0]!
     const shown = row.cells[column] ?? ''
     const digits = (row.stored?.[column] ?? shown) === shown ? shown : shown.replace(/\D/g, '')
-    voters.push(digits === shown ? voter.value : { ...voter.value, digits })
-  }
-
+    return digits === shown ? voter : { ...voter, digits }
+  })
   const fault = checkLimits(voters, scale)
-  if (fault !== undefined) return refusal('voters-invalid', fault)
-  const double = findDuplicate(voters, layout)
-  if (double !== undefined) return double
+  if (fault !== undefined) reject(refusal('voters-invalid', fault))
+  checkDuplicates(voters, layout)
 
-  return ok({
+  return {
     voters,
-    lines: rows.map(({ number }) => number),
+    lines: rowNumbers(rows),
     isWeighted: columns.weight !== undefined,
     otherColumns: [...columns.others.keys()],
     address: addressOf(layout),
@@ -211,39 +190,31 @@ function extractVoters(
     ...present({ encoding: mapping.encoding }),
     leftOut: layout.leftOut.map((row) => ({ line: row.number, text: rowText(row) })),
     ...(unclearCells.length > 0 && { unclear: unclearCells }),
-  })
+  }
 }
 
-function refuseLines(
-  fault: LineError,
-  ...[message, remedy, values]: RefusalWords
-): Result<never, VoterListRejection> {
+function rejectLines(fault: LineError, ...[message, remedy, values]: RefusalWords): never {
   const { error } = refusal('voters-invalid', message, remedy, { lines: fault.lines, ...values })
-  return { ok: false, error: { ...error, fault } }
+  reject({ ok: false, error: { ...error, fault } })
 }
 
-function extractWeights({
-  rows,
-  columns,
-  mapping,
-}: VoterListLayout): Result<WeightColumn, VoterListRejection> {
+function extractWeights({ rows, columns, mapping }: VoterListLayout): WeightColumn {
   const { weight } = columns
-  if (weight === undefined) return ok({ weights: rows.map(() => 1n), scale: 1n })
+  if (weight === undefined) return { weights: rows.map(() => 1n), scale: 1n }
 
   const texts = rows.map(({ cells, stored = cells }) => stored[weight] ?? '')
   // A workbook stores its numbers with a dot, whatever it shows.
   const isStored = rows.every(({ cells }, i) => texts[i] !== cells[weight] || /^\d*$/.test(texts[i]!))
   const read = readWeights(texts, isStored ? '.' : mapping.decimalSign)
   const zeros = read.ok ? rows.filter((_, i) => read.value.weights[i] === 0n) : []
-  if (read.ok && zeros.length === 0) return read
+  if (read.ok && zeros.length === 0) return read.value
 
   const faulty = read.ok ? zeros : [rows[read.error.index]!]
-  const lines = faulty.map(({ number }) => number)
+  const lines = rowNumbers(faulty)
   const name = joinName(faulty[0]!.cells, columns)
   const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
   if (!read.ok && read.error.code === 'ambiguous')
-    return ambiguousListError(
-      'voters-invalid',
+    rejectList(
       'decimalSign',
       say.lists.atLine({
         line: lines[0]!,
@@ -251,15 +222,12 @@ function extractWeights({
       }),
       'choose-decimal-sign',
     )
-  return refuseLines({ kind: 'votes-unclear', lines, name }, detail, 'skip-or-drop-weights')
+  rejectLines({ kind: 'votes-unclear', lines, name }, detail, 'skip-or-drop-weights')
 }
 
-/** Finds a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
-function findStrayNumber(
-  { rows, heading, roles, columns }: VoterListLayout,
-  options: VoterOptions,
-): ReturnType<typeof refuseLines> | undefined {
-  if (heading === undefined) return undefined
+/** Rejects a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
+function checkStrayNumbers({ rows, heading, roles, columns }: VoterListLayout, options: VoterOptions): void {
+  if (heading === undefined) return
   const isStated = (options.weightColumn ?? options.mapping) !== undefined
   const last = Math.max(heading.cells.length - 1, ...Object.values(roles).flat())
   // A list in use may have been accepted with a number such as 1.250 there.
@@ -271,7 +239,7 @@ function findStrayNumber(
     const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
     if (column === -1) continue
     const hasWeights = columns.weight !== undefined
-    return refuseLines(
+    rejectLines(
       { kind: 'cell-unclear', lines: [row.number], name: joinName(row.cells, columns) },
       say.lists.atLine({
         line: row.number,
@@ -281,35 +249,43 @@ function findStrayNumber(
       { column: columnLetter(column) },
     )
   }
-  return undefined
 }
 
+/** Reads the `cells` of a row, which have all digits of rounded numbers. */
 function extractVoter(
+  { number: line, cells: shown }: TableRow,
   cells: readonly string[],
   columns: VoterColumns,
   votes: Pick<ListedVoter, 'weight' | 'typedWeight'>,
-): Result<ListedVoter, RefusalData<LineError['kind']>> {
+): ListedVoter {
   const { id, email, others } = columns
   const name = joinName(cells, columns)
-  if (name === '') return refuse('name-missing', 'the name is missing')
-  const fault = voterNameError(name) ?? findCellFault(name)
-  if (fault !== undefined) return refusal('cell-unclear', fault)
-  if (name.indexOf('@') !== name.lastIndexOf('@'))
-    return refusal('cell-unclear', say.lists.severalAddresses({ text: name }))
-
   const written = id === undefined ? '' : cleanName(cells[id] ?? '')
+  const isMissing = name === ''
+  const fault = isMissing
+    ? 'the name is missing'
+    : (voterNameError(name) ??
+      findCellFault(name) ??
+      (name.indexOf('@') === name.lastIndexOf('@')
+        ? findCellFault(written)
+        : say.lists.severalAddresses({ text: name })))
+  if (fault !== undefined)
+    rejectLines(
+      { kind: isMissing ? 'name-missing' : 'cell-unclear', lines: [line], name: joinName(shown, columns) },
+      typeof fault === 'string' ? `line ${line}: ${fault}` : say.lists.atLine({ line, text: fault }),
+      isMissing ? 'skip-or-add-names' : 'skip-rows',
+    )
+
   const number = expandExponent(written) ?? written
-  const wrongNumber = findCellFault(written)
-  if (wrongNumber !== undefined) return refusal('cell-unclear', wrongNumber)
   const address = email === undefined ? '' : cleanName(cells[email] ?? '')
 
-  return ok({
+  return {
     name,
     ...votes,
     ...(number !== '' && { id: number }),
     ...(address !== '' && { email: address }),
     ...(others.size > 0 && { others: [...others.values()].map((i) => cells[i] ?? '') }),
-  })
+  }
 }
 
 /** Returns an error message if a spreadsheet program or a wrong encoding has corrupted a cell's text. */
@@ -337,13 +313,10 @@ function checkLimits(voters: readonly ListedVoter[], scale: bigint): Translatabl
 }
 
 /**
- * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
+ * Rejects a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
  * distinguish different people with the same name.
  */
-function findDuplicate(
-  voters: readonly ListedVoter[],
-  layout: VoterListLayout,
-): ReturnType<typeof refuseLines> | undefined {
+function checkDuplicates(voters: readonly ListedVoter[], layout: VoterListLayout): void {
   const seen = new Map<string, number>()
   for (const [i, voter] of voters.entries()) {
     const key = nameKey(voter.name)
@@ -355,7 +328,7 @@ function findDuplicate(
       const spelling =
         namesake === voter.name ? `"${namesake}" is` : `"${namesake}" and "${voter.name}" are the same name`
       const lines = [earlier, i].map((index) => layout.rows[index]!.number)
-      return refuseLines(
+      rejectLines(
         { kind: 'twice', lines, name: voter.name },
         `${spelling} on lines ${lines.join(' and ')}`,
         'tell-apart',
@@ -366,9 +339,8 @@ function findDuplicate(
     seen.set(full, i)
     // Also remember the name alone, because a later line without a voter number could mean any voter with
     // this name.
-    if (!seen.has(key)) seen.set(key, i)
+    seen.getOrInsert(key, i)
   }
-  return undefined
 }
 
 /** Finds a column that tells all namesakes apart. */

@@ -2,6 +2,7 @@
 
 import { memoize } from '../../../../core/base/index.ts'
 import { someOf, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { hasFields } from '../../base/lists.ts'
 import { type ColumnKind, headingKey, kindOf } from '../tables/headings.ts'
 import { asciiDigits } from '../tables/numbers.ts'
 import { cellName, countExtraCells, findCommentedRows, type TableRow } from '../tables/table.ts'
@@ -91,11 +92,11 @@ export function checkPostalAddresses(
   { voters, otherColumns, address }: VoterList,
   isMappingSeen = false,
 ): readonly TranslatableMessage[] {
-  if (Object.keys(address).length === 0) return []
-  function* addressees() {
-    for (const voter of voters) yield { name: voter.name, columns: cellsByHeading(otherColumns, voter) }
-  }
-  return checkAddresses(addressees(), address, [], isMappingSeen)
+  if (!hasFields(address)) return []
+  const addressees = voters
+    .values()
+    .map((voter) => ({ name: voter.name, columns: cellsByHeading(otherColumns, voter) }))
+  return checkAddresses(addressees, address, [], isMappingSeen)
 }
 
 interface Place {

@@ -1,11 +1,11 @@
 /** Files that can be misread so that another answer wins. Each is read as its author meant it, or refused. */
 import { strict as assert } from 'node:assert'
+import { catchRejection } from '../../../../apps/office/base/diagnostics/rejection.ts'
 import {
   type KnownOptions,
   prepareKnownBallots,
   readKnownBallots,
 } from '../../../../apps/office/counting/ballots/known.ts'
-import { catchRejection } from '../../../../apps/office/counting/ballots/rankings.ts'
 import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 

@@ -9,7 +9,7 @@
  */
 
 import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
-import { unique } from '../../../base/lists.ts'
+import { hasRepeats, isMost, unique, without } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import {
@@ -27,7 +27,7 @@ import {
 } from '../cells.ts'
 import { classifyHeading, isLabel } from '../headings.ts'
 import { isStrictRanking, KINDS } from '../kinds.ts'
-import { type BallotColumn, type BallotTable, columnText, requireColumn } from '../layout.ts'
+import { type BallotColumn, type BallotTable, columnHeadings, columnText, requireColumn } from '../layout.ts'
 import { LISTED_MAX, neededKind, numberAnswers, quote, type RankingOptions, rejectFile } from '../rankings.ts'
 import { isCounts } from './copies.ts'
 import { canBeRanks, guessRoles, hasNames, measureRankedShare, numbersRows, splitContest } from './roles.ts'
@@ -52,13 +52,9 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
   const known = columns.filter((column) => isAmong(answerOf(column, answers), answers))
   if (known.length >= (answers?.length ?? 1)) return useKnownAnswers(known, table, options)
 
-  const headed = findPlaceHeadings(
-    columns.filter((column) => !known.includes(column)),
-    table,
-  )
-  const naming = columns.filter(
-    (column) => !known.includes(column) && !isLabel(column.heading) && namesAny(column, answers),
-  )
+  const others = without(columns, known)
+  const headed = findPlaceHeadings(others, table)
+  const naming = others.filter((column) => !isLabel(column.heading) && namesAny(column, answers))
   if (known.length > 0 && naming.length === 0) return useKnownAnswers(known, table, options)
   if (
     headed.length === 0 &&
@@ -76,13 +72,13 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
     headed.every(({ heading }) => /\p{L}[ _#]?\d+(?![.\p{L}])/u.test(heading))
   const hasVotes = canBeAnswers && answers === undefined && !headed.some((column) => hasNames(column, table))
   if (headed.length > 1 && hasVotes)
-    rejectFile(`its headings can be places or answers. ${suggestAnswers(headed)} ${suggestPlaces(headed)}`)
+    rejectFile(`its headings can be places or answers. ${suggestBoth(headed)}`)
   if (headed.length > 0) return { used: sortHeadedPlaces(headed, table, options) }
 
   const roles = guessRoles(table, options)
   const possible = columns.filter((_, i) => roles[i] !== 'other')
   const words = columns.filter((column) => naming.includes(column) || hasNames(column, table))
-  const numbers = possible.filter((column) => !words.includes(column))
+  const numbers = without(possible, words)
 
   const asked = findQuestionColumns(numbers).length > 0 ? findQuestionColumns(columns) : []
   if (asked.length > 0 && naming.length === 0) {
@@ -113,9 +109,7 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
     return { used: sortUnheadedPlaces(open, numbers, table, options) }
 
   if (possible.length === 0)
-    rejectFile(
-      `no column seems to have votes. ${suggestAnswers(columns)} ${suggestPlaces(columns)} ${ONLY_THESE}`,
-    )
+    rejectFile(`no column seems to have votes. ${suggestBoth(columns)} ${ONLY_THESE}`)
   if (!table.hasHeading) return useUnnamedAnswers(possible, table, options)
   if (answers !== undefined) return useKnownAnswers([], table, options)
   const marksInvalid = (column: BallotColumn): boolean =>
@@ -159,7 +153,7 @@ function useKnownAnswers(
 ): ChosenColumns {
   const { answers: known = [] } = options
   const answers = used.map((column) => answerOf(column, known))
-  if (new Set(answers.map(wordKey)).size < used.length) refuseQuestions(used)
+  if (hasRepeats(answers.map(wordKey))) refuseQuestions(used)
 
   const isComplete = known.every((name) => isAmong(name, answers))
   if (isComplete && isSettled(options)) return { used, answers }
@@ -195,15 +189,14 @@ function inferAnswers(
 
   const isLone = used.length === 1 && !options.grades && !first.texts.every((text) => /^[x0-]$/i.test(text))
   const isRepeated = used.some(({ heading, texts }) => texts.includes(heading) && number(heading) !== 1)
-  const answers = used.map(({ heading }) => heading)
+  const answers = columnHeadings(used)
   if (isLone || isRepeated || canBeRanks(answers, options)) refusePlacesOrAnswers(used)
 
   const isRanking = (cells: readonly string[]): boolean =>
     isStrictRanking(cells.map((cell) => number(cell) ?? Infinity))
-  if (rows.length > 2 && used.every(({ cells }) => isRanking(cells))) {
-    const rankings = rows.filter((_, row) => isRanking(used.map(({ cells }) => cells[row]!)))
-    if (2 * rankings.length < rows.length) rejectFile(`${TURNED}. ${suggestAnswers(used)}`)
-  }
+  const isNoRanking = (_: unknown, row: number): boolean => !isRanking(used.map(({ cells }) => cells[row]!))
+  if (rows.length > 2 && used.every(({ cells }) => isRanking(cells)) && isMost(rows, isNoRanking))
+    rejectFile(`${TURNED}. ${suggestAnswers(used)}`)
 
   // The beginnings of the headings can also be parties, and then each row is one ranking of all columns.
   if (neededKind(options) !== 'places' || measureRankedShare(rows, used, table) <= 0.5) refuseContests(used)
@@ -227,8 +220,8 @@ function useUnnamedAnswers(
     (used.length === 1 || needsHeading(table, options) || guessRoles(table, options).includes('unclear'))
   )
     rejectFile(
-      `it has no heading, so its numbers can be votes or the numbers of answers. ${suggestAnswers(used)} ` +
-        `${suggestPlaces(used)} If the first row has the answers, give ${optionText('--answers', top)}`,
+      `it has no heading, so its numbers can be votes or the numbers of answers. ${suggestBoth(used)} ` +
+        `If the first row has the answers, give ${optionText('--answers', top)}`,
     )
   if (answers !== undefined && used.length > answers.length)
     rejectFile(
@@ -277,7 +270,7 @@ function refuseTurned(
   { columns }: BallotTable,
   { answers }: RankingOptions,
 ): void {
-  const numbers = columns.filter((column) => !words.includes(column))
+  const numbers = without(columns, words)
   const ballots = columns.filter(({ heading }) => classifyHeading(heading) === 'id' && /\d/.test(heading))
   if (ballots.length > 1)
     rejectFile(`${TURNED}. ${words.includes(ballots[0]!) ? suggestPlaces(ballots) : suggestAnswers(ballots)}`)
@@ -307,7 +300,7 @@ function questionOf({ heading }: BallotColumn): string | undefined {
 /** Returns the columns of a form's questions, if one question has several. */
 function findQuestionColumns(columns: readonly BallotColumn[]): readonly BallotColumn[] {
   const asked = columns.filter((column) => questionOf(column) !== undefined)
-  return new Set(asked.map(questionOf)).size < asked.length ? asked : []
+  return hasRepeats(asked.map(questionOf)) ? asked : []
 }
 
 function refuseQuestions(columns: readonly BallotColumn[], readQuestion = questionOf, otherwise = ''): void {
@@ -369,13 +362,14 @@ function sortUnheadedPlaces(
   )
   const first = open[0]!
 
+  const otherwise = `${suggestPlaces(open)} ${AS_VOTES}`
   if (!isNamed) {
     refuseGrades(open, table)
     const hasLists = first.texts.some((text) => /[>;]/.test(text))
     const strays = numbers.filter(({ heading, texts }) =>
       texts.length > 0 ? !(hasRankings(first) && isLabel(heading)) : open.length === 1 && !hasLists,
     )
-    refuseStrays(strays, `has no names, unlike ${columnText(first)}`, `${suggestPlaces(open)} ${AS_VOTES}`)
+    refuseStrays(strays, `has no names, unlike ${columnText(first)}`, otherwise)
   }
 
   const lists = open.filter(hasRankings)
@@ -384,19 +378,18 @@ function sortUnheadedPlaces(
 
   // Places have answers in common. Districts, or the candidates for another office, have none.
   const apart = open.filter((column) => !sharesName(column, open) && !namesAny(column, answers))
-  refuseStrays(apart, 'has no name in common with the other columns', `${suggestPlaces(open)} ${AS_VOTES}`)
+  refuseStrays(apart, 'has no name in common with the other columns', otherwise)
   // The only heading can stand for the whole ballot, whose names go on in the next cells.
   if (open.slice(1).every(({ heading }) => heading === ''))
     return table.columns.filter(
       (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyRank)),
     )
 
+  const sorted = sortByPlace(open, splitHeadingNumber)
   if (/\bpoint|punkt|punto|\bpts?\b|балл|点/i.test(first.heading))
     rejectFile(
-      `${columnText(first)} seems to give points, so the highest number can be best. ` +
-        suggestPlaces([...sortByPlace(open, splitHeadingNumber)].reverse()),
+      `${columnText(first)} seems to give points, so the highest number can be best. ${suggestPlaces(sorted.toReversed())}`,
     )
-  const sorted = sortByPlace(open, splitHeadingNumber)
   const namesPlace = canBeRank(first.heading) && !/vot|stimme/i.test(first.heading)
   if (sorted[0] !== first && !namesPlace)
     rejectFile(`the numbers in its headings can be places or points. ${suggestPlaces(open)}`)
@@ -448,7 +441,7 @@ function sharesName(column: BallotColumn, columns: readonly BallotColumn[]): boo
 function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): void {
   const isWord = memoizeCells((cell: string) => !isEmptyRank(cell))
   const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
-  if (words.filter((row) => new Set(row).size < row.length).length <= rows.length / 4) return
+  if (words.filter(hasRepeats).length <= rows.length / 4) return
 
   const grades = unique(words.flat()).slice(0, LISTED_MAX)
   rejectFile(
@@ -460,7 +453,7 @@ function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): 
 const ONLY_THESE = 'Delete from the option what does not belong there'
 
 function suggestAnswers(columns: readonly BallotColumn[]): string {
-  const headings = columns.map(({ heading }) => heading).filter(Boolean)
+  const headings = columnHeadings(columns).filter(Boolean)
   const answers = headings.length > 0 ? headings : numberAnswers(columns.length)
   return `If all of these are answers, give ${optionText('--answers', answers)}.`
 }
@@ -469,14 +462,16 @@ function suggestPlaces(columns: readonly BallotColumn[]): string {
   return `If the cells name answers, give ${columnsOption('--places', ...columns)}, with the best place first.`
 }
 
+function suggestBoth(columns: readonly BallotColumn[]): string {
+  return `${suggestAnswers(columns)} ${suggestPlaces(columns)}`
+}
+
 /** Says how to mend votes that were taken for names, such as "1 (best)". */
 const AS_VOTES = 'If the headings are answers, write marks as x, and numbers without words.'
 
 /** Refuses columns that can be read in both layouts. */
 function refusePlacesOrAnswers(columns: readonly BallotColumn[]): never {
-  rejectFile(
-    `${columnText(columns[0]!)} can be a place or an answer. ${suggestAnswers(columns)} ${suggestPlaces(columns)}`,
-  )
+  rejectFile(`${columnText(columns[0]!)} can be a place or an answer. ${suggestBoth(columns)}`)
 }
 
 /** Refuses to leave out columns unasked. `otherwise` says how to count them. */

@@ -72,7 +72,7 @@ function hasWholeNumbers({ texts }: BallotColumn): boolean {
 
 /** Whether numbers are consecutive once sorted. A few can be so by chance, so they must begin with 0 or 1. */
 function areRowNumbers(numbers: readonly number[]): boolean {
-  const sorted = [...numbers].sort((a, b) => a - b)
+  const sorted = numbers.toSorted((a, b) => a - b)
   const first = sorted[0]!
   return (
     (first <= 1 || sorted.length >= NUMBERED_ROWS_MIN) && sorted.every((number, i) => number === first + i)

@@ -3,7 +3,8 @@
  * do not settle needs a mapping, not one more rule, because the next sheet has other headings.
  */
 
-import { compact, unique } from '../../../base/lists.ts'
+import { catchRejection } from '../../../base/diagnostics/rejection.ts'
+import { compact, findRepeat, unique, without } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
 import { nameColumns } from '../../../importing/tables/mapping.ts'
 import { appendSentence, columnsOption, optionText } from '../advice.ts'
@@ -15,21 +16,18 @@ import {
   type BallotColumn,
   type BallotTable,
   type CountColumns,
+  columnHeadings,
   columnText,
   findColumn,
   findCountColumns,
+  nameAnswers,
   requireColumn,
   rolesIn,
 } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import {
-  catchRejection,
-  neededKind,
-  numberAnswers,
-  quote,
-  type RankingOptions,
-  rejectFile,
-} from '../rankings.ts'
+import type { RankingsRejection } from '../rankings.ts'
+import { neededKind, quote, type RankingOptions, rejectFile } from '../rankings.ts'
+import type { ChosenColumns } from './columns.ts'
 import { chooseColumns, isSettled, suggestCopies } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
 import { measureFit } from './roles.ts'
@@ -51,12 +49,12 @@ export function proposeColumns(
   const isOwn = mapping === undefined && isOwnHeading(whole.columns[0]?.heading)
   const unwanted = findOptionColumns(whole, userOptions.leaveOut, userOptions)
   const columns = whole.columns.slice(isOwn ? 1 : 0)
-  const table = { ...whole, columns: columns.filter((column) => !unwanted.includes(column)) }
-  const headings = table.columns.map(({ heading }) => heading)
+  const table = { ...whole, columns: without(columns, unwanted) }
+  const headings = columnHeadings(table.columns)
   const options = isOwn ? { ...userOptions, answers: headings } : userOptions
 
   const areRowsStated = mapping?.skippedRows !== undefined && !isOtherFile
-  if (!areRowsStated) refuseSums(table, { ...(mapping?.answers && { answers: mapping.answers }), ...options })
+  if (!areRowsStated) refuseSums(table, { ...options, answers: options.answers ?? mapping?.answers })
 
   const choose = (): Chosen => {
     if (mapping !== undefined) return takeStatedColumns(whole, mapping, options)
@@ -65,27 +63,21 @@ export function proposeColumns(
   const { role, used, copies, doubts = [], ...names } = choose()
   const parts = { role, used, copies }
 
-  const others = columns.filter((column) => column !== copies && !used.includes(column))
-  const answers =
-    names.answers ?? (table.hasHeading ? used.map((column) => column.heading) : numberAnswers(used.length))
+  const others = without(columns, [copies, ...used])
+  const answers = names.answers ?? nameAnswers(used, table)
   const absent = [...(userOptions.leaveOut ?? []), ...(userOptions.copies ?? [])].filter(
     (name) => !findColumn(whole, name),
   )
 
   return {
     mapping: { headings: table.headings, columns: nameColumns(rolesIn(parts), table.headings), ...names },
-    doubts: [
-      ...(areRowsStated ? [] : checkRows(table, parts, answers, options)),
+    doubts: compact([
+      !areRowsStated && checkRows(table, parts, answers, options),
       ...absent.map((name) => `it has no column ${quote(name)}`),
       ...doubts,
-      ...(isOtherFile
-        ? warnOfUncounted(
-            others.filter((column) => !unwanted.includes(column)),
-            table,
-          )
-        : []),
-      ...(areRowsStated ? [] : others.flatMap((column) => warnOfSumLabels(column, table.rows))),
-    ],
+      ...(isOtherFile ? warnOfUncounted(without(others, unwanted), table) : []),
+      ...(areRowsStated ? [] : others.map((column) => warnOfSumLabels(column, table.rows))),
+    ]),
   }
 }
 
@@ -112,7 +104,7 @@ function takeStatedColumns(table: BallotTable, mapping: BallotMapping, options: 
   return {
     role,
     used: used.filter(isWanted),
-    ...(copies && isWanted(copies) && { copies }),
+    copies: copies && isWanted(copies) ? copies : undefined,
     ...(answers && { answers: answers.filter((_, i) => role === 'place' || isWanted(used[i]!)) }),
     ...(nameSeparator && { nameSeparator }),
     ...(namesAre && !place && { namesAre }),
@@ -137,7 +129,7 @@ function guessColumns(table: BallotTable, options: RankingOptions): Chosen {
   if (second !== undefined) rejectFile('--copies names two of its columns; name only one')
 
   const places = (options.places ?? []).map((name) => requireColumn(table, name))
-  const twice = places.find((column, i) => places.indexOf(column) < i)
+  const twice = findRepeat(places)
   if (twice !== undefined)
     rejectFile(
       `--places names ${columnText(twice)} twice; name each column once, by its heading or its number`,
@@ -146,14 +138,16 @@ function guessColumns(table: BallotTable, options: RankingOptions): Chosen {
   const headed = table.columns.filter(
     (column) => !places.includes(column) && isHeadedAsCopies(column, options),
   )
-  const rest = table.columns.filter((column) => column !== named && !headed.includes(column))
+  const rest = without(table.columns, [named, ...headed])
   if (rest.length === 0)
     rejectFile('no column is left for the votes; leave out fewer, or give --answers or --places')
 
   const orVotes = headed.map(
     (column) => `If ${columnText(column)} has the votes, give ${columnsOption('--places', column)}`,
   )
-  const choice = catchRejection(() => chooseColumns({ ...table, columns: rest }, options))
+  const choice = catchRejection<ChosenColumns, RankingsRejection>(() =>
+    chooseColumns({ ...table, columns: rest }, options),
+  )
   if (!choice.ok) rejectFile(orVotes.reduce(appendSentence, choice.error.detail), choice.error.words)
   const { used, answers } = choice.value
 
@@ -169,14 +163,14 @@ function guessColumns(table: BallotTable, options: RankingOptions): Chosen {
         headed.length === 1 && !canBeIds(column) && !countsMarks(column, used, table) && !isAnswer(column),
     )
 
-  const others = rest.filter((column) => !used.includes(column))
+  const others = without(rest, used)
   const piles =
     copies === undefined ? [...headed, ...others.filter((column) => canBeCopies(column, used))] : []
   const unclear = piles.find(({ heading }) => isCopiesHeading(heading) || AMOUNT.test(heading))
   if (unclear !== undefined && !isSettled(options)) {
-    const headings = table.columns
-      .filter((column) => column === unclear || used.includes(column))
-      .map((column) => column.heading)
+    const headings = columnHeadings(
+      table.columns.filter((column) => column === unclear || used.includes(column)),
+    )
     const asAnswer =
       answers === undefined
         ? `If it has the votes, give ${columnsOption('--places', unclear)}. `
@@ -187,11 +181,11 @@ function guessColumns(table: BallotTable, options: RankingOptions): Chosen {
     )
   }
 
-  const uncounted = copies === undefined ? new Set([...piles, ...others.filter(hasAmounts)]) : []
+  const uncounted = copies ? [] : unique([...piles, ...others.filter(hasAmounts)])
   const canBeTotals = answers !== undefined && neededKind(options) === 'points' && named === undefined
   const doubts = compact([
     copies !== undefined && canBeTotals && multipliedText(copies),
-    ...[...uncounted].map((column) => `each row counts once. ${suggestCopies(column)}`),
+    ...uncounted.map((column) => `each row counts once. ${suggestCopies(column)}`),
     ...(isSettled(options) ? warnOfUncounted(others, table) : []),
   ])
   const parts = { role: answers ? 'answer' : 'place', used, copies } as const

@@ -3,6 +3,8 @@
  * answer, or is left out, only if its heading and its cells agree. Every other column is unclear.
  */
 
+import { sumOf } from '../../../../../core/base/index.ts'
+import { isMost, without } from '../../../base/lists.ts'
 import {
   canBeRank,
   isAmong,
@@ -68,10 +70,10 @@ const SMALL_POINTS_MAX = 10
 const SCALE_FACTOR = 3
 
 /** Returns the columns whose numbers all lie far above a scale that several others share, as dates do. */
-function findOffScale(votes: readonly BallotColumn[], { number }: BallotTable): readonly BallotColumn[] {
+function findOffScale(votes: readonly BallotColumn[], table: BallotTable): readonly BallotColumn[] {
   const ranges = votes
     .map((column) => {
-      const numbers = column.texts.map((text) => number(text)!).sort((a, b) => a - b)
+      const numbers = sortNumbers(column, table)
       return { column, low: numbers[0] ?? 0, high: numbers.at(-1) ?? 0 }
     })
     .filter(({ high }) => high > 0)
@@ -96,7 +98,7 @@ const OTHER_ANSWERS_MIN = 3
  * ballots must rank all the others, or the heading must be a label.
  */
 function endsRankings(column: BallotColumn, votes: readonly BallotColumn[], table: BallotTable): boolean {
-  const others = votes.filter((vote) => vote !== column)
+  const others = without(votes, [column])
   let [ended, complete] = [0, 0]
   for (const [row, cell] of column.cells.entries()) {
     const place = table.number(cell)!
@@ -132,13 +134,13 @@ const NEARLY_ALL = 0.8
 
 /** Compares how many of the rows that fill a column are rankings with it, and without it. */
 export function measureFit(column: BallotColumn, votes: readonly BallotColumn[], table: BallotTable): Fit {
-  const others = votes.filter((vote) => vote !== column)
+  const others = without(votes, [column])
   const filled = table.rows.filter((_, row) => table.number(column.cells[row]!) !== 0)
   const within = measureRankedShare(filled, [...others, column], table)
-  const without = measureRankedShare(filled, others, table)
+  const apart = measureRankedShare(filled, others, table)
 
-  if (others.length > 0 && within > Math.max(without, 0.5)) return 'needed'
-  if (without > NEARLY_ALL) return within <= 0.5 ? 'spoils' : 'needless'
+  if (others.length > 0 && within > Math.max(apart, 0.5)) return 'needed'
+  if (apart > NEARLY_ALL) return within <= 0.5 ? 'spoils' : 'needless'
   return 'open'
 }
 
@@ -149,7 +151,7 @@ export function measureRankedShare(
   { number }: BallotTable,
 ): number {
   const ballots = rows.map(({ cells }) => columns.map(({ at }) => number(cells[at] ?? '') ?? 0))
-  const cast = ballots.filter((ballot) => ballot.some((place) => place > 0))
+  const cast = ballots.filter((ballot) => ballot.some(Boolean))
   return cast.filter(isStrictRanking).length / Math.max(1, rows.length)
 }
 
@@ -157,7 +159,7 @@ export function measureRankedShare(
 function describesRows(column: BallotColumn, table: BallotTable, options: RankingOptions): boolean {
   const { at, heading, texts } = column
   const subject = classifyColumn(column, table)
-  const numbers = texts.map((text) => table.number(text)!).sort((a, b) => a - b)
+  const numbers = sortNumbers(column, table)
 
   if (!numbers.at(-1))
     return subject !== undefined || (isLabel(heading) && texts.length === 0 && !classifyHeading(heading))
@@ -177,8 +179,7 @@ function isBeyond(column: BallotColumn, { columns, number }: BallotTable, option
   const others = columns.filter((other) => other !== column && !isLabel(other.heading))
   const usual = new Set(others.flatMap(({ texts }) => texts))
   const max = limits[neededKind(options)]
-  const high = column.cells.filter((cell) => (number(cell) ?? 0) > max && !usual.has(cell))
-  return 2 * high.length > column.cells.length
+  return isMost(column.cells, (cell) => (number(cell) ?? 0) > max && !usual.has(cell))
 }
 
 /** Whether a column has the sum of several others in every row. */
@@ -186,8 +187,8 @@ function isSum({ cells }: BallotColumn, votes: readonly BallotColumn[], { number
   const numbersIn = (row: number): readonly number[] => votes.map((vote) => number(vote.cells[row]!)!)
   return (
     cells.length > 1 &&
-    cells.every((cell, row) => numbersIn(row).reduce((sum, points) => sum + points) === 2 * number(cell)!) &&
-    cells.some((_, row) => numbersIn(row).filter((points) => points > 0).length > 2)
+    cells.every((cell, row) => sumOf(numbersIn(row)) === 2 * number(cell)!) &&
+    cells.some((_, row) => numbersIn(row).filter(Boolean).length > 2)
   )
 }
 
@@ -224,7 +225,7 @@ function classifyColumn(column: BallotColumn, table: BallotTable): ReturnType<ty
   const subject = classifyHeading(column.heading)
   if (subject === undefined) return undefined
 
-  const others = table.columns.filter((other) => other !== column)
+  const others = without(table.columns, [column])
   if (/^no$/i.test(column.heading) && others.some(({ heading }) => isMark(heading))) return undefined
   const series = column.texts.length > 0 ? splitHeadingNumber(column.heading)?.rest : undefined
   const isSeries =
@@ -257,4 +258,8 @@ export function hasNames({ cells, texts }: BallotColumn, { number }: BallotTable
   const written = cells.filter(memoizeCells((cell) => !isEmptyRank(cell)))
   const isName = memoizeCells((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
   return written.filter(isName).length * 2 >= written.length
+}
+
+function sortNumbers({ texts }: BallotColumn, { number }: BallotTable): readonly number[] {
+  return texts.map((text) => number(text)!).sort((a, b) => a - b)
 }

@@ -2,6 +2,8 @@
 
 import { sumOf } from '../../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../../core/election/counting/index.ts'
+import type { Optional } from '../../../base/lists.ts'
+import { isMost, without } from '../../../base/lists.ts'
 import type { TableRow } from '../../../importing/tables/table.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import { isAmong, isInvalidWord } from '../cells.ts'
@@ -15,16 +17,16 @@ export function checkRows(
   { role, used, copies }: CountColumns,
   answers: readonly string[],
   options: RankingOptions,
-): readonly string[] {
+): Optional<string> {
   const { rows, columns, number } = table
-  for (const column of columns) if (column !== copies && !used.includes(column)) refuseInvalid(column, table)
-  if (role === 'place') return []
+  for (const column of without(columns, [copies, ...used])) refuseInvalid(column, table)
+  if (role === 'place') return false
 
   const ballots = rows.map((_, row) => used.map(({ cells }) => number(cells[row]!) ?? Number.NaN))
-  if (!hasSumRow(ballots, options)) return []
+  if (!hasSumRow(ballots, options)) return false
 
   const sum = `${rowText(rows.at(-1)!)} adds up the other rows`
-  if (options.answers !== undefined) return [`${sum}, but counts as a ballot`]
+  if (options.answers !== undefined) return `${sum}, but counts as a ballot`
   return rejectFile(
     `${sum}; ${suggestSkipping(rows.at(-1)!)}. If it is a ballot, give ${optionText('--answers', answers)}`,
   )
@@ -44,10 +46,9 @@ function hasSumRow(ballots: readonly NumbersBallot[], options: RankingOptions): 
 
 /** Names the first row below the heading if it has no digit in a column in which all later rows have one. */
 export function warnOfSecondHeading({ headingRow, rows, columns, number }: BallotTable): readonly string[] {
-  const hasDigit = (cell: string): boolean => /^\p{Nd}/u.test(cell)
   const differs = ({ cells: [top = '', ...below] }: BallotColumn): boolean => {
     const others = top === '' ? below : below.filter(Boolean)
-    return !hasDigit(top) && others.length > 0 && others.every(hasDigit)
+    return !beginsWithDigit(top) && others.length > 0 && others.every(beginsWithDigit)
   }
 
   const words = rows[0]!.cells.filter(Boolean)
@@ -96,7 +97,7 @@ const SUM = /^(?:(?:grand |sub)?totals?|sum|average|summe|gesamt|suma|totale|Ð¸Ñ
 /** Refuses a row that adds up other rows, because it would count as a ballot. */
 export function refuseSums({ rows, columns }: BallotTable, { answers, grades }: RankingOptions): void {
   for (const row of rows) {
-    const first = row.cells.findIndex((cell) => cell !== '')
+    const first = row.cells.findIndex(Boolean)
     const label = row.cells[first] ?? ''
     const column = columns.find(({ at }) => at === first)
     if (column !== undefined && SUM.test(label) && !isAmong(label, answers) && !isAmong(label, grades))
@@ -108,11 +109,17 @@ export function refuseSums({ rows, columns }: BallotTable, { answers, grades }: 
 }
 
 /** Warns of rows that can be sums: a left-out column says so, or has a word among numbers or times. */
-export function warnOfSumLabels({ cells }: BallotColumn, rows: readonly TableRow[]): readonly string[] {
-  const hasNumbers = 2 * cells.filter((cell) => /^\p{Nd}/u.test(cell)).length > cells.length
+export function warnOfSumLabels({ cells }: BallotColumn, rows: readonly TableRow[]): Optional<string> {
+  const hasNumbers = isMost(cells, beginsWithDigit)
   const isSumLabel = (cell: string): boolean =>
     cell.split(' ').some((word) => SUM.test(word)) || (hasNumbers && /^\P{Nd}{2,}$/u.test(cell))
   const labelled = rows.filter((_, i) => isSumLabel(cells[i]!))
-  if (labelled.length === 0) return []
-  return [`counted as ballots: ${listSome(labelled.map(rowText))}. If a row sums up others, delete it`]
+  return (
+    labelled.length > 0 &&
+    `counted as ballots: ${listSome(labelled.map(rowText))}. If a row sums up others, delete it`
+  )
+}
+
+function beginsWithDigit(cell: string): boolean {
+  return /^\p{Nd}/u.test(cell)
 }

@@ -1,7 +1,9 @@
 /** Proposes the heading row and the rows that are left out, unless an option or a mapping states them. */
 
 import { COLUMNS_MAX } from '../../../base/limits.ts'
+import { isMost, unique } from '../../../base/lists.ts'
 import type { TableRow } from '../../../importing/tables/table.ts'
+import { columnCells, rowNumbers } from '../../../importing/tables/table.ts'
 import { optionText } from '../advice.ts'
 import { areSameNames, isAmong, isEmptyRank, isStamp, memoizeCells, rankIn, wordKey } from '../cells.ts'
 import { isOwnHeading } from '../count-note.ts'
@@ -55,9 +57,9 @@ export function proposeRows(
     cells.length === heading.length &&
     cells.every((cell, at) => cell === heading[at]) &&
     cells.some((cell) => number(cell) === undefined || rankIn(cell) !== undefined)
-  const skippedRows = sheetRows
-    .filter((row) => row.number > headingRow && (skipped.has(row.number) || isRepeated(row)))
-    .map((row) => row.number)
+  const skippedRows = rowNumbers(
+    sheetRows.filter((row) => row.number > headingRow && (skipped.has(row.number) || isRepeated(row))),
+  )
 
   if (isOtherFile && mapping?.skippedRows?.length && options.skipRows === undefined)
     rejectFile(
@@ -106,8 +108,8 @@ function guessHeadingIndex(
   if (isAmong(text, options.answers)) return -1
   if (isBallotHeading(text)) return 0
 
-  const names = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.split(/ *[>=;] */))))
-  const answers = [...names].filter((name) => !isEmptyRank(name)).slice(0, COLUMNS_MAX)
+  const names = unique(rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.split(/ *[>=;] */))))
+  const answers = names.filter((name) => !isEmptyRank(name)).slice(0, COLUMNS_MAX)
   return rejectFile(
     `${rowText(first)} can be a title or a ballot; delete a title. ` +
       `If it heads the only column, give ${optionText('--places', [text])}. ` +
@@ -146,7 +148,7 @@ function isHeading(
       cell.split(/[>=;]/).every((name) => isAmong(name, options.answers)),
   )
   const isAboveAnswers = (cell: string, at: number): boolean => {
-    const under = below.map((lower) => lower.cells[at] ?? '')
+    const under = columnCells(below, at)
     return (
       under.some((lower) => lower !== cell && isAnswer(lower)) &&
       !under.some((lower) => number(lower) && !isAnswer(lower))
@@ -167,9 +169,8 @@ function isHeading(
   const isWritten = memoizeCells((cell: string) => !isEmptyRank(cell))
   // A heading has another form than most cells below it, such as a word above digits.
   const standsOut = row.cells.some((cell, at) => {
-    const under = below.map((lower) => lower.cells[at] ?? '').filter(isWritten)
-    const alike = under.filter((lower) => classifyCell(lower) === classifyCell(cell))
-    return isWritten(cell) && alike.length * 2 < under.length
+    const under = columnCells(below, at).filter(isWritten)
+    return isWritten(cell) && isMost(under, (lower) => classifyCell(lower) !== classifyCell(cell))
   })
 
   const isNamed = cells.every((cell) => isAmong(cell, options.answers))

@@ -1,9 +1,11 @@
 /** Adds the appearance of a published election to the draft file of its copy. */
+
 import { join } from 'node:path'
 import type { Client } from '../../../../../client/index.ts'
 import { present } from '../../../../../core/base/index.ts'
 import type { Translations } from '../../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../../core/ledger/index.ts'
+import { hasFields } from '../../../base/lists.ts'
 import { documentName, fetchPublished, logoName, pictureName, savePublished } from './published.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -55,7 +57,7 @@ function addProfiles(question: CopiedQuestion, profiles: readonly Fields[]): Fie
   let next = 0
   const answerOf = (name: string): unknown => {
     const profile = profiles[next++] ?? {}
-    return Object.keys(profile).length === 0 ? name : { name, ...profile }
+    return hasFields(profile) ? { name, ...profile } : name
   }
   return {
     ...question,

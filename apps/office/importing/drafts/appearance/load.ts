@@ -1,5 +1,7 @@
 /** Loads and prepares the files that a draft file names. */
+
 import { resolve } from 'node:path'
+import { isObject } from '../../../../../core/base/index.ts'
 import { type Reporter, throttleProgress } from '../../../base/diagnostics/reporter.ts'
 import { ofFile } from '../../../base/error.ts'
 import { readInput } from '../../../base/files/read-write.ts'
@@ -42,8 +44,8 @@ export async function loadDraftFiles(
 
 function listNamedFiles(json: unknown): readonly (readonly [FileRole, string])[] {
   if (Array.isArray(json)) return json.flatMap(listNamedFiles)
-  if (typeof json !== 'object' || json === null) return []
-  return Object.entries(json).flatMap(([key, value]) => {
+  if (!isObject(json)) return []
+  return Object.entries(json as object).flatMap(([key, value]) => {
     if (key !== 'picture' && key !== 'logo' && key !== 'document')
       return PARENTS.includes(key) ? listNamedFiles(value) : []
     const path: unknown = value?.file ?? value

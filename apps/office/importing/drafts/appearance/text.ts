@@ -1,4 +1,5 @@
 /** Describes an election's appearance at a terminal. */
+
 import { plainProse } from '../../../../../client/drawing/index.ts'
 import {
   type Booklet,
@@ -10,6 +11,7 @@ import type { QuestionAppearance } from '../../../../../core/election/rules/inde
 import { type AccompaniedDraft, companionOf } from '../../../../../core/ledger/index.ts'
 import { orFail } from '../../../base/error.ts'
 import { oneLine } from '../../../base/format/text.ts'
+import { compact } from '../../../base/lists.ts'
 
 /** Returns the booklet among the files of a draft that is not sent yet. */
 export function bookletIn(draft: AccompaniedDraft): Booklet | undefined {
@@ -20,10 +22,10 @@ export function bookletIn(draft: AccompaniedDraft): Booklet | undefined {
 
 /** Returns indented lines about a question's order and document. */
 export function questionNotes({ randomOrder, document }: QuestionAppearance = {}): readonly string[] {
-  return [
-    ...(randomOrder ? ['   Each voter sees the answers in a random order.'] : []),
-    ...(document ? [`   ${documentLine(document.name, document.file.bytes)}`] : []),
-  ]
+  return compact([
+    randomOrder && '   Each voter sees the answers in a random order.',
+    document && `   ${documentLine(document.name, document.file.bytes)}`,
+  ])
 }
 
 export function documentLine(name: string, bytes: number): string {
@@ -35,12 +37,10 @@ export function profileLines({ statement = '', picture }: Profile = {}): readonl
   const lines = plainProse(statement)
     .split('\n')
     .filter((line) => line.trim() !== '')
-  return [
-    ...(picture
-      ? [`       picture: ${picture.width} × ${picture.height}, ${sizeText(picture.bytes.length)}`]
-      : []),
+  return compact([
+    picture && `       picture: ${picture.width} × ${picture.height}, ${sizeText(picture.bytes.length)}`,
     ...lines.map((line) => `       | ${oneLine(line)}`),
-  ]
+  ])
 }
 
 function sizeText(bytes: number): string {

@@ -1,4 +1,5 @@
 /** Separates the appearance from the rest of a draft file, and makes the booklet. */
+
 import { win32 } from 'node:path'
 import { type CodedError, present, type Result } from '../../../../../core/base/index.ts'
 import { checkedJson, object, text, throwJsonError } from '../../../../../core/base/json/index.ts'
@@ -17,6 +18,7 @@ import {
   type QuestionAppearance,
   type Translations,
 } from '../../../../../core/election/rules/index.ts'
+import { hasFields } from '../../../base/lists.ts'
 import { isFields } from '../rules.ts'
 import { DOCUMENT, ORGANISER, PROFILE } from '../schema.ts'
 import { selectTranslations } from '../translations.ts'
@@ -75,18 +77,13 @@ export function splitAppearance(
         ? files.attach(makeBooklet(profiles, translations))
         : undefined,
     })
-    const questions = parts.map(({ question }) => question)
     return {
-      questions,
+      questions: parts.map(({ question }) => question),
       appearance: hasFields(appearance) ? appearance : undefined,
       statements,
       files: attached,
     }
   })
-}
-
-function hasFields(value: object): boolean {
-  return Object.keys(value).length > 0
 }
 
 function parseFlag(json: unknown, where: string): true | undefined {

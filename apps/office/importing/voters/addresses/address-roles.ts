@@ -1,6 +1,9 @@
 /** Defines the roles that columns can have in a postal address, and proposes them from the headings. */
-import { HOUSE_NUMBER_MARK, headingKey, kindOf } from '../../tables/headings.ts'
+
+import { isMost } from '../../../base/lists.ts'
+import { HOUSE_NUMBER_MARK, headingKey, indexHeadings, kindOf } from '../../tables/headings.ts'
 import type { TableRow } from '../../tables/table.ts'
+import { columnCells } from '../../tables/table.ts'
 
 /**
  * The parts of an address. Each column of `line` is printed as a line of its own. So is each column of `extra`,
@@ -57,11 +60,7 @@ const WORDS: Readonly<Record<AddressPart, string>> = {
   country: 'country land pays pais paese kraj maa страна країна χώρα 国 国家 국가 מדינה البلد کشور',
 }
 
-const PARTS: ReadonlyMap<string, AddressPart> = new Map(
-  (Object.entries(WORDS) as [AddressPart, string][]).flatMap(([part, words]) =>
-    words.split(/\s+/).map((word) => [headingKey(word), part] as const),
-  ),
-)
+const PARTS = indexHeadings(WORDS)
 
 const MAILING =
   /^(?:mailing|mail|postal|post|correspondence|versand|zustell|почтовый|送付先)|(?:mailing|postale?|decorrespondance|decorrespondencia)$/
@@ -110,9 +109,9 @@ export function findHouseNumbers(headings: readonly string[], rows: readonly Tab
   )
   if (column === -1) return undefined
 
-  const streets = rows.map(({ cells }) => cells[column - 1] ?? '').filter((cell) => cell !== '')
-  const numbered = streets.filter((street) => /\d\p{L}?(?:$|[\s,])/u.test(street.replace(NUMBER_IN_NAME, '')))
-  return 2 * numbered.length < streets.length ? column : undefined
+  const lacksNumber = (street: string): boolean =>
+    !/\d\p{L}?(?:$|[\s,])/u.test(street.replace(NUMBER_IN_NAME, ''))
+  return isMost(columnCells(rows, column - 1).filter(Boolean), lacksNumber) ? column : undefined
 }
 
 /** Proposes the roles of a list's columns. Of two columns for one part, it takes the plainer heading. */

@@ -30,6 +30,7 @@ export function checkColumns(
   const { headings, hasHeading, profiles, stated } = table
   const { name = [], id = [], email = [], weight = [], papers: _papers, ...address } = roles
 
+  const nameLike = findNameLike(table, roles)
   const doubts: MappingWarning[] = []
   const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
     const [key, field] = DOUBTS[code]
@@ -39,14 +40,9 @@ export function checkColumns(
       role,
       indexes.map((i) => optionValue(i, headings)).join('+') || 'none',
     ]
-    const readings =
-      field === 'name'
-        ? addJoinedReadings(
-            code === 'name-guessed'
-              ? [columns, ...findNameLike(table, roles).map((i) => [i])]
-              : columns.map((i) => [i]),
-          )
-        : [...columns.map((i) => [i]), []]
+    const alone = (candidates: readonly number[]) => candidates.map((i) => [i])
+    const names = code === 'name-guessed' ? [columns, ...alone(nameLike)] : alone(columns)
+    const readings = field === 'name' ? addJoinedReadings(names) : [...alone(columns), []]
     const ids =
       field === 'weight' && code !== 'weight-guessed' && id.length === 0
         ? columns.filter((i) => isUnique(table, [i]))
@@ -70,8 +66,7 @@ export function checkColumns(
     freeColumns(table, roles).filter((i) => profiles[i]!.shape === shape)
 
   const isUnknown = (i: number): boolean => hasHeading && guessCompoundKind(headings[i]!) === undefined
-  const isPartial =
-    name.length === 1 && !profiles[name[0]!]!.hasSpaces && findNameLike(table, roles).length > 0
+  const isPartial = name.length === 1 && !profiles[name[0]!]!.hasSpaces && nameLike.length > 0
   const areNumbers = headings.length > 1 && !hasHeading && name.some((i) => profiles[i]!.shape === 'number')
   if (rivals.name !== undefined) add('name-unclear', rivals.name)
   else if (isPartial || areNumbers || (headings.length > 1 && name.some(isUnknown))) add('name-guessed', name)

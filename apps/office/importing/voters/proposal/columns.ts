@@ -1,5 +1,6 @@
 /** Proposes the columns with names, voter numbers, e-mail addresses and weights. */
 
+import { hasRepeats, without } from '../../../base/lists.ts'
 import { type ColumnKind, kindOf } from '../../tables/headings.ts'
 import type { RoleColumns } from '../../tables/mapping.ts'
 import type { TableRow } from '../../tables/table.ts'
@@ -38,8 +39,7 @@ export function freeColumns(
   { headings }: Pick<ProfiledTable, 'headings'>,
   roles: RoleColumns<VoterRole>,
 ): readonly number[] {
-  const used = new Set(Object.values(roles).flat())
-  return [...headings.keys()].filter((column) => !used.has(column))
+  return without([...headings.keys()], Object.values(roles).flat())
 }
 
 function proposeByHeadings(table: ProfiledTable, kindOfHeading: typeof kindOf): ColumnProposal {
@@ -54,10 +54,7 @@ function proposeByHeadings(table: ProfiledTable, kindOfHeading: typeof kindOf): 
   const name = stated.name ?? (named.length > 0 && !isUnclear ? named : standIns.slice(0, 1))
 
   const single = (role: 'id' | 'email' | 'weight'): readonly number[] =>
-    stated[role] ??
-    at(role)
-      .filter((i) => !name.includes(i))
-      .slice(0, 1)
+    stated[role] ?? without(at(role), name).slice(0, 1)
   return {
     roles: { name, id: single('id'), email: single('email'), weight: single('weight') },
     rivals: {
@@ -77,9 +74,12 @@ function chooseNameColumns(at: (kind: ColumnKind) => readonly number[]): readonl
   const last = at('last')
   const whole = at('name')
 
-  if (first.length === 1 && last.length === 1) return [first[0]!, last[0]!]
-  if (whole.length === 1 && last.length === 1) return [whole[0]!, last[0]!]
-  if (whole.length === 1 && first.length === 1) return [first[0]!, whole[0]!]
+  const pair = [
+    [first, last],
+    [whole, last],
+    [first, whole],
+  ].find((parts) => parts.every(({ length }) => length === 1))
+  if (pair) return pair.flat()
   if (whole.length > 0) return whole
   return at('person').length > 0 ? at('person') : [...first, ...last]
 }
@@ -88,13 +88,13 @@ function proposeByCells(table: ProfiledTable): ColumnProposal {
   const { rows, profiles, stated } = table
   const free = freeColumns(table, stated)
   const emails = free.filter((i) => rows.every(({ cells }) => /^$|^[^\s@]+@[^\s@]+$/.test(cells[i] ?? '')))
-  const unknown = free.filter((i) => !emails.includes(i))
+  const unknown = without(free, emails)
   const numbers = unknown.filter((i) => profiles[i]!.shape === 'number')
-  const texts = unknown.filter((i) => !numbers.includes(i))
+  const texts = without(unknown, numbers)
   const candidates = [texts, numbers, emails].find(({ length }) => length > 0) ?? []
 
   const name = stated.name ?? candidates.slice(0, 1)
-  const email = stated.email ?? emails.filter((i) => !name.includes(i)).slice(0, 1)
+  const email = stated.email ?? without(emails, name).slice(0, 1)
   const hasOpenNumbers = !stated.weight && texts.length > 0 && numbers.length > 0
   return {
     roles: { name, id: stated.id ?? [], email, weight: stated.weight ?? [] },
@@ -129,6 +129,7 @@ function completeProposal(table: ProfiledTable, { roles: first, rivals }: Column
     first.id.length === 0 && hinted.length > 0 && (name[0] !== first.name[0] || !isUnique(table, name))
   const ids = needsId ? hinted.filter((i) => profiles[i]!.isFilled && isUnique(table, [i])) : first.id
 
+  const nameLike = findNameLike(table, stated)
   return {
     roles: {
       name,
@@ -137,8 +138,8 @@ function completeProposal(table: ProfiledTable, { roles: first, rivals }: Column
       weight: stated.weight ?? weights.slice(0, 1),
     },
     rivals:
-      first.name.length + compound.name.length === 0 && findNameLike(table, stated).length > 1
-        ? { ...rivals, name: findNameLike(table, stated) }
+      first.name.length + compound.name.length === 0 && nameLike.length > 1
+        ? { ...rivals, name: nameLike }
         : rivals,
   }
 }
@@ -198,5 +199,5 @@ export function findNameLike(table: ProfiledTable, roles: RoleColumns<VoterRole>
 /** Whether these columns together tell all rows apart. Rows that leave them empty do not count. */
 export function isUnique({ rows }: Pick<ProfiledTable, 'rows'>, columns: readonly number[]): boolean {
   const keys = rows.map(({ cells }) => nameKey(columns.map((i) => cells[i] ?? '').join(''))).filter(Boolean)
-  return new Set(keys).size === keys.length
+  return !hasRepeats(keys)
 }

@@ -6,7 +6,7 @@ const HEADING_LENGTH_MAX = 60
 
 function splitWords(heading: string): readonly string[] {
   if (heading.length > HEADING_LENGTH_MAX || heading.includes('@')) return []
-  return heading.split(/[\s_]+|(?<=\p{Ll})(?=\p{Lu})/u).filter((word) => word !== '')
+  return heading.split(/[\s_]+|(?<=\p{Ll})(?=\p{Lu})/u).filter(Boolean)
 }
 
 /** Returns the kind of a heading whose words are all known, apart from short ones such as "of". */

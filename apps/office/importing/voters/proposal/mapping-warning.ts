@@ -28,7 +28,7 @@ export function columnsText(columns: readonly number[], headings: readonly strin
 
 /** Returns the cells of a row as one text. */
 export function rowText({ cells }: TableRow): string {
-  return cells.filter((cell) => cell !== '').join(' ')
+  return cells.filter(Boolean).join(' ')
 }
 
 /** Maximum number of characters that a message quotes of a row. */
@@ -38,6 +38,5 @@ export function rowMessage(
   key: 'maybeHeading' | 'maybeVoter' | 'maybeSum' | 'maybeNote',
   row: TableRow,
 ): TranslatableMessage {
-  const values = { line: row.number, text: rowText(row).slice(0, QUOTE_LENGTH_MAX) }
-  return say.mapping[key](values)
+  return say.mapping[key]({ line: row.number, text: rowText(row).slice(0, QUOTE_LENGTH_MAX) })
 }

@@ -2,16 +2,14 @@
  * Recognises the lines in a list of voters that do not name a voter: titles, totals, page numbers and print
  * dates.
  */
-import { headingKey, kindOf } from '../../tables/headings.ts'
+import { headingKey, headingKeys, kindOf } from '../../tables/headings.ts'
 
-const TOTALS: ReadonlySet<string> = new Set(
-  `total totals grandtotal subtotal sum numberofvoters count summe gesamt gesamtsumme gesamtergebnis
+const TOTALS = new Set(
+  headingKeys(`total totals grandtotal subtotal sum numberofvoters count summe gesamt gesamtsumme gesamtergebnis
   insgesamt zwischensumme anzahl totale totalgeneral sommetotale ensemble suma sumatotal totalgeral soma
   subtotale somma totaal totalt ialt yhteensa razem suma celkem spolu osszesen ukupno skupaj toplam kopa
   viso kokku итого всего сумма разом усього σύνολο συνολο 合計 総計 小計 計 総数 人数 合计 总计 總計 小计 总数 합계 총계 소계 총원 סהכ
-  المجموع الإجمالي الاجمالي جمع جمعکل`
-    .split(/\s+/)
-    .map(headingKey),
+  المجموع الإجمالي الاجمالي جمع جمعکل`),
 )
 
 /** Whether a cell is the label of a total, with or without the figure: "Total", "Total: 204". */
@@ -35,13 +33,10 @@ export function isTitle(text: string): boolean {
   const words = text.split(/\s+/)
   return (
     isDated(text) ||
-    (words.length > 2 && words.some((word) => kindOf(word) === 'person' || LISTS.has(headingKey(word))))
+    (words.length > 2 && words.some((word) => kindOf(word) === 'person' || LISTS.includes(headingKey(word))))
   )
 }
 
-const LISTS: ReadonlySet<string> = new Set(
-  `list register roll liste verzeichnis wahlerverzeichnis lista registro elenco registre lijst luettelo
-  lista seznam список реестр 名簿 一覧 名单 名單 명부 رشیمه قائمة`
-    .split(/\s+/)
-    .map(headingKey),
-)
+const LISTS =
+  headingKeys(`list register roll liste verzeichnis wahlerverzeichnis lista registro elenco registre lijst luettelo
+  lista seznam список реестр 名簿 一覧 名单 名單 명부 رشیمه قائمة`)

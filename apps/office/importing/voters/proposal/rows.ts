@@ -1,6 +1,7 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 
 import type { TableRow } from '../../tables/table.ts'
+import { rowNumbers } from '../../tables/table.ts'
 import { joinName, type VoterColumns } from '../columns.ts'
 import { isWeight } from '../weights.ts'
 import type { ProfiledTable } from './columns.ts'
@@ -39,7 +40,7 @@ export function proposeRows(
       isCalledTotal(row) ||
       (isWide && i >= rows.length - FOOTER_ROWS_MAX && countFilled(row) === 1 && isDated(labelOf(row))),
   )
-  const skipped = new Set(notes.map(({ number }) => number))
+  const skipped = new Set(rowNumbers(notes))
 
   const voters = rows.filter(({ number }) => !skipped.has(number))
   const usual = usualFilling(voters)
@@ -144,7 +145,7 @@ function findTitleOrFooter(
 
 /** Returns the first non-empty cell of a row, without a format, which can make a number look like a date. */
 function labelOf({ cells, stored = cells }: TableRow): string {
-  return stored.find((cell) => cell !== '') ?? ''
+  return stored.find(Boolean) ?? ''
 }
 
 const CODES = { maybeVoter: 'sum-left-out', maybeSum: 'sum-possible', maybeNote: 'note-possible' } as const

@@ -1,6 +1,7 @@
 /** Describes the cells of a column by their form alone, without knowing any word. */
 
 import { addTo } from '../../../../../core/base/index.ts'
+import { isMost } from '../../../base/lists.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { isWeight } from '../weights.ts'
 
@@ -30,7 +31,7 @@ export interface ColumnProfile {
 const SAMPLE_ROWS_MAX = 200
 
 /** Returns rows that are spread evenly over the list. */
-export function sampleRows(rows: readonly TableRow[]): readonly TableRow[] {
+export function sampleRows<Row>(rows: readonly Row[]): readonly Row[] {
   const step = Math.ceil(rows.length / SAMPLE_ROWS_MAX)
   return rows.filter((_, i) => i % step === 0)
 }
@@ -44,12 +45,12 @@ export function profileColumn(rows: readonly TableRow[], column: number): Column
     shape: [...counts].sort((a, b) => b[1] - a[1])[0]![0],
     isFilled: 2 * filled.length > rows.length,
     isVaried: 2 * new Set(values).size > values.length,
-    hasSpaces: 2 * values.filter((value) => /\s/.test(value)).length > values.length,
+    hasSpaces: isMost(values, (value) => /\s/.test(value)),
   }
 }
 
 export function countFilled({ cells }: TableRow): number {
-  return cells.filter((cell) => cell !== '').length
+  return cells.filter(Boolean).length
 }
 
 /** Returns the median number of filled cells in a row. */

@@ -204,5 +204,5 @@ export function signBallot(
 /** Makes the same signature as {@link signBallot}, for a ballot of any type and without an accelerator. */
 export function signAnyBallot(unsigned: UnsignedAnyBallot, secret: bigint, random: Random): AnyBallot {
   const prefix = buildSignaturePrefix(unsigned)
-  return { ...unsigned, signature: proveKnowledge(secret, (A) => prefix + A, random) }
+  return { ...unsigned, signature: proveKnowledge(secret, prefix, random) }
 }

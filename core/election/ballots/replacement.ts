@@ -23,9 +23,9 @@ export interface BallotReplacement {
   readonly signature: Uint8Array
 }
 
-function buildSignedText(ballot: AnyBallot, replaced: Uint8Array): (commitment: string) => string {
+function signedPrefix(ballot: AnyBallot, replaced: Uint8Array): string {
   const parts = [ballot.credential, ballotId(ballot), replaced].map(toHex).join('|')
-  return (commitment) => `psephos/replacement/1|${parts}|${commitment}`
+  return `psephos/replacement/1|${parts}|`
 }
 
 /**
@@ -40,7 +40,7 @@ export function signReplacement(
 ): BallotReplacement {
   return {
     replaced,
-    signature: encodeProof(proveKnowledge(secret, buildSignedText(ballot, replaced), random)),
+    signature: encodeProof(proveKnowledge(secret, signedPrefix(ballot, replaced), random)),
   }
 }
 
@@ -53,7 +53,7 @@ export function verifyReplacement(
   // Decoding refuses scalars that are not reduced, from which a stranger could derive further transactions.
   const proof = decodeProof(signature)
   const isSigned =
-    key.ok && proof !== undefined && verifyKnowledge(key.value, proof, buildSignedText(ballot, replaced))
+    key.ok && proof !== undefined && verifyKnowledge(key.value, proof, signedPrefix(ballot, replaced))
   const detail = 'the voter has not signed that this ballot replaces the other one'
   return isSigned ? ok(undefined) : refuseBallot('bad-signature', detail, {})
 }

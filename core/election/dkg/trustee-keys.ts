@@ -39,7 +39,7 @@ import {
 } from '../formats/json.ts'
 import { pointShape, proofShape } from '../formats/json-values.ts'
 import { MAX_TEXT_LENGTH, MAX_TRUSTEES, MAX_TRUSTEES_JSON } from '../limits.ts'
-import { buildPokText, proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
+import { pokPrefix, proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import type { ThresholdParameters, TrusteeKind, TrusteePublicKey } from '../types.ts'
 import { signedMessageShape } from './messages.ts'
 import { computeThresholdKey, listThresholdErrors } from './verify-parameters.ts'
@@ -82,11 +82,11 @@ const trusteesShape = (): Shape<readonly TrusteeKind[]> =>
 export function createTrusteeKey(privateKey: bigint, random: Random): TrusteePublicKey {
   assert(privateKey > 0n, 'a private key is not zero')
   const publicKey = multiplySecret(GENERATOR, privateKey)
-  return { publicKey, proof: proveKnowledge(privateKey, buildPokText(publicKey), random) }
+  return { publicKey, proof: proveKnowledge(privateKey, pokPrefix(publicKey), random) }
 }
 
 export function verifyTrusteeKey(key: TrusteePublicKey): boolean {
-  return !key.publicKey.is0() && verifyKnowledge(key.publicKey, key.proof, buildPokText(key.publicKey))
+  return !key.publicKey.is0() && verifyKnowledge(key.publicKey, key.proof, pokPrefix(key.publicKey))
 }
 
 /** Encodes a `Single` key in 96 bytes: the key and its proof. */

@@ -13,7 +13,7 @@ import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../../crypto/index.ts'
 import { decodeJson } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES_JSON } from '../limits.ts'
-import { buildPokText, verifyKnowledge, verifyMessage } from '../proofs/schnorr.ts'
+import { pokPrefix, verifyKnowledge, verifyMessage } from '../proofs/schnorr.ts'
 import type { ThresholdParameters } from '../types.ts'
 import { combinedCoefficients, evaluateCommitments } from './coefficients.ts'
 import { certificateShape, coefficientsShape, writeSeenCertificates } from './messages.ts'
@@ -124,7 +124,7 @@ function checkVerificationKeys(
     if (!evaluateCommitments(combined, index + 1).equals(publicKey))
       problems.push(`${member}: the verification key does not follow from the coefficients`)
     if (publicKey.is0()) problems.push(`${member}: the verification key is neutral`)
-    if (!verifyKnowledge(publicKey, proof, buildPokText(publicKey)))
+    if (!verifyKnowledge(publicKey, proof, pokPrefix(publicKey)))
       problems.push(`${member}: the verification key's proof of knowledge does not verify`)
   }
   return problems

@@ -38,5 +38,5 @@ export function encryptNumbers(y: Point, s0: string, xi: Point, random: Random):
   const choices = { alpha: encodePoint(alpha), beta: encodePoint(mask.add(xi)) }
 
   const prefix = buildNumbersPrefix(y, s0, choices)
-  return { choices, proof: proveKnowledge(r, (A) => prefix + A, random) }
+  return { choices, proof: proveKnowledge(r, prefix, random) }
 }

@@ -20,24 +20,20 @@ import {
 } from '../../crypto/index.ts'
 import type { Proof } from '../types.ts'
 
-/** Proves knowledge of x in X = g^x. `buildText` builds the hashed text from the text of A. */
-export function proveKnowledge(x: bigint, buildText: (commitment: string) => string, random: Random): Proof {
+/** Proves knowledge of x in X = g^x. The hashed text is `prefix`, followed by the text of A. */
+export function proveKnowledge(x: bigint, prefix: string, random: Random): Proof {
   const w = randomScalar(random)
-  const challenge = hashToScalar(buildText(pointToHex(multiplySecret(GENERATOR, w))))
+  const challenge = hashToScalar(prefix + pointToHex(multiplySecret(GENERATOR, w)))
   return { challenge, response: modOrder(w - x * challenge) }
 }
 
 /** Verifies that the author of the proof knew x in X = g^x. */
-export function verifyKnowledge(
-  X: Point,
-  { challenge, response }: Proof,
-  buildText: (commitment: string) => string,
-): boolean {
+export function verifyKnowledge(X: Point, { challenge, response }: Proof, prefix: string): boolean {
   const A = linearCombination([
     [GENERATOR, response],
     [X, challenge],
   ])
-  return hashToScalar(buildText(pointToHex(A))) === challenge
+  return hashToScalar(prefix + pointToHex(A)) === challenge
 }
 
 /**
@@ -87,21 +83,20 @@ export function verifySamePower(
   return hashToScalar(buildText([A, B])) === challenge
 }
 
-/** Builds the text of H_pok (4.5), for proofs of knowledge of a trustee's private key. */
-export function buildPokText(key: Point): (commitment: string) => string {
-  const prefix = `pok|Ed25519|${pointToHex(key)}|`
-  return (commitment) => prefix + commitment
+/** Builds the prefix of H_pok (4.5), for proofs of knowledge of a trustee's private key. */
+export function pokPrefix(key: Point): string {
+  return `pok|Ed25519|${pointToHex(key)}|`
 }
 
-function buildMessageText(message: string): (commitment: string) => string {
-  return (commitment) => `sigmsg|${message}|${commitment}`
+function messagePrefix(message: string): string {
+  return `sigmsg|${message}|`
 }
 
 /** Signs a message (4.6.1). */
 export function signMessage(signing: bigint, message: string, random: Random): Proof {
-  return proveKnowledge(signing, buildMessageText(message), random)
+  return proveKnowledge(signing, messagePrefix(message), random)
 }
 
 export function verifyMessage(verification: Point, message: string, signature: Proof): boolean {
-  return verifyKnowledge(verification, signature, buildMessageText(message))
+  return verifyKnowledge(verification, signature, messagePrefix(message))
 }

@@ -160,7 +160,7 @@ export function decodeShareProof(bytes: Uint8Array): ShareProof | undefined {
 
 /** Proves that a member has its share. The proof may be kept and sent again. */
 export function proveShare(context: ReturnMemberContext, share: bigint, random: Random): Uint8Array {
-  const proof = proveKnowledge(share, buildMemberText(context, multiplySecret(GENERATOR, share)), random)
+  const proof = proveKnowledge(share, memberPrefix(context, multiplySecret(GENERATOR, share)), random)
   return encodeShareProof({ index: context.index, ...proof })
 }
 
@@ -174,15 +174,11 @@ export function verifyShare(
   const expected = proof && computeShareKey(key, proof.index)
   if (proof === undefined || expected === undefined)
     return refuse('share-proof-invalid', 'not the proof of a member')
-  return verifyKnowledge(expected, proof, buildMemberText({ ...context, index: proof.index }, expected))
+  return verifyKnowledge(expected, proof, memberPrefix({ ...context, index: proof.index }, expected))
     ? ok(proof.index)
     : refuse('share-proof-invalid', `the proof of member ${proof.index} does not verify`)
 }
 
-function buildMemberText(
-  { networkId, uuid, index }: ReturnMemberContext,
-  key: Point,
-): (commitment: string) => string {
-  const prefix = `psephos/return-member/1|${toHex(networkId)}|${uuid}|${index}|${pointToHex(key)}|`
-  return (commitment) => prefix + commitment
+function memberPrefix({ networkId, uuid, index }: ReturnMemberContext, key: Point): string {
+  return `psephos/return-member/1|${toHex(networkId)}|${uuid}|${index}|${pointToHex(key)}|`
 }

@@ -9,6 +9,7 @@
 import { list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import * as limits from './limits.ts'
+import { requireOptional } from './optional-fields.ts'
 import { requireFlag, requireName } from './provisions.ts'
 
 /** Names a file by its size and by the SHA-256 of each of its pieces, in hexadecimal. */
@@ -52,22 +53,20 @@ export function filesOf({ organiser, booklet, questions = [] }: Appearance = {})
 
 /** Reads an appearance from untrusted JSON. Call it only inside `checkedJson`. */
 export function requireAppearance(json: unknown, asked: readonly AnyQuestion[]): Appearance {
-  const keys = ['organiser', 'questions', 'booklet']
-  const { organiser, questions, booklet } = object(json, 'appearance', [], keys)
-  const appearance: Appearance = {
-    ...(organiser !== undefined && { organiser: requireOrganiser(organiser) }),
-    ...(questions !== undefined && {
-      questions: list(questions, 'appearance', [asked.length, asked.length], (question) => question).map(
-        (question, i) => requireQuestion(question, `question ${i + 1}`, asked[i]!.answers.flat().length),
+  const fields = object(json, 'appearance', [], ['organiser', 'questions', 'booklet'])
+  const appearance: Appearance = requireOptional(fields, {
+    organiser: requireOrganiser,
+    questions: (questions) =>
+      list(questions, 'appearance', [asked.length, asked.length], (question) => question).map((question, i) =>
+        requireQuestion(question, `question ${i + 1}`, asked[i]!.answers.flat().length),
       ),
-    }),
-    ...(booklet !== undefined && { booklet: requireFile(booklet, 'booklet', limits.MAX_BOOKLET_BYTES) }),
-  }
+    booklet: (file) => requireFile(file, 'booklet', limits.MAX_BOOKLET_BYTES),
+  })
 
   const needsBooklet = (appearance.questions ?? []).some(
     (question) => question.statements ?? question.pictures,
   )
-  if (needsBooklet !== (booklet !== undefined))
+  if (needsBooklet !== (fields.booklet !== undefined))
     throwJsonError('booklet', 'belongs with statements or pictures')
   if (filesOf(appearance).flatMap(({ pieces }) => pieces).length > limits.MAX_PIECES)
     throwJsonError(
@@ -92,20 +91,19 @@ function requireColour(json: unknown): string {
 }
 
 function requireQuestion(json: unknown, where: string, answers: number): QuestionAppearance {
-  const keys = ['randomOrder', 'document', 'statements', 'pictures']
-  const { randomOrder, document, statements, pictures } = object(json, where, [], keys)
+  const fields = object(json, where, [], ['randomOrder', 'document', 'statements', 'pictures'])
   const requireAnswers = (places: unknown): readonly number[] => {
     const indexes = list(places, where, [1, answers], (index) => wholeNumber(index, where, [0, answers - 1]))
     return indexes.every((index, i) => index > (indexes[i - 1] ?? -1))
       ? indexes
       : throwJsonError(where, 'answers must ascend')
   }
-  return {
-    ...(randomOrder !== undefined && { randomOrder: requireFlag(randomOrder, `${where}, randomOrder`) }),
-    ...(document !== undefined && { document: requireDocument(document, `${where}, document`) }),
-    ...(statements !== undefined && { statements: requireAnswers(statements) }),
-    ...(pictures !== undefined && { pictures: requireAnswers(pictures) }),
-  }
+  return requireOptional(fields, {
+    randomOrder: (flag) => requireFlag(flag, `${where}, randomOrder`),
+    document: (document) => requireDocument(document, `${where}, document`),
+    statements: requireAnswers,
+    pictures: requireAnswers,
+  })
 }
 
 function requireDocument(json: unknown, where: string): NonNullable<QuestionAppearance['document']> {

@@ -12,6 +12,7 @@ import { checkedJson, list, object, text, throwJsonError } from '../../base/json
 import type { AnyQuestion } from '../question-types.ts'
 import { type Appearance, requireAppearance } from './appearance.ts'
 import { MAX_COMPANION_BYTES, MAX_TAG_LENGTH } from './limits.ts'
+import { requireOptional } from './optional-fields.ts'
 import { requireRules } from './parse.ts'
 import {
   type ElectionSeries,
@@ -121,20 +122,18 @@ function parseCompanion(encoded: string, questions: readonly AnyQuestion[]): Com
   if (bytes > MAX_COMPANION_BYTES)
     throwJsonError('rules and translations', `${bytes} bytes altogether, at most ${MAX_COMPANION_BYTES}`)
 
-  const keys = ['rules', 'timeZone', 'provisions', 'series', 'corrects', 'appearance', 'translations']
-  const fields = object(JSON.parse(encoded), 'companion', ['format'], keys)
-  const { format, rules, timeZone, provisions, series, corrects, appearance, translations } = fields
-  if (format !== FORMAT) throwJsonError('companion', `its format must be ${FORMAT}`)
-
-  return {
-    ...(rules !== undefined && { rules: requireRules(rules, questions) }),
-    ...(timeZone !== undefined && { timeZone: requireTag(timeZone, 'timeZone') }),
-    ...(provisions !== undefined && { provisions: requireProvisions(provisions) }),
-    ...(series !== undefined && { series: requireSeries(series) }),
-    ...(corrects !== undefined && { corrects: requireUuid(corrects, 'corrects') }),
-    ...(appearance !== undefined && { appearance: requireAppearance(appearance, questions) }),
-    ...(translations !== undefined && { translations: requireTranslations(translations, text) }),
+  const readers = {
+    rules: (json: unknown) => requireRules(json, questions),
+    timeZone: requireTag,
+    provisions: requireProvisions,
+    series: requireSeries,
+    corrects: requireUuid,
+    appearance: (json: unknown) => requireAppearance(json, questions),
+    translations: (json: unknown) => requireTranslations(json, text),
   }
+  const fields = object(JSON.parse(encoded), 'companion', ['format'], Object.keys(readers))
+  if (fields.format !== FORMAT) throwJsonError('companion', `its format must be ${FORMAT}`)
+  return requireOptional(fields, readers)
 }
 
 type Read<T> = (json: unknown, where: string) => T

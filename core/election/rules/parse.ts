@@ -4,6 +4,7 @@
  *
  * Validators run these checks on each draft. Any change of what they accept needs a new protocol version.
  */
+
 import type { CodedError, Result } from '../../base/index.ts'
 import { isObject } from '../../base/index.ts'
 import { checkedJson, list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
@@ -20,6 +21,7 @@ import {
   MAX_WEIGHT_SCALE,
 } from './limits.ts'
 import { hasCents } from './money.ts'
+import { requireOptional } from './optional-fields.ts'
 import {
   APPORTIONMENTS,
   BASE_PARTS,
@@ -61,10 +63,10 @@ export function requireRules(json: unknown, questions: readonly AnyQuestion[]): 
   const rules = list(fields.questions, 'rules', [questions.length, questions.length], (rule) => rule)
   return {
     questions: questions.map((question, i) => requireRule(rules[i], `question ${i + 1}`, question)),
-    ...(fields.quorum !== undefined && { quorum: requireQuorum(fields.quorum) }),
-    ...(fields.eligible !== undefined && { eligible: requireEligible(fields.eligible) }),
-    ...(fields.weightScale !== undefined && {
-      weightScale: wholeNumber(fields.weightScale, 'weightScale', [2, MAX_WEIGHT_SCALE]),
+    ...requireOptional(fields, {
+      quorum: requireQuorum,
+      eligible: requireEligible,
+      weightScale: (scale, key) => wholeNumber(scale, key, [2, MAX_WEIGHT_SCALE]),
     }),
   }
 }

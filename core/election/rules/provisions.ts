@@ -6,6 +6,7 @@
 import { list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import { isUuid } from '../setup/election.ts'
 import * as limits from './limits.ts'
+import { requireOptional } from './optional-fields.ts'
 
 /** The changes that registrars may make, and other options that the ledger enforces. */
 export interface Provisions {
@@ -92,28 +93,29 @@ const BALLOTS = [2, 2 ** 32 - 1] as const
 
 /** Reads provisions from untrusted JSON. Call it only inside `checkedJson`. */
 export function requireProvisions(json: unknown): Provisions {
-  const keys = ['closing', 'opensByHand', 'spares', 'withdrawals', 'oneBallot', 'returnCodes']
-  const fields = object(json, 'provisions', [], [...keys, ...ENDING_PROVISIONS, 'reconcile'])
-  const { closing, opensByHand, spares, withdrawals, oneBallot, returnCodes } = fields
-  const { paper, release, releaseMs, countMs, leastBallots, maker, reconcile } = fields
-  if (reconcile !== undefined && (paper !== true || release !== true))
-    throwJsonError('reconcile', 'needs the provisions paper and release')
-
-  return {
-    ...(closing !== undefined && { closing: requireClosing(closing) }),
-    ...(opensByHand !== undefined && { opensByHand: requireFlag(opensByHand, 'opensByHand') }),
-    ...(spares !== undefined && { spares: wholeNumber(spares, 'spares', [1, limits.MAX_SPARES]) }),
-    ...(withdrawals !== undefined && { withdrawals: requireFlag(withdrawals, 'withdrawals') }),
-    ...(oneBallot !== undefined && { oneBallot: requireFlag(oneBallot, 'oneBallot') }),
-    ...(returnCodes !== undefined && { returnCodes: requireFlag(returnCodes, 'returnCodes') }),
-    ...(paper !== undefined && { paper: paper === false ? paper : requireFlag(paper, 'paper') }),
-    ...(release !== undefined && { release: requireFlag(release, 'release') }),
-    ...(releaseMs !== undefined && { releaseMs: wholeNumber(releaseMs, 'releaseMs', WAIT) }),
-    ...(countMs !== undefined && { countMs: wholeNumber(countMs, 'countMs', WAIT) }),
-    ...(leastBallots !== undefined && { leastBallots: wholeNumber(leastBallots, 'leastBallots', BALLOTS) }),
-    ...(maker !== undefined && { maker: requireFlag(maker, 'maker') }),
-    ...(reconcile !== undefined && { reconcile: requireFlag(reconcile, 'reconcile') }),
+  const readers = {
+    closing: requireClosing,
+    opensByHand: requireFlag,
+    spares: within([1, limits.MAX_SPARES]),
+    withdrawals: requireFlag,
+    oneBallot: requireFlag,
+    returnCodes: requireFlag,
+    paper: (paper: unknown) => paper !== false && requireFlag(paper, 'paper'),
+    release: requireFlag,
+    releaseMs: within(WAIT),
+    countMs: within(WAIT),
+    leastBallots: within(BALLOTS),
+    maker: requireFlag,
+    reconcile: requireFlag,
   }
+  const fields = object(json, 'provisions', [], Object.keys(readers))
+  if (fields.reconcile !== undefined && (fields.paper !== true || fields.release !== true))
+    throwJsonError('reconcile', 'needs the provisions paper and release')
+  return requireOptional(fields, readers)
+}
+
+function within(range: readonly [number, number]) {
+  return (json: unknown, where: string) => wholeNumber(json, where, range)
 }
 
 export function requireFlag(json: unknown, where: string): true {

@@ -39,7 +39,7 @@ export function enrolmentTexts({ name, credential, proof }: Enrolment): Enrolmen
 export function createEnrolment(uuid: string, name: string, credential: string, random: Random): Enrolment {
   const secret = credentialSecret(uuid, credential)
   const point = publicCredential(secret)
-  const proof = proveKnowledge(secret, buildEnrolmentText(uuid, name, point), random)
+  const proof = proveKnowledge(secret, enrolmentPrefix(uuid, name, point), random)
   return { name, credential: point, proof: encodeProof(proof) }
 }
 
@@ -58,7 +58,7 @@ export function verifyEnrolment(
 
   const decoded = decodeProof(proof)
   return decoded !== undefined &&
-    verifyKnowledge(point.value, decoded, buildEnrolmentText(uuid, name, credential))
+    verifyKnowledge(point.value, decoded, enrolmentPrefix(uuid, name, credential))
     ? ok(undefined)
     : refuse('enrolment-proof', 'the proof does not fit this credential, name and election')
 }
@@ -67,11 +67,6 @@ export function verifyEnrolment(
  * Builds the text that the proof hashes. The name is the only part that may contain any character, and only
  * the fixed-length commitment follows it, so the text is unambiguous.
  */
-function buildEnrolmentText(
-  uuid: string,
-  name: string,
-  credential: Uint8Array,
-): (commitment: string) => string {
-  const prefix = `psephos/enrolment/1|Ed25519|${uuid}|${toHex(credential)}|${name}|`
-  return (commitment) => prefix + commitment
+function enrolmentPrefix(uuid: string, name: string, credential: Uint8Array): string {
+  return `psephos/enrolment/1|Ed25519|${uuid}|${toHex(credential)}|${name}|`
 }

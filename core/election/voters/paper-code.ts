@@ -45,7 +45,7 @@ export function createPaperCode(
 ): PaperCode {
   const secret = credentialSecret(uuid, credential)
   const point = publicCredential(secret)
-  const proof = proveKnowledge(secret, buildCodeText(uuid, station, point), random)
+  const proof = proveKnowledge(secret, codePrefix(uuid, station, point), random)
   return { election: uuid, credential: point, proof: encodeProof(proof) }
 }
 
@@ -64,7 +64,7 @@ export function verifyPaperCode(
 
   const decoded = decodeProof(proof)
   return decoded !== undefined &&
-    verifyKnowledge(point.value, decoded, buildCodeText(election, station, credential))
+    verifyKnowledge(point.value, decoded, codePrefix(election, station, credential))
     ? ok(undefined)
     : refuse('paper-code-invalid', 'its proof does not fit this credential, election and polling station')
 }
@@ -73,13 +73,8 @@ export function verifyPaperCode(
  * Builds the text that the proof hashes. The station's name is the only part that may contain any character,
  * and only the fixed-length commitment follows it, so the text is unambiguous.
  */
-function buildCodeText(
-  uuid: string,
-  station: string,
-  credential: Uint8Array,
-): (commitment: string) => string {
-  const prefix = `psephos/paper/1|Ed25519|${uuid}|${toHex(credential)}|${plainStation(station)}|`
-  return (commitment) => prefix + commitment
+function codePrefix(uuid: string, station: string, credential: Uint8Array): string {
+  return `psephos/paper/1|Ed25519|${uuid}|${toHex(credential)}|${plainStation(station)}|`
 }
 
 /** Normalises the name of a polling station: case, spaces and full-width characters. */

@@ -56,7 +56,7 @@ export function createSeal(
   let sum = 0n
   for (const [i, { credential }] of register.lines.entries())
     sum += deriveWeight(digest, credential) * secretAt(i)
-  return encodeProof(proveKnowledge(modOrder(sum), buildSealText(digest), random))
+  return encodeProof(proveKnowledge(modOrder(sum), sealPrefix(digest), random))
 }
 
 /**
@@ -78,7 +78,7 @@ export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean 
     key = linearCombination([key, part].map((point) => [point, 1n]))
   }
 
-  return verifyKnowledge(key, proof, buildSealText(digest))
+  return verifyKnowledge(key, proof, sealPrefix(digest))
 }
 
 /**
@@ -103,6 +103,6 @@ function deriveWeight(digest: string, credential: Uint8Array): bigint {
   return BigInt(`0x${sha256Hex(`seal-weight|${digest}|${toHex(credential)}`).slice(0, WEIGHT_DIGITS)}`)
 }
 
-function buildSealText(digest: string): (commitment: string) => string {
-  return (commitment) => `psephos/seal/1|Ed25519|${digest}|${commitment}`
+function sealPrefix(digest: string): string {
+  return `psephos/seal/1|Ed25519|${digest}|`
 }

@@ -191,7 +191,7 @@ function codeOf(number: number): string {
   const secret = secretOf(number)
   const credential = publicCredential(secret)
   const statement = `psephos/paper/1|Ed25519|${ELECTION}|${toHex(credential)}|1`
-  const proof = proveKnowledge(secret, (commitment) => `${statement}|${commitment}`, seededRandom('code'))
+  const proof = proveKnowledge(secret, `${statement}|`, seededRandom('code'))
   return paperCodeText({ election: ELECTION, credential, proof: encodeProof(proof) })
 }
 

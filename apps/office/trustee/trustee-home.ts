@@ -119,7 +119,7 @@ export async function planRestore(
   { network }: TrusteeBackup,
   genesisFile: Uint8Array | undefined,
 ): Promise<RestoreTarget> {
-  if (genesisFile) requireNetwork(network, parseGenesisOrThrow(genesisFile).networkId, 'the genesis file  is')
+  if (genesisFile) requireNetwork(network, parseGenesisOrThrow(genesisFile).networkId, 'the genesis file is')
   if (!(await pathExists(genesisPath(directory))) && !(await isHomeWithoutGenesis(directory))) {
     if (genesisFile === undefined)
       throw new NodeError(

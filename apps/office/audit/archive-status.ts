@@ -1,3 +1,5 @@
+/** Reads the file with an election's `ArchiveStatus`, which is stored beside the archive. */
+
 import type { ArchiveStatus } from '../../../client/index.ts'
 import { present } from '../../../core/base/index.ts'
 import { isPollSize, loadJsonBeside, pathBeside } from './sidecar-files.ts'

@@ -1,3 +1,8 @@
+/**
+ * Reads and writes the file that says how many electorates an archive's poll has. Archives do not show it, so
+ * without this file a count cannot notice that the last electorate is missing.
+ */
+
 import { utf8 } from '../../../core/base/index.ts'
 import { pollIdIn } from '../../../core/ledger/index.ts'
 import { isPollSize, loadJsonBeside, pathBeside, writeBeside } from './sidecar-files.ts'

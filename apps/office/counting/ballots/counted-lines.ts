@@ -1,3 +1,8 @@
+/**
+ * Reads texts with a ranking and its number of ballots on each line: `12: Ann > Bob = Cy`, or
+ * `Ann > Bob = Cy * 12` as in the Condorcet Election Format. That format's weights are refused.
+ */
+
 import { wholeNumberIn } from '../../importing/tables/numbers.ts'
 import { type NamedEntry, resolveNames } from './names.ts'
 import { type FileRankings, lineText, type RankingOptions, rejectFile, splitLines } from './rankings.ts'

@@ -3,7 +3,9 @@
  * starts with one byte that holds its bucket number. A bucket number is never reused for another kind of
  * entry. If you change this layout, increase `SCHEMA_VERSION` and add a step to `migrations.ts`.
  */
+
 import { assert, concat } from '../core/base/index.ts'
+import type { BatchOperation, Database } from './types.ts'
 
 /** The version of the layout below. */
 export const SCHEMA_VERSION = 6
@@ -74,4 +76,19 @@ export function decodeUint64(bytes: Uint8Array): number | undefined {
   if (bytes.length !== 8) return undefined
   const value = new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(0)
   return value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : undefined
+}
+
+/** Builds the write of a value. Its key is the bucket, followed by `parts`. */
+export function buildPut(
+  bucket: KeyBucket,
+  value: Uint8Array,
+  ...parts: readonly Uint8Array[]
+): BatchOperation {
+  return { type: 'put', key: buildBucketKey(bucket, ...parts), value }
+}
+
+/** Loads the number that is a bucket's only value. Returns undefined if it is missing or malformed. */
+export async function loadUint64(database: Database, bucket: KeyBucket): Promise<number | undefined> {
+  const stored = await database.get(buildBucketKey(bucket))
+  return stored && decodeUint64(stored)
 }

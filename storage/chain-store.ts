@@ -10,17 +10,20 @@
  * If its log is damaged, LevelDB can lose the last writes without reporting an error. The node therefore
  * checks the root of the stored state when it starts.
  */
+
 import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
 import { compressBlock, decompressBlock } from './block-compression.ts'
 import {
   BUCKET,
   buildBucketKey,
+  buildPut,
   decodeUint32,
   decodeUint64,
   encodeUint32,
   encodeUint64,
   type KeyBucket,
   keyRangeOfBucket,
+  loadUint64,
   SCHEMA_VERSION,
 } from './buckets.ts'
 import { createDamagedDatabaseError, StorageError } from './errors.ts'
@@ -66,10 +69,10 @@ export async function openChainStore(
 
   if (await isDatabaseEmpty(database)) {
     await database.write([
-      { type: 'put', key: buildBucketKey(BUCKET.schemaVersion), value: encodeUint32(SCHEMA_VERSION) },
-      { type: 'put', key: buildBucketKey(BUCKET.networkId), value: networkId },
-      { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: encodeUint64(0) },
-      { type: 'put', key: buildBucketKey(BUCKET.proofsVerified), value: encodeUint64(0) },
+      buildPut(BUCKET.schemaVersion, encodeUint32(SCHEMA_VERSION)),
+      buildPut(BUCKET.networkId, networkId),
+      buildPut(BUCKET.lastHeight, encodeUint64(0)),
+      buildProofsVerifiedWrite(0),
     ])
     return new DatabaseChainStore(database, 0, 0, 0n)
   }
@@ -146,7 +149,7 @@ class DatabaseChainStore implements ChainStore {
       if (replaced.length > 0) digest -= await hashStoredState(this.#database, replaced)
 
       const operations: BatchOperation[] = [
-        { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: encodeUint64(lastHeight) },
+        buildPut(BUCKET.lastHeight, encodeUint64(lastHeight)),
         ...blockWrites,
         ...changes.map(buildStateChangeWrite),
         buildHistoryDigestWrite(digest),
@@ -224,17 +227,15 @@ class DatabaseChainStore implements ChainStore {
     range: DatabaseRange,
     id: Uint8Array,
   ): Promise<readonly TransactionLocation[]> {
-    const locations: TransactionLocation[] = []
-    for await (const [key] of this.#database.entries(range)) {
+    return Array.fromAsync(this.#database.entries(range), ([key]) => {
       const location = key.subarray(1 + INDEXED_BYTES)
       const height = decodeUint64(location.subarray(0, 8))
       const index = decodeUint32(location.subarray(8))
       if (height === undefined || index === undefined) {
         throw createDamagedDatabaseError(`the place of transaction ${toHex(id)} is not 12 bytes`)
       }
-      locations.push({ height, index })
-    }
-    return locations
+      return { height, index }
+    })
   }
 
   async findHeightsBySubject(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
@@ -245,14 +246,12 @@ class DatabaseChainStore implements ChainStore {
       limit,
     }
 
-    const heights: number[] = []
-    for await (const [key] of this.#database.entries(range)) {
+    return Array.fromAsync(this.#database.entries(range), ([key]) => {
       const height = decodeUint64(key.subarray(1 + ID_BYTES))
       if (height === undefined)
         throw createDamagedDatabaseError(`an entry of subject ${toHex(subject)} has no height`)
-      heights.push(height)
-    }
-    return heights
+      return height
+    })
   }
 
   async *stateEntries({ from, to }: StateRange = {}): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
@@ -266,8 +265,8 @@ class DatabaseChainStore implements ChainStore {
     }
   }
 
-  async close(): Promise<void> {
-    await this.#database.close()
+  close(): Promise<void> {
+    return this.#database.close()
   }
 }
 
@@ -278,8 +277,8 @@ function buildBlockAndCertificateWrites(
   { block, certificate }: Pick<FinalisedHeight, 'block' | 'certificate'>,
 ): BatchOperation[] {
   return [
-    { type: 'put', key: buildBucketKey(BUCKET.block, height), value: compressBlock(block) },
-    { type: 'put', key: buildBucketKey(BUCKET.certificate, height), value: certificate },
+    buildPut(BUCKET.block, compressBlock(block), height),
+    buildPut(BUCKET.certificate, certificate, height),
   ]
 }
 
@@ -293,7 +292,7 @@ function buildBlockAppendWrites(finalised: FinalisedHeight): BatchOperation[] {
 
   for (const subject of finalised.subjects) {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
-    operations.push({ type: 'put', key: buildBucketKey(BUCKET.subject, subject, height), value: NO_VALUE })
+    operations.push(buildPut(BUCKET.subject, NO_VALUE, subject, height))
   }
   return operations
 }
@@ -331,7 +330,7 @@ function transactionIndexRangeOf(id: Uint8Array): DatabaseRange {
 }
 
 function buildProofsVerifiedWrite(height: number): BatchOperation {
-  return { type: 'put', key: buildBucketKey(BUCKET.proofsVerified), value: encodeUint64(height) }
+  return buildPut(BUCKET.proofsVerified, encodeUint64(height))
 }
 
 async function isDatabaseEmpty(database: Database): Promise<boolean> {
@@ -374,8 +373,7 @@ async function requireStoredNetworkId(database: Database, networkId: Uint8Array)
 }
 
 async function loadRequiredHeight(database: Database, bucket: KeyBucket, what: string): Promise<number> {
-  const stored = await database.get(buildBucketKey(bucket))
-  const height = stored === undefined ? undefined : decodeUint64(stored)
+  const height = await loadUint64(database, bucket)
   if (height === undefined) throw createDamagedDatabaseError(`${what} is missing`)
   return height
 }

@@ -6,12 +6,13 @@
  *
  *     record = 1 to put or 0 to remove | length of the key, 4 bytes | key | value
  */
-import { mkdir, open } from 'node:fs/promises'
+
+import { open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Mutex } from '../core/base/index.ts'
 import { assertDatabaseBatch } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
-import { systemFiles, withStorageErrors } from './files.ts'
+import { createPrivateDirectory, systemFiles, withStorageErrors } from './files.ts'
 import { MAX_FILE_DATABASE_BYTES } from './limits.ts'
 import { createMemoryDatabase } from './memory-database.ts'
 import type { BatchOperation, Database, OpenFile } from './types.ts'
@@ -72,7 +73,7 @@ export async function openAppendOnlyFileDatabase(
 
 /** Opens or creates the file, writes its header, and cuts off everything after `length` bytes. */
 async function openAndTruncate(path: string, length: number): Promise<OpenFile> {
-  await mkdir(dirname(path), { recursive: true, mode: 0o700 })
+  await createPrivateDirectory(dirname(path))
   await (await open(path, 'a', 0o600)).close()
 
   const file = await systemFiles.open(path)

@@ -54,7 +54,7 @@ export async function createDirectoryDurably(
   if (isNew) await createDirectoryDurably(parent, sync)
 
   // This also fails if a file is in the way.
-  await mkdir(directory, { recursive: true, mode: 0o700 })
+  await createPrivateDirectory(directory)
   if (isNew) await sync(parent)
 }
 
@@ -174,4 +174,14 @@ export function moveAside(path: string, aside: string): Promise<void> {
     await rename(path, aside)
     await syncDirectory(dirname(path))
   })
+}
+
+/** Creates a directory and its missing parents, for the owner alone. Nothing is synced. */
+export async function createPrivateDirectory(path: string): Promise<void> {
+  await mkdir(path, { recursive: true, mode: 0o700 })
+}
+
+/** Removes a file, or a directory with its content, if it exists. Nothing is synced. */
+export function removeRecursively(path: string): Promise<void> {
+  return rm(path, { recursive: true, force: true })
 }

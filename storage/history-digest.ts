@@ -10,10 +10,10 @@
  * Only bytes from memory are added. The disk is read only for a value that is subtracted, so a damaged read
  * spoils the digest and cannot make it fit a damaged database.
  */
+
 import { hash } from 'node:crypto'
-import { concat, sumBigInts, toHex } from '../core/base/index.ts'
+import { concat, hasErrorCode, sumBigInts, toHex } from '../core/base/index.ts'
 import { BUCKET, buildBucketKey, keyRangeOfBucket } from './buckets.ts'
-import { StorageError } from './errors.ts'
 import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange, StateChange } from './types.ts'
 
 const DIGEST_BYTES = 32
@@ -59,7 +59,7 @@ export async function loadHistoryDigest(database: Database): Promise<bigint> {
 }
 
 export function buildHistoryDigestWrite(digest: bigint): BatchOperation {
-  return { type: 'put', key: DIGEST_KEY, value: new Uint8Array(Buffer.from(formatDigest(digest), 'hex')) }
+  return { type: 'put', key: DIGEST_KEY, value: Uint8Array.fromHex(formatDigest(digest)) }
 }
 
 /** The offset of a history that fits its stored digest. */
@@ -99,7 +99,7 @@ function formatDigest(digest: bigint): string {
 /** Reads a value. A damaged one counts as empty, because a wrong digest must not stop the node. */
 function readOrEmpty(database: Database, key: Uint8Array): Promise<Uint8Array | undefined> {
   return database.get(key).catch((error: unknown) => {
-    if (error instanceof StorageError && error.code === 'damaged') return new Uint8Array(0)
+    if (hasErrorCode(error, 'damaged')) return new Uint8Array(0)
     throw error
   })
 }

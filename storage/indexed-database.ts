@@ -35,7 +35,7 @@ export async function openIndexedDatabase(name: string, browser: IndexedDb = glo
   try {
     const request = browser.indexedDB.open(name, VERSION)
     request.onupgradeneeded = () => void request.result.createObjectStore(STORE)
-    return new IndexedDatabase(name, await awaitIndexedDbRequest(request), browser.IDBKeyRange, unlock)
+    return wrapIndexedDb(name, await awaitIndexedDbRequest(request), browser.IDBKeyRange, unlock)
   } catch (error) {
     unlock()
     throw toIndexedDbStorageError(name, error)
@@ -70,71 +70,31 @@ function acquireWebLock(name: string, locks: LockManager | undefined): Promise<(
   })
 }
 
-class IndexedDatabase implements Database {
-  readonly #name: string
-  readonly #indexed: IDBDatabase
-  readonly #keyRange: typeof IDBKeyRange
-  readonly #unlock: () => void
-  #isOpen = true
-
-  constructor(name: string, indexed: IDBDatabase, keyRange: typeof IDBKeyRange, unlock: () => void) {
-    this.#name = name
-    this.#indexed = indexed
-    this.#keyRange = keyRange
-    this.#unlock = unlock
-    // Close the database when another page wants to delete it, or when the browser has closed the connection.
-    // Later calls then fail with `closed`.
-    indexed.onversionchange = () => void this.close()
-    indexed.onclose = () => void this.close()
+function wrapIndexedDb(
+  name: string,
+  indexed: IDBDatabase,
+  keyRange: typeof IDBKeyRange,
+  unlock: () => void,
+): Database {
+  let isOpen = true
+  const close = async (): Promise<void> => {
+    isOpen = false
+    indexed.close()
+    unlock()
   }
-
-  async get(key: Uint8Array): Promise<Uint8Array | undefined> {
-    assertDatabaseKey(key)
-    return this.#runInTransaction('readonly', (store) =>
-      awaitIndexedDbRequest<Uint8Array | undefined>(store.get(copyBytes(key))),
-    )
-  }
-
-  async write(batch: readonly BatchOperation[]): Promise<void> {
-    assertDatabaseBatch(batch)
-    await this.#runInTransaction('readwrite', async (store) => {
-      for (const operation of batch) {
-        if (operation.type === 'put') store.put(copyBytes(operation.value), copyBytes(operation.key))
-        else store.delete(copyBytes(operation.key))
-      }
-    })
-  }
-
-  async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    assertDatabaseRange(range)
-    this.#assertOpen()
-    const { from, to, limit = Number.POSITIVE_INFINITY } = range
-    if (limit === 0 || compareBytes(from, to) >= 0) return
-    const bounds = this.#keyRange.bound(copyBytes(from), copyBytes(to), false, true)
-    const direction = range.reverse === true ? 'prev' : 'next'
-    const found = await this.#runInTransaction('readonly', (store) =>
-      collectCursorEntries(store.openCursor(bounds, direction), limit),
-    )
-    for (const entry of found) {
-      this.#assertOpen()
-      yield entry
-    }
-  }
-
-  async close(): Promise<void> {
-    this.#isOpen = false
-    this.#indexed.close()
-    this.#unlock()
-  }
+  // Close the database when another page wants to delete it, or when the browser has closed the connection.
+  // Later calls then fail with `closed`.
+  indexed.onversionchange = close
+  indexed.onclose = close
 
   /** Runs `work` in a transaction and resolves to its result once the transaction is complete. */
-  async #runInTransaction<T>(
+  const runInTransaction = async <T>(
     mode: IDBTransactionMode,
     work: (store: IDBObjectStore) => Promise<T>,
-  ): Promise<T> {
-    this.#assertOpen()
+  ): Promise<T> => {
+    assertOpen()
     try {
-      const transaction = this.#indexed.transaction(STORE, mode, { durability: 'strict' })
+      const transaction = indexed.transaction(STORE, mode, { durability: 'strict' })
       const complete = awaitIndexedDbTransaction(transaction)
       const working = work(transaction.objectStore(STORE)).catch((error: unknown) => {
         if (transaction.error === null) transaction.abort()
@@ -143,12 +103,49 @@ class IndexedDatabase implements Database {
       const [found] = await Promise.all([working, complete])
       return found
     } catch (error) {
-      throw toIndexedDbStorageError(this.#name, error)
+      throw toIndexedDbStorageError(name, error)
     }
   }
 
-  #assertOpen(): void {
-    if (!this.#isOpen) throw new StorageError('closed', `IndexedDB ${this.#name}: the database is closed`)
+  const assertOpen = (): void => {
+    if (!isOpen) throw new StorageError('closed', `IndexedDB ${name}: the database is closed`)
+  }
+
+  return {
+    async get(key: Uint8Array): Promise<Uint8Array | undefined> {
+      assertDatabaseKey(key)
+      return runInTransaction('readonly', (store) =>
+        awaitIndexedDbRequest<Uint8Array | undefined>(store.get(copyBytes(key))),
+      )
+    },
+
+    async write(batch: readonly BatchOperation[]): Promise<void> {
+      assertDatabaseBatch(batch)
+      await runInTransaction('readwrite', async (store) => {
+        for (const operation of batch) {
+          if (operation.type === 'put') store.put(copyBytes(operation.value), copyBytes(operation.key))
+          else store.delete(copyBytes(operation.key))
+        }
+      })
+    },
+
+    async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
+      assertDatabaseRange(range)
+      assertOpen()
+      const { from, to, limit = Number.POSITIVE_INFINITY } = range
+      if (limit === 0 || compareBytes(from, to) >= 0) return
+      const bounds = keyRange.bound(copyBytes(from), copyBytes(to), false, true)
+      const direction = range.reverse === true ? 'prev' : 'next'
+      const found = await runInTransaction('readonly', (store) =>
+        collectCursorEntries(store.openCursor(bounds, direction), limit),
+      )
+      for (const entry of found) {
+        assertOpen()
+        yield entry
+      }
+    },
+
+    close,
   }
 }
 

@@ -78,89 +78,82 @@ export function saveLastSigned(
 export function openLastSigned(path: string, files: DurableFiles = systemFiles): Promise<LastSigned> {
   return withStorageErrors(path, async () => {
     await files.prepare(path)
-    return new FileLastSigned(path, files, (await readLastSigned(path, files))?.recorded)
+    return createLastSigned(path, files, (await readLastSigned(path, files))?.recorded)
   })
 }
 
 export function createMemoryLastSigned(): LastSigned {
-  return new FileLastSigned('memory', NO_FILES, undefined)
+  return createLastSigned('memory', NO_FILES, undefined)
 }
 
-class FileLastSigned implements LastSigned {
-  readonly #path: string
-  readonly #files: DurableFiles
-  readonly #mutex = new Mutex()
-  #recorded: SignedSlot | undefined
+function createLastSigned(path: string, files: DurableFiles, recorded: SignedSlot | undefined): LastSigned {
+  const mutex = new Mutex()
   /** The signature for the recorded slot, if this process has made it. */
-  #signature: Uint8Array | undefined
-  #refusal: StorageError | undefined
+  let signature: Uint8Array | undefined
+  let refusal: StorageError | undefined
 
-  constructor(path: string, files: DurableFiles, recorded: SignedSlot | undefined) {
-    this.#path = path
-    this.#files = files
-    this.#recorded = recorded
-  }
-
-  sign(
-    slot: SigningSlot,
-    bytes: Uint8Array,
-    sign: (bytes: Uint8Array) => Uint8Array,
-  ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
-    assertValidSigningSlot(slot)
-    const statement = bytes.slice()
-
-    return this.#mutex.runExclusive(async () => {
-      if (this.#refusal !== undefined) throw this.#refusal
-
-      const hash = sha256(statement)
-      const last = this.#recorded
-      const order = last === undefined ? 1 : compareSlots(slot, last.slot)
-      if (last !== undefined && order < 0) {
-        return refuse(
-          'slot-regression',
-          `${describeSlot(slot)} is below ${describeSlot(last.slot)}, the last one signed`,
-        )
-      }
-      if (last !== undefined && order === 0 && !equalBytes(hash, last.hash)) {
-        return refuse(
-          'conflicting-statement',
-          `another statement was already signed for ${describeSlot(slot)}`,
-        )
-      }
-
-      if (order > 0) await this.#saveSlot({ slot: { ...slot }, hash })
-      this.#signature ??= sign(statement).slice()
-      return ok(this.#signature.slice())
-    })
-  }
-
-  lastSlot(): SigningSlot | undefined {
-    return this.#recorded === undefined ? undefined : { ...this.#recorded.slot }
-  }
-
-  mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean {
-    assertValidSigningSlot(slot)
-    if (this.#recorded === undefined) return false
-    const order = compareSlots(slot, this.#recorded.slot)
-    return order < 0 || (order === 0 && equalBytes(sha256(bytes), this.#recorded.hash))
-  }
-
-  close(): Promise<void> {
-    return this.#mutex.runExclusive(async () => {
-      this.#refusal = new StorageError('closed', `${this.#path}: the last-signed record is closed`)
-    })
-  }
-
-  async #saveSlot(next: SignedSlot): Promise<void> {
+  const saveSlot = async (next: SignedSlot): Promise<void> => {
     try {
-      await this.#files.replace(this.#path, encodeLastSigned(next))
+      await files.replace(path, encodeLastSigned(next))
     } catch (error) {
-      this.#refusal = toStorageError(this.#path, error)
-      throw this.#refusal
+      refusal = toStorageError(path, error)
+      throw refusal
     }
 
-    this.#recorded = next
-    this.#signature = undefined
+    recorded = next
+    signature = undefined
+  }
+
+  return {
+    sign(
+      slot: SigningSlot,
+      bytes: Uint8Array,
+      sign: (bytes: Uint8Array) => Uint8Array,
+    ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
+      assertValidSigningSlot(slot)
+      const statement = bytes.slice()
+
+      return mutex.runExclusive(async () => {
+        if (refusal !== undefined) throw refusal
+
+        const hash = sha256(statement)
+        const last = recorded
+        const order = last === undefined ? 1 : compareSlots(slot, last.slot)
+        if (last !== undefined && order < 0) {
+          return refuse(
+            'slot-regression',
+            `${describeSlot(slot)} is below ${describeSlot(last.slot)}, the last one signed`,
+          )
+        }
+        if (last !== undefined && order === 0 && !equalBytes(hash, last.hash)) {
+          return refuse(
+            'conflicting-statement',
+            `another statement was already signed for ${describeSlot(slot)}`,
+          )
+        }
+
+        if (order > 0) await saveSlot({ slot: { ...slot }, hash })
+        signature ??= sign(statement).slice()
+        return ok(signature.slice())
+      })
+    },
+
+    lastSlot(): SigningSlot | undefined {
+      return recorded && { ...recorded.slot }
+    },
+
+    mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean {
+      assertValidSigningSlot(slot)
+      if (recorded === undefined) return false
+      const order = compareSlots(slot, recorded.slot)
+      return order < 0 || (order === 0 && equalBytes(sha256(bytes), recorded.hash))
+    },
+
+    close(): Promise<void> {
+      return mutex.runExclusive(async () => {
+        refusal = new StorageError('closed', `${path}: the last-signed record is closed`)
+      })
+    },
   }
 }
 
@@ -203,7 +196,7 @@ function parseSignedSlot(bytes: Uint8Array): SignedSlot | undefined {
   const value = fromJson(bytes)
   if (!isObject(value)) return undefined
 
-  const { height, round, step, hash } = value as Readonly<Record<string, unknown>>
+  const { height, round, step, hash } = value
   const digest = typeof hash === 'string' ? fromHex(hash, 32) : undefined
   if (
     !isNonNegativeInteger(height) ||

@@ -16,11 +16,12 @@
  * copied from there. Never open the staging directory as a database. LevelDB reuses file numbers, so it would
  * write through the links into the original database's files.
  */
+
 import * as fs from 'node:fs/promises'
 import { join } from 'node:path'
 import { hasErrorCode, sumOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
-import { toStorageError } from './files.ts'
+import { createPrivateDirectory, removeRecursively, toStorageError } from './files.ts'
 import { MAX_COPY_TRIES } from './limits.ts'
 
 export interface LevelCopy {
@@ -51,7 +52,7 @@ export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }:
     )
     await onSize?.(sumOf(files, ({ size }) => size))
 
-    await fs.mkdir(to, { recursive: true, mode: 0o700 })
+    await createPrivateDirectory(to)
     let copiedBytes = 0
     for (const { name, size } of files) {
       // Copy-on-write, if the file system supports it.
@@ -62,7 +63,7 @@ export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }:
   } catch (error) {
     throw error instanceof Error && 'syscall' in error ? toStorageError(from, error) : error
   } finally {
-    await fs.rm(staging, { recursive: true, force: true })
+    await removeRecursively(staging)
   }
 }
 
@@ -70,7 +71,7 @@ async function stageLevelFiles(from: string, staging: string): Promise<void> {
   await readLevelManifestNameAndSize(from)
 
   for (let tries = 0; tries < MAX_COPY_TRIES; tries++) {
-    await fs.rm(staging, { recursive: true, force: true })
+    await removeRecursively(staging)
     await fs.mkdir(staging, { mode: 0o700 })
     if (await tryStageLevelFiles(from, staging)) return
   }
@@ -140,14 +141,10 @@ async function linkOrCopy(from: string, to: string): Promise<void> {
 }
 
 async function readFirstBytes(path: string, size: number): Promise<Uint8Array> {
-  const file = await fs.open(path, 'r')
-  try {
-    const bytes = new Uint8Array(size)
-    const { bytesRead } = await file.read(bytes, 0, size, 0)
-    if (bytesRead !== size)
-      throw new StorageError('failed', `${path}: the file became shorter while it was copied`)
-    return bytes
-  } finally {
-    await file.close()
-  }
+  await using file = await fs.open(path, 'r')
+  const bytes = new Uint8Array(size)
+  const { bytesRead } = await file.read(bytes, 0, size, 0)
+  if (bytesRead !== size)
+    throw new StorageError('failed', `${path}: the file became shorter while it was copied`)
+  return bytes
 }

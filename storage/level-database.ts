@@ -8,10 +8,11 @@
  *
  * The library loads on first use, because it has native code, which the desk's download leaves out.
  */
+
 import { mkdir, readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ClassicLevel } from 'classic-level'
-import { reasonOf } from '../core/base/index.ts'
+import { hasErrorCode, reasonOf } from '../core/base/index.ts'
 import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './argument-checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
 import { findDamagedTables } from './level-tables.ts'
@@ -28,8 +29,9 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
     valueEncoding: 'view',
     maxOpenFiles: MAX_OPEN_FILES,
   })
-  await level.open().catch(createLevelErrorHandler(path))
-  return new LevelDatabase(level, path)
+  const fail = createLevelErrorHandler(path)
+  await level.open().catch(fail)
+  return wrapLevel(level, fail)
 }
 
 /**
@@ -76,88 +78,84 @@ export async function repairLevelDatabase(path: string): Promise<void> {
   await ClassicLevel.repair(path).catch(fail)
 }
 
-class LevelDatabase implements Database, DatabaseMaintenance {
-  readonly #level: ClassicLevel<Uint8Array, Uint8Array>
-  readonly #fail: (error: unknown) => never
+function wrapLevel(
+  level: ClassicLevel<Uint8Array, Uint8Array>,
+  fail: (error: unknown) => never,
+): Database & DatabaseMaintenance {
+  return {
+    async get(key: Uint8Array): Promise<Uint8Array | undefined> {
+      assertDatabaseKey(key)
+      const value = await level.get(key).catch(fail)
+      return value && toPlainBytes(value)
+    },
 
-  constructor(level: ClassicLevel<Uint8Array, Uint8Array>, path: string) {
-    this.#level = level
-    this.#fail = createLevelErrorHandler(path)
-  }
+    async hasMany(keys: readonly Uint8Array[]): Promise<readonly boolean[]> {
+      for (const key of keys) assertDatabaseKey(key)
+      return level.hasMany([...keys]).catch(fail)
+    },
 
-  async get(key: Uint8Array): Promise<Uint8Array | undefined> {
-    assertDatabaseKey(key)
-    const value = await this.#level.get(key).catch(this.#fail)
-    return value === undefined ? undefined : toPlainBytes(value)
-  }
-
-  async hasMany(keys: readonly Uint8Array[]): Promise<readonly boolean[]> {
-    for (const key of keys) assertDatabaseKey(key)
-    return this.#level.hasMany([...keys]).catch(this.#fail)
-  }
-
-  async write(batch: readonly BatchOperation[]): Promise<void> {
-    assertDatabaseBatch(batch)
-    try {
-      // A chained batch is three times as fast as passing an array, because the library copies an array's
-      // operations one by one.
-      const chained = this.#level.batch()
-      for (const operation of batch) {
-        if (operation.type === 'put') chained.put(operation.key, operation.value)
-        else chained.del(operation.key)
+    async write(batch: readonly BatchOperation[]): Promise<void> {
+      assertDatabaseBatch(batch)
+      try {
+        // A chained batch is three times as fast as passing an array, because the library copies an array's
+        // operations one by one.
+        const chained = level.batch()
+        for (const operation of batch) {
+          if (operation.type === 'put') chained.put(operation.key, operation.value)
+          else chained.del(operation.key)
+        }
+        await chained.write({ sync: true })
+      } catch (error) {
+        fail(error)
       }
-      await chained.write({ sync: true })
-    } catch (error) {
-      this.#fail(error)
-    }
-  }
+    },
 
-  async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    assertDatabaseRange(range)
-    const { from, to, reverse = false, limit = Number.POSITIVE_INFINITY } = range
-    if (limit === 0) return
+    async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
+      assertDatabaseRange(range)
+      const { from, to, reverse = false, limit = Number.POSITIVE_INFINITY } = range
+      if (limit === 0) return
 
-    try {
-      const iterator = this.#level.iterator({ gte: from, lt: to, reverse })
-      let left = limit
-      for await (const [key, value] of iterator) {
-        yield [toPlainBytes(key), toPlainBytes(value)]
-        // LevelDB skips a damaged block, and the library reports that only at the end of the range. Its own
-        // option `limit` can stop before then. `to` is outside the range, so this jumps to the end.
-        // Seek only after an entry: in an empty database, that jump ends the process.
-        if (--left === 0) iterator.seek(to)
+      try {
+        const iterator = level.iterator({ gte: from, lt: to, reverse })
+        let left = limit
+        for await (const [key, value] of iterator) {
+          yield [toPlainBytes(key), toPlainBytes(value)]
+          // LevelDB skips a damaged block, and the library reports that only at the end of the range. Its own
+          // option `limit` can stop before then. `to` is outside the range, so this jumps to the end.
+          // Seek only after an entry: in an empty database, that jump ends the process.
+          if (--left === 0) iterator.seek(to)
+        }
+      } catch (error) {
+        fail(error)
       }
-    } catch (error) {
-      this.#fail(error)
-    }
-  }
+    },
 
-  async scan(
-    { from, to }: Pick<DatabaseRange, 'from' | 'to'>,
-    visit: (key: Uint8Array, value: Uint8Array) => void,
-  ): Promise<void> {
-    const iterator = this.#level.iterator({ gte: from, lt: to, highWaterMarkBytes: SCAN_BYTES })
-    const readBatch = (): Promise<[Uint8Array, Uint8Array][]> =>
-      iterator.nextv(SCAN_ENTRIES).catch(this.#fail)
+    async scan(
+      { from, to }: Pick<DatabaseRange, 'from' | 'to'>,
+      visit: (key: Uint8Array, value: Uint8Array) => void,
+    ): Promise<void> {
+      const iterator = level.iterator({ gte: from, lt: to, highWaterMarkBytes: SCAN_BYTES })
+      const readBatch = (): Promise<[Uint8Array, Uint8Array][]> => iterator.nextv(SCAN_ENTRIES).catch(fail)
 
-    try {
-      for (let batch = await readBatch(); batch.length > 0; batch = await readBatch())
-        for (const entry of batch) visit(entry[0], entry[1])
-    } finally {
-      await iterator.close()
-    }
-  }
+      try {
+        for (let batch = await readBatch(); batch.length > 0; batch = await readBatch())
+          for (const entry of batch) visit(entry[0], entry[1])
+      } finally {
+        await iterator.close()
+      }
+    },
 
-  async estimateRangeSize({ from, to }: Pick<DatabaseRange, 'from' | 'to'>): Promise<number> {
-    return this.#level.approximateSize(from, to).catch(this.#fail)
-  }
+    async estimateRangeSize({ from, to }: Pick<DatabaseRange, 'from' | 'to'>): Promise<number> {
+      return level.approximateSize(from, to).catch(fail)
+    },
 
-  async compact(): Promise<void> {
-    await this.#level.compactRange(Uint8Array.of(0), Uint8Array.of(255)).catch(this.#fail)
-  }
+    async compact(): Promise<void> {
+      await level.compactRange(Uint8Array.of(0), Uint8Array.of(255)).catch(fail)
+    },
 
-  async close(): Promise<void> {
-    await this.#level.close().catch(this.#fail)
+    async close(): Promise<void> {
+      await level.close().catch(fail)
+    },
   }
 }
 
@@ -177,7 +175,7 @@ async function requireLevelCurrentFile(path: string): Promise<void> {
   try {
     names = await readdir(path)
   } catch (error) {
-    if (errorCodeOf(error) === 'ENOENT') return
+    if (hasErrorCode(error, 'ENOENT')) return
     throw new StorageError('failed', `${path}: cannot be read: ${reasonOf(error)}`, error)
   }
 
@@ -211,21 +209,11 @@ function translateLevelError(error: unknown, path: string): StorageError {
   const createError = (code: StorageErrorCode, what: string) =>
     new StorageError(code, `${path}: ${what}`, error)
 
-  switch (errorCodeOf(cause)) {
-    case 'LEVEL_LOCKED':
-      return createError('locked', 'in use by another process; stop its node first, or use another home')
-    case 'LEVEL_DATABASE_NOT_OPEN':
-    case 'LEVEL_ITERATOR_NOT_OPEN':
-      return createError('closed', 'the database is closed')
-    case 'LEVEL_CORRUPTION':
-      return createError('damaged', reason)
-    default:
-      return LOST_FILE.test(reason) || CUT_TABLE.test(reason)
-        ? createError('damaged', reason)
-        : createError('failed', `${reason}; check the disk's free space, health and permissions`)
-  }
-}
-
-function errorCodeOf(error: unknown): string | undefined {
-  return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined
+  if (hasErrorCode(cause, 'LEVEL_LOCKED'))
+    return createError('locked', 'in use by another process; stop its node first, or use another home')
+  if (hasErrorCode(cause, 'LEVEL_DATABASE_NOT_OPEN', 'LEVEL_ITERATOR_NOT_OPEN'))
+    return createError('closed', 'the database is closed')
+  return hasErrorCode(cause, 'LEVEL_CORRUPTION') || LOST_FILE.test(reason) || CUT_TABLE.test(reason)
+    ? createError('damaged', reason)
+    : createError('failed', `${reason}; check the disk's free space, health and permissions`)
 }

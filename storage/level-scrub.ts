@@ -43,18 +43,18 @@ export async function openScrubbedLevelDatabase(path: string, listener: ScrubLis
   await mkdir(path, { recursive: true })
     .then(() => writeFile(marker, ''))
     .catch(() => undefined)
-  const database = await openLevelDatabase(path)
+  const { get, write, entries, close } = await openLevelDatabase(path)
 
   const closing = new AbortController()
   const scrubbing = wasUnclean ? undefined : scrubInBackground(path, listener, closing.signal)
   return {
-    get: (key) => database.get(key),
-    write: (batch) => database.write(batch),
-    entries: (range) => database.entries(range),
+    get,
+    write,
+    entries,
     close: async () => {
       closing.abort()
       await scrubbing
-      await database.close()
+      await close()
       await rm(marker).catch(() => undefined)
     },
   }
@@ -89,14 +89,10 @@ async function scrubTable(path: string): Promise<'sound' | 'harmless' | 'dangero
   if (blocks.length === 0) return 'sound'
 
   try {
-    const file = await open(path, 'r+')
-    try {
-      for (const { offset, size } of blocks) {
-        const kindAt = offset + size
-        await file.write(Uint8Array.of(table.readUInt8(kindAt) | UNREADABLE), 0, 1, kindAt)
-      }
-    } finally {
-      await file.close()
+    await using file = await open(path, 'r+')
+    for (const { offset, size } of blocks) {
+      const kindAt = offset + size
+      await file.write(Uint8Array.of(table.readUInt8(kindAt) | UNREADABLE), 0, 1, kindAt)
     }
     return 'harmless'
   } catch (error) {

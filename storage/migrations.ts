@@ -8,15 +8,17 @@
  *
  * `test/fixtures` holds a sample database for each schema version that can be upgraded.
  */
+
 import { assert } from '../core/base/index.ts'
 import { decompressBlock } from './block-compression.ts'
 import {
   BUCKET,
   buildBucketKey,
+  buildPut,
   decodeUint32,
-  decodeUint64,
   encodeUint32,
   encodeUint64,
+  loadUint64,
   SCHEMA_VERSION,
 } from './buckets.ts'
 import { createDamagedDatabaseError } from './errors.ts'
@@ -69,31 +71,28 @@ export async function migrateDatabaseSchema(
   upgrade: MigrationHooks,
 ): Promise<void> {
   assert(version >= OLDEST_SCHEMA && version <= SCHEMA_VERSION, 'there is a way from this version')
-  const total = (await loadUint64(database, buildBucketKey(BUCKET.lastHeight))) ?? 0
+  const total = (await loadUint64(database, BUCKET.lastHeight)) ?? 0
 
   for (const step of STEPS.slice(version - OLDEST_SCHEMA)) {
-    let done = (await loadUint64(database, buildBucketKey(BUCKET.migrated))) ?? 0
+    let done = (await loadUint64(database, BUCKET.migrated)) ?? 0
     while (done < total) {
       const upTo = Math.min(total, done + BLOCKS_PER_MIGRATION_CHUNK)
       const operations = await step.convertChunk(database, { done, upTo }, upgrade)
-      await database.write([
-        ...operations,
-        { type: 'put', key: buildBucketKey(BUCKET.migrated), value: encodeUint64(upTo) },
-      ])
+      await database.write([...operations, buildPut(BUCKET.migrated, encodeUint64(upTo))])
       done = upTo
       upgrade.onProgress?.({ version: step.from + 1, done, total })
     }
 
     await database.write([
       { type: 'remove', key: buildBucketKey(BUCKET.migrated) },
-      { type: 'put', key: buildBucketKey(BUCKET.schemaVersion), value: encodeUint32(step.from + 1) },
+      buildPut(BUCKET.schemaVersion, encodeUint32(step.from + 1)),
     ])
   }
 }
 
 export async function loadSchemaVersion(database: Database): Promise<number | undefined> {
   const stored = await database.get(buildBucketKey(BUCKET.schemaVersion))
-  return stored === undefined ? undefined : decodeUint32(stored)
+  return stored && decodeUint32(stored)
 }
 
 /** Returns the entries that index these blocks by subject, for the upgrade to schema version 6. */
@@ -110,15 +109,8 @@ async function buildSubjectIndexWrites(
     if (subjects === undefined)
       throw createDamagedDatabaseError(`the block of height ${height} cannot be read`)
 
-    for (const subject of subjects) {
-      const key = buildBucketKey(BUCKET.subject, subject, encodeUint64(height))
-      operations.push({ type: 'put', key, value: new Uint8Array(0) })
-    }
+    for (const subject of subjects)
+      operations.push(buildPut(BUCKET.subject, new Uint8Array(0), subject, encodeUint64(height)))
   }
   return operations
-}
-
-async function loadUint64(database: Database, key: Uint8Array): Promise<number | undefined> {
-  const stored = await database.get(key)
-  return stored === undefined ? undefined : decodeUint64(stored)
 }

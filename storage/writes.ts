@@ -1,2 +1,1 @@
-/** Lets a command write files without loading the database, the WAL and their compression. */
-export { createDirectoryDurably, writeAllBytes } from './files.ts'
+export { createDirectoryDurably, createPrivateDirectory, removeRecursively, writeAllBytes } from './files.ts'

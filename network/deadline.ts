@@ -38,48 +38,42 @@ export type CreateDeadline = (
 
 export const createDeadline: CreateDeadline = createDeadlineFactory()
 
-export function createDeadlineFactory(setTimer: DeadlineTimer = setSystemTimer): CreateDeadline {
-  return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
-}
-
 /**
- * Starts a deadline. Avoids `AbortSignal.any`, which leaks memory if a parent signal lives as long as the
- * host.
+ * Returns a function that starts deadlines with these timers. It avoids `AbortSignal.any`, which leaks memory
+ * if a parent signal lives as long as the host.
  */
-function startDeadline(
-  setTimer: DeadlineTimer,
-  ms: number,
-  what: string,
-  parents: readonly (AbortSignal | undefined)[],
-): RestartableDeadline {
-  const controller = new AbortController()
-  let timer: ReturnType<DeadlineTimer> | undefined
+export function createDeadlineFactory(setTimer: DeadlineTimer = setSystemTimer): CreateDeadline {
+  return (ms, what, ...parents) => {
+    const controller = new AbortController()
+    let timer: ReturnType<DeadlineTimer> | undefined
 
-  const pause = (): void => timer?.cancel()
-  const end = (error: NetworkError): void => {
-    pause()
-    controller.abort(error)
-  }
-  const restart = (): void => {
-    pause()
-    if (controller.signal.aborted) return
-    timer = setTimer(ms, () => end(new NetworkError('timeout', `${what}: nothing for ${ms} ms`)))
-  }
-  const onParentAbort = (): void => {
-    const aborted = parents.find((parent) => parent?.aborted)
-    end(toAbortError(aborted, what))
-  }
-  const stop = (): void => {
-    pause()
-    for (const parent of parents) parent?.removeEventListener('abort', onParentAbort)
-  }
+    const pause = (): void => timer?.cancel()
+    const end = (error: NetworkError): void => {
+      pause()
+      controller.abort(error)
+    }
+    const restart = (): void => {
+      pause()
+      if (controller.signal.aborted) return
+      timer = setTimer(ms, () => end(new NetworkError('timeout', `${what}: nothing for ${ms} ms`)))
+    }
+    const onParentAbort = (): void => {
+      const aborted = parents.find((parent) => parent?.aborted)
+      end(toAbortError(aborted, what))
+    }
+    const stop = (): void => {
+      pause()
+      for (const parent of parents) parent?.removeEventListener('abort', onParentAbort)
+    }
 
-  for (const parent of parents) {
-    if (parent?.aborted) onParentAbort()
-    else parent?.addEventListener('abort', onParentAbort, { once: true })
+    for (const parent of parents) {
+      if (parent?.aborted) onParentAbort()
+      else parent?.addEventListener('abort', onParentAbort, { once: true })
+    }
+    restart()
+
+    return { signal: controller.signal, restart, pause, end, stop }
   }
-  restart()
-  return { signal: controller.signal, restart, pause, end, stop }
 }
 
 /** Returns the error for an aborted signal: its reason if that is a NetworkError, otherwise `aborted`. */
@@ -129,16 +123,9 @@ export function sleep(
   signal: AbortSignal,
   setTimer: DeadlineTimer = setSystemTimer,
 ): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const onAbort = (): void => {
-      timer.cancel()
-      reject(signal.reason)
-    }
-    const timer = setTimer(ms, () => {
-      signal.removeEventListener('abort', onAbort)
-      resolve()
-    })
-    if (signal.aborted) onAbort()
-    else signal.addEventListener('abort', onAbort, { once: true })
+  let timer: ReturnType<DeadlineTimer>
+  const elapsed = new Promise<void>((resolve) => {
+    timer = setTimer(ms, resolve)
   })
+  return awaitUnlessAborted(elapsed, signal).finally(() => timer.cancel())
 }

@@ -19,7 +19,7 @@ export {
   limitHttpPipeliningAndChunks,
   limitHttpSocketsAndRequests,
 } from './http/server-limits.ts'
-export { createHttpTransport, isBusyStatus } from './http/transport.ts'
+export { CLIENT_ONLY, createHttpTransport, isBusyStatus } from './http/transport.ts'
 export * from './limits.ts'
 export * from './messages/blocks.ts'
 export * from './messages/links.ts'

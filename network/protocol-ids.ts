@@ -14,7 +14,7 @@ export function networkIdHexPrefix(networkId: Uint8Array): string {
 }
 
 export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
-  return `/${buildProtocolPathFromTag(networkIdHexPrefix(networkId), protocol)}`
+  return `/${buildProtocolUrlPath(networkId, protocol)}`
 }
 
 /**

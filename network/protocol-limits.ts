@@ -35,6 +35,9 @@ export interface ProtocolLimits {
 
 const MIB = 1024 * 1024
 
+/** For requests whose responses cost the node much work. */
+const FEW_STREAMS = { streams: 16, streamsPerPeer: 4 }
+
 /**
  * Returns the limits for a response that is refused if it is too large, instead of being cut short. The
  * defaults suit a short response that is read from memory.
@@ -122,10 +125,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     responseBytes: MIB / 2,
     idleMs: 20_000,
   }),
-  voters: createAtomicResponseLimits(queries.VOTERS_REQUEST.maxBytes, MIB / 4, {
-    streams: 16,
-    streamsPerPeer: 4,
-  }),
+  voters: createAtomicResponseLimits(queries.VOTERS_REQUEST.maxBytes, MIB / 4, FEW_STREAMS),
   // These two hold their responses back, so many of them are open at once.
   cast: createAtomicResponseLimits(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,
@@ -142,16 +142,14 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
   envelopes: createAtomicResponseLimits(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.
-  acts: createAtomicResponseLimits(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, {
-    streams: 16,
-    streamsPerPeer: 4,
-  }),
+  acts: createAtomicResponseLimits(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, FEW_STREAMS),
   // These two serve the listeners to events. A response reads many records, or blocks from disk.
-  records: createAtomicResponseLimits(queries.RECORDS_REQUEST.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
-    streams: 16,
-    streamsPerPeer: 4,
-  }),
-  'count-end': createAtomicResponseLimits(queries.UUID.maxBytes, MIB, { streams: 16, streamsPerPeer: 4 }),
+  records: createAtomicResponseLimits(
+    queries.RECORDS_REQUEST.maxBytes,
+    queries.CERTIFIED_RESPONSE.maxBytes,
+    FEW_STREAMS,
+  ),
+  'count-end': createAtomicResponseLimits(queries.UUID.maxBytes, MIB, FEW_STREAMS),
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/download-limits.ts).

@@ -12,8 +12,7 @@
  * other peers' messages when the queue is full.
  */
 import { assert } from '../../core/base/index.ts'
-import { awaitUnlessAborted, type CreateDeadline, createDeadline } from '../deadline.ts'
-import { createFairCpuScheduler } from '../fair-scheduler.ts'
+import { awaitUnlessAborted, type CreateDeadline } from '../deadline.ts'
 import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
 import type { TopicLimits } from '../topic-limits.ts'
 import type { GossipHandler, IsPersistentPeer, PeerName, ValidationResult } from '../types.ts'
@@ -59,9 +58,9 @@ export function createValidationQueue(
   handler: GossipHandler,
   limits: TopicLimits,
   onOverflow: (from: PeerName) => void,
-  startDeadline: CreateDeadline = createDeadline,
-  isPersistent: IsPersistentPeer = () => false,
-  takeTurn: (from: PeerName) => Promise<void> = createDefaultTurnScheduler(isPersistent),
+  startDeadline: CreateDeadline,
+  isPersistent: IsPersistentPeer,
+  takeTurn: (from: PeerName) => Promise<void>,
 ): ValidationQueue {
   const queues = new PeerQueues(limits, isPersistent, ({ from, resolve }) => {
     onOverflow(from)
@@ -91,11 +90,6 @@ export function createValidationQueue(
       })
     },
   }
-}
-
-function createDefaultTurnScheduler(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<void> {
-  const takeTurn = createFairCpuScheduler(isPersistent)
-  return (from) => takeTurn(from, 'consensus')
 }
 
 class PeerQueues {

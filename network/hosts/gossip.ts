@@ -122,14 +122,18 @@ function createScoreParams(
   }
 }
 
-function createGossipsubOptions(
+/**
+ * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points
+ * (peer-scoring.ts).
+ */
+export function createGossipService(
   networkId: Uint8Array,
   bootstrapPeers: number,
   pointsOf: (peer: PeerName) => number,
-): Partial<GossipsubOpts> {
+): ReturnType<typeof gossipsub> {
   const topics = TOPICS.map((topic) => topicName(networkId, topic))
 
-  return {
+  return gossipsub({
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: ({ topic, data }) => computeMessageIdCached(topic, data),
     msgIdToStrFn: messageIdToTableKey,
@@ -172,7 +176,7 @@ function createGossipsubOptions(
       maxPeerInfos: 16,
     },
     scoreParams: createScoreParams(topics, pointsOf) as NonNullable<GossipsubOpts['scoreParams']>,
-  }
+  })
 }
 
 export interface Gossip {
@@ -188,18 +192,6 @@ export interface Gossip {
   /** Looks whether the connections to a peer are dead, and replaces them (`peers/dead-connections.ts`). */
   examineConnections(peer: PeerName): void
   stop(): void
-}
-
-/**
- * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points
- * (peer-scoring.ts).
- */
-export function createGossipService(
-  networkId: Uint8Array,
-  bootstrapPeers: number,
-  pointsOf: (peer: PeerName) => number,
-): ReturnType<typeof gossipsub> {
-  return gossipsub(createGossipsubOptions(networkId, bootstrapPeers, pointsOf))
 }
 
 /** In each callback, `from` is the peer that delivered the message. */

@@ -137,7 +137,7 @@ class Libp2pHost implements Libp2pTransport {
       isPersistent: this.isPersistent,
       stopping: signal,
       tuning: options.tuning,
-      log: (message, fields, level) => this.#log(message, fields, level),
+      log: this.#log,
     })
 
     this.#gossip =
@@ -387,7 +387,9 @@ class Libp2pHost implements Libp2pTransport {
     if (this.#state !== 'started') throw new NetworkError('stopped', 'the host does not run')
   }
 
-  #log(message: string, fields: Readonly<Record<string, unknown>>, level: HostLogLevel = 'debug'): void {
-    this.#options.log?.(message, fields, level)
-  }
+  readonly #log = (
+    message: string,
+    fields: Readonly<Record<string, unknown>>,
+    level: HostLogLevel = 'debug',
+  ): void => this.#options.log?.(message, fields, level)
 }

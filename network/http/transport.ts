@@ -25,6 +25,21 @@ export function isBusyStatus(status: number): boolean {
 
 export type ExplainFailure = (error: unknown, otherwise?: string) => ExplainedFault
 
+/** The methods of a transport that only sends requests: it neither listens nor gossips. */
+export const CLIENT_ONLY: Pick<
+  Transport,
+  'addresses' | 'start' | 'subscribe' | 'publish' | 'handle' | 'penalise'
+> = {
+  addresses: () => [],
+  start: async () => undefined,
+  subscribe: () => undefined,
+  publish: async () => {
+    throw new NetworkError('refused', 'no gossip')
+  },
+  handle: () => undefined,
+  penalise: () => undefined,
+}
+
 /** Browsers hide the cause, so pages do not load the table of `errors.ts`. */
 const omitCause: ExplainFailure = () => ['unreachable', 'no connection to the server']
 
@@ -41,14 +56,10 @@ export function createHttpTransport(
    */
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false
-  const refuseGossip = async (): Promise<never> => {
-    throw new NetworkError('refused', 'no gossip')
-  }
 
   return {
+    ...CLIENT_ONLY,
     self: 'a web page',
-    addresses: () => [],
-    start: async () => undefined,
     stop: async () => {
       isStopped = true
       for (const end of underWay) end(new NetworkError('stopped', 'the host stops'))
@@ -61,9 +72,7 @@ export function createHttpTransport(
       dialledPeers.add(peer)
       return peer
     },
-    subscribe: () => undefined,
-    publish: refuseGossip,
-    handle: () => undefined,
+
     request: async function* (peer, protocol, request, signal) {
       if (isStopped) throw new NetworkError('stopped', 'the host stops')
       const deadline = createDeadline(PROTOCOL_LIMITS[protocol].idleMs, protocol, signal)
@@ -85,7 +94,6 @@ export function createHttpTransport(
         deadline.stop()
       }
     },
-    penalise: () => undefined,
   }
 }
 

@@ -1,5 +1,5 @@
 /** Parses multiaddrs and peer ids. */
-import type { PeerId } from '@libp2p/interface'
+import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import { peerIdFromString } from '@libp2p/peer-id'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { NetworkError, type PeerName } from '../types.ts'
@@ -37,14 +37,10 @@ const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|
  * not in canonical form.
  */
 export function findDialablePeerId(address: string): PeerName | undefined {
-  try {
-    const parts = multiaddr(address).getComponents()
-    const peer = toPeerId(parts.at(-1)?.value ?? '')?.toString()
-    const isUsable = DIALLED.test(parts.map(({ name }) => name).join('/')) && address.endsWith(`/p2p/${peer}`)
-    return isUsable ? peer : undefined
-  } catch {
-    return undefined
-  }
+  const parts = parseComponents(address)
+  const peer = toPeerId(parts.at(-1)?.value ?? '')?.toString()
+  const isUsable = DIALLED.test(parts.map(({ name }) => name).join('/')) && address.endsWith(`/p2p/${peer}`)
+  return isUsable ? peer : undefined
 }
 
 /**
@@ -72,26 +68,16 @@ export interface SocketAddress {
  * address.
  */
 export function parseListenMultiaddr(address: string): SocketAddress | undefined {
-  try {
-    const components = multiaddr(address).getComponents()
-    const [host, port] = components
-    const form = components.map(({ name }) => name).join('/')
-    if (!/^ip[46]\/tcp(?:\/ws)?$/.test(form) || host?.value === undefined) return undefined
-    return { host: host.value, port: Number(port?.value) }
-  } catch {
-    return undefined
-  }
+  const components = parseComponents(address)
+  const [host, port] = components
+  const form = components.map(({ name }) => name).join('/')
+  if (!/^ip[46]\/tcp(?:\/ws)?$/.test(form) || host?.value === undefined) return undefined
+  return { host: host.value, port: Number(port?.value) }
 }
 
 /** Whether an address uses WebSockets, encrypted or not. Browsers can dial only such addresses. */
 export function isWebSocket(address: string): boolean {
-  try {
-    return multiaddr(address)
-      .getComponents()
-      .some(({ name }) => name === 'ws' || name === 'wss')
-  } catch {
-    return false
-  }
+  return parseComponents(address).some(({ name }) => name === 'ws' || name === 'wss')
 }
 
 /**
@@ -109,4 +95,19 @@ export function toPeerId(peer: PeerName): PeerId | undefined {
   } catch {
     return undefined
   }
+}
+
+/** Returns the parts of an address, or none if it is malformed. */
+function parseComponents(address: string): ReturnType<Multiaddr['getComponents']> {
+  try {
+    return multiaddr(address).getComponents()
+  } catch {
+    return []
+  }
+}
+
+/** Returns all connections to a peer, also those that are closing. */
+export function listConnectionsTo(libp2p: Libp2p, peer: PeerName): readonly Connection[] {
+  const id = toPeerId(peer)
+  return id === undefined ? [] : libp2p.getConnections(id)
 }

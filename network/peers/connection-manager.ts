@@ -8,8 +8,10 @@
  * - Unresponsive peers are disconnected (pings.ts), and dead connections are replaced (dead-connections.ts).
  * - Idle peers are disconnected if there are too many connections (connection-pruning.ts).
  */
-import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
+
+import type { Connection, IdentifyResult, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
+import { getOrInsert } from '../../core/base/index.ts'
 import { awaitUnlessAborted, createDeadline, sleep, toAbortError } from '../deadline.ts'
 import { type ExplainedFault, explainConnectionError } from '../errors.ts'
 import * as limits from '../limits.ts'
@@ -20,6 +22,7 @@ import { type DialFailure, NetworkError, type Peer, type PeerName } from '../typ
 import type { AddressBook } from './address-book.ts'
 import {
   appendPeerId,
+  listConnectionsTo,
   parseAddress,
   peerIdOfMultiaddr,
   requirePeerIdInAddress,
@@ -66,7 +69,11 @@ export class ConnectionManager {
       queueMicrotask(() => this.#pruneIfFull())
       this.#identify(detail).catch(() => undefined)
     })
-    libp2p.addEventListener('peer:disconnect', ({ detail }) => this.#onDisconnect(detail))
+    libp2p.addEventListener('peer:disconnect', ({ detail }) => {
+      const peer = detail.toString()
+      this.#usedAt.delete(peer)
+      this.#forget(peer)
+    })
     libp2p.addEventListener('connection:close', ({ detail }) =>
       this.#showNewestConnection(detail.remotePeer.toString()),
     )
@@ -150,8 +157,8 @@ export class ConnectionManager {
   async dialFastestAddress(
     targets: Multiaddr[],
     what: string,
-    signal?: AbortSignal,
-    awaitsIdentity: boolean = true,
+    signal: AbortSignal | undefined,
+    awaitsIdentity: boolean,
   ): Promise<Connection> {
     const { book, stopping } = this.#options
     const named = targets.find((target) => peerIdOfMultiaddr(target) !== undefined)
@@ -291,8 +298,7 @@ export class ConnectionManager {
   }
 
   #connectionsTo(peer: PeerName): readonly Connection[] {
-    const id = toPeerId(peer)
-    return id === undefined ? [] : this.#options.node.libp2p.getConnections(id)
+    return listConnectionsTo(this.#options.node.libp2p, peer)
   }
 
   /**
@@ -310,24 +316,22 @@ export class ConnectionManager {
   }
 
   #identify(connection: Connection): Promise<IdentifyResult> {
-    const known = this.#identities.get(connection)
-    if (known !== undefined) return known
-    const result = this.#options.node.identify
-      .identify(connection, { signal: AbortSignal.timeout(limits.IDENTIFY_TIMEOUT_MS) })
-      .then(
-        (identity) => {
-          if (connection.status === 'open') this.#registerIdentifiedPeer(connection, identity)
-          return identity
-        },
-        (error: unknown) => {
-          const [, reason] = explainIdentifyError(error)
-          this.#options.log('peer not identified', { reason }, 'debug')
-          abortStreamsAndClose(connection, reason)
-          throw error
-        },
-      )
-    this.#identities.set(connection, result)
-    return result
+    return getOrInsert(this.#identities, connection, () =>
+      this.#options.node.identify
+        .identify(connection, { signal: AbortSignal.timeout(limits.IDENTIFY_TIMEOUT_MS) })
+        .then(
+          (identity) => {
+            if (connection.status === 'open') this.#registerIdentifiedPeer(connection, identity)
+            return identity
+          },
+          (error: unknown) => {
+            const [, reason] = explainIdentifyError(error)
+            this.#options.log('peer not identified', { reason }, 'debug')
+            abortStreamsAndClose(connection, reason)
+            throw error
+          },
+        ),
+    )
   }
 
   #registerIdentifiedPeer(connection: Connection, identity: IdentifyResult): void {
@@ -343,11 +347,6 @@ export class ConnectionManager {
     const newest = this.#connectionsTo(peer).findLast(isOpen)
     if (member !== undefined && newest !== undefined)
       this.#members.set(peer, { ...member, peer: describePeer(newest) })
-  }
-
-  #onDisconnect(id: PeerId): void {
-    this.#usedAt.delete(id.toString())
-    this.#forget(id.toString())
   }
 
   #forget(peer: PeerName): void {

@@ -13,6 +13,7 @@
  * - A persistent peer is late with the answer to a regular ping.
  * - A peer opens another connection. So both ends give up a dead one, even if only one end can dial.
  */
+
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { awaitUnlessAborted, createDeadline, sleep } from '../deadline.ts'
 import * as limits from '../limits.ts'
@@ -21,7 +22,7 @@ import { muxerOf } from '../patches/muxer.ts'
 import { isOpen } from '../sockets/connection-pruning.ts'
 import { monotonicNowMs } from '../tuning.ts'
 import type { PeerName, Topic } from '../types.ts'
-import { toPeerId } from './addresses.ts'
+import { listConnectionsTo } from './addresses.ts'
 
 export interface DeadConnectionDependencies {
   readonly libp2p: Libp2p
@@ -133,7 +134,6 @@ export class DeadConnectionWatch {
   }
 
   #connectionsTo(peer: PeerName): readonly Connection[] {
-    const id = toPeerId(peer)
-    return id === undefined ? [] : this.#dependencies.libp2p.getConnections(id).filter(isOpen)
+    return listConnectionsTo(this.#dependencies.libp2p, peer).filter(isOpen)
   }
 }

@@ -21,10 +21,10 @@ interface Entry {
 }
 
 /** Creates an empty table of scores. `now` returns the time in milliseconds and must be monotonic. */
-export function createPeerScores(now: () => number, options: PeerScoreOptions = {}): PeerScores {
-  const threshold = options.threshold ?? SCORE_THRESHOLD
-  const denyMs = options.denyMs ?? DENY_MS
-  const maxPeers = options.maxPeers ?? MAX_SCORED_PEERS
+export function createPeerScores(
+  now: () => number,
+  { threshold = SCORE_THRESHOLD, denyMs = DENY_MS, maxPeers = MAX_SCORED_PEERS }: PeerScoreOptions = {},
+): PeerScores {
   const entries = new Map<PeerName, Entry>()
   const deniedUntil = new Map<PeerName, number>()
 

@@ -5,12 +5,14 @@
  * ends and the fault is reported, which lowers the peer's score. A request takes one round trip
  * (early-streams.ts).
  */
+
 import type { Stream } from '@libp2p/interface'
 import { decode, encode } from 'it-length-prefixed'
 import { pipe } from 'it-pipe'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { createDeadlineFactory, toAbortError } from '../deadline.ts'
 import type { TunedLimits } from '../tuning.ts'
+import type { NetworkErrorCode } from '../types.ts'
 import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
 import { coalesceSmallChunks } from './coalesce.ts'
 import { consumeMultistreamReply, encodeMultistreamProposal } from './early-streams.ts'
@@ -72,7 +74,7 @@ export async function* sendRequest(
     const close = (): Promise<void> => opened.close({ signal })
     yield* readResponse(consumeMultistreamReply(frames, protocol, what, close), limits, deadline)
   } catch (error) {
-    throw asFramingError(error, what) ?? asNetworkError(error, what, deadline.signal)
+    throw translateFault(FRAMING_FAULTS, error, what) ?? asNetworkError(error, what, deadline.signal)
   } finally {
     deadline.stop()
     // The response is complete, broken or no longer wanted. Abort the stream, so that it is released even if
@@ -120,7 +122,8 @@ export async function handleRequest(stream: Stream, served: ServedProtocol): Pro
     )
     await stream.close({ signal })
   } catch (error) {
-    const failure = asFramingError(error, 'request') ?? asNetworkError(error, 'request', signal)
+    const failure =
+      translateFault(FRAMING_FAULTS, error, 'request') ?? asNetworkError(error, 'request', signal)
     if (failure.code === 'malformed' || failure.code === 'too-large') served.onBroken(failure)
     stream.abort(failure)
   } finally {
@@ -134,36 +137,36 @@ async function takeFirstFrame(frames: AsyncIterable<Uint8Array>): Promise<Uint8A
   throw new NetworkError('malformed', 'a stream without a request')
 }
 
-/** Converts a framing error to a NetworkError. Returns undefined for other errors. */
-function asFramingError(error: unknown, what: string): NetworkError | undefined {
-  switch (error instanceof Error ? error.name : '') {
-    case 'InvalidDataLengthError':
-    case 'InvalidDataLengthLengthError':
-      return new NetworkError('too-large', `${what}: a frame exceeds its limit`, error)
-    case 'InvalidMessageLengthError':
-    case 'UnexpectedEOFError':
-      return new NetworkError('malformed', `${what}: the answer broke off`, error)
-    default:
-      return undefined
-  }
+/** The faults that libp2p's errors mean, by their names. */
+type Faults = ReadonlyMap<
+  string,
+  readonly [code: NetworkErrorCode, reason: string, why?: NetworkError['why']]
+>
+
+const FRAMING_FAULTS: Faults = new Map([
+  ['InvalidDataLengthError', ['too-large', 'a frame exceeds its limit']],
+  ['InvalidDataLengthLengthError', ['too-large', 'a frame exceeds its limit']],
+  ['InvalidMessageLengthError', ['malformed', 'the answer broke off']],
+  ['UnexpectedEOFError', ['malformed', 'the answer broke off']],
+])
+
+const STREAM_FAULTS: Faults = new Map([
+  ['UnsupportedProtocolError', ['refused', 'the peer does not speak this protocol', 'unsupported']],
+  ['TimeoutError', ['timeout', 'no answer in time']],
+  ['AbortError', ['aborted', 'given up']],
+])
+
+/** Converts an error of libp2p to a NetworkError. Returns undefined if `faults` does not list it. */
+function translateFault(faults: Faults, error: unknown, what: string): NetworkError | undefined {
+  const fault = error instanceof Error ? faults.get(error.name) : undefined
+  return fault && new NetworkError(fault[0], `${what}: ${fault[1]}`, error, fault[2])
 }
 
 function asNetworkError(error: unknown, what: string, signal?: AbortSignal): NetworkError {
   if (error instanceof NetworkError) return error
   if (signal?.aborted) return toAbortError(signal, what)
-  switch (error instanceof Error ? error.name : '') {
-    case 'UnsupportedProtocolError':
-      return new NetworkError(
-        'refused',
-        `${what}: the peer does not speak this protocol`,
-        error,
-        'unsupported',
-      )
-    case 'TimeoutError':
-      return new NetworkError('timeout', `${what}: no answer in time`, error)
-    case 'AbortError':
-      return new NetworkError('aborted', `${what}: given up`, error)
-    default:
-      return new NetworkError('unreachable', `${what}: the connection failed`, error)
-  }
+  return (
+    translateFault(STREAM_FAULTS, error, what) ??
+    new NetworkError('unreachable', `${what}: the connection failed`, error)
+  )
 }

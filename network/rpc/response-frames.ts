@@ -101,19 +101,15 @@ export async function* readResponse(
   limits: ProtocolLimits,
   deadline: RestartableDeadline,
 ): AsyncGenerator<Uint8Array> {
-  let count = 0
-  let total = 0
+  // Only the sender may cut a list short. For the reader, each excess is an error.
+  const requireFit = createResponseSizeCheck({ ...limits, isList: false })
 
   for await (const frame of iterateUntilAborted(frames, deadline.signal)) {
     deadline.pause()
     const body = frame.subarray(1)
     switch (frame[0]) {
       case CHUNK[0]:
-        count += 1
-        total += body.length
-        if (body.length > limits.chunkBytes || count > limits.chunks || total > limits.responseBytes) {
-          throw new NetworkError('too-large', 'the answer exceeds the limits of its protocol')
-        }
+        requireFit(body)
         yield body
         deadline.restart()
         break

@@ -7,9 +7,10 @@
  * gossip. If a remote host has more than its share of connections, only that host's connections are
  * considered.
  */
+
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { appendTo } from '../../core/base/index.ts'
+import { groupBy } from '../../core/base/index.ts'
 
 export interface PruningCandidate {
   readonly host: string
@@ -27,8 +28,7 @@ export function pickConnectionToPrune<T extends PruningCandidate>(
   share: number,
 ): T | undefined {
   const others = connections.filter(({ isPersistent }) => !isPersistent)
-  const byHost = new Map<string, T[]>()
-  for (const connection of others) appendTo(byHost, connection.host, connection)
+  const byHost = groupBy(others, ({ host }) => host)
 
   const largest = [...byHost.values()].reduce((a, b) => (b.length > a.length ? b : a), [])
   const candidates = largest.length > share ? largest : others

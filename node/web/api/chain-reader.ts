@@ -3,11 +3,12 @@
  * reading elections exists only once. The client asks only this node, and verifies the responses as it would
  * for any other node. The node's raw responses are kept, because the API passes them on as proofs.
  */
+
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { type Client, type ClientError, connect, wrapReader } from '../../../client/index.ts'
-import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
+import { asResult, type Client, connect, wrapReader } from '../../../client/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
-import { type HttpResponder, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
+import { CLIENT_ONLY, type HttpResponder, type Protocol, type Transport } from '../../../network/index.ts'
 import { API_CLIENT } from './catching-up.ts'
 
 /** A value that the client library read, with the node's raw responses that prove the value. */
@@ -25,9 +26,7 @@ export interface ProvenValue<T> {
 }
 
 /** Runs one query with the client. Fails with an {@link ApiError}. */
-export type ApiReader = <T>(
-  ask: (client: Client) => Promise<Result<T, ClientError>>,
-) => Promise<ProvenValue<T>>
+export type ApiReader = <T>(ask: (client: Client) => Promise<T>) => Promise<ProvenValue<T>>
 
 /** An error from the HTTP API (`api/`), with a machine-readable code. */
 export class ApiError extends Error {
@@ -57,7 +56,7 @@ export async function openApiReader(
 
   return async (query) => {
     const responses: RecordedResponses = new Map()
-    const result = await recording.run(responses, () => query(client))
+    const result = await recording.run(responses, () => asResult(query(client)))
     if (!result.ok) throw new ApiError(result.error.code, result.error.detail)
     return {
       value: result.value,
@@ -76,20 +75,12 @@ function createRecordingTransport(
   ask: HttpResponder,
   recording: AsyncLocalStorage<RecordedResponses>,
 ): Transport {
-  const refuseGossip = async (): Promise<never> => {
-    throw new NetworkError('refused', 'the pages take no part in gossip')
-  }
   return {
+    ...CLIENT_ONLY,
     self: 'the web pages',
-    addresses: () => [],
-    start: async () => undefined,
     stop: async () => undefined,
     peers: () => [{ id: API_CLIENT, addresses: [API_CLIENT] }],
     dial: async () => API_CLIENT,
-    subscribe: () => undefined,
-    publish: refuseGossip,
-    handle: () => undefined,
-    penalise: () => undefined,
     request: (_, protocol, request, signal = new AbortController().signal) => {
       const chunks: Uint8Array[] = []
       const responses = recording.getStore()

@@ -256,14 +256,16 @@ function buildQuestionVotesJson({ questions }: DecidedElection): readonly Questi
       row.kind === 'blank' ? [] : [{ answer: row.name, ...buildVoteAmountsJson(row) }],
     )
     const blank = decided.rows.find(({ kind }) => kind === 'blank')
-    if (blank === undefined) return { question, answers }
-    return { question, answers, blank: buildVoteAmountsJson(blank) }
+    return present({ question, answers, blank: blank && buildVoteAmountsJson(blank) })
   })
 }
 
 function buildVoteAmountsJson({ electronic, paper, sum }: VoteAmounts): ApiVotes {
-  if (paper === undefined) return { electronic: Number(electronic), sum: Number(sum) }
-  return { electronic: Number(electronic), paper: Number(paper), sum: Number(sum) }
+  return present({
+    electronic: Number(electronic),
+    paper: paper === undefined ? undefined : Number(paper),
+    sum: Number(sum),
+  })
 }
 
 /** A verdict can read an election a second time, so `height` chooses the proof of the read that is shown. */

@@ -1,5 +1,7 @@
 /** The turns on a node's only thread. Time is counted here, so the machine's speed does not matter. */
+
 import assert from 'node:assert/strict'
+import { createDeadline } from '../../../network/deadline.ts'
 import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import * as network from '../../../network/index.ts'
@@ -26,7 +28,7 @@ function aHost() {
       handler,
       network.TOPIC_LIMITS[topic],
       () => {},
-      undefined,
+      createDeadline,
       isPersistent,
       turnOf,
     )

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { createDeadline } from '../../../network/deadline.ts'
 import { createValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import {
   MAX_CONNECTIONS,
@@ -21,8 +22,8 @@ function aQueue(limits: Partial<TopicLimits> = {}) {
     (from) => new Promise((answer) => asked.push({ from, answer })),
     { ...LIMITS, ...limits },
     (from) => overflows.push(from),
-    undefined,
-    undefined,
+    createDeadline,
+    () => false,
     atOnce,
   )
   return { asked, overflows, judge: queue.validate }
@@ -98,11 +99,17 @@ describe('the queue in front of a subscriber', () => {
       },
       LIMITS,
       () => undefined,
+      createDeadline,
+      () => false,
+      atOnce,
     )
     const rejecting = createValidationQueue(
       () => Promise.reject(new Error('planted')),
       LIMITS,
       () => undefined,
+      createDeadline,
+      () => false,
+      atOnce,
     )
     for (let i = 0; i < 3 * LIMITS.messages; i++) {
       assert.equal(await failing.validate('a', bytes(1)), 'ignore')

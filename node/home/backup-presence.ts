@@ -38,21 +38,20 @@ export async function loadAncestorDirectoryIds(place: string): Promise<readonly 
 /** Whether a backup has certainly been deleted or moved. Never rejects. */
 export function isBackupGone({ place, directoryIds = [] }: NotedBackup): Promise<boolean> {
   if (directoryIds.length === 0) return Promise.resolve(false)
-  const running = searches.get(place)
-  if (running !== undefined) return running
-
-  const answer = new Promise<boolean>((resolve) => {
-    const timer = systemClock.setTimer(PRESENCE_TIMEOUT_MS, () => resolve(false))
-    void isBackupMissingOnSameDisk(place, directoryIds)
-      .catch(() => false)
-      .then((isGone) => {
-        searches.delete(place)
-        timer.cancel()
-        resolve(isGone)
-      })
-  })
-  searches.set(place, answer)
-  return answer
+  return searches.getOrInsertComputed(
+    place,
+    () =>
+      new Promise<boolean>((resolve) => {
+        const timer = systemClock.setTimer(PRESENCE_TIMEOUT_MS, () => resolve(false))
+        void isBackupMissingOnSameDisk(place, directoryIds)
+          .catch(() => false)
+          .then((isGone) => {
+            searches.delete(place)
+            timer.cancel()
+            resolve(isGone)
+          })
+      }),
+  )
 }
 
 async function isBackupMissingOnSameDisk(place: string, ids: readonly string[]): Promise<boolean> {

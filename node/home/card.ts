@@ -16,11 +16,11 @@
  * A trustee that joins later has a short card, `{"name":TEXT,"publicKey":HEX}`, without a signature. An
  * election's draft can name a trustee by either kind of card.
  */
+
 import * as z from 'zod'
 import {
   assert,
   type CodedError,
-  fromHex,
   ok,
   type Result,
   refuse,
@@ -37,6 +37,7 @@ import {
 } from '../../core/crypto/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { NodeError } from '../system/error.ts'
+import { encodeJsonFile } from '../system/files/json-files.ts'
 import { hexSchema } from './keys/keystore.ts'
 import { requireNonPracticeKey } from './keys/practice.ts'
 import { deriveTrusteePublicKey } from './keys/trustee-secrets.ts'
@@ -85,7 +86,7 @@ const NAME_RULE = `a name has 1 to ${MAX_NAME_LENGTH} characters, none of them a
 const FIELDS = {
   name: z.string().refine(isValidPartyName, NAME_RULE),
   publicKey: hexSchema(PUBLIC_KEY_BYTES),
-  made: z.string().refine(isIsoTimestamp, 'not a time in UTC'),
+  made: z.string().pipe(z.iso.datetime({ precision: 3, error: 'not a time in UTC' })),
 }
 const CARD = z.discriminatedUnion('office', [
   z.strictObject({
@@ -153,7 +154,7 @@ export function verifyCard(value: unknown): Result<Card, CodedError<'card-invali
   const card = parsed.data
   const message = encodeCardSigningBytes(card)
   const isSigned = listCardPublicKeys(card).every((key, i) =>
-    verifySignature(message, fromHexOrEmpty(card.signatures[i]), fromHexOrEmpty(key)),
+    verifySignature(message, Uint8Array.fromHex(card.signatures[i] ?? ''), Uint8Array.fromHex(key)),
   )
   return isSigned
     ? ok(card)
@@ -164,10 +165,8 @@ export function verifyCard(value: unknown): Result<Card, CodedError<'card-invali
 }
 
 export function encodeCard(card: Card | TrusteeCard): Uint8Array {
-  return utf8(`${JSON.stringify(card, null, 2)}\n`)
+  return encodeJsonFile(card, 2)
 }
-
-const fromHexOrEmpty = (hex = ''): Uint8Array => fromHex(hex) ?? new Uint8Array(0)
 
 export function decodeCard(file: Uint8Array): ReturnType<typeof verifyCard> {
   if (file.length > MAX_CARD_BYTES)
@@ -200,8 +199,7 @@ export function extractTrusteeCard(value: unknown): TrusteeCard | undefined {
 
 export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
   const value = unicodeJson(file)
-  const shortCard = TRUSTEE_CARD.safeParse(value)
-  return shortCard.success ? shortCard.data : extractTrusteeCard(value)
+  return TRUSTEE_CARD.safeParse(value).data ?? extractTrusteeCard(value)
 }
 
 /**
@@ -212,11 +210,6 @@ export function encodeCardSigningBytes(card: ValidatorFields | OfficeFields): Ui
   const { office, name, made } = card
   const addresses = card.office === 'validator' ? card.addresses : []
   return utf8(`psephos/card/1|${JSON.stringify([office, name, made, listCardPublicKeys(card), addresses])}`)
-}
-
-function isIsoTimestamp(text: string): boolean {
-  const time = /^\d{4}-/.test(text) ? Date.parse(text) : Number.NaN
-  return !Number.isNaN(time) && new Date(time).toISOString() === text
 }
 
 function haveSamePeerId(addresses: readonly string[]): boolean {

@@ -21,14 +21,15 @@
  */
 
 import { statSync } from 'node:fs'
-import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
+import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { TrustRoot } from '../../client/index.ts'
-import { fromUtf8, present, shell, unicodeText, utf8 } from '../../core/base/index.ts'
+import { fromUtf8, hasErrorCode, present, shell, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { derivePeerName } from '../../network/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+import { createPrivateDirectory } from '../../storage/writes.ts'
 import { NodeError } from '../system/error.ts'
 import { createDirectoryAtomically, createFileAtomically } from '../system/files/durable-writes.ts'
 import { createUnsignedTrusteeCard, encodeCard } from './card.ts'
@@ -206,7 +207,7 @@ export async function createHomeWithoutGenesis(
   const text = formatSettingsYaml(wanted)
   const settings = parseSettings(text, SETTINGS_NAME)
 
-  await mkdir(join(directory, 'keys'), { recursive: true, mode: 0o700 })
+  await createPrivateDirectory(join(directory, 'keys'))
   const files = homeKeyFiles(directory)
   for (const [role, secret] of [['network', keys.network] as const, ...listSecrets(keys)])
     await saveKey(files[role].path, secret, files[role].purpose, protection)
@@ -337,10 +338,7 @@ function parsePeerId(file: Uint8Array, path: string): string {
 
 export function memoizePassphraseProvider(ask: PassphraseProvider): PassphraseProvider {
   let answer: Promise<string> | undefined
-  return () => {
-    answer ??= ask()
-    return answer
-  }
+  return () => (answer ??= ask())
 }
 
 export async function isHomeWithoutGenesis(directory: string): Promise<boolean> {
@@ -367,8 +365,7 @@ async function readHomeFile(path: string): Promise<Uint8Array> {
 }
 
 function createUnreadableHomeError(path: string, messageIfMissing: string, cause: unknown): NodeError {
-  if (!(cause instanceof Error && 'code' in cause && cause.code === 'EACCES'))
-    return new NodeError('home-missing', messageIfMissing, cause)
+  if (!hasErrorCode(cause, 'EACCES')) return new NodeError('home-missing', messageIfMissing, cause)
   return new NodeError(
     'wrong-user',
     `only the user of the node may read ${path}: run this command as that user, or as root`,

@@ -1,7 +1,10 @@
 /** Lets only one command at a time rewrite the key files of a home. */
-import { mkdir, readdir, realpath, rm } from 'node:fs/promises'
+
+import { readdir, realpath } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { openLevelDatabase, StorageError } from '../../storage/index.ts'
+import { hasErrorCode } from '../../core/base/index.ts'
+import { openLevelDatabase } from '../../storage/index.ts'
+import { createPrivateDirectory, removeRecursively } from '../../storage/writes.ts'
 import { NodeError } from '../system/error.ts'
 import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { dataPaths } from './home.ts'
@@ -21,31 +24,23 @@ const held = new Set<string>()
  */
 export async function withKeyFilesLock<T>(directory: string, change: () => Promise<T>): Promise<T> {
   const { data, keyLock } = dataPaths(directory)
-  await mkdir(data, { recursive: true, mode: 0o700 })
+  await createPrivateDirectory(data)
   const inUseError = (cause?: unknown): NodeError =>
     new NodeError('home-in-use', `${KEYS_LOCKED} in ${directory}: wait for it`, cause)
   const realPath = await realpath(data)
   if (held.has(realPath)) throw inUseError()
 
   held.add(realPath)
-  try {
-    const lock = await openLevelDatabase(keyLock).catch((error: unknown) => {
-      throw error instanceof StorageError && error.code === 'locked'
-        ? inUseError(error)
-        : new NodeError(
-            'storage-failed',
-            `${keyLock} cannot be locked; it holds no data, so delete it`,
-            error,
-          )
-    })
-    try {
-      return await change()
-    } finally {
-      await lock.close()
-    }
-  } finally {
-    held.delete(realPath)
-  }
+  await using cleanup = new AsyncDisposableStack()
+  cleanup.defer(() => void held.delete(realPath))
+
+  const lock = await openLevelDatabase(keyLock).catch((error: unknown) => {
+    throw hasErrorCode(error, 'locked')
+      ? inUseError(error)
+      : new NodeError('storage-failed', `${keyLock} cannot be locked; it holds no data, so delete it`, error)
+  })
+  cleanup.defer(lock.close)
+  return await change()
 }
 
 /** Returns the file in which a command hands keys to the running node. Its name keeps it out of backups. */
@@ -56,6 +51,6 @@ export async function deleteTemporaryKeyFiles(directory: string): Promise<void> 
   const folder = join(directory, 'keys')
   for (const name of await readdir(folder, { recursive: true }))
     if (TEMPORARY_NAME.test(basename(name)) || /^(?:\d+|hand-over)\.new(?:-\w{6})?$/.test(name))
-      await rm(join(folder, name), { recursive: true, force: true })
+      await removeRecursively(join(folder, name))
   await syncDirectory(folder)
 }

@@ -2,11 +2,13 @@
  * Tells a home that has lost its `data/` from a new one. The file `has-blocks` lies outside that folder, so it
  * outlasts a deletion and a disk that is not mounted. `start`, `backup`, `repair` and `setup` ask here.
  */
-import { readdir, readlink } from 'node:fs/promises'
+
+import { readlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { utf8 } from '../../core/base/index.ts'
 import { NodeError } from '../system/error.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import { listFolder } from '../system/files/folders.ts'
 import { dataPaths, homeKeyFiles, pathExists } from './home.ts'
 import { loadHomeNote } from './notes.ts'
 
@@ -30,7 +32,7 @@ export async function hasHadBlocks(home: string): Promise<boolean> {
   if (good?.height || keyless?.height) return true
 
   // A trustee that runs alone has ceremonies, but never a chain.
-  const ceremonies = await readdir(join(home, 'trustee', 'ceremonies')).catch(() => [])
+  const ceremonies = await listFolder(join(home, 'trustee', 'ceremonies'))
   return ceremonies.length > 0 && pathExists(homeKeyFiles(home).validator.path)
 }
 

@@ -4,12 +4,14 @@
  * confirmation of the clock to the node. A missing or damaged note allows nothing, so it counts as no note.
  * They hold no secret.
  */
+
 import { lchown, rm, stat } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, Mutex, utf8 } from '../../core/base/index.ts'
+import { Mutex } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import { encodeJsonFile, loadJsonFile } from '../system/files/json-files.ts'
 import { KIB } from '../system/limits.ts'
 import { setupChoicesPath } from './service.ts'
 
@@ -104,15 +106,13 @@ export async function loadHomeNote<K extends keyof HomeNotes>(
   home: string,
   kind: K,
 ): Promise<HomeNotes[K] | undefined> {
-  const path = join(home, NOTE_FILES[kind])
-  const bytes = await systemFiles.read(path, MAX_NOTE_BYTES).catch(() => undefined)
-  return bytes && SCHEMAS[kind].safeParse(fromJson(bytes)).data
+  return loadJsonFile(systemFiles, join(home, NOTE_FILES[kind]), MAX_NOTE_BYTES, SCHEMAS[kind])
 }
 
 /** Returns the folder for backups that the operator has given to `psephos setup`. Never rejects. */
 export async function loadBackupFolderFromSetup(home: string): Promise<string | undefined> {
-  const bytes = await systemFiles.read(setupChoicesPath(home), MAX_NOTE_BYTES).catch(() => undefined)
-  return bytes && z.object({ backup: z.string().refine(isAbsolute) }).safeParse(fromJson(bytes)).data?.backup
+  const choices = z.object({ backup: z.string().refine(isAbsolute) })
+  return (await loadJsonFile(systemFiles, setupChoicesPath(home), MAX_NOTE_BYTES, choices))?.backup
 }
 
 /** Replaces a note atomically. If root writes it, the home's owner gets the file. */
@@ -122,7 +122,7 @@ export async function saveHomeNote<K extends keyof HomeNotes>(
   note: HomeNotes[K],
 ): Promise<void> {
   const path = join(home, NOTE_FILES[kind])
-  await replaceFileAtomically(path, utf8(`${JSON.stringify(note)}\n`), 0o644)
+  await replaceFileAtomically(path, encodeJsonFile(note), 0o644)
 
   if (process.geteuid?.() !== 0) return
   const { uid, gid } = await stat(home)

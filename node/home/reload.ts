@@ -52,18 +52,17 @@ export async function createSettingsReloader(
     }
 
     const changed = SETTING_NAMES.filter((name) => !isDeepStrictEqual(current[name], next[name]))
-    const appliesAtOnce = (name: keyof NodeSettings): boolean =>
-      name === 'logLevel' || (name === 'peers' && keepPeers !== undefined)
-    const taken = changed.filter(appliesAtOnce)
-    const needRestart = changed.filter((name) => !appliesAtOnce(name))
+    const taken = changed.filter(
+      (name) => name === 'logLevel' || (name === 'peers' && keepPeers !== undefined),
+    )
+    const needRestart = changed.filter((name) => !taken.includes(name))
 
     if (taken.includes('logLevel')) logger.setLevel(next.logLevel)
     if (taken.includes('peers')) keepPeers?.(next.peers)
     if (needRestart.length === 0) logger.info('new settings are in use', { taken })
     else logger.warn('some new settings are in use, the others need a restart', { taken, needRestart })
 
-    current = { ...current, logLevel: next.logLevel }
-    if (taken.includes('peers')) current = { ...current, peers: next.peers }
+    current = { ...current, logLevel: next.logLevel, peers: keepPeers ? next.peers : current.peers }
     await note()
   }
 

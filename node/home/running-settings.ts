@@ -1,8 +1,8 @@
 /** Notes which settings a running node uses, so that commands can tell if it needs a restart. */
+
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
-import { toHex } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
+import { sha256Hex } from '../../core/base/index.ts'
 import { readSettings } from './home.ts'
 import { type HomeNotes, loadHomeNote } from './notes.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'
@@ -12,9 +12,7 @@ export async function hashSettings(directory: string, settings: NodeSettings): P
   const { httpTokenFile: file } = settings
   const token = file === undefined ? undefined : await stat(resolve(directory, file)).catch(() => undefined)
   const values = { ...settings, httpTokenFile: [file, token?.mtimeMs] }
-  return Object.fromEntries(
-    SETTING_NAMES.map((name) => [name, toHex(sha256(JSON.stringify([values[name]])))]),
-  )
+  return Object.fromEntries(SETTING_NAMES.map((name) => [name, sha256Hex(JSON.stringify([values[name]]))]))
 }
 
 /** Names the settings that have changed since the home's node took them. Never rejects. */

@@ -143,7 +143,8 @@ export interface CheckedSettings {
   /** The texts that YAML may have cut, joined or split. They stop no node. */
   readonly warnings: readonly SettingError[]
   /** Returns the line number of a setting, or undefined if the file does not contain the setting. */
-  readonly lineOf: YamlFile['lineOf']
+
+  readonly lineOf: (path: readonly PropertyKey[]) => number | undefined
 }
 
 /** Checks the text or the bytes of `node.yaml`. Returns all errors, or the settings if there are none. */
@@ -159,8 +160,21 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   if (text.length > MAX_SETTINGS_CHARACTERS)
     return refuseFile({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
 
-  const { value, fault, lineOf, warnings } = parseYamlWithLineNumbers(dropOverriddenTestnetPages(text))
-  if (fault !== undefined) return refuseFile(fault)
+  const { document, fault, slips, lineAt } = parseYaml(dropOverriddenTestnetPages(text))
+  if (fault !== undefined) return refuseFile({ ...fault, reason: `not YAML: ${fault.reason}` })
+
+  let value: unknown
+  try {
+    value = document.toJS({ maxAliasCount: 0 })
+  } catch {
+    return refuseFile({ reason: 'it has an alias (*name), which is not allowed: repeat the value' })
+  }
+
+  const warnings = slips.map(({ line, reason }) => ({ line, reason }))
+  const lineOf: CheckedSettings['lineOf'] = (path) => {
+    const start = findYamlNode(document.contents, path)?.range?.[0]
+    return start === undefined ? undefined : lineAt(start)
+  }
 
   const errorAt = (path: readonly PropertyKey[], reason: string): SettingError =>
     present({ setting: path.join('.') || undefined, line: lineOf(path), reason })
@@ -233,8 +247,7 @@ function* findSettingConflicts({
   httpTokenFile,
   pages,
 }: NodeSettings): Generator<[path: readonly PropertyKey[], reason: string]> {
-  const http = httpListen === undefined ? undefined : parseListenAddress(httpListen)
-  if (http?.isLoopback === false && httpTokenFile === undefined)
+  if (parseListenAddress(httpListen ?? '')?.isLoopback === false && httpTokenFile === undefined)
     yield [
       ['httpListen'],
       `${httpListen} can be reached from other machines, which needs a token: set httpTokenFile, or listen on 127.0.0.1`,
@@ -284,38 +297,6 @@ export function formatSettingsYaml(settings: NodeSettings): string {
     return `# ${describeSetting(name)}\n${line}`
   })
   return parts.join('\n')
-}
-
-interface YamlFile {
-  readonly value: unknown
-  readonly fault?: YamlError
-  readonly warnings: readonly YamlError[]
-  /**
-   * Returns the line number of the value at `path`, or of its key in a mapping. Undefined if the path does
-   * not exist.
-   */
-  lineOf(path: readonly PropertyKey[]): number | undefined
-}
-
-/**
- * Reads YAML 1.2 and remembers the line of each value. Anchors and tags are not allowed. JSON is also valid
- * YAML.
- */
-function parseYamlWithLineNumbers(text: string): YamlFile {
-  const { document, fault, slips, lineAt } = parseYaml(text)
-  const warnings = slips.map(({ line, reason }) => ({ line, reason }))
-  const lineOf = (path: readonly PropertyKey[]): number | undefined => {
-    const start = findYamlNode(document.contents, path)?.range?.[0]
-    return start === undefined ? undefined : lineAt(start)
-  }
-  if (fault !== undefined)
-    return { value: undefined, fault: { ...fault, reason: `not YAML: ${fault.reason}` }, warnings, lineOf }
-  try {
-    return { value: document.toJS({ maxAliasCount: 0 }), warnings, lineOf }
-  } catch {
-    const fault = { reason: 'it has an alias (*name), which is not allowed: repeat the value' }
-    return { value: undefined, fault, warnings, lineOf }
-  }
 }
 
 function findYamlNode(contents: unknown, path: readonly PropertyKey[]): Node | undefined {

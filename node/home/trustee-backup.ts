@@ -12,12 +12,13 @@
  */
 
 import * as z from 'zod'
-import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { createUnsignedTrusteeCard, isValidPartyName } from './card.ts'
 import {
   decodeCanonicalJsonFile,
   encodeCanonicalJsonFile,
+  hexSchema,
   type KeyProtection,
   SEALED_FIELDS,
   type SealedSecret,
@@ -50,8 +51,8 @@ const BACKUP: z.ZodType<TrusteeBackup> = z
     version: z.literal([1, 2]),
     backup: z.literal('trustee'),
     name: z.string().refine(isValidPartyName),
-    network: z.string().refine((text) => fromHex(text, NETWORK_ID_BYTES) !== undefined),
-    publicKey: z.string().refine((text) => fromHex(text, PUBLIC_KEY_BYTES) !== undefined),
+    network: hexSchema(NETWORK_ID_BYTES),
+    publicKey: hexSchema(PUBLIC_KEY_BYTES),
     firstMonth: z
       .string()
       .refine((text) => parseMonth(text) !== undefined)

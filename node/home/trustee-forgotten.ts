@@ -6,13 +6,15 @@
  * The record is written before the key is replaced, because only the old key shows which elections it opens.
  * Until then its name ends in `.begun.json`.
  */
+
 import { readdir, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, utf8 } from '../../core/base/index.ts'
+import { fromJson } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../system/error.ts'
 import { moveDurably } from '../system/files/durable-writes.ts'
+import { encodeJsonFile } from '../system/files/json-files.ts'
 import { pathExists } from './home.ts'
 import { formatMonth } from './keys/trustee-months.ts'
 import { MAX_DECRYPTIONS_BYTES } from './limits.ts'
@@ -74,7 +76,7 @@ export function keyForgettingRecordPath(home: string, before: string): string {
 export async function savePendingForgettingRecord(home: string, record: ForgettingRecord): Promise<void> {
   const path = join(home, FORGOTTEN_FOLDER, `${record.before}${BEGUN}`)
   await systemFiles.prepare(path)
-  await systemFiles.replace(path, utf8(`${JSON.stringify(record, null, 2)}\n`))
+  await systemFiles.replace(path, encodeJsonFile(record, 2))
 }
 
 /** Completes a begun record if the stored key has its month, and deletes any other begun record. */

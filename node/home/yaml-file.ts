@@ -59,7 +59,7 @@ function findRepeatedKey(document: Document): Scalar | undefined {
       const seen = new Set<unknown>()
       const keys = items.map(({ key }) => key).filter(isScalar)
       repeated = keys.find(({ value }) => seen.size === seen.add(value).size)
-      return repeated === undefined ? undefined : visit.BREAK
+      return repeated && visit.BREAK
     },
   })
   return repeated

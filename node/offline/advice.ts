@@ -2,7 +2,7 @@
  * Puts a plan of recovery into words: what may be lost, and which commands come next. With `--json`, `repair`
  * and `restore` print these as `loss` and `next`.
  */
-import { assert, listText, optionArgs, shell } from '../../core/base/index.ts'
+import { assert, isoTime, listText, optionArgs, shell } from '../../core/base/index.ts'
 import type { ConsentWait, LiveElection } from '../safety/consent.ts'
 import type { OtherNode, RespondingNode } from '../safety/peer-heads.ts'
 import { describeLastSignedSlot } from '../safety/signed-slots.ts'
@@ -143,8 +143,7 @@ function buildRepairCommand({ home }: RepairContext, peer?: Pick<OtherNode, 'add
   return shell`psephos repair --home ${home} ${optionArgs('--peer', peer?.address)}`
 }
 
-const formatUtcTime = (time: number): string =>
-  `${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`
+const formatUtcTime = (time: number): string => `${isoTime(time).slice(0, 19).replace('T', ' ')} UTC`
 
 function describeOtherNodeChains({ others, database }: RepairContext): readonly string[] {
   return others.map(
@@ -232,19 +231,21 @@ function buildBlockLossAdvice(context: RepairContext): RepairAdvice {
   const { backup, database } = context
   const height = databaseHeightOf(database)
 
-  const restore =
-    backup !== undefined && backup.height > height
-      ? buildCommandAdvice(
-          `A backup has ${backup.height} blocks, and this home ${height}. Restore it:`,
-          buildRestoreCommand(context),
-        )
-      : { next: [], way: [] }
-  const copy = context.copies?.some(({ is }) => is === 'silent')
-    ? buildCommandAdvice('Start the live copy, and look again:', buildRepairCommand(context))
-    : { next: [], way: [] }
-  const ask = buildCommandAdvice(
-    'If any other node may have the chain, ask it:',
-    buildRepairCommand(context, { address: 'ADDRESS' }),
+  const steps = []
+  if (backup !== undefined && backup.height > height)
+    steps.push(
+      buildCommandAdvice(
+        `A backup has ${backup.height} blocks, and this home ${height}. Restore it:`,
+        buildRestoreCommand(context),
+      ),
+    )
+  if (context.copies?.some(({ is }) => is === 'silent'))
+    steps.push(buildCommandAdvice('Start the live copy, and look again:', buildRepairCommand(context)))
+  steps.push(
+    buildCommandAdvice(
+      'If any other node may have the chain, ask it:',
+      buildRepairCommand(context, { address: 'ADDRESS' }),
+    ),
   )
 
   const confirm = shell`--confirm-block ${context.block ?? 'BLOCK'}`
@@ -257,8 +258,8 @@ function buildBlockLossAdvice(context: RepairContext): RepairAdvice {
     `them with --peer ADDRESS. Only if there is none, consent with ${confirm}`
   return {
     ...assessAndDescribeBlockLoss(context),
-    next: [...restore.next, ...copy.next, ...ask.next],
-    way: [...restore.way, ...copy.way, ...ask.way, ...giveUp.way],
+    next: steps.flatMap(({ next }) => next),
+    way: [...steps, giveUp].flatMap(({ way }) => way),
     error: { code: 'others-too-few', detail },
   }
 }
@@ -295,13 +296,7 @@ function buildDamagedFileAdvice({ faults, home, fileBackup }: RepairContext): Re
 }
 
 function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairContext): RepairAdvice {
-  const refuseWith = (code: string, detail: string): RepairAdvice => ({
-    lines: describeOtherNodeChains(context),
-    next: [],
-    way: [],
-    error: { code, detail },
-  })
-
+  const chains = describeOtherNodeChains(context)
   switch (obstacle) {
     case 'loss':
       return buildBlockLossAdvice(context)
@@ -320,12 +315,12 @@ function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairCont
       const rival = findNodeOnOtherChain(context)
       assert(rival !== undefined, 'a fork has a node with another chain')
       return {
-        ...refuseWith('fork', `${rival.address} has another chain than this home: keep this node stopped`),
-        lines: [
-          ...describeOtherNodeChains(context),
-          `That chain has ${describeNodeValidators(rival)}.`,
-          FORK_LOSS,
-        ],
+        error: {
+          code: obstacle,
+          detail: `${rival.address} has another chain than this home: keep this node stopped`,
+        },
+        next: [],
+        lines: [...chains, `That chain has ${describeNodeValidators(rival)}.`, FORK_LOSS],
         way: [
           'Keep this node stopped, and compare with the other operators.',
           ...buildCommandAdvice(
@@ -336,11 +331,10 @@ function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairCont
         loss: buildBlockLossForFork(context),
       }
     }
-    case 'key-in-use':
-      return refuseWith(
-        obstacle,
-        `a node with the keys of this home runs at ${context.runsAt}: use only one of the two`,
-      )
+    case 'key-in-use': {
+      const detail = `a node with the keys of this home runs at ${context.runsAt}: use only one of the two`
+      return { lines: chains, next: [], way: [], error: { code: obstacle, detail } }
+    }
   }
 }
 

@@ -9,11 +9,13 @@
  * A home whose node was never started has no database. A backup is still useful, because the home's keys
  * exist nowhere else. A home that has lost its chain gets no backup, which would pass for a good one.
  */
-import { readdir, rm } from 'node:fs/promises'
+
+import { rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
-import { equalBytes, shell, toHex } from '../../core/base/index.ts'
+import { equalBytes, hasErrorCode, isoTime, shell } from '../../core/base/index.ts'
 import { genesisAt } from '../../core/ledger/index.ts'
-import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
+import { copyLevelDatabase, systemFiles } from '../../storage/index.ts'
+import { removeRecursively } from '../../storage/writes.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import { loadAncestorDirectoryIds } from '../home/backup-presence.ts'
@@ -29,10 +31,11 @@ import { createLostDataError, hasHadBlocks, requireLinkedData } from '../home/lo
 import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
 import { NodeError, type NodeErrorCode } from '../system/error.ts'
 import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
+import { listFolder } from '../system/files/folders.ts'
 import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
 import { findDamageMessage, type OnHeight } from './check-chain.ts'
 import { isDirectoryEmptyOrMissing } from './check-data.ts'
-import { type CheckedHome, checkHome, listBackupDamage } from './check-home.ts'
+import { type CheckedHome, checkHome, listBackupDamage, summariseChainHead } from './check-home.ts'
 import { listFilesToBackUp } from './inventory.ts'
 import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
 import {
@@ -40,10 +43,10 @@ import {
   copyFileKeepingTimes,
   encodeBackupManifest,
   findFileHashInManifest,
-  loadBackupManifest,
   requireDiskSpace,
   syncAndHashFiles,
   syncAndListUnchangedTables,
+  tryLoadBackupManifest,
 } from './manifest.ts'
 import { deleteOldBackups } from './rotation.ts'
 import type { ComparedHistory } from './verified-history.ts'
@@ -102,7 +105,7 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
     const rotates = keep !== undefined && made.missingKeys.length === 0
     return { ...made, deleted: rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : [] }
   } catch (error) {
-    const isMissing = error instanceof NodeError && error.code === 'storage-missing'
+    const isMissing = hasErrorCode(error, 'storage-missing')
     const failure = toNodeErrorWithAdvice(error, isMissing ? home : undefined)
     const reason = failure.message.slice(0, MAX_NOTED_REASON_LENGTH)
     await updateBackupNote(home, async (before) => ({
@@ -118,7 +121,7 @@ async function buildNoteAfterBackup(
   { manifest, missingKeys }: Omit<Backup, 'deleted'>,
   made: NotedBackup,
 ): Promise<HomeNotes['backup']> {
-  const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
+  const older = await tryLoadBackupManifest(good?.place)
   const hasLostKey =
     missingKeys.length > 0 &&
     older?.files.some(
@@ -155,7 +158,7 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
     await copyChainDatabase(draft, options)
 
     const { digestOffset, good } = (await loadHomeNote(home.directory, 'backup')) ?? {}
-    const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
+    const older = await tryLoadBackupManifest(good?.place)
     const tables = older ? await syncAndListUnchangedTables(draft, older) : []
     const since = {
       digestOffset,
@@ -175,7 +178,7 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
     if (damage !== undefined) throw createDamagedCopyError(withHomePaths(damage), options)
     if (needsChain && checked.chain.height === 0)
       throw createLostDataError(home.directory, 'no backup was made')
-    const { isLocked, faults, trust } = checked.files
+    const { isLocked, faults } = checked.files
     if (isLocked && options.keep !== undefined)
       throw new NodeError(
         'passphrase-missing',
@@ -186,24 +189,19 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
     for (const name of ['LOG', 'LOG.old', 'LOCK'])
       await rm(join(dataPaths(draft).database, name), { force: true })
 
-    const network = trust === undefined ? null : toHex(trust.networkId)
-    const head = checked.chain.state?.head
     const manifest: BackupManifest = {
       version: 1,
       backup: 'home',
       name: home.settings.name,
-      network,
-      height: checked.chain.height,
-      blockId: head === undefined ? network : toHex(head.id),
-      madeAt: new Date(options.now).toISOString(),
+      ...summariseChainHead(checked),
+      madeAt: isoTime(options.now),
       release: options.release,
       files: await syncAndHashFiles(draft, undefined, tables),
     }
     await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeBackupManifest(manifest))
-    const { history } = checked.chain
     return {
       manifest,
-      history,
+      history: checked.chain.history,
       isLocked,
       skipped,
       missingKeys: [...faults.map(({ what }) => withHomePaths(what)), ...listLostRotations(checked)],
@@ -249,7 +247,7 @@ async function copyChainDatabase(draft: string, options: BackupOptions): Promise
     },
     onCopied: (bytes) => options.onProgress?.(bytes, total),
   }).catch((error: unknown) => {
-    const isHeadless = error instanceof StorageError && error.code === 'missing'
+    const isHeadless = hasErrorCode(error, 'missing')
     const what = isHeadless ? `${join(paths.database, 'CURRENT')} is missing` : findDamageMessage(error)
     throw what === undefined ? error : createDamagedCopyError(what, options)
   })
@@ -262,10 +260,9 @@ const STAGING = 'backup-'
  * links to LevelDB's table files would take up disk space after LevelDB has deleted those files.
  */
 async function removeStaleStagingDirectories(data: string): Promise<void> {
-  for (const name of await readdir(data).catch(() => [])) {
+  for (const name of await listFolder(data)) {
     const pid = name.startsWith(STAGING) ? Number(name.slice(STAGING.length)) : Number.NaN
-    if (Number.isSafeInteger(pid) && !isProcessRunning(pid))
-      await rm(join(data, name), { recursive: true, force: true })
+    if (Number.isSafeInteger(pid) && !isProcessRunning(pid)) await removeRecursively(join(data, name))
   }
 }
 
@@ -273,6 +270,6 @@ function isProcessRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0)
   } catch (error) {
-    return error instanceof Error && 'code' in error && error.code === 'EPERM'
+    return hasErrorCode(error, 'EPERM')
   }
 }

@@ -8,7 +8,7 @@
  */
 
 import type { TrustRoot } from '../../client/index.ts'
-import { equalBytes, toHex } from '../../core/base/index.ts'
+import { equalBytes, hasErrorCode, reasonOf, toHex } from '../../core/base/index.ts'
 import {
   type Amended,
   amendmentsIn,
@@ -35,7 +35,7 @@ import {
   validatorsRoot,
   type WholeBlock,
 } from '../../core/ledger/index.ts'
-import { type ChainStore, StorageError } from '../../storage/index.ts'
+import type { ChainStore } from '../../storage/index.ts'
 import {
   type BlockImportOptions,
   verifyCertifiedBlock,
@@ -67,14 +67,20 @@ export interface CheckedChain {
  * repair cannot solve.
  */
 export function findDamageMessage(error: unknown): string | undefined {
-  const isDamage =
-    (error instanceof StorageError && (error.code === 'damaged' || error.code === 'wrong-schema')) ||
-    (error instanceof NodeError && error.code === 'storage-damaged')
-  return isDamage ? error.message.replace(PREFIX, '') : undefined
+  const isDamage = hasErrorCode(error, 'damaged', 'wrong-schema', 'storage-damaged')
+  return isDamage ? reasonOf(error).replace(PREFIX, '') : undefined
+}
+
+/** Like {@link findDamageMessage}, but throws every other error again. */
+export function describeDamageOrRethrow(error: unknown): string {
+  const what = findDamageMessage(error)
+  if (what === undefined) throw error
+  return what
 }
 
 /** Runs one check and notes its fault. Returns the check's value, or undefined after a fault. */
 type TryCheck = <T>(check: () => Promise<T>) => Promise<T | undefined>
+type ReportFault = (what: string) => undefined
 
 /** Checks the chain, apart from a history that `compare` finds verified. Rejects only if the disk fails. */
 export async function checkStoredChain(
@@ -86,23 +92,20 @@ export async function checkStoredChain(
 ): Promise<CheckedChain> {
   const faults = new Set<string>()
   let count = 0
+  const report: ReportFault = (what) => {
+    // Several checks read the same block, so they can find the same fault.
+    if (!faults.has(what)) count++
+    if (faults.size < MAX_REPORTED_ERRORS) faults.add(what)
+  }
   const tryCheck: TryCheck = (check) =>
-    check().catch((error: unknown) => {
-      const what = findDamageMessage(error)
-      if (what === undefined) throw error
-      // Several checks read the same block, so they can find the same fault.
-      if (!faults.has(what)) count++
-      if (faults.size < MAX_REPORTED_ERRORS) faults.add(what)
-      return undefined
-    })
+    check().catch((error: unknown) => report(describeDamageOrRethrow(error)))
 
   const height = store.height()
-  const sets = await tryCheck(async () => {
-    const stored = await loadVerifiedValidatorSets(store, trust)
-    if (stored === undefined)
-      throw createDatabaseDamageError('its blocks do not announce the validators that its state names')
-    return stored
-  })
+  const sets = await tryCheck(
+    async () =>
+      (await loadVerifiedValidatorSets(store, trust)) ??
+      report('its blocks do not announce the validators that its state names'),
+  )
 
   // A damaged state is reported after the blocks, because a damaged block may be its cause.
   const loading = loadCheckedState(store, trust, cache)
@@ -115,10 +118,13 @@ export async function checkStoredChain(
   for (let current = from; current <= height; current++) {
     const stored = await tryCheck(() => loadWholeBlock(store, current, loaded))
     if (stored !== undefined) {
-      await tryCheck(async () => checkPlaceInChain(stored.block, current, parent))
+      const { header } = stored.block
+      if (header.height !== current || (parent !== undefined && !equalBytes(header.parent, parent)))
+        report(`block ${current} does not follow block ${current - 1}`)
       // Without the validator sets there is no check of signatures. That fault is reported above.
-      if (sets !== undefined) await tryCheck(async () => checkCertificate(stored, current, sets))
-      await checkIndexes(store, stored.block, current, tryCheck)
+      if (sets !== undefined && !verifyCertifiedHeader(header, stored.certificate, sets.rules).ok)
+        report(`no quorum signed block ${current} as it is stored`)
+      await checkIndexes(store, stored.block, current, tryCheck, report)
     }
     parent = stored && blockId(stored.block.header)
     onHeight?.(current, height)
@@ -144,8 +150,8 @@ async function checkEndedElectionLists(store: ChainStore, state: State, tryCheck
 
 async function loadCheckedBlock(store: ChainStore, height: number): Promise<Block> {
   const stored = await store.loadBlock(height)
-  const block = stored === undefined ? undefined : decodeBlock(stored.block)
-  if (block === undefined || !block.ok || !matchesTransactionsRoot(block.value))
+  const block = stored && decodeBlock(stored.block)
+  if (!block?.ok || !matchesTransactionsRoot(block.value))
     throw createDatabaseDamageError(`block ${height} cannot be read`)
   return block.value
 }
@@ -169,35 +175,24 @@ async function loadWholeBlock(
   return { block: block.value, certificate: stored.certificate }
 }
 
-function checkPlaceInChain({ header }: WholeBlock, height: number, parent: Uint8Array | undefined): void {
-  if (header.height !== height || (parent !== undefined && !equalBytes(header.parent, parent)))
-    throw createDatabaseDamageError(`block ${height} does not follow block ${height - 1}`)
-}
-
-function checkCertificate({ block, certificate }: StoredBlock, height: number, { rules }: StoredSets): void {
-  if (!verifyCertifiedHeader(block.header, certificate, rules).ok)
-    throw createDatabaseDamageError(`no quorum signed block ${height} as it is stored`)
-}
-
 async function checkIndexes(
   store: ChainStore,
   { transactions }: WholeBlock,
   height: number,
   tryCheck: TryCheck,
+  report: ReportFault,
 ): Promise<void> {
   const ids = [
     ...transactions.map(({ hash }) => hash).entries(),
     ...listReplacingBallotBeleniosIds(transactions),
   ]
   for (const id of (await tryCheck(() => store.findUnindexedIds(height, ids))) ?? [])
-    await tryCheck(async () => {
-      throw createDatabaseDamageError(`the index does not have transaction ${toHex(id)} of block ${height}`)
-    })
+    report(`the index does not have transaction ${toHex(id)} of block ${height}`)
 
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
     await tryCheck(async () => {
       if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
-        throw createDatabaseDamageError(`the index of elections does not have block ${height}`)
+        report(`the index of elections does not have block ${height}`)
     })
 }
 

@@ -1,4 +1,5 @@
 /** Finds out whether a home's database, WAL and last-signed record are sound, missing or damaged. */
+
 import { readdir } from 'node:fs/promises'
 import type { TrustRoot } from '../../client/index.ts'
 import { hasErrorCode } from '../../core/base/index.ts'
@@ -19,7 +20,13 @@ import { openAndMigrateChainStore } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
 import { deriveLastSignedFromWal, describeLastSignedSlot, type Signatory } from '../safety/signed-slots.ts'
 import { tryEnableNativeHasher } from '../system/process/native-hasher.ts'
-import { type CheckedChain, checkStoredChain, findDamageMessage, type OnHeight } from './check-chain.ts'
+import {
+  type CheckedChain,
+  checkStoredChain,
+  describeDamageOrRethrow,
+  findDamageMessage,
+  type OnHeight,
+} from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
 import { type ComparedHistory, hashAndCompareChainHistory } from './verified-history.ts'
 
@@ -110,7 +117,7 @@ export async function checkDatabase(
       close,
     }
   } catch (error) {
-    const isForeign = error instanceof StorageError && error.code === 'wrong-network'
+    const isForeign = hasErrorCode(error, 'wrong-network')
     const what = isForeign ? 'it names another network than the genesis file' : findDamageMessage(error)
     if (what !== undefined)
       return { height: 0, faults: [what], count: 1, isForeign, isUnlocked: database === undefined, close }
@@ -135,46 +142,34 @@ export async function checkDoubleSignGuards(
   }
 }
 
-function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
-  return catchStorageDamage<WalCondition>(
-    async () => {
-      const content = await readWal(path)
-      if (content === undefined) return { is: 'missing' }
-      if (!content.ok)
-        return {
-          is: 'damaged',
-          what: `at byte ${content.offset}: ${content.what}`,
-          height: content.height,
-        }
-
-      const { height } = content
-      if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }
-      const implies = deriveLastSignedFromWal(content, signatory)
-      return implies === undefined && height > 0
-        ? { is: 'damaged', what: 'it has a record that no node writes', height }
-        : { is: 'sound', height, implies }
-    },
-    (what) => ({ is: 'damaged', what, height: undefined }),
-  )
-}
-
-function checkLastSigned(path: string): Promise<LastSignedCondition> {
-  return catchStorageDamage<LastSignedCondition>(
-    async () => {
-      const content = await readLastSigned(path)
-      return content === undefined ? { is: 'missing' } : { is: 'sound', recorded: content.recorded }
-    },
-    (what) => ({ is: 'damaged', what }),
-  )
-}
-
-async function catchStorageDamage<T>(check: () => Promise<T>, onDamage: (what: string) => T): Promise<T> {
+async function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
   try {
-    return await check()
+    const content = await readWal(path)
+    if (content === undefined) return { is: 'missing' }
+    if (!content.ok)
+      return {
+        is: 'damaged',
+        what: `at byte ${content.offset}: ${content.what}`,
+        height: content.height,
+      }
+
+    const { height } = content
+    if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }
+    const implies = deriveLastSignedFromWal(content, signatory)
+    return implies === undefined && height > 0
+      ? { is: 'damaged', what: 'it has a record that no node writes', height }
+      : { is: 'sound', height, implies }
   } catch (error) {
-    const what = findDamageMessage(error)
-    if (what === undefined) throw error
-    return onDamage(what)
+    return { is: 'damaged', what: describeDamageOrRethrow(error), height: undefined }
+  }
+}
+
+async function checkLastSigned(path: string): Promise<LastSignedCondition> {
+  try {
+    const content = await readLastSigned(path)
+    return content === undefined ? { is: 'missing' } : { is: 'sound', recorded: content.recorded }
+  } catch (error) {
+    return { is: 'damaged', what: describeDamageOrRethrow(error) }
   }
 }
 

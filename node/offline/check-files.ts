@@ -4,10 +4,11 @@
  *
  * A web certificate, a translation or a note is not checked, because the node starts without it.
  */
+
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, join, relative, resolve } from 'node:path'
 import type { TrustRoot } from '../../client/index.ts'
-import { assert, toHex, unicodeText } from '../../core/base/index.ts'
+import { assert, hasErrorCode, toHex, unicodeText } from '../../core/base/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { decodeCard, decodeTrusteeCard } from '../home/card.ts'
 import { checkpointPath, loadCheckpointIntoTrustRoot } from '../home/checkpoint.ts'
@@ -80,8 +81,8 @@ export async function inspectHomeFiles(
   const faults: FileDamage[] = []
   const tryRead: TryRead = (path, read) =>
     read().catch((error: unknown) => {
-      const isMissing = error instanceof NodeError && error.code === 'home-missing'
-      if (!isMissing && !(error instanceof NodeError && REFUSALS.includes(error.code))) throw error
+      const isMissing = hasErrorCode(error, 'home-missing')
+      if (!isMissing && !hasErrorCode(error, ...REFUSALS)) throw error
       const what = isMissing ? `${path} is missing` : (error as NodeError).message
       faults.push({ path: relative(directory, path), kind: 'file', what })
       return undefined
@@ -176,7 +177,7 @@ async function checkHttpTokenContent(
   const path = resolve(directory, settings.httpTokenFile ?? '')
   if (!isAllowedBackupPath(relative(directory, path))) return
   await tryRead(path, () => readHttpToken({ directory, settings })).catch((error: unknown) => {
-    if (!(error instanceof NodeError && error.code === 'key-exposed')) throw error
+    if (!hasErrorCode(error, 'key-exposed')) throw error
   })
 }
 

@@ -2,8 +2,9 @@
  * The one check of a home, behind `backup`, `restore`, `repair`, `db check` and `doctor`. It reads the files,
  * every block with its signatures, and the guards. Damage is a value, never an exception.
  */
+
 import { checkpointHeadOrGenesis, lastCheckpointChangeOf, type TrustRoot } from '../../client/index.ts'
-import { assert, equalBytes } from '../../core/base/index.ts'
+import { assert, equalBytes, toHex } from '../../core/base/index.ts'
 import type { GenesisValidator, State } from '../../core/ledger/index.ts'
 import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 import { dataPaths, genesisPath, pathExists } from '../home/home.ts'
@@ -21,6 +22,7 @@ import {
 } from './check-data.ts'
 import { type CheckedFiles, type FileCheckOptions, inspectHomeFiles } from './check-files.ts'
 import type { FileDamage } from './check-keys.ts'
+import type { BackupManifest } from './manifest.ts'
 
 export interface HomeCheckOptions extends FileCheckOptions {
   readonly onHeight?: OnHeight | undefined
@@ -127,12 +129,11 @@ function summariseKnownValidators(
     : validators.map(({ publicKey }) => publicKey)
 
   const joining = chain.state === undefined ? [] : listJoiningValidators(chain.state)
-  const addressLists: (readonly string[])[] = []
+  const addressLists = [...validators, ...joining].map(({ addresses }) => addresses)
   if (isCheckpointNewer) {
     assert(trust.checkpoint !== undefined, 'only a checkpoint can be newer than the chain')
-    addressLists.push(...trust.checkpoint.addresses)
+    addressLists.unshift(...trust.checkpoint.addresses)
   }
-  addressLists.push(...[...validators, ...joining].map(({ addresses }) => addresses))
 
   const isOwn = (key: Uint8Array): boolean =>
     ownKeys.length > 0 ? ownKeys.some((own) => equalBytes(key, own)) : hasValidatorKey
@@ -150,4 +151,17 @@ function listJoiningValidators({ inside, head }: State): readonly GenesisValidat
       measure.kind === 'offices' && measure.from > head.height + 1 ? measure.changes : [],
     )
     .flatMap(({ office, joining }) => (office === 'validator' && joining !== undefined ? [joining] : []))
+}
+
+/** Returns the fields of a backup's manifest that name a home's network and its last block. */
+export function summariseChainHead({
+  files,
+  chain,
+}: CheckedHome): Pick<BackupManifest, 'network' | 'height' | 'blockId'> {
+  const network = files.trust === undefined ? null : toHex(files.trust.networkId)
+  return {
+    network,
+    height: chain.height,
+    blockId: chain.state === undefined ? network : toHex(chain.state.head.id),
+  }
 }

@@ -2,8 +2,9 @@
  * Checks a home's keys against each other and against its public files. An encrypted key is authenticated, so
  * opening it finds any damage. A plain key has no checksum, so it is compared with the card and the peer id.
  */
+
 import { join, relative } from 'node:path'
-import { fromHex, toHex } from '../../core/base/index.ts'
+import { fromHex, hasErrorCode, toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import { derivePeerName } from '../../network/index.ts'
 import { systemFiles } from '../../storage/index.ts'
@@ -15,7 +16,7 @@ import { decodeSeedAndMonthKey } from '../home/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
 import { runAsRootIfPathNamed } from '../home/owner.ts'
 import { NodeError } from '../system/error.ts'
-import { findDamageMessage } from './check-chain.ts'
+import { describeDamageOrRethrow } from './check-chain.ts'
 
 /**
  * A damaged or missing file. `path` is relative to the home, and `what` is a sentence that names the file.
@@ -70,7 +71,7 @@ export async function checkHomeKeys(
   options: KeyCheckOptions,
 ): Promise<CheckedKeys> {
   const faults: FileDamage[] = []
-  const conditions: KeyCondition[] = []
+  const conditions = new Set<KeyCondition['is']>()
 
   const check = async (set: number, role: keyof NodeKeys): Promise<string | undefined> => {
     const file = homeKeyFiles(directory, set)[role]
@@ -79,7 +80,7 @@ export async function checkHomeKeys(
     const key = await runAsRootIfPathNamed(source, () =>
       tryDecryptKeyFile({ ...file, path: source }, options.ask),
     )
-    conditions.push(key)
+    conditions.add(key.is)
 
     if (key.is === 'missing' && (role === 'network' || claim !== undefined))
       faults.push({ path, kind: role === 'network' ? 'file' : 'missing-key', what: `${source} is missing` })
@@ -104,7 +105,7 @@ export async function checkHomeKeys(
     await check(set, 'trusteeSeed')
   }
 
-  if (conditions.some(({ is }) => is === 'refused') && !conditions.some(({ is }) => is === 'opened'))
+  if (conditions.has('refused') && !conditions.has('opened'))
     throw new NodeError(
       'passphrase-wrong',
       'the passphrase opens no encrypted key of the home: give the right one',
@@ -112,7 +113,7 @@ export async function checkHomeKeys(
 
   return {
     faults,
-    isLocked: conditions.some(({ is }) => is === 'locked'),
+    isLocked: conditions.has('locked'),
     validators: validators.every((key) => key !== undefined) ? validators : [],
     peerId,
   }
@@ -135,12 +136,12 @@ async function tryDecryptKeyFile(
       secret: await decodeOrDecryptKeyFile(path, file, purpose, ask),
     }
   } catch (error) {
-    const code = error instanceof NodeError ? error.code : undefined
-    if (code === 'passphrase-missing') return { is: 'locked' }
-    if (code === 'passphrase-wrong')
+    if (hasErrorCode(error, 'passphrase-missing')) return { is: 'locked' }
+    if (hasErrorCode(error, 'passphrase-wrong'))
       return { is: 'refused', what: `${path} does not open with the passphrase of the other keys` }
-    const what = code === 'key-invalid' ? (error as NodeError).message : findDamageMessage(error)
-    if (what === undefined) throw error
+    const what = hasErrorCode(error, 'key-invalid')
+      ? (error as NodeError).message
+      : describeDamageOrRethrow(error)
     return { is: 'damaged', what }
   }
 }

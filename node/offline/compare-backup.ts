@@ -3,16 +3,16 @@
  * the trustee, and a file that is still well-formed. Every write gives a file a new time. So a file that has
  * the time of its copy, but other bytes, was changed by the disk.
  */
+
 import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
+import { sha256Hex } from '../../core/base/index.ts'
 import { pathExists } from '../home/home.ts'
 import { loadHomeNote } from '../home/notes.ts'
 import { runAsRootIfPathNamed } from '../home/owner.ts'
 import { isPermanentTrusteeFile, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
 import type { FileDamage } from './check-keys.ts'
-import { type BackupManifest, findFileHashInManifest, loadBackupManifest } from './manifest.ts'
+import { type BackupManifest, findFileHashInManifest, tryLoadBackupManifest } from './manifest.ts'
 
 /** A copy's time is rounded to milliseconds. */
 const SAME_TIME_MS = 2
@@ -24,13 +24,13 @@ export async function isFileSameAsInBackup(
   path: string,
 ): Promise<boolean> {
   const bytes = await runAsRootIfPathNamed(home, () => readFile(join(home, path))).catch(() => undefined)
-  return bytes !== undefined && toHex(sha256(bytes)) === findFileHashInManifest(manifest, path)
+  return bytes !== undefined && sha256Hex(bytes) === findFileHashInManifest(manifest, path)
 }
 
 /** Whether the last checked backup is still there, and has these files of the home as they are now. */
 export async function isInLastBackup(home: string, paths: readonly string[]): Promise<boolean> {
   const good = (await loadHomeNote(home, 'backup'))?.good
-  const manifest = good && (await loadBackupManifest(good.place).catch(() => undefined))
+  const manifest = await tryLoadBackupManifest(good?.place)
   if (manifest === undefined) return false
   return (await Promise.all(paths.map((path) => isFileSameAsInBackup(home, manifest, path)))).every(Boolean)
 }
@@ -38,7 +38,7 @@ export async function isInLastBackup(home: string, paths: readonly string[]): Pr
 /** Returns the faults that the last backup reveals; none if that backup cannot be read. */
 export async function findDamageAgainstBackup(home: string): Promise<readonly FileDamage[]> {
   const good = (await loadHomeNote(home, 'backup'))?.good
-  const manifest = good && (await loadBackupManifest(good.place).catch(() => undefined))
+  const manifest = await tryLoadBackupManifest(good?.place)
   if (good === undefined || manifest === undefined || Date.parse(manifest.madeAt) !== good.at) return []
 
   // A later mark as restored covers a missing record.

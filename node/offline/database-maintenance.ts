@@ -2,10 +2,11 @@
  * Implements `psephos db`, which measures and compacts a home's database. If another process has the
  * database open, LevelDB's lock makes the command fail with `home-in-use`.
  */
+
 import { statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { reasonOf } from '../../core/base/index.ts'
+import { present, reasonOf, sumOf } from '../../core/base/index.ts'
 import { decodeHeaderOf, elections, loadStateWithoutEndedLists } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
@@ -51,14 +52,14 @@ export function loadDatabaseStats(home: PublicHome): Promise<DatabaseFigures> {
     const bytes = await measureDatabaseSizeOnDisk(home)
     const kinds = await estimateDiskSizeByKind(database)
     const growth = await estimateDatabaseGrowth(database, store, bytes, kinds.blocks)
-    const figures = {
+    return present({
       bytes,
       kinds,
       height: store.height(),
       elections: records.length,
-      ballots: records.reduce((sum, { ballots }) => sum + ballots, 0),
-    }
-    return growth === undefined ? figures : { ...figures, growth }
+      ballots: sumOf(records, ({ ballots }) => ballots),
+      growth,
+    })
   })
 }
 
@@ -88,11 +89,7 @@ async function withHomeDatabase<T>(
       throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
     await requireWellFormedLevelTables(path)
     const database = await openLevelDatabase(path)
-    try {
-      return await use(database)
-    } finally {
-      await database.close()
-    }
+    return await use(database).finally(database.close)
   } catch (error) {
     throw toNodeErrorWithAdvice(error, home.directory)
   }
@@ -103,10 +100,10 @@ async function measureDatabaseSizeOnDisk({ directory }: PublicHome): Promise<num
   const path = dataPaths(directory).database
   try {
     if (!(await pathExists(path))) return 0
-    let bytes = 0
-    for (const name of await readdir(path))
-      bytes += statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
-    return bytes
+    return sumOf(
+      await readdir(path),
+      (name) => statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0,
+    )
   } catch (error) {
     throw new NodeError(
       'storage-failed',
@@ -148,7 +145,6 @@ async function estimateDatabaseGrowth(
 async function loadBlockTime(store: ChainStore, height: number): Promise<number> {
   const stored = await store.loadBlock(height)
   const header = stored && decodeHeaderOf(stored.block)
-  if (header === undefined || !header.ok)
-    throw new NodeError('storage-damaged', `block ${height} cannot be read`)
+  if (!header?.ok) throw new NodeError('storage-damaged', `block ${height} cannot be read`)
   return header.value.time
 }

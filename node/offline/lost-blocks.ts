@@ -2,7 +2,7 @@
  * Finds in a backup the blocks that are damaged in a home, for `psephos repair --backup`. Unlike a restore,
  * that keeps the blocks that came after the backup.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtempDisposable } from 'node:fs/promises'
 import { join } from 'node:path'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
@@ -37,25 +37,19 @@ export async function restoreBlocksFromBackup({
   const manifest = await loadBackupManifest(backup)
   const { chain } = await checkHome(home, { onHeight }).catch(rethrowAsNodeError)
 
-  let draft: string | undefined
-  let saved: CheckedDatabase | undefined
-  try {
-    if (chain.store === undefined || chain.count === 0) return []
+  await using cleanup = new AsyncDisposableStack()
+  cleanup.defer(chain.close)
+  if (chain.store === undefined || chain.count === 0) return []
 
-    draft = await mkdtemp(join(dataPaths(home).data, 'unpacked-'))
-    const options = onHeight === undefined ? { backup } : { backup, onHeight }
-    saved = (await copyAndVerifyBackup(manifest, draft, options)).chain
-    const heights = await findRestorableHeights(chain.store, saved)
-    if (heights.length === 0 || !(await agrees(heights))) return []
+  const draft = cleanup.use(await mkdtempDisposable(join(dataPaths(home).data, 'unpacked-')))
+  const { chain: saved } = await copyAndVerifyBackup(manifest, draft.path, { backup, onHeight })
+  cleanup.defer(saved.close)
+  const heights = await findRestorableHeights(chain.store, saved)
+  if (heights.length === 0 || !(await agrees(heights))) return []
 
-    for (const height of heights)
-      await chain.store.replaceBlock(height, await loadBackupBlock(saved.store, height))
-    return heights
-  } finally {
-    await saved?.close()
-    if (draft !== undefined) await rm(draft, { recursive: true, force: true })
-    await chain.close()
-  }
+  for (const height of heights)
+    await chain.store.replaceBlock(height, await loadBackupBlock(saved.store, height))
+  return heights
 }
 
 /** Lists the heights at which only the backup has a sound block. Lists none if the chains differ. */

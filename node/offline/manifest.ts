@@ -5,21 +5,15 @@
  * The hashes detect accidental corruption. They do not detect tampering, because an attacker can change the
  * manifest too. The chain's certificates protect against tampering.
  */
+
 import { createHash } from 'node:crypto'
-import { chmod, copyFile, mkdir, open, readdir, stat, statfs, utimes } from 'node:fs/promises'
+import { chmod, copyFile, open, readdir, stat, statfs, utimes } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
-import {
-  type CodedError,
-  fromHex,
-  fromJson,
-  megabytes,
-  ok,
-  type Result,
-  refuse,
-  utf8,
-} from '../../core/base/index.ts'
+import { type CodedError, fromJson, megabytes, ok, type Result, refuse, utf8 } from '../../core/base/index.ts'
+import { createPrivateDirectory } from '../../storage/writes.ts'
 import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
+import { hexSchema } from '../home/keys/keystore.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
 import { runAsRootIfPathNamed } from '../home/owner.ts'
 import { NodeError } from '../system/error.ts'
@@ -55,7 +49,7 @@ export interface BackupManifest extends ChainHead {
   readonly files: readonly BackupFile[]
 }
 
-const HASH: z.ZodType<string> = z.string().refine((text) => fromHex(text, 32) !== undefined)
+const HASH: z.ZodType<string> = hexSchema(32)
 const FILE: z.ZodType<BackupFile> = z.strictObject({
   path: z.string().refine(isAllowedBackupPath),
   bytes: z.int().nonnegative(),
@@ -103,22 +97,18 @@ export function decodeBackupManifest(
 /** Loads the manifest of a backup. Fails with `backup-invalid`. */
 export async function loadBackupManifest(backup: string): Promise<BackupManifest> {
   const path = join(backup, BACKUP_MANIFEST)
-  const file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
+  await using file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
     throw createInvalidBackupError(
       `there is no ${path}: a backup is the directory that psephos backup made`,
       error,
     )
   })
 
-  try {
-    if ((await file.stat()).size > MAX_BACKUP_MANIFEST_BYTES)
-      throw createInvalidBackupError(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
-    const manifest = decodeBackupManifest(new Uint8Array(await file.readFile()))
-    if (!manifest.ok) throw createInvalidBackupError(manifest.error.detail)
-    return manifest.value
-  } finally {
-    await file.close()
-  }
+  if ((await file.stat()).size > MAX_BACKUP_MANIFEST_BYTES)
+    throw createInvalidBackupError(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
+  const manifest = decodeBackupManifest(new Uint8Array(await file.readFile()))
+  if (!manifest.ok) throw createInvalidBackupError(manifest.error.detail)
+  return manifest.value
 }
 
 export function createInvalidBackupError(what: string, cause?: unknown): NodeError {
@@ -145,7 +135,7 @@ export function isAllowedBackupPath(path: string): boolean {
 export async function copyFileKeepingTimes(to: string, from: string, path: string): Promise<void> {
   const copy = join(to, path)
   const { atime, mtime } = await stat(join(from, path))
-  await mkdir(dirname(copy), { recursive: true, mode: 0o700 })
+  await createPrivateDirectory(dirname(copy))
   await copyFile(join(from, path), copy)
   await chmod(copy, 0o600)
   // Some network drives refuse to set a time. The copy is good without it.
@@ -164,7 +154,7 @@ export async function syncAndListUnchangedTables(
   for (const file of older.files) {
     const path = join(directory, file.path)
     if (!/^data\/chain\/\d+\.ldb$/.test(file.path) || !(await pathExists(path))) continue
-    if ((await syncAndHashFile(path, undefined)).sha256 === file.sha256) unchanged.push(file)
+    if ((await syncAndHashFile(path)).sha256 === file.sha256) unchanged.push(file)
   }
   return unchanged
 }
@@ -197,22 +187,18 @@ export async function syncAndHashFiles(
 
 async function syncAndHashFile(
   path: string,
-  onRead: ((bytes: number) => void) | undefined,
+  onRead?: (bytes: number) => void,
 ): Promise<Omit<BackupFile, 'path'>> {
-  const file = await open(path, 'r+')
-  try {
-    const hash = createHash('sha256')
-    let bytes = 0
-    for await (const piece of file.createReadStream({ autoClose: false }) as AsyncIterable<Uint8Array>) {
-      hash.update(piece)
-      bytes += piece.length
-      onRead?.(piece.length)
-    }
-    await file.sync()
-    return { bytes, sha256: hash.digest('hex') }
-  } finally {
-    await file.close()
+  await using file = await open(path, 'r+')
+  const hash = createHash('sha256')
+  let bytes = 0
+  for await (const piece of file.createReadStream({ autoClose: false }) as AsyncIterable<Uint8Array>) {
+    hash.update(piece)
+    bytes += piece.length
+    onRead?.(piece.length)
   }
+  await file.sync()
+  return { bytes, sha256: hash.digest('hex') }
 }
 
 /** Fails with `disk-full` if the directory's disk has less room than `bytes` plus `BACKUP_SLACK_BYTES`. */
@@ -225,4 +211,9 @@ export async function requireDiskSpace(directory: string, bytes: number): Promis
       `${dirname(resolve(directory))} has ${megabytes(free)} free, and ${megabytes(needed)} are ` +
         'needed: make room, or name a directory on another disk',
     )
+}
+
+/** Loads a manifest, or returns undefined if that fails. */
+export async function tryLoadBackupManifest(backup: string | undefined): Promise<BackupManifest | undefined> {
+  return backup === undefined ? undefined : loadBackupManifest(backup).catch(() => undefined)
 }

@@ -106,6 +106,8 @@ export type RepairPlan =
     }
   | { readonly ok: false; readonly obstacle: RepairObstacle }
 
+const ASK_OTHERS: RepairStep = { act: 'ask-others' }
+
 const createRefusedRepairPlan = (obstacle: RepairObstacle): RepairPlan => ({ ok: false, obstacle })
 const createRepairPlan = (
   steps: readonly RepairStep[],
@@ -150,11 +152,11 @@ function planDataFolderRepair(state: HomeState, choices: RepairChoices): RepairP
   if (state.isKeyInUse) {
     const plan = planDataFolderRepair({ ...state, isKeyInUse: false, isRestored: true }, choices)
     if (!plan.ok || plan.steps[0]?.act === 'ask-others') return plan
-    return { ...plan, steps: [{ act: 'ask-others' }, ...plan.steps] }
+    return { ...plan, steps: [ASK_OTHERS, ...plan.steps] }
   }
 
   if (findNodeOnOtherChain(state) !== undefined) {
-    const mark: readonly RepairStep[] = guards === undefined ? [] : [{ act: 'ask-others' }]
+    const mark = guards === undefined ? [] : [ASK_OTHERS]
     return choices.fetch
       ? createRepairPlan([...mark, { act: 'leave-chain' }], 'catch-up')
       : createRefusedRepairPlan('fork')
@@ -179,7 +181,7 @@ function planValidatorRepair(
   if (ahead !== undefined && members.isLone) {
     const isCovered = areSigningGuardsSound(database, guards) && walHeightOf(guards) >= ahead.height
     const next = canLiveCopiesRestoreChain(state) ? 'start' : 'catch-up'
-    return createRepairPlan(isCovered || isRestored ? [] : [{ act: 'ask-others' }], next)
+    return createRepairPlan(isCovered || isRestored ? [] : [ASK_OTHERS], next)
   }
   if (isRestored && !wouldGoOn && canLiveCopiesRestoreChain(state)) return createRepairPlan([])
 
@@ -207,7 +209,7 @@ function planLoneDatabaseRepair(state: HomeState, choices: RepairChoices): Repai
 
   // Without its database and without a guard, the home would look new, and sign block 1 again.
   const isUnguarded = state.guards !== undefined && !state.isRestored && !reached
-  const mark: readonly RepairStep[] = isUnguarded ? [{ act: 'ask-others' }] : []
+  const mark = isUnguarded ? [ASK_OTHERS] : []
   return createRepairPlan([...mark, { act: 'mend-database' }], 'repair')
 }
 
@@ -230,7 +232,7 @@ function planSigningGuardsRepair(state: HomeState, guards: GuardConditions): rea
   const { journal, lastSigned } = guards
 
   if (isRestored) return []
-  if (isNewHome(database, guards)) return hasRun ? [{ act: 'ask-others' }] : []
+  if (isNewHome(database, guards)) return hasRun ? [ASK_OTHERS] : []
   if (areSigningGuardsSound(database, guards)) return []
   if (journal.is === 'sound' && !isWalOutdated(database, guards) && journal.implies !== undefined)
     return [{ act: 'write-record', recorded: journal.implies }]
@@ -241,7 +243,7 @@ function planSigningGuardsRepair(state: HomeState, guards: GuardConditions): rea
   // A WAL below the chain's height does not show what the validator signed at later heights.
   const knowsHeight =
     walHeightOf(guards) >= Math.max(1, databaseHeightOf(database)) || lastSigned.is === 'sound'
-  if (!knowsHeight || !canOthersFormQuorum(members.count)) return [{ act: 'ask-others' }]
+  if (!knowsHeight || !canOthersFormQuorum(members.count)) return [ASK_OTHERS]
 
   const next = database.is === 'sound' ? database.height + 1 : 0
   const height = Math.max(walHeightOf(guards), lastSignedSlotOf(guards)?.slot.height ?? 0, next)

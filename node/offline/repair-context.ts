@@ -1,4 +1,5 @@
 /** Gathers what a plan of recovery depends on: the checked home, its notes, and other nodes' answers. */
+
 import { dirname, join } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
@@ -12,7 +13,7 @@ import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { selectLiveCopyAddresses } from '../safety/witnesses.ts'
 import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
-import { findFileHashInManifest, loadBackupManifest } from './manifest.ts'
+import { findFileHashInManifest, tryLoadBackupManifest } from './manifest.ts'
 import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
 
 export interface RepairContextOptions {
@@ -93,7 +94,7 @@ async function hasAllMissingKeysInBackup(
   backup: string,
   { findings: { faults } }: CheckedHome,
 ): Promise<boolean> {
-  const manifest = await loadBackupManifest(backup).catch(() => undefined)
+  const manifest = await tryLoadBackupManifest(backup)
   return (
     manifest !== undefined &&
     faults.every(({ kind, path }) => kind !== 'missing-key' || findFileHashInManifest(manifest, path))

@@ -4,20 +4,20 @@
  * seen is still true when it is carried out. Only a damaged database is unlocked earlier, for its recovery.
  */
 
-import { cp, rm } from 'node:fs/promises'
+import { cp } from 'node:fs/promises'
 import { join } from 'node:path'
-import { assert } from '../../core/base/index.ts'
+import { assert, hasErrorCode, isoTime } from '../../core/base/index.ts'
 import {
   copyAside,
   moveAside,
   openLevelDatabase,
   repairLevelDatabase,
   requireDatabaseUnlocked,
-  StorageError,
   saveLastSigned,
   saveWal,
   systemFiles,
 } from '../../storage/index.ts'
+import { removeRecursively } from '../../storage/writes.ts'
 import { SILENCE } from '../chain/validators/wal-record.ts'
 import { dataPaths, memoizePassphraseProvider, pathExists, readHome } from '../home/home.ts'
 import type { PassphraseProvider } from '../home/keys/keys.ts'
@@ -78,7 +78,7 @@ export async function loadPendingConsentRequest(home: string): Promise<ConsentWa
     await (await openLevelDatabase(dataPaths(home).database)).close()
     return undefined
   } catch (error) {
-    return error instanceof StorageError && error.code === 'locked' ? wait : rethrowAsNodeError(error)
+    return hasErrorCode(error, 'locked') ? wait : rethrowAsNodeError(error)
   }
 }
 
@@ -93,7 +93,7 @@ export function requireOperatorNamedLastBlock(confirmed: string, last: string | 
 export function prepareRepair(options: RepairOptions): Promise<Repair> {
   return checkHomeAndPlanRepair({ ...options, ask: memoizePassphraseProvider(options.ask) }).catch(
     (error: unknown) => {
-      const isRunning = error instanceof StorageError && error.code === 'locked'
+      const isRunning = hasErrorCode(error, 'locked')
       if (!isRunning || options.confirmBlock === undefined) return rethrowAsNodeError(error)
       throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
     },
@@ -169,7 +169,7 @@ async function executeRepairPlan(plan: RepairPlan, work: Work): ReturnType<Repai
   if (trial !== undefined && (await tryRepairOnDatabaseCopy(work)) < trial.height)
     return { refusal: buildRepairAdvice({ ok: false, obstacle: 'only-copy' }, context) }
 
-  const suffix = `.set-aside-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`
+  const suffix = `.set-aside-${isoTime(now).replaceAll(/[:.]/g, '-')}`
   const setAside: string[] = []
   const keepAside: KeepAside = async (path, how) => {
     if (!(await pathExists(path))) return
@@ -206,10 +206,12 @@ async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: W
       // Mark the trustee before the record goes, so that a crash leaves no gap without a mark.
       const [path, decryptions] = [join(home, step.path), openDecryptionRecords(home)]
       const isMainLost = context.faults.some((fault) => fault.path === DECRYPTED_PATH)
-      if (step.path === DECRYPTED_PATH)
-        await keepAside(path, copyAside).then(() => decryptions.resetAsRestored(now))
-      else if (step.isLasting && !isMainLost) await decryptions.markRestored(now)
-      return step.path === DECRYPTED_PATH ? undefined : keepAside(path, moveAside)
+      if (step.path === DECRYPTED_PATH) {
+        await keepAside(path, copyAside)
+        return decryptions.resetAsRestored(now)
+      }
+      if (step.isLasting && !isMainLost) await decryptions.markRestored(now)
+      return keepAside(path, moveAside)
     }
     case 'write-record':
       await keepAside(paths.lastSigned, copyAside)
@@ -226,7 +228,9 @@ async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: W
       // The trustee's records may be as old as the guards.
       if (context.isKeyInUse) await openDecryptionRecords(home).markRestored(now)
       await markHomeRestored(paths, 'Repaired. It is not known what this validator signed last.')
-      return setDamagedGuardsAside(keepAside, work)
+      for (const guard of ['journal', 'lastSigned'] as const)
+        if (context.guards?.[guard].is === 'damaged') await keepAside(paths[guard], moveAside)
+      return
     case 'try-on-copy':
       // `executeRepairPlan` has done this before all other steps.
       return
@@ -241,25 +245,20 @@ async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: W
 
 const PUBLIC_FILES = /^(?:node\.yaml|peer-id|(?:genesis|checkpoint|card)\.json)$/
 
-async function setDamagedGuardsAside(keepAside: KeepAside, { home, context }: Work): Promise<void> {
-  for (const guard of ['journal', 'lastSigned'] as const)
-    if (context.guards?.[guard].is === 'damaged') await keepAside(dataPaths(home)[guard], moveAside)
-}
-
 /** Recovers a copy of the database, because LevelDB's recovery drops unreadable data. Returns its height. */
 async function tryRepairOnDatabaseCopy(work: Work): Promise<number> {
   const path = dataPaths(work.home).database
   const copy = `${path}.trial`
-  const remove = (): Promise<void> => rm(copy, { recursive: true, force: true })
+
   // Close first, because LevelDB may be rewriting its files.
   await work.checked.chain.close()
 
-  await remove()
+  await removeRecursively(copy)
   try {
     await cp(path, copy, { recursive: true, dereference: true })
     return await repairAndCheckDatabase(copy, work)
   } finally {
-    await remove()
+    await removeRecursively(copy)
   }
 }
 

@@ -1,9 +1,11 @@
 /** Reads the files with which `psephos repair --backup` replaces damaged ones, and checks that they fit. */
-import { readdir, readFile } from 'node:fs/promises'
+
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { PassphraseProvider } from '../home/keys/keys.ts'
 import { runAsRootIfPathNamed } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
+import { listFolder } from '../system/files/folders.ts'
 import { inspectHomeFiles } from './check-files.ts'
 import { isFileSameAsInBackup } from './compare-backup.ts'
 import {
@@ -51,15 +53,15 @@ export async function loadReplacementFiles(
   if (paths.includes(SEED)) await requireNoForgottenKeysInBackup(home, manifest)
 
   const { madeAt } = manifest
-  const losses = {
-    [SEED]: `Month keys made after ${madeAt} are not in this backup: psephos trustee restore has them.`,
-    'node.yaml': `node.yaml gets the settings of ${madeAt}.`,
-  }
-  return { files, lines: Object.entries(losses).flatMap(([path, line]) => (files.has(path) ? [line] : [])) }
+  const lines = []
+  if (files.has(SEED))
+    lines.push(`Month keys made after ${madeAt} are not in this backup: psephos trustee restore has them.`)
+  if (files.has('node.yaml')) lines.push(`node.yaml gets the settings of ${madeAt}.`)
+  return { files, lines }
 }
 
 async function requireNoForgottenKeysInBackup(home: string, manifest: BackupManifest): Promise<void> {
-  for (const name of await readdir(join(home, FORGOTTEN_FOLDER)).catch(() => []))
+  for (const name of await listFolder(join(home, FORGOTTEN_FOLDER)))
     if (
       /^\d+-\d+\.json$/.test(name) &&
       findFileHashInManifest(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined

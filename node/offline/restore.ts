@@ -6,8 +6,9 @@
  * (`../safety/signing-recovery.ts`). If an election closed before the restore, a restored trustee decrypts it
  * only with the operator's permission (`../safety/trustee-decryptions.ts`).
  */
+
 import { dirname, join, resolve } from 'node:path'
-import { assert, toHex } from '../../core/base/index.ts'
+import { assert, sumOf } from '../../core/base/index.ts'
 import { BACKUP_MANIFEST, dataPaths, listKeySetFiles } from '../home/home.ts'
 import { markHasBlocks } from '../home/lost-data.ts'
 import type { NodeSettings } from '../home/settings.ts'
@@ -18,7 +19,7 @@ import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
 import { rethrowAsNodeError } from '../system/process/lifetime.ts'
 import { buildRepairAdvice, type RepairAdvice } from './advice.ts'
 import type { OnHeight } from './check-chain.ts'
-import { type CheckedHome, checkHome, listBackupDamage } from './check-home.ts'
+import { type CheckedHome, checkHome, listBackupDamage, summariseChainHead } from './check-home.ts'
 import {
   type BackupManifest,
   copyFileKeepingTimes,
@@ -36,7 +37,7 @@ interface UnpackOptions {
   /** Whether to leave out the database, for example because it is damaged. */
   readonly withoutChain?: boolean | undefined
   readonly onProgress?: (done: number, total: number) => void
-  readonly onHeight?: OnHeight
+  readonly onHeight?: OnHeight | undefined
 }
 
 type RestoreOptions = UnpackOptions &
@@ -100,7 +101,7 @@ export async function copyAndVerifyBackup(
   draft: string,
   { backup, onProgress, onHeight }: UnpackOptions,
 ): Promise<CheckedHome> {
-  const total = manifest.files.reduce((sum, { bytes }) => sum + bytes, 0)
+  const total = sumOf(manifest.files, ({ bytes }) => bytes)
   await requireDiskSpace(draft, total)
 
   for (const { path } of manifest.files)
@@ -139,16 +140,12 @@ function createRestoreError(what: string, isOnlyChain: boolean): NodeError {
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
 }
 
-function findNetworkOrHeadMismatch(
-  manifest: BackupManifest,
-  { files, chain }: CheckedHome,
-): string | undefined {
-  const network = files.trust === undefined ? null : toHex(files.trust.networkId)
-  const blockId = chain.state === undefined ? network : toHex(chain.state.head.id)
+function findNetworkOrHeadMismatch(manifest: BackupManifest, checked: CheckedHome): string | undefined {
+  const { network, height, blockId } = summariseChainHead(checked)
   if (network !== manifest.network)
     return `its genesis file is of another network than ${BACKUP_MANIFEST} names`
-  if (chain.height === manifest.height && blockId === manifest.blockId) return undefined
-  return `its chain ends with block ${chain.height}, and ${BACKUP_MANIFEST} names another last block`
+  if (height === manifest.height && blockId === manifest.blockId) return undefined
+  return `its chain ends with block ${height}, and ${BACKUP_MANIFEST} names another last block`
 }
 
 async function markRestoredAndPlanRecovery(

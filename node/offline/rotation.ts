@@ -1,19 +1,23 @@
 /** Names the backups in a folder after their times, and deletes old ones. */
+
 import { readdir, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { isoTime } from '../../core/base/index.ts'
+import { removeRecursively } from '../../storage/writes.ts'
+import { listFolder } from '../system/files/folders.ts'
 import { MAX_BACKUP_MS } from './limits.ts'
-import { type BackupManifest, findFileHashInManifest, loadBackupManifest } from './manifest.ts'
+import { type BackupManifest, findFileHashInManifest, tryLoadBackupManifest } from './manifest.ts'
 
 const DATED = /^\d{4}-\d\d-\d\dT\d{6}Z$/
 
 /** Returns a name such as `2027-01-31T030000Z`. Such names sort by time. */
 export function formatDatedBackupName(time: number): string {
-  return `${new Date(time).toISOString().slice(0, 19).replaceAll(':', '')}Z`
+  return `${isoTime(time).slice(0, 19).replaceAll(':', '')}Z`
 }
 
 /** Lists the paths in a folder that have dated names, the newest first. */
 export async function listDatedBackupPaths(folder: string): Promise<readonly string[]> {
-  const names = (await readdir(folder).catch(() => [])).filter((name) => DATED.test(name))
+  const names = (await listFolder(folder)).filter((name) => DATED.test(name))
   return names
     .sort()
     .reverse()
@@ -28,7 +32,7 @@ export async function listBackupsOfSameHome(
   const peerId = findFileHashInManifest(sample, 'peer-id')
   const backups = []
   for (const place of await listDatedBackupPaths(folder)) {
-    const manifest = await loadBackupManifest(place).catch(() => undefined)
+    const manifest = await tryLoadBackupManifest(place)
     const isOwn =
       manifest !== undefined && peerId !== undefined && findFileHashInManifest(manifest, 'peer-id') === peerId
     if (isOwn) backups.push({ place, height: manifest.height })
@@ -59,7 +63,7 @@ export async function deleteOldBackups(
   for (const name of await readdir(folder)) {
     const [date = '', rest] = name.split('.new-')
     if (rest !== undefined && DATED.test(date) && date < formatDatedBackupName(now - MAX_BACKUP_MS))
-      await rm(join(folder, name), { recursive: true, force: true })
+      await removeRecursively(join(folder, name))
   }
   return old.map(({ place }) => place)
 }

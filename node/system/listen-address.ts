@@ -34,8 +34,8 @@ export function parseListenAddressOrThrow(text: string): HttpAddress {
  * Returns the sockets that a server occupies if it listens on `listenAddress` (HOST:PORT). Returns two for
  * `localhost`, and none if `listenAddress` is absent or malformed.
  */
-export function expandListenAddress(listenAddress: string | undefined): readonly SocketAddress[] {
-  const address = listenAddress === undefined ? undefined : parseListenAddress(listenAddress)
+export function expandListenAddress(listenAddress = ''): readonly SocketAddress[] {
+  const address = parseListenAddress(listenAddress)
   if (address === undefined) return []
   return expandDualStackHost(address.host).map((host) => ({ host, port: address.port }))
 }

@@ -4,8 +4,10 @@
  * refused if other users have access to it. Files are written completely or not at all, and new keys never
  * overwrite old ones.
  */
-import { type FileHandle, open } from 'node:fs/promises'
+
+import { open } from 'node:fs/promises'
 import { resolve } from 'node:path'
+import { buffer } from 'node:stream/consumers'
 import { fromHex, present, shell, toHex, unicodeText, utf8 } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
 import { NodeError } from '../../system/error.ts'
@@ -129,9 +131,8 @@ export async function decodeOrDecryptKeyFile(
 }
 
 export async function readKeyFile(path: string): Promise<Uint8Array> {
-  let file: FileHandle | undefined
   try {
-    file = await open(path, 'r')
+    await using file = await open(path, 'r')
     const stats = await file.stat()
     // Skip the permission check for pipes and devices. Also skip it on Windows, which has no Unix file modes.
     const othersRights = stats.isFile() && process.platform !== 'win32' ? stats.mode & 0o077 : 0
@@ -143,15 +144,16 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
       )
     }
 
-    const bytes = await readFileWithinLimit(file, MAX_KEY_FILE_BYTES)
-    if (bytes === undefined)
+    // Stop one byte past the limit, because a pipe or a device has no size.
+    const bytes = new Uint8Array(
+      await buffer(file.createReadStream({ end: MAX_KEY_FILE_BYTES, autoClose: false })),
+    )
+    if (bytes.length > MAX_KEY_FILE_BYTES)
       throw new NodeError('key-invalid', `${path} has more than ${MAX_KEY_FILE_BYTES} bytes: it is no key`)
     return bytes
   } catch (error) {
     if (error instanceof NodeError) throw error
     throw new NodeError('key-missing', `no key can be read at ${path}`, error)
-  } finally {
-    await file?.close()
   }
 }
 
@@ -185,15 +187,4 @@ export function requireHttpToken(token: string, path: string): string {
         'letters, digits and signs in one line',
     )
   return token
-}
-
-async function readFileWithinLimit(file: FileHandle, maxBytes: number): Promise<Uint8Array | undefined> {
-  const bytes = new Uint8Array(maxBytes + 1)
-  let length = 0
-  while (length < bytes.length) {
-    const { bytesRead } = await file.read(bytes, length, bytes.length - length)
-    if (bytesRead === 0) break
-    length += bytesRead
-  }
-  return length > maxBytes ? undefined : bytes.subarray(0, length)
 }

@@ -23,7 +23,6 @@ import {
   assert,
   type CodedError,
   concat,
-  fromHex,
   ok,
   type Result,
   refuse,
@@ -133,13 +132,13 @@ export async function unsealWithPassphrase(
   const { kdf, cipher, secret } = sealed
   const key = await deriveAesKey(passphrase, kdf)
 
-  const decipher = createDecipheriv('aes-256-gcm', key, decodeHexOrThrow(cipher.iv), {
+  const decipher = createDecipheriv('aes-256-gcm', key, Uint8Array.fromHex(cipher.iv), {
     authTagLength: TAG_BYTES,
   })
   decipher.setAAD(encodeAuthenticatedData(kdf, cipher.iv, about))
-  decipher.setAuthTag(decodeHexOrThrow(cipher.tag))
+  decipher.setAuthTag(Uint8Array.fromHex(cipher.tag))
 
-  const decrypted = decipher.update(decodeHexOrThrow(secret))
+  const decrypted = decipher.update(Uint8Array.fromHex(secret))
   try {
     return concat(decrypted, decipher.final())
   } catch {
@@ -239,7 +238,7 @@ function isValidScryptCost(n: number): boolean {
 function deriveAesKey(passphrase: string, { n, r, p, salt }: SealedSecret['kdf']): Promise<Uint8Array> {
   // Set Node.js's memory limit just above the 128 · r · (n + p) bytes that scrypt needs.
   const maxmem = 128 * r * (n + p + 2)
-  return runScrypt(utf8(passphrase), decodeHexOrThrow(salt), KEY_BYTES, { N: n, r, p, maxmem })
+  return runScrypt(utf8(passphrase), Uint8Array.fromHex(salt), KEY_BYTES, { N: n, r, p, maxmem })
 }
 
 /**
@@ -252,10 +251,4 @@ function encodeAuthenticatedData(
   about: string,
 ): Uint8Array {
   return utf8([name, n, r, p, salt, 'aes-256-gcm', iv, about].join('|'))
-}
-
-function decodeHexOrThrow(text: string): Uint8Array {
-  const bytes = fromHex(text)
-  assert(bytes !== undefined, 'the fields of a sealed secret are hexadecimal')
-  return bytes
 }

@@ -56,8 +56,7 @@ export function formatMonth(month: number): string {
 
 /** Returns the month that {@link formatMonth} wrote; undefined for any other text. */
 export function parseMonth(text: string): number | undefined {
-  const match = /^(\d{4})-(0[1-9]|1[0-2])$/.exec(text)
-  return match === null ? undefined : 12 * Number(match[1]) + Number(match[2]) - 1
+  return /^\d{4}-(?:0[1-9]|1[0-2])$/.test(text) ? timeToMonthNumber(Date.parse(text)) : undefined
 }
 
 /** Caches the keys that follow from a stored key, because each step of a ceremony needs one several times. */

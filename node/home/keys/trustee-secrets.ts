@@ -11,14 +11,8 @@
  * Older releases derived secrets from only the seed, the network, the uuid and the attempt number. That
  * derivation (version 1) is still used for the elections whose keys were made with it.
  */
-import { assert, concat, toHex } from '../../../core/base/index.ts'
-import {
-  deriveBytes,
-  deriveScalar,
-  PRIVATE_KEY_BYTES,
-  publicKeyOf,
-  sha256,
-} from '../../../core/crypto/index.ts'
+import { assert, concat, sha256Hex, toHex } from '../../../core/base/index.ts'
+import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf } from '../../../core/crypto/index.ts'
 import { trusteeSeedOf } from '../../../core/election/index.ts'
 
 /** Derives the Ed25519 private key that signs the trustee's transactions. */
@@ -56,7 +50,7 @@ function formatKeyDerivationContext(
 ): string {
   if (!('draftHash' in context)) return `1|${toHex(context.networkId)}|${context.uuid}`
   const text = `2|${toHex(context.draftHash)}|${context.members.join(',')}`
-  return 'memberKeys' in context ? `${text}|${toHex(sha256(concat(...context.memberKeys)))}` : text
+  return 'memberKeys' in context ? `${text}|${sha256Hex(concat(...context.memberKeys))}` : text
 }
 
 /** Derives the private key of a mandatory trustee (Belenios' `Single`) for one attempt at a key ceremony. */

@@ -18,7 +18,6 @@ import {
   open,
   readdir,
   rename,
-  rm,
   rmdir,
   stat,
   unlink,
@@ -26,8 +25,9 @@ import {
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { hasErrorCode } from '../../../core/base/index.ts'
-import { createDirectoryDurably, writeAllBytes } from '../../../storage/writes.ts'
+import { createDirectoryDurably, removeRecursively, writeAllBytes } from '../../../storage/writes.ts'
 import { NodeError } from '../error.ts'
+import { listFolder } from './folders.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
 export interface FileSystem {
@@ -273,7 +273,7 @@ export async function createDirectoryAtomically<T>(
       cause,
     )
   await requireNoEmptyDisk(directory, code)
-  if ((await readdir(directory).catch(() => [])).length > 0) throw notEmptyError()
+  if ((await listFolder(directory)).length > 0) throw notEmptyError()
 
   await createDirectoryDurably(dirname(directory), syncDirectory)
 
@@ -289,7 +289,7 @@ export async function createDirectoryAtomically<T>(
     await syncDirectory(dirname(directory))
     return value
   } catch (error) {
-    await rm(draft, { recursive: true, force: true })
+    await removeRecursively(draft)
     throw hasErrorCode(error, 'ENOTEMPTY', 'EEXIST') ? notEmptyError(error) : error
   }
 }
@@ -306,6 +306,6 @@ export async function syncDirectory(path: string, system: FileSystem = SYSTEM): 
 }
 
 async function syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {
-  const file = await open(path, flags)
-  await file.sync().finally(() => file.close())
+  await using file = await open(path, flags)
+  await file.sync()
 }

@@ -13,23 +13,16 @@ export type ScratchSpace = <T>(
   use: (joined: StoredBytes) => Promise<T>,
 ) => Promise<T>
 
-export const withMemoryScratch: ScratchSpace = async (parts, use) => {
-  const collected: Uint8Array[] = []
-  for await (const part of parts) collected.push(part)
-  return use(concatAll(collected))
-}
+export const withMemoryScratch: ScratchSpace = async (parts, use) =>
+  use(concatAll(await Array.fromAsync(parts)))
 
 /** Serves one call at a time. The file loses its name at once, so a crash leaves no data behind. */
 export function createFileScratchSpace(path: string): ScratchSpace {
   return async (parts, use) => {
-    const file = await open(path, 'w+', 0o600)
-    try {
-      await rm(path)
-      await writeFile(file, parts)
-      return await use(new ScratchFile(file.fd, (await file.stat()).size))
-    } finally {
-      await file.close()
-    }
+    await using file = await open(path, 'w+', 0o600)
+    await rm(path)
+    await writeFile(file, parts)
+    return await use(new ScratchFile(file.fd, (await file.stat()).size))
   }
 }
 

@@ -5,7 +5,9 @@
  *
  * A write to a regular file still blocks if its disk hangs, and so does a terminal outside Linux.
  */
+
 import { constants, fstatSync, openSync, writeSync } from 'node:fs'
+import { hasErrorCode } from '../../../core/base/index.ts'
 import { LOG_RETRY_MS, MAX_LOG_BACKLOG_BYTES } from '../limits.ts'
 import { type Clock, systemClock, type Timer } from '../time/clock.ts'
 
@@ -53,8 +55,7 @@ export class LogWriter {
         this.#written = 0
       }
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === 'EAGAIN')
-        this.#timer = this.#clock.setTimer(LOG_RETRY_MS, () => this.flush())
+      if (hasErrorCode(error, 'EAGAIN')) this.#timer = this.#clock.setTimer(LOG_RETRY_MS, () => this.flush())
       else {
         // Keep a line that is partly written, so that the next one does not continue it.
         this.#dropped += this.#backlog.splice(this.#written > 0 ? 1 : 0).length

@@ -22,9 +22,7 @@ export async function* runOnThreads<Answer>(
 
     const worker = free ?? start()
     if (free === undefined) workers.push(worker)
-    const answered = postTaskAndAwaitReply<Answer>(worker, task.value).then(
-      (answer) => [worker, answer] as const,
-    )
+    const answered = postTaskAndAwaitReply<Answer>(worker, task.value)
     // Avoids an unhandled rejection if the caller stops before all tasks are done.
     answered.catch(() => {})
     underWay.set(worker, answered)
@@ -43,13 +41,13 @@ export async function* runOnThreads<Answer>(
   }
 }
 
-function postTaskAndAwaitReply<Answer>(worker: Worker, task: unknown): Promise<Answer> {
+function postTaskAndAwaitReply<Answer>(worker: Worker, task: unknown): Promise<readonly [Worker, Answer]> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number): void => reject(new Error(`a worker thread ended with ${code}`))
     worker.once('error', reject).once('exit', onExit)
     worker.once('message', (answer: Answer) => {
       worker.off('error', reject).off('exit', onExit)
-      resolve(answer)
+      resolve([worker, answer])
     })
     worker.postMessage(task)
   })

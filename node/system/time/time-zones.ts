@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import BUNDLED from 'moment-timezone/data/packed/latest.json' with { type: 'json' }
-import { assert, getOrInsert } from '../../../core/base/index.ts'
+import { assert } from '../../../core/base/index.ts'
 
 /** Returns how many milliseconds a zone's clocks are ahead of UTC. */
 type Offsets = (ms: number) => number
@@ -42,40 +42,42 @@ export function readTimeZoneData(directory: string): ZoneData {
     .sort((a, b) => (a.version < b.version ? 1 : -1))
 
   const zones = new Map<string, Offsets | undefined>()
+  const findOffsets = (name: string): Offsets | undefined =>
+    newer.flatMap(({ offsetsOf }) => offsetsOf(name) ?? [])[0]
   return {
     version: newer[0]?.version ?? builtIn,
     offsetAt: (ms, timeZone) => {
-      // Node.js corrects the case of the name, and refuses a name that is a path.
-      const name = getZoneOffsetFormatter(timeZone).resolvedOptions().timeZone
-      if (!zones.has(name)) zones.set(name, newer.flatMap(({ offsetsOf }) => offsetsOf(name) ?? [])[0])
+      const offsets = zones.getOrInsertComputed(resolveZoneName(timeZone), findOffsets)
       // Sources differ about the years before 1970.
-      return (ms < 0 ? undefined : zones.get(name)?.(ms)) ?? computeIntlZoneOffset(ms, timeZone)
+      return (ms < 0 ? undefined : offsets?.(ms)) ?? computeIntlZoneOffset(ms, timeZone)
     },
   }
 }
 
 /** Returns the offset with which `Intl` and `Date` write a time. */
 export function computeIntlZoneOffset(ms: number, timeZone: string): number {
-  const parts = getZoneOffsetFormatter(timeZone).formatToParts(ms)
-  const offset = parts.find(({ type }) => type === 'timeZoneName')?.value
-  assert(offset !== undefined, 'the format names the offset')
-
-  const [, sign = '+', hours = 0, minutes = 0, seconds = 0] =
-    /([+-])(\d\d):(\d\d)(?::(\d\d))?/.exec(offset) ?? []
-  const amount = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000
-  return sign === '+' ? amount : -amount
+  const time = new Date(ms).toTemporalInstant().toZonedDateTimeISO(resolveZoneName(timeZone))
+  return time.offsetNanoseconds / 1e6
 }
 
-const formatters = new Map<string, Intl.DateTimeFormat>()
+const zoneNames = new Map<string, string>()
 
-function getZoneOffsetFormatter(timeZone: string): Intl.DateTimeFormat {
+/** Corrects the case of a zone's name. Throws if it is a path or a whole time, or if Node.js does not know it. */
+function resolveZoneName(timeZone: string): string {
   // A name can be written in any case, so only the lower case keeps the map small.
-  const key = timeZone.toLowerCase()
-  return getOrInsert(
-    formatters,
-    key,
-    () => new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }),
+  return zoneNames.getOrInsertComputed(
+    timeZone.toLowerCase(),
+    () => new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone,
   )
+}
+
+/** Looks up offsets. `changes` has the times between the periods, so `offsets` has one more entry. */
+function createOffsetLookup(changes: readonly number[], offsets: readonly (number | undefined)[]): Offsets {
+  return (ms) => {
+    const offset = offsets[changes.findLastIndex((change) => change <= ms) + 1]
+    assert(offset !== undefined, 'a zone has an offset for each period')
+    return offset
+  }
 }
 
 /** Reads a zone in the format of https://momentjs.com/timezone/docs/#/data-formats/packed-format/. */
@@ -89,11 +91,7 @@ function unpackBundledOffsets(timeZone: string): Offsets | undefined {
   const offsets = [...indices].map((digit) => kinds[BASE_60.indexOf(digit)])
   let sum = 0
   const changes = steps === '' ? [] : steps.split(' ').map((text) => (sum += base60MinutesToMs(text)))
-  return (ms) => {
-    const offset = offsets[changes.findLastIndex((change) => change <= ms) + 1]
-    assert(offset !== undefined, 'a packed zone has an offset for each period')
-    return offset
-  }
+  return createOffsetLookup(changes, offsets)
 }
 
 const BASE_60 = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWX'
@@ -149,13 +147,8 @@ function decodeTzifOffsets(file: Buffer | undefined): Offsets | undefined {
     const changes = Array.from({ length: count }, (_, i) => 1000 * Number(file.readBigInt64BE(start + 8 * i)))
     const kinds = [0, ...file.subarray(start + 8 * count, start + 9 * count)]
     const offsets = kinds.map((kind) => 1000 * file.readInt32BE(start + 9 * count + 6 * kind))
-    return (ms) => {
-      const passed = changes.findLastIndex((change) => change <= ms) + 1
-      if (passed === count) return rule(ms)
-      const offset = offsets[passed]
-      assert(offset !== undefined, 'a TZif file has an offset for each period')
-      return offset
-    }
+    const listed = createOffsetLookup(changes, offsets)
+    return (ms) => (changes.some((change) => change > ms) ? listed(ms) : rule(ms))
   } catch {
     return undefined
   }

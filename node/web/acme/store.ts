@@ -3,12 +3,14 @@
  * `acme/`. Only the node's user can read them. A certificate shares one file with its key, so a crash cannot
  * separate the two.
  */
+
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
-import { mkdir, readFile, rm } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
 import { fromJson, sha256Hex } from '../../../core/base/index.ts'
+import { createPrivateDirectory } from '../../../storage/writes.ts'
 import type { AcmeSettings } from '../../home/pages-settings.ts'
 import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
 import type { DatedCertificate } from '../tls-certificate.ts'
@@ -111,7 +113,7 @@ export class AcmeStore {
   }
 
   async #save(file: string, content: Buffer): Promise<void> {
-    await mkdir(this.folder, { recursive: true, mode: 0o700 })
+    await createPrivateDirectory(this.folder)
     await replaceFileAtomically(join(this.folder, file), content, 0o600)
   }
 }

@@ -2,8 +2,10 @@
  * Caches the transactions that a trustee has downloaded for a duty, so that a retry downloads only the
  * missing ones. A duty can need a thousand transactions, and each request to a peer can fail.
  */
+
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
+import { retainKeys } from '../system/retain-keys.ts'
 import type { TrusteeIdentity } from './transactions.ts'
 
 export class DownloadCache {
@@ -37,6 +39,6 @@ export class DownloadCache {
 
   /** Forgets the transactions of all duties whose key is not in `keys`. */
   retainOnly(keys: ReadonlySet<string>): void {
-    for (const key of this.#interrupted.keys()) if (!keys.has(key)) this.#interrupted.delete(key)
+    retainKeys(this.#interrupted, keys)
   }
 }

@@ -16,7 +16,7 @@
  * - Another administrator's election can slow the answers to 30 voters a second (by calculation), or far
  *   fewer.
  */
-import { assert, LruMap, Mutex, toHex } from '../../core/base/index.ts'
+import { assert, LruMap, Mutex, sumOf, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeAnyBallot } from '../../core/election/index.ts'
 import { openReturnShare, proveShare } from '../../core/election/return-codes/index.ts'
@@ -100,9 +100,7 @@ export class EnvelopeHandler {
     for (const { transaction, id } of block.transactions) {
       const record = transaction.kind === 'ballot' && electionRecord(state, transaction.ballot.uuid)
       if (!record || record.returnKey === undefined) continue
-      const administrator = toHex(record.administrator)
-      const ballots = this.#latest.get(administrator) ?? new Map<string, LatestBallot>()
-      this.#latest.set(administrator, ballots.set(id, {}))
+      this.#latest.getOrInsertComputed(toHex(record.administrator), () => new Map()).set(id, {})
     }
 
     this.#dropExcessBallots()
@@ -111,7 +109,7 @@ export class EnvelopeHandler {
   /** Drops the oldest ballots of the administrator with the most, until the limit holds. */
   #dropExcessBallots(): void {
     const byAdministrator = [...this.#latest.values()]
-    const total = byAdministrator.reduce((sum, { size }) => sum + size, 0)
+    const total = sumOf(byAdministrator, ({ size }) => size)
     for (let count = total; count > limits.MAX_LATEST_BALLOTS; count--) {
       const largest = byAdministrator.reduce((a, b) => (b.size > a.size ? b : a))
       const [oldest] = largest.keys()

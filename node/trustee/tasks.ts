@@ -2,8 +2,7 @@
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, ok, toHex } from '../../core/base/index.ts'
-import { isDraft, isPaused, ownerOf, signTransaction, statusOf, withStep } from '../../core/ledger/index.ts'
-import { deriveTrusteeSigningKey } from '../home/keys/trustee-secrets.ts'
+import { isDraft, isPaused, ownerOf, statusOf, withStep } from '../../core/ledger/index.ts'
 import type { DecryptionGate } from '../safety/decryption-gate.ts'
 import type { OpenBatch } from '../safety/gate-board.ts'
 import {
@@ -23,8 +22,13 @@ import {
   isStandbyDecryption,
 } from './duty.ts'
 import { createShuffleOrDecryptionJob, type MixnetPublications } from './publications.ts'
-import type { TicketOpener } from './tickets.ts'
-import { createDutyTransaction, type DutyResult, type TrusteeIdentity } from './transactions.ts'
+import { createTicketTransaction, findTicketDuty, type TicketDependencies } from './tickets.ts'
+import {
+  createDutyTransaction,
+  type DutyResult,
+  signAsTrustee,
+  type TrusteeIdentity,
+} from './transactions.ts'
 
 /** A duty for which the trustee submits one transaction. */
 export interface TrusteeTask {
@@ -40,38 +44,29 @@ export interface TrusteeTask {
   readonly create: (actor: TrusteeIdentity, logger: Logger) => Promise<DutyResult | undefined>
 }
 
-interface Dependencies {
+interface Dependencies extends TicketDependencies {
   readonly board: TrusteeBoard
   readonly gate: DecryptionGate
   readonly dkgGuard: DkgGuard
   readonly publications: MixnetPublications
-  readonly tickets: TicketOpener
 }
 
 export class TrusteeTasks {
   readonly #actor: TrusteeIdentity
   readonly #publicKey: Uint8Array
-  readonly #board: TrusteeBoard
-  readonly #gate: DecryptionGate
-  readonly #dkgGuard: DkgGuard
-  readonly #publications: MixnetPublications
-  readonly #tickets: TicketOpener
+  readonly #dependencies: Dependencies
 
   constructor(actor: TrusteeIdentity, publicKey: Uint8Array, dependencies: Dependencies) {
     this.#actor = actor
     this.#publicKey = publicKey
-    this.#board = dependencies.board
-    this.#gate = dependencies.gate
-    this.#dkgGuard = dependencies.dkgGuard
-    this.#publications = dependencies.publications
-    this.#tickets = dependencies.tickets
+    this.#dependencies = dependencies
   }
 
   /** Reads the elections and batches of tickets, and returns a task for each current duty. */
   async readTasks(): Promise<TrusteeTask[]> {
-    const board = this.#board
+    const { board, dkgGuard } = this.#dependencies
     const elections = await board.elections()
-    for (const record of board.resting?.() ?? []) await this.#dkgGuard.recordDraft(record)
+    for (const record of board.resting?.() ?? []) await dkgGuard.recordDraft(record)
 
     const batches = await board.batches()
     this.#cancelNeedlessWork([...elections, ...(board.decrypting?.() ?? [])])
@@ -88,9 +83,10 @@ export class TrusteeTasks {
    * turn would otherwise never finish. Work whose pieces are all final is forgotten, to free its memory.
    */
   #cancelNeedlessWork(elections: readonly ElectionWithCeremony[]): void {
+    const { gate, publications } = this.#dependencies
     const owed = elections.flatMap(this.#owedWork)
-    this.#gate.checks.retainOnly(owed.map(({ election }) => election))
-    this.#publications.retainOnly(new Set(owed.filter(({ isSent }) => !isSent).map(({ work }) => work)))
+    gate.checks.retainOnly(owed.map(({ election }) => election))
+    publications.retainOnly(new Set(owed.filter(({ isSent }) => !isSent).map(({ work }) => work)))
   }
 
   /** Lists the shuffle or decryption that the trustee owes, if any. */
@@ -137,7 +133,7 @@ export class TrusteeTasks {
     const { record, ceremony } = election
     const { mixing } = duty
 
-    const pieces = this.#publications.findMissingAnnouncedPieces(work, record)
+    const pieces = this.#dependencies.publications.findMissingAnnouncedPieces(work, record)
     if (pieces === undefined) {
       if (mixing === undefined) return [task]
       // A pause forbids only a new announcement. The pieces of the latest one are still due.
@@ -154,13 +150,13 @@ export class TrusteeTasks {
   }
 
   #createTicketTask(openBatch: OpenBatch): TrusteeTask | undefined {
-    const duty = this.#tickets.findDutyForBatch(openBatch)
+    const duty = findTicketDuty(this.#actor.networkId, this.#publicKey, openBatch)
     if (duty === undefined) return undefined
     return {
       key: duty.key,
       administrator: toHex(openBatch.election.administrator),
       fields: { election: openBatch.election.draft.uuid, duty: duty.kind, batch: openBatch.batch.number },
-      create: (actor) => this.#tickets.createDutyTransaction(actor, duty, openBatch),
+      create: (actor) => createTicketTransaction(duty, { ...this.#dependencies, ...openBatch, actor }),
     }
   }
 
@@ -172,7 +168,7 @@ export class TrusteeTasks {
   ): Promise<DutyResult | undefined> {
     const created = await createDutyTransaction(actor, duty, election)
     return created.ok
-      ? await this.#dkgGuard.recordCeremonyTransaction(duty, election, created.value)
+      ? await this.#dependencies.dkgGuard.recordCeremonyTransaction(duty, election, created.value)
       : created
   }
 
@@ -187,11 +183,12 @@ export class TrusteeTasks {
     election: ElectionWithCeremony,
     logger: Logger,
   ): Promise<DutyResult | undefined> {
-    const admitted = await this.#dkgGuard.checkKeyAndRecordDraft(duty.index, election)
+    const { dkgGuard, gate, publications } = this.#dependencies
+    const admitted = await dkgGuard.checkKeyAndRecordDraft(duty.index, election)
     if (!admitted.ok) return admitted
 
-    if (this.#publications.isRunning(work)) return undefined
-    const gate = this.#gate
+    if (publications.isRunning(work)) return undefined
+
     const rows =
       duty.kind === 'shuffle'
         ? gate.checks.pollVerifiedCiphertexts(election)
@@ -200,11 +197,11 @@ export class TrusteeTasks {
     if (duty.mixing === undefined) return await createDutyTransaction(actor, duty, election)
 
     const isReviewed = election.record.review !== undefined
-    if (!this.#publications.hasJob(work)) {
+    if (!publications.hasJob(work)) {
       const job = await createShuffleOrDecryptionJob(actor, duty, election, rows)
       if (!job.ok) return job
       const { draft, administrator } = election.record
-      this.#publications.startJob(
+      publications.startJob(
         work,
         { uuid: draft.uuid, administrator: toHex(administrator), isReviewed },
         job.value,
@@ -213,11 +210,10 @@ export class TrusteeTasks {
     }
 
     const part = isReviewed
-      ? this.#publications.buildOutputAnnouncement(work, election)
-      : this.#publications.findNextPartToPublish(work, duty.mixing.before)
+      ? publications.buildOutputAnnouncement(work, election)
+      : publications.findNextPartToPublish(work, duty.mixing.before)
     if (part === undefined) return undefined
 
-    const { networkId, seed } = this.#actor
-    return ok(signTransaction(networkId, withStep(election.record, part), deriveTrusteeSigningKey(seed)))
+    return ok(signAsTrustee(actor, withStep(election.record, part)))
   }
 }

@@ -18,17 +18,19 @@
  * Unlike a tally, a batch needs no minimum number of voters: it reveals no vote, and its voters are struck
  * off in public.
  */
+
 import {
   assert,
   equalBytes,
+  isoTime,
   ok,
   type Result,
   reasonOf,
   refuse,
+  sha256Hex,
   toBigEndian,
   toHex,
 } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import {
   awaitedFor,
@@ -37,14 +39,13 @@ import {
   openedCredentials,
   ownerOf,
   provenCiphertexts,
-  signTransaction,
   type Transaction,
   type TransactionOf,
   ticketRow,
   trusteePlace,
 } from '../../core/ledger/index.ts'
 import type { Mixer } from '../chain/verifier/verifier.ts'
-import { deriveTrusteeSigningKey } from '../home/keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
 import { type DecryptionGate, listRegistrarSuccessions } from '../safety/decryption-gate.ts'
 import type { OpenBatch } from '../safety/gate-board.ts'
 import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'
@@ -55,15 +56,23 @@ import {
   type DutyRejection,
   type DutyResult,
   deriveDecryptionKey,
+  signAsTrustee,
   type TrusteeIdentity,
 } from './transactions.ts'
 
-interface Dependencies {
+export interface TicketDependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly gate: Pick<DecryptionGate, 'mayDecryptTickets'>
   readonly decryptions: Pick<DecryptionRecords, 'recordTicketBatchDecryption'>
   readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndRecordDraft' | 'recordDraft'>
   readonly mixer: Mixer
+/** Ends the mixer's work when the trustee stops. */
+readonly stopping: AbortSignal
+}
+
+/** The trustee that acts, its batch, and what it needs for that. */
+interface TicketWork extends TicketDependencies, OpenBatch {
+readonly actor: TrusteeIdentity
 }
 
 /** A trustee's current duty for a batch. */
@@ -75,184 +84,126 @@ export interface TicketDuty {
   readonly owner: number
 }
 
-export class TicketOpener {
-  readonly #actor: TrusteeIdentity
-  readonly #publicKey: Uint8Array
-  readonly #dependencies: Dependencies
-  readonly #stopped = new AbortController()
+/** Returns a trustee's current duty for a batch, or undefined if it has none. */
+export function findTicketDuty(networkId: Uint8Array, publicKey: Uint8Array, { election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
+  const { record, ceremony } = exchange
+  const index = trusteePlace(record.draft, publicKey)
+  if (index === undefined) return undefined
 
-  constructor(actor: TrusteeIdentity, publicKey: Uint8Array, dependencies: Dependencies) {
-    this.#actor = actor
-    this.#publicKey = publicKey
-    this.#dependencies = dependencies
+  const owner = ownerOf(record.draft, ceremony, index)
+  const { step, owners } = awaitedFor(batch, exchange)
+  if (owner === undefined || !owners.includes(owner)) return undefined
+
+  const key = hashValuesToHex(
+    [hashDraft(networkId, election), hashCeremonyStepInputs(networkId, 'decryption', exchange), record.electionHash],
+    listRegistrarSuccessions(election).map(({ joining }) => joining),
+    [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
+    batch.shuffles.map(({ transaction }) => transaction),
+    batch.decryptions.map((decryption) => [decryption.owner, decryption.factors]),
+  )
+  return { kind: `ticket-${step}`, key, index, owner }
+}
+
+/**
+ * Creates the trustee's next transaction for a batch. Returns undefined if the trustee must wait for the
+ * operator's permission.
+ */
+export async function createTicketTransaction(duty: TicketDuty, work: TicketWork): Promise<DutyResult | undefined> {
+  const { dkgGuard, gate } = work
+  try {
+    const admitted = await dkgGuard.checkKeyAndRecordDraft(duty.index, work.exchange)
+    if (!admitted.ok) return admitted
+
+    // Also compare the election's draft with the recorded draft, because the draft names the registrars who
+    // must sign the tickets.
+    const recorded = await dkgGuard.recordDraft(work.election)
+    if (!recorded.ok) return recorded
+
+    if (duty.kind === 'ticket-shuffle') return await shuffleTickets(work)
+    if (!(await gate.mayDecryptTickets(work))) return undefined
+    const proven = await verifyAndRecordBatch(work)
+    return proven.ok ? await decryptTickets(duty, work) : proven
+  } catch (error) {
+    return refuse('later', reasonOf(error))
   }
+}
 
-  stop(): void {
-    this.#stopped.abort()
-  }
+async function shuffleTickets(work: TicketWork): Promise<DutyResult> {
+  const { batch, mixer, stopping } = work
+  const step = batch.shuffles.length
+  const shuffle = await mixer({ kind: 'ticket-shuffle', ...buildTicketMixerInput(work) }, stopping)
+  const tickets = step === 0 ? batch.tickets : []
+  return signForBatch(work, { kind: 'ticketShuffle', step, tickets, shuffle })
+}
 
-  /** Returns this trustee's current duty for a batch, or undefined if it has none. */
-  findDutyForBatch({ election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
-    const { record, ceremony } = exchange
-    const index = trusteePlace(record.draft, this.#publicKey)
-    const owner = index === undefined ? undefined : ownerOf(record.draft, ceremony, index)
-    const { step, owners } = awaitedFor(batch, exchange)
-    if (index === undefined || owner === undefined || !owners.includes(owner)) return undefined
+/**
+ * Checks a batch against the signed transactions of registrars, voters and trustees, and records it. Rejects
+ * if a ticket was decrypted in another batch, or if the disk fails.
+ */
+async function verifyAndRecordBatch(work: TicketWork): Promise<Result<void, DutyRejection>> {
+  const { actor, election, batch, exchange } = work
+  const { networkId, seed } = actor
+  if (!work.isCounting)
+    return refuse('refused', `batch ${batch.number} of tickets is of an exchange that does not count`)
 
-    const { networkId } = this.#actor
-    const key = hashValuesToHex(
-      [
-        hashDraft(networkId, election),
-        hashCeremonyStepInputs(networkId, 'decryption', exchange),
-        record.electionHash,
-      ],
-      listRegistrarSuccessions(election).map(({ joining }) => joining),
-      [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
-      batch.shuffles.map(({ transaction }) => transaction),
-      batch.decryptions.map((decryption) => [decryption.owner, decryption.factors]),
-    )
-    return { kind: `ticket-${step}`, key, index, owner }
-  }
-
-  /**
-   * Creates the trustee's next transaction for a batch. Returns undefined if the trustee must wait for the
-   * operator's permission.
-   */
-  async createDutyTransaction(
-    actor: TrusteeIdentity,
-    duty: TicketDuty,
-    open: OpenBatch,
-  ): Promise<DutyResult | undefined> {
-    try {
-      const { dkgGuard } = this.#dependencies
-      const admitted = await dkgGuard.checkKeyAndRecordDraft(duty.index, open.exchange)
-      if (!admitted.ok) return admitted
-
-      // Also compare the election's draft with the recorded draft, because the draft names the registrars who
-      // must sign the tickets.
-      const recorded = await dkgGuard.recordDraft(open.election)
-      if (!recorded.ok) return recorded
-
-      if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffleTickets(open))
-      if (!(await this.#dependencies.gate.mayDecryptTickets(open))) return undefined
-      const proven = await this.#verifyAndRecordBatch(actor, open)
-      return proven.ok ? await this.#decryptTickets(actor, duty, open) : proven
-    } catch (error) {
-      return refuse('later', reasonOf(error))
+  const fetchTransactions = async <K extends Transaction['kind']>(
+    ids: readonly Uint8Array[],
+    ...kinds: readonly K[]
+  ): Promise<readonly TransactionOf<K>[] | undefined> => {
+    const found: TransactionOf<K>[] = []
+    for (const id of ids) {
+      const transaction = await actor.transaction(id)
+      if (!kinds.some((kind) => kind === transaction?.kind)) return undefined
+      found.push(transaction as TransactionOf<K>)
     }
+    return found
   }
 
-  async #shuffleTickets(open: OpenBatch): Promise<Transaction> {
-    const { batch } = open
-    const step = batch.shuffles.length
-    const shuffle = await this.#dependencies.mixer(
-      { kind: 'ticket-shuffle', ...buildTicketMixerInput(open) },
-      this.#stopped.signal,
-    )
-    const tickets = step === 0 ? batch.tickets : []
-    return this.#sign({
-      kind: 'ticketShuffle',
-      ...this.#buildBatchTransactionFields(open),
-      step,
-      tickets,
-      shuffle,
-    })
-  }
+  const lists = await fetchTransactions(batch.lists, 'ticketStrike', 'request')
+  const cast = await fetchTransactions(batch.ballots, 'ballot')
+  const shuffles = await fetchTransactions(batch.shuffles.map(({ transaction }) => transaction), 'ticketShuffle')
+  if (lists === undefined || cast === undefined || shuffles === undefined)
+    return refuse('later', 'a list, ballot or shuffle of the tickets cannot be read yet')
 
-  /** Checks a batch against the signed transactions of registrars, voters and trustees, and records it. */
-  async #verifyAndRecordBatch(actor: TrusteeIdentity, open: OpenBatch): Promise<Result<void, DutyRejection>> {
-    const { election, batch, exchange } = open
-    if (!open.isCounting)
-      return refuse('refused', `batch ${batch.number} of tickets is of an exchange that does not count`)
+  const ballots = cast.map(({ ballot }): AnyBallot => ballot)
+  const context = { networkId, election, exchange }
+  const proven = provenCiphertexts(context, { tickets: batch.tickets, lists, ballots, shuffles })
+  if (!proven.ok) return refuse('refused', `batch ${batch.number} of tickets: ${proven.error.detail}`)
+  if (!equalBytes(proven.value, batch.ciphertexts))
+    return refuse('refused', `batch ${batch.number} of tickets has other ciphertexts than were shuffled`)
 
-    const fetchTransactions = async <K extends Transaction['kind']>(
-      ids: readonly Uint8Array[],
-      ...kinds: readonly K[]
-    ): Promise<readonly TransactionOf<K>[] | undefined> => {
-      const found: TransactionOf<K>[] = []
-      for (const id of ids) {
-        const transaction = await actor.transaction(id)
-        if (!kinds.some((kind) => kind === transaction?.kind)) return undefined
-        found.push(transaction as TransactionOf<K>)
-      }
-      return found
-    }
+  await work.decryptions.recordTicketBatchDecryption({
+    network: toHex(networkId),
+    election: election.draft.uuid,
+    trustee: toHex(deriveTrusteePublicKey(seed)),
+    kind: 'tickets',
+    hash: sha256Hex(batch.ciphertexts),
+    voters: batch.tickets.length,
+    at: isoTime(work.clock.now()),
+    tickets: batch.tickets.map(toHex),
+  })
+  return ok(undefined)
+}
 
-    const lists = await fetchTransactions(batch.lists, 'ticketStrike', 'request')
-    const cast = await fetchTransactions(batch.ballots, 'ballot')
-    const shuffles = await fetchTransactions(
-      batch.shuffles.map(({ transaction }) => transaction),
-      'ticketShuffle',
-    )
-    if (lists === undefined || cast === undefined || shuffles === undefined)
-      return refuse('later', 'a list, ballot or shuffle of the tickets cannot be read yet')
+async function decryptTickets({ index, owner }: TicketDuty, work: TicketWork): Promise<DutyResult> {
+  const { actor, batch, exchange, mixer, stopping } = work
+  const key = await deriveDecryptionKey(actor, { kind: 'decryption', index }, exchange)
+  if (!key.ok) return key
 
-    const ballots = cast.map(({ ballot }): AnyBallot => ballot)
-    const context = { networkId: this.#actor.networkId, election, exchange }
-    const proven = provenCiphertexts(context, { tickets: batch.tickets, lists, ballots, shuffles })
-    if (!proven.ok) return refuse('refused', `batch ${batch.number} of tickets: ${proven.error.detail}`)
-    if (!equalBytes(proven.value, batch.ciphertexts))
-      return refuse('refused', `batch ${batch.number} of tickets has other ciphertexts than were shuffled`)
+  const decryption = await mixer({ kind: 'ticket-decryption', ...buildTicketMixerInput(work), key: toBigEndian(key.value, 32) }, stopping)
 
-    await this.#recordBatch(open)
-    return ok(undefined)
-  }
+  const ownDecryption = { owner, factors: factorsIn(decryption, batch.tickets.length) }
+  const credentials = openedCredentials(exchange, batch.ciphertexts, [...batch.decryptions, ownDecryption]) ?? []
+  const step = batch.decryptions.length
+  return signForBatch(work, { kind: 'ticketDecryption', step, decryption, credentials })
+}
 
-  /** Rejects if a ticket was decrypted in another batch, or if the disk fails. */
-  async #recordBatch({ election, batch }: OpenBatch): Promise<void> {
-    const { decryptions, clock } = this.#dependencies
-    await decryptions.recordTicketBatchDecryption({
-      network: toHex(this.#actor.networkId),
-      election: election.draft.uuid,
-      trustee: toHex(this.#publicKey),
-      kind: 'tickets',
-      hash: toHex(sha256(batch.ciphertexts)),
-      voters: batch.tickets.length,
-      at: new Date(clock.now()).toISOString(),
-      tickets: batch.tickets.map(toHex),
-    })
-  }
+/** The fields of a transaction about a batch that depend on its kind. */
+type BatchFields<K extends Transaction['kind']> = Omit<TransactionOf<K>, 'uuid' | 'trustee' | 'batch' | 'signature'>
 
-  async #decryptTickets(
-    actor: TrusteeIdentity,
-    { index, owner }: TicketDuty,
-    open: OpenBatch,
-  ): Promise<DutyResult> {
-    const { batch, exchange } = open
-    const key = await deriveDecryptionKey(actor, { kind: 'decryption', index }, exchange)
-    if (!key.ok) return key
-
-    const decryption = await this.#dependencies.mixer(
-      { kind: 'ticket-decryption', ...buildTicketMixerInput(open), key: toBigEndian(key.value, 32) },
-      this.#stopped.signal,
-    )
-
-    const ownDecryption = { owner, factors: factorsIn(decryption, batch.tickets.length) }
-    const credentials =
-      openedCredentials(exchange, batch.ciphertexts, [...batch.decryptions, ownDecryption]) ?? []
-    const step = batch.decryptions.length
-    return ok(
-      this.#sign({
-        kind: 'ticketDecryption',
-        ...this.#buildBatchTransactionFields(open),
-        step,
-        decryption,
-        credentials,
-      }),
-    )
-  }
-
-  #buildBatchTransactionFields({ election, batch }: OpenBatch): {
-    uuid: string
-    trustee: Uint8Array
-    batch: number
-  } {
-    return { uuid: election.draft.uuid, trustee: this.#publicKey, batch: batch.number }
-  }
-
-  #sign(body: Parameters<typeof signTransaction>[1]): Transaction {
-    return signTransaction(this.#actor.networkId, body, deriveTrusteeSigningKey(this.#actor.seed))
-  }
+function signForBatch({ actor, election, batch }: TicketWork, fields: BatchFields<'ticketShuffle'> | BatchFields<'ticketDecryption'>): DutyResult {
+  const trustee = deriveTrusteePublicKey(actor.seed)
+  return ok(signAsTrustee(actor, { ...fields, uuid: election.draft.uuid, trustee, batch: batch.number }))
 }
 
 function buildTicketMixerInput({ batch, exchange }: OpenBatch): {

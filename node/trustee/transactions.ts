@@ -9,7 +9,6 @@ import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import { modOrder, type Random } from '../../core/crypto/index.ts'
 import {
-  type CeremonyKeys,
   createCertificate,
   createComplaint,
   createMemberKey,
@@ -73,39 +72,58 @@ export type DutyRejection = CodedError<'later' | 'refused'> | NoSecrets
 
 export async function createDutyTransaction(
   actor: TrusteeIdentity,
-  duty: TrusteeDuty,
+  { kind, index }: TrusteeDuty,
   election: ElectionWithCeremony,
 ): Promise<DutyResult> {
-  assert(duty.kind !== 'shuffle', 'a mixer makes the shuffles')
-  const secrets = deriveCeremonySecrets(actor, duty.index, election)
+  assert(kind !== 'shuffle', 'a mixer makes the shuffles')
+  const secrets = deriveCeremonySecrets(actor, index, election)
   if (!secrets.ok) return secrets
 
-  const transactions = new DutyTransactions(actor, duty, election, secrets.value)
-  switch (duty.kind) {
-    case 'key':
-      return ok(transactions.createMandatoryKeyTransaction())
-    case 'certificate':
-      return ok(transactions.createCertificateTransaction())
-    case 'commitment':
-      return ok(transactions.createCommitmentTransaction())
+  const { record, ceremony } = election
+  const { keys, secret } = secrets.value
+  const attempt = { actor, index, record, ceremony, keys, secret }
+  switch (kind) {
+    case 'key': {
+      const key = mandatoryKeyOf(attempt)
+      assert(key !== undefined, 'only mandatory trustees publish a key of their own')
+      return signStep(attempt, {
+        kind: 'trusteeKey',
+        key: encodeTrusteeKey(createTrusteeKey(key, actor.random)),
+      })
+    }
+    case 'certificate': {
+      const context = contextOf(record.draft, ceremony)
+      const certificate = createCertificate(context, memberIndexOf(attempt) + 1, keys, actor.random)
+      return signStep(attempt, {
+        kind: 'ceremonyCertificate',
+        certificate: encodeTrusteeCertificate(certificate),
+      })
+    }
+    case 'commitment': {
+      const commitment = computeTrusteeKeyCommitment(actor, election, secret)
+      return signStep(attempt, { kind: 'ceremonyCommitment', commitment })
+    }
     case 'dealing':
-      return ok(await transactions.createDealingTransaction())
+      return createDealing(attempt)
     case 'share':
-      return transactions.createKeyOrComplaint()
+      return createKeyOrComplaint(attempt)
     case 'decryption':
-      return transactions.createDecryptionTransaction()
+      return createDecryption(attempt)
   }
 }
 
 export async function deriveDecryptionKey(
   actor: TrusteeIdentity,
-  duty: TrusteeDuty,
+  { index }: TrusteeDuty,
   election: ElectionWithCeremony,
 ): Promise<Result<bigint, DutyRejection>> {
-  const secrets = deriveCeremonySecrets(actor, duty.index, election)
-  return secrets.ok
-    ? await new DutyTransactions(actor, duty, election, secrets.value).deriveDecryptionKey()
-    : secrets
+  const secrets = deriveCeremonySecrets(actor, index, election)
+  return secrets.ok ? await computeDecryptionKey({ ...election, ...secrets.value, actor, index }) : secrets
+}
+
+/** Signs a transaction with the signing key of the trustee's seed. */
+export function signAsTrustee({ networkId, seed }: SecretHolder, body: Unsigned<Transaction>): Transaction {
+  return signTransaction(networkId, body, deriveTrusteeSigningKey(seed))
 }
 
 /**
@@ -117,218 +135,173 @@ interface BadShare {
   readonly dealt: TransactionOf<'ceremonyDealing'>
 }
 
+/** One trustee in one attempt at an election's key ceremony. */
+interface Attempt extends ElectionWithCeremony, Pick<AttemptSecrets, 'keys' | 'secret'> {
+  readonly actor: TrusteeIdentity
+  /** The trustee's place in the draft. */
+  readonly index: number
+}
+
+/** The fields of a ceremony's transaction that depend on its kind. */
+type StepFields<T = Unsigned<Transaction>> = T extends { readonly attempt: number }
+  ? Omit<T, 'uuid' | 'trustee' | 'attempt'>
+  : never
+
+function signStep({ actor, record, ceremony: { attempt } }: Attempt, fields: StepFields): DutyResult {
+  const trustee = deriveTrusteePublicKey(actor.seed)
+  return ok(signAsTrustee(actor, { ...fields, uuid: record.draft.uuid, trustee, attempt }))
+}
+
+/** Returns undefined if the trustee holds a share of the key. */
+function mandatoryKeyOf({ index, ceremony, secret }: Attempt): bigint | undefined {
+  return index < ceremony.mandatory.length ? secret[0] : undefined
+}
+
+function memberIndexOf({ ceremony, index }: Attempt): number {
+  const number = memberNumber(ceremony, index)
+  assert(number !== undefined, "a duty in a ceremony is a member's")
+  return number
+}
+
+function dealingContextOf(
+  { record, ceremony }: Attempt,
+  dealer: number,
+): Parameters<typeof createPublicPolynomial>[0] {
+  const certificates = ceremony.members.map(certificateOf)
+  return { context: contextOf(record.draft, ceremony), certificates, index: dealer + 1 }
+}
+
+async function createDealing(attempt: Attempt): Promise<DutyResult> {
+  const { actor, keys, secret } = attempt
+  const context = dealingContextOf(attempt, memberIndexOf(attempt))
+  const polynomial = encodePublicPolynomial(createPublicPolynomial(context, keys, secret, actor.random))
+
+  const shares: Uint8Array[] = []
+  for (const [i, { encryption }] of context.certificates.entries()) {
+    shares.push(createShare(keys, encryption, polynomialAt(secret, i + 1), actor.random))
+    await actor.pause()
+  }
+  return signStep(attempt, { kind: 'ceremonyDealing', polynomial, shares })
+}
+
+async function createKeyOrComplaint(attempt: Attempt): Promise<DutyResult> {
+  const share = await sumReceivedShares(attempt)
+  if (share === undefined) return LATER
+  if (typeof share !== 'bigint')
+    return isSignedByDealer(attempt, share) ? createComplaintStep(attempt, share) : FORGED
+
+  const key = encodeMemberKey(createMemberKey(attempt.keys.signing, share, attempt.actor.random))
+  return signStep(attempt, { kind: 'ceremonyKey', key })
+}
+
+async function createDecryption(attempt: Attempt): Promise<DutyResult> {
+  const { actor, record } = attempt
+  const { draft, tally: encoded } = record
+  const election = electionOf(record)
+  assert(election !== undefined, 'an election that is being decrypted was opened')
+  assert(encoded !== undefined, 'an election that is being decrypted has a tally')
+  const tally = decodeTally(draft.questions, encoded)
+  assert(tally.ok, 'a finalised tally is well-formed')
+
+  const key = await computeDecryptionKey(attempt)
+  if (!key.ok) return key
+
+  const decryption = createPartialDecryption(election, tally.value, key.value, actor.random)
+  const body = {
+    kind: 'partialDecryption',
+    uuid: draft.uuid,
+    trustee: deriveTrusteePublicKey(actor.seed),
+    decryption: encodePartialDecryption(decryption),
+  } as const
+
+  if (!applies('factorProofs', record)) return ok(signAsTrustee(actor, body))
+  const factorProof = proveFactors(election, tally.value, decryption.factors, key.value, actor.random)
+  return ok(signAsTrustee(actor, { ...body, factorProof }))
+}
+
+async function computeDecryptionKey(attempt: Attempt): Promise<Result<bigint, DutyRejection>> {
+  const key = mandatoryKeyOf(attempt) ?? (await sumReceivedShares(attempt))
+  if (key === undefined) return LATER
+  return typeof key === 'bigint'
+    ? ok(key)
+    : refuse('other-seed', 'the shares of this election do not open with the keys of this seed')
+}
+
 /**
- * Creates one trustee's transactions for an election: the steps of one attempt at the key ceremony, and the
- * partial decryption.
+ * Returns this trustee's share of the election's private key, which is the sum of the shares that all
+ * members sent to this trustee. If any of those shares is bad, returns the first bad one instead. Returns
+ * undefined if the transaction that carries a member's shares cannot be read.
  */
-class DutyTransactions {
-  readonly #actor: TrusteeIdentity
-  readonly #trusteeIndex: number
-  readonly #record: ElectionWithCeremony['record']
-  readonly #ceremony: ElectionWithCeremony['ceremony']
-  readonly #step: { readonly uuid: string; readonly trustee: Uint8Array; readonly attempt: number }
-  readonly #keys: CeremonyKeys
-  /** Undefined if the trustee holds a share of the key. */
-  readonly #mandatoryKey: bigint | undefined
-  /** A mandatory trustee's private key, or the coefficients of a ceremony member's secret polynomial. */
-  readonly #secret: readonly bigint[]
+async function sumReceivedShares(attempt: Attempt): Promise<bigint | BadShare | undefined> {
+  const { actor, ceremony, keys } = attempt
+  const ownIndex = memberIndexOf(attempt)
+  const ownMember = ceremony.members[ownIndex]
+  assert(ownMember !== undefined, "a member's number is an index of the members")
+  const recipient = certificateOf(ownMember)
 
-  constructor(
-    actor: TrusteeIdentity,
-    { index }: TrusteeDuty,
-    { record, ceremony }: ElectionWithCeremony,
-    secrets: AttemptSecrets,
-  ) {
-    this.#actor = actor
-    this.#trusteeIndex = index
-    this.#record = record
-    this.#ceremony = ceremony
-    this.#step = {
-      uuid: record.draft.uuid,
-      trustee: deriveTrusteePublicKey(actor.seed),
-      attempt: ceremony.attempt,
-    }
-    this.#keys = secrets.keys
-    this.#mandatoryKey = index < ceremony.mandatory.length ? secrets.secret[0] : undefined
-    this.#secret = secrets.secret
+  let sum = 0n
+  for (const [dealer, member] of ceremony.members.entries()) {
+    const { dealing } = member
+    assert(dealing !== undefined, 'every member has dealt')
+
+    const dealt = await actor.transaction(dealing.transaction)
+    // The transaction may come from an untrusted peer, so check its shares against their Merkle root in the
+    // certified state.
+    if (dealt?.kind !== 'ceremonyDealing' || !equalBytes(sharesRoot(dealt.shares), dealing.sharesRoot))
+      return undefined
+
+    const { coefficients } = polynomialOf(member)
+    const shareContext = { dealer: certificateOf(member), recipient, index: ownIndex + 1, coefficients }
+    const opened = openShare(shareContext, decodeFinalShare(dealt.shares[ownIndex]), keys.decryption)
+    await actor.pause()
+    if (!opened.ok) return { dealer, dealt }
+    sum += opened.value
   }
+  return modOrder(sum)
+}
 
-  createMandatoryKeyTransaction(): Transaction {
-    assert(this.#mandatoryKey !== undefined, 'only mandatory trustees publish a key of their own')
-    const key = encodeTrusteeKey(createTrusteeKey(this.#mandatoryKey, this.#actor.random))
-    return this.#sign({ kind: 'trusteeKey', ...this.#step, key })
-  }
+function decodeFinalShare(bytes: Uint8Array = new Uint8Array(0)): Parameters<typeof openShare>[1] {
+  const share = decodeShare(bytes)
+  assert(share.ok, 'finalised shares have points of the group')
+  return share.value
+}
 
-  createCertificateTransaction(): Transaction {
-    const context = contextOf(this.#record.draft, this.#ceremony)
-    const certificate = createCertificate(context, this.#ownMemberIndex + 1, this.#keys, this.#actor.random)
-    const encoded = encodeTrusteeCertificate(certificate)
-    return this.#sign({ kind: 'ceremonyCertificate', ...this.#step, certificate: encoded })
-  }
+/**
+ * Whether a bad share was really signed by its alleged sender, for this attempt at the ceremony and this
+ * list of members. The trustee checks this itself instead of trusting a quorum's certificate, because a
+ * complaint reveals a secret share.
+ */
+function isSignedByDealer(attempt: Attempt, { dealer, dealt }: BadShare): boolean {
+  const { actor, record, ceremony } = attempt
+  const member = ceremony.members[dealer]
+  assert(member?.dealing !== undefined, 'a bad share comes from a member that has dealt')
+  const trustee = allTrustees(record.draft)[member.place]
+  assert(trustee !== undefined, 'each member is a trustee of the draft')
 
-  createCommitmentTransaction(): Transaction {
-    const commitment = computeTrusteeKeyCommitment(
-      this.#actor,
-      { record: this.#record, ceremony: this.#ceremony },
-      this.#secret,
-    )
-    return this.#sign({ kind: 'ceremonyCommitment', ...this.#step, commitment })
-  }
+  return (
+    dealt.uuid === record.draft.uuid &&
+    dealt.attempt === ceremony.attempt &&
+    equalBytes(dealt.trustee, trustee.publicKey) &&
+    equalBytes(dealt.polynomial, member.dealing.polynomial) &&
+    verifyAuthor(actor.networkId, dealt).ok &&
+    verifyPublicPolynomial(dealingContextOf(attempt, dealer), polynomialOf(member)).ok
+  )
+}
 
-  async createDealingTransaction(): Promise<Transaction> {
-    const { random, pause } = this.#actor
-    const certificates = this.#ceremony.members.map(certificateOf)
-    const context = contextOf(this.#record.draft, this.#ceremony)
-    const dealingContext = { context, certificates, index: this.#ownMemberIndex + 1 }
-    const polynomial = createPublicPolynomial(dealingContext, this.#keys, this.#secret, random)
+function createComplaintStep(attempt: Attempt, { dealer, dealt: { shares } }: BadShare): DutyResult {
+  const { actor, ceremony, keys } = attempt
+  const ownIndex = memberIndexOf(attempt)
+  const member = ceremony.members[dealer]
+  const share = shares[ownIndex]
+  assert(member !== undefined && share !== undefined, 'a bad share was dealt by a member to this trustee')
 
-    const shares: Uint8Array[] = []
-    for (const [i, { encryption }] of certificates.entries()) {
-      shares.push(createShare(this.#keys, encryption, polynomialAt(this.#secret, i + 1), random))
-      await pause()
-    }
-
-    const encoded = encodePublicPolynomial(polynomial)
-    return this.#sign({ kind: 'ceremonyDealing', ...this.#step, polynomial: encoded, shares })
-  }
-
-  async createKeyOrComplaint(): Promise<DutyResult> {
-    const share = await this.#sumReceivedShares()
-    if (share === undefined) return LATER
-    if (typeof share !== 'bigint')
-      return this.#isSignedByDealer(share) ? ok(this.#createComplaintTransaction(share)) : FORGED
-
-    const key = encodeMemberKey(createMemberKey(this.#keys.signing, share, this.#actor.random))
-    return ok(this.#sign({ kind: 'ceremonyKey', ...this.#step, key }))
-  }
-
-  async createDecryptionTransaction(): Promise<DutyResult> {
-    const { draft, tally: encoded } = this.#record
-    const election = electionOf(this.#record)
-    assert(election !== undefined, 'an election that is being decrypted was opened')
-    assert(encoded !== undefined, 'an election that is being decrypted has a tally')
-    const tally = decodeTally(draft.questions, encoded)
-    assert(tally.ok, 'a finalised tally is well-formed')
-
-    const key = await this.deriveDecryptionKey()
-    if (!key.ok) return key
-
-    const { random } = this.#actor
-    const decryption = createPartialDecryption(election, tally.value, key.value, random)
-    const { uuid, trustee } = this.#step
-    const body = { uuid, trustee, decryption: encodePartialDecryption(decryption) }
-
-    if (!applies('factorProofs', this.#record)) return ok(this.#sign({ kind: 'partialDecryption', ...body }))
-    const factorProof = proveFactors(election, tally.value, decryption.factors, key.value, random)
-    return ok(this.#sign({ kind: 'partialDecryption', ...body, factorProof }))
-  }
-
-  async deriveDecryptionKey(): Promise<Result<bigint, DutyRejection>> {
-    const key = this.#mandatoryKey ?? (await this.#sumReceivedShares())
-    if (key === undefined) return LATER
-    return typeof key === 'bigint'
-      ? ok(key)
-      : refuse('other-seed', 'the shares of this election do not open with the keys of this seed')
-  }
-
-  get #ownMemberIndex(): number {
-    const number = memberNumber(this.#ceremony, this.#trusteeIndex)
-    assert(number !== undefined, "a duty in a ceremony is a member's")
-    return number
-  }
-
-  #sign(body: Unsigned<Transaction>): Transaction {
-    return signTransaction(this.#actor.networkId, body, deriveTrusteeSigningKey(this.#actor.seed))
-  }
-
-  /**
-   * Returns this trustee's share of the election's private key, which is the sum of the shares that all
-   * members sent to this trustee. If any of those shares is bad, returns the first bad one instead. Returns
-   * undefined if the transaction that carries a member's shares cannot be read.
-   */
-  async #sumReceivedShares(): Promise<bigint | BadShare | undefined> {
-    const { members } = this.#ceremony
-    const ownMember = members[this.#ownMemberIndex]
-    assert(ownMember !== undefined, "a member's number is an index of the members")
-    const recipient = certificateOf(ownMember)
-    const index = this.#ownMemberIndex + 1
-
-    let sum = 0n
-    for (const [dealer, member] of members.entries()) {
-      const { dealing } = member
-      assert(dealing !== undefined, 'every member has dealt')
-
-      const dealt = await this.#actor.transaction(dealing.transaction)
-      // The transaction may come from an untrusted peer, so check its shares against their Merkle root in the
-      // certified state.
-      if (dealt?.kind !== 'ceremonyDealing' || !equalBytes(sharesRoot(dealt.shares), dealing.sharesRoot))
-        return undefined
-
-      const { coefficients } = polynomialOf(member)
-      const shareContext = { dealer: certificateOf(member), recipient, index, coefficients }
-      const opened = openShare(
-        shareContext,
-        this.#decodeOwnEncryptedShare(dealt.shares),
-        this.#keys.decryption,
-      )
-      await this.#actor.pause()
-      if (!opened.ok) return { dealer, dealt }
-      sum += opened.value
-    }
-    return modOrder(sum)
-  }
-
-  #decodeOwnEncryptedShare(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
-    const share = decodeShare(shares[this.#ownMemberIndex] ?? new Uint8Array(0))
-    assert(share.ok, 'finalised shares have points of the group')
-    return share.value
-  }
-
-  /**
-   * Whether a bad share was really signed by its alleged sender, for this attempt at the ceremony and this
-   * list of members. The trustee checks this itself instead of trusting a quorum's certificate, because a
-   * complaint reveals a secret share.
-   */
-  #isSignedByDealer({ dealer, dealt }: BadShare): boolean {
-    const { draft } = this.#record
-    const { members, attempt } = this.#ceremony
-    const member = members[dealer]
-    assert(member?.dealing !== undefined, 'a bad share comes from a member that has dealt')
-    const trustee = allTrustees(draft)[member.place]
-    assert(trustee !== undefined, 'each member is a trustee of the draft')
-
-    const context = contextOf(draft, this.#ceremony)
-    const dealingContext = { context, certificates: members.map(certificateOf), index: dealer + 1 }
-
-    return (
-      dealt.uuid === draft.uuid &&
-      dealt.attempt === attempt &&
-      equalBytes(dealt.trustee, trustee.publicKey) &&
-      equalBytes(dealt.polynomial, member.dealing.polynomial) &&
-      verifyAuthor(this.#actor.networkId, dealt).ok &&
-      verifyPublicPolynomial(dealingContext, polynomialOf(member)).ok
-    )
-  }
-
-  #createComplaintTransaction({ dealer, dealt: { shares } }: BadShare): Transaction {
-    const complaint = createComplaint(
-      this.#keys.decryption,
-      this.#decodeOwnEncryptedShare(shares),
-      this.#actor.random,
-    )
-    const member = this.#ceremony.members[dealer]
-    const share = shares[this.#ownMemberIndex]
-    assert(member !== undefined && share !== undefined, 'a bad share was dealt by a member to this trustee')
-
-    return this.#sign({
-      kind: 'ceremonyComplaint',
-      ...this.#step,
-      dealer: member.place,
-      share,
-      branch: proveShare(shares, this.#ownMemberIndex),
-      complaint: encodeComplaint(complaint),
-    })
-  }
+  return signStep(attempt, {
+    kind: 'ceremonyComplaint',
+    dealer: member.place,
+    share,
+    branch: proveShare(shares, ownIndex),
+    complaint: encodeComplaint(createComplaint(keys.decryption, decodeFinalShare(share), actor.random)),
+  })
 }
 
 const LATER = refuse('later', 'a dealing of the ceremony cannot be read yet')

@@ -14,7 +14,8 @@
  * - An honest trustee can miss a deadline because of many invented trustees, four administrators' long counts
  *   at once, or repeated restarts. An exchange soon excludes an offline trustee.
  */
-import { AssertionFailure, assert, Mutex, refuse, toHex } from '../../core/base/index.ts'
+
+import { AssertionFailure, Mutex, refuse, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { Mixer } from '../chain/verifier/verifier.ts'
@@ -26,6 +27,7 @@ import type { Safety } from '../safety/safety.ts'
 import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
+import { retainKeys } from '../system/retain-keys.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
 import { DkgGuard } from './dkg-guard.ts'
@@ -34,7 +36,6 @@ import { MAX_ACTS_PER_ADMINISTRATOR } from './limits.ts'
 import { runMixJobOnThread } from './mixer.ts'
 import { MixnetPublications } from './publications.ts'
 import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
-import { TicketOpener } from './tickets.ts'
 import type { TrusteeIdentity } from './transactions.ts'
 
 interface Options extends TrusteeKeys {
@@ -71,7 +72,7 @@ export class Trustee {
   readonly #gate: DecryptionGate
   readonly #tasks: TrusteeTasks
   readonly #publications: MixnetPublications
-  readonly #tickets: TicketOpener
+  readonly #stopping = new AbortController()
   readonly #downloads: DownloadCache
   /** The submitted transactions that are not final yet, by task key. A retry submits the same bytes. */
   readonly #submissions = new Map<string, Submission>()
@@ -104,14 +105,12 @@ export class Trustee {
     this.#downloads = new DownloadCache(this.#actor)
 
     const onChange = (administrator?: string): void => this.#refreshAfterPass(administrator)
-    this.#gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
+    const gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
+    this.#gate = gate
     this.#publications = new MixnetPublications(publicKey, { mixer, clock, onChange })
-
-    const gate = this.#gate
     const dkgGuard = new DkgGuard(this.#actor, { ...dependencies, gate })
-    this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate, dkgGuard })
-    const parts = { board, gate, dkgGuard, publications: this.#publications, tickets: this.#tickets }
-    this.#tasks = new TrusteeTasks(this.#actor, publicKey, parts)
+    const parts = { mixer, gate, dkgGuard, publications: this.#publications, stopping: this.#stopping.signal }
+    this.#tasks = new TrusteeTasks(this.#actor, publicKey, { ...dependencies, ...parts })
   }
 
   /**
@@ -126,7 +125,7 @@ export class Trustee {
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#timer?.cancel()
-    this.#tickets.stop()
+    this.#stopping.abort()
 
     await this.#gate.stop()
     await this.#refreshLock.waitForUnlock()
@@ -191,15 +190,10 @@ export class Trustee {
 
     this.#taskKeys = new Set(tasks.map(({ key }) => key))
     this.#downloads.retainOnly(this.#taskKeys)
-    for (const byTask of [this.#submissions, this.#retryAt])
-      for (const key of byTask.keys()) if (!this.#taskKeys.has(key)) byTask.delete(key)
+    retainKeys(this.#submissions, this.#taskKeys)
+    retainKeys(this.#retryAt, this.#taskKeys)
 
-    this.#dueTasks = new Map(tasks.map(({ administrator }) => [administrator, []]))
-    for (const task of tasks) {
-      const queue = this.#dueTasks.get(task.administrator)
-      assert(queue !== undefined, 'each administrator with a task has a queue')
-      queue.push(task)
-    }
+    this.#dueTasks = Map.groupBy(tasks, ({ administrator }) => administrator)
     const administrators = new Set(this.#dueTasks.keys())
     for (const administrator of administrators)
       if (!this.#passes.has(administrator)) this.#startPass(administrator)

@@ -32,11 +32,12 @@ export class Trustees {
     for (const { trusteeSeed: seed, trusteeMonths: months } of sets) {
       if (seed === undefined) continue
       const publicKey = deriveTrusteePublicKey(seed)
-      dropped.delete(toHex(publicKey))
-      if (this.#running.has(toHex(publicKey))) continue
+      const name = toHex(publicKey)
+      dropped.delete(name)
+      if (this.#running.has(name)) continue
 
       const trustee = this.#create({ seed, months })
-      this.#running.set(toHex(publicKey), { seed, months, publicKey, trustee })
+      this.#running.set(name, { seed, months, publicKey, trustee })
       trustee.setMayAct(this.#mayAct)
       if (this.#isStarted) trustee.start()
     }
@@ -51,7 +52,7 @@ export class Trustees {
   }
 
   async stop(): Promise<void> {
-    await Promise.all([...this.#running.values()].map(({ trustee }) => trustee.stop()))
+    await Promise.all(this.#running.values().map(({ trustee }) => trustee.stop()))
   }
 
   setMayAct(mayAct: boolean): void {

@@ -23,7 +23,6 @@ import {
 import { assert, equalBytes, LruMap, type Result, toHex } from '../../../core/base/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
 import {
-  allTrustees,
   closingOf,
   decodeTransaction,
   type ElectionRecord,
@@ -33,10 +32,12 @@ import {
   isLastCounting,
   type Party,
   statusOf,
+  trusteePlace,
   type WithStatus,
 } from '../../../core/ledger/index.ts'
 import type { OpenBatch } from '../../safety/gate-board.ts'
 import { NodeError } from '../../system/error.ts'
+import { retainKeys } from '../../system/retain-keys.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import type { TrusteeBoard } from '../board.ts'
 import {
@@ -110,7 +111,7 @@ export function createClientBoard(
     const { draft } = read.record
     chainTime = Math.max(chainTime, read.time)
     unread.delete(draft.uuid)
-    const isOurs = allTrustees(draft).some((trustee) => equalBytes(trustee.publicKey, publicKey))
+    const isOurs = trusteePlace(draft, publicKey) !== undefined
     if (!isOurs || hasEnded(read.record)) {
       unfinished.delete(draft.uuid)
       settled.set(draft.uuid, true)
@@ -161,7 +162,7 @@ export function createClientBoard(
    * exchange can be added after an election has its roll.
    */
   const lookForExchanges = (): Promise<boolean> => {
-    for (const uuid of hasExchange.keys()) if (!unfinished.has(uuid)) hasExchange.delete(uuid)
+    retainKeys(hasExchange, unfinished)
     const unknown = ownRecords().filter(
       (record) => record.roll !== undefined && !mayHaveDuty(record) && !hasExchange.has(record.draft.uuid),
     )
@@ -277,8 +278,7 @@ function createBatchReader(
     await batchReads.run(readsFor(elections, readBatches))
 
     const open = ownRecords().flatMap(batchesOf)
-    const needed = new Set(open.map(({ uuid }) => uuid))
-    for (const uuid of ofBatches.keys()) if (!needed.has(uuid)) ofBatches.delete(uuid)
+    retainKeys(ofBatches, new Set(open.map(({ uuid }) => uuid)))
     return open.flatMap(({ election, batch, uuid }) => {
       const read = ofBatches.get(uuid)
       return read === undefined ? [] : [{ election, batch, ...read }]
@@ -345,7 +345,7 @@ function createRoundRobin(
   const takenAt = new Map<string, number>()
   let call = 0
   return (administrators) => {
-    for (const uuid of takenAt.keys()) if (!administrators.has(uuid)) takenAt.delete(uuid)
+    retainKeys(takenAt, administrators)
     const longestWaiting = [...administrators.keys()]
       .filter((uuid) => !reads.isBusy(administrators.get(uuid)!))
       .sort((a, b) => (takenAt.get(a) ?? 0) - (takenAt.get(b) ?? 0))

@@ -8,7 +8,6 @@
  * and extends that file.
  */
 
-import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import {
   type Client,
@@ -26,6 +25,7 @@ import { Mutex } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { createPrivateDirectory } from '../../../storage/writes.ts'
 import { createVerifierPool } from '../../chain/verifier/verifier-pool.ts'
 import { loadCheckpointIntoTrustRoot } from '../../home/checkpoint.ts'
 import { dataPaths, type Home, homeKeyFiles } from '../../home/home.ts'
@@ -42,7 +42,7 @@ import {
   toNodeErrorWithAdvice,
 } from '../../system/process/lifetime.ts'
 import { systemRandom } from '../../system/random.ts'
-import { systemClock, type Timer } from '../../system/time/clock.ts'
+import { systemClock } from '../../system/time/clock.ts'
 import { LIGHT_SYNC_MS } from '../limits.ts'
 import { createShuffleVerifier, runMixJobOnThread } from '../mixer.ts'
 import { Trustee } from '../trustee.ts'
@@ -104,7 +104,7 @@ export async function runStandaloneTrustee(
   }
 
   const { data, database } = dataPaths(home.directory)
-  await mkdir(data, { recursive: true, mode: 0o700 })
+  await createPrivateDirectory(data)
   const lock = await openLevelDatabase(database).catch(rethrowAsNodeError)
   try {
     return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light'), ports), ports)
@@ -156,8 +156,8 @@ async function run(
    * the trustee does, to abort any requests to peers that do not answer.
    */
   const close = async (): Promise<void> => {
-    stopPolling()
-    stopFollowing()
+    clearInterval(polling)
+    clearInterval(following)
     const stopped = trustee.stop()
     await transport.stop()
     await stopped
@@ -166,11 +166,8 @@ async function run(
     await lock.close()
     logger.info('stopped')
   }
-  const closeOnce = (): Promise<void> => {
-    closing ??= close()
-    return closing
-  }
-  const lifetime = createServiceStopHandle('trustee', closeOnce, { logger })
+
+  const lifetime = createServiceStopHandle('trustee', () => (closing ??= close()), { logger })
   const onFailure = lifetime.fail
 
   const client = wrapReader(reader)
@@ -202,7 +199,7 @@ async function run(
     { clock, random: systemRandom, board, decryptions, logger, onFailure },
   )
 
-  const stopPolling = repeatEvery(pollMs, () => trustee.refreshDuties())
+  const polling = setInterval(() => trustee.refreshDuties(), pollMs)
   const syncs = new Mutex()
   const followChain = ports.createFollower(client, reader.trust, home.directory)
   /**
@@ -210,23 +207,11 @@ async function run(
    * ignored here: a fork would also be reported by the trustee's next read.
    */
   const follow = (): void => void syncs.runExclusive(followChain).catch(() => undefined)
-  const stopFollowing = repeatEvery(LIGHT_SYNC_MS, follow)
+  const following = setInterval(follow, LIGHT_SYNC_MS)
 
   follow()
   trustee.start()
   logger.info('started', { peers: peers.length })
   await stopOnAbort(signal, lifetime)
   return { publicKey, stop: lifetime.stop, done: lifetime.done }
-}
-
-function repeatEvery(ms: number, action: () => void): () => void {
-  let timer: Timer
-  const wind = (): void => {
-    timer = systemClock.setTimer(ms, () => {
-      wind()
-      action()
-    })
-  }
-  wind()
-  return () => timer.cancel()
 }

@@ -115,7 +115,7 @@ export class BlockFetcher {
    * are ignored, because a faulty validator can choose both freely.
    */
   get isBehindByCertificates(): boolean {
-    if (this.#hasImportedAllProven()) this.#isBehind = false
+    if (this.#highestProven <= this.#dependencies.chain.height()) this.#isBehind = false
     return this.#isBehind
   }
 
@@ -177,26 +177,18 @@ export class BlockFetcher {
     return blocks
   }
 
-  #hasImportedAllProven(): boolean {
-    return this.#highestProven <= this.#dependencies.chain.height()
-  }
-
-  #isHeadOld(): boolean {
-    const { chain, clock } = this.#dependencies
-    return clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
-  }
-
   /**
    * Records whether an imported block shows that this node is behind. A node that is missing only one recent
    * block does not count as behind. Otherwise a peer could stop the node from voting just by relaying each
    * new block to it.
    */
   #noteWhetherBehind(imported: number): void {
-    const { clock } = this.#dependencies
+    const { chain, clock } = this.#dependencies
+    const isHeadOld = clock.now() - chain.state().head.time >= BLOCKS_TIMEOUT_MS
     const isBehind = this.#highestProven > imported + 1
     if (isBehind) this.#isBehind = true
 
-    if (!isBehind && !this.#isHeadOld()) return
+    if (!isBehind && !isHeadOld) return
     this.#behindAt = clock.monotonic()
     this.#hasLagged = true
   }
@@ -374,7 +366,7 @@ export class BlockFetcher {
       if (at - last.at < SYNC_PROGRESS_MS) return
 
       const claimed = peerHeights.listPeersAbove(height).map((peer) => peer.height)
-      const remaining = Math.max(0, this.#highestProven - height, ...claimed.map((claim) => claim - height))
+      const remaining = Math.max(height, this.#highestProven, ...claimed) - height
       const blocksPerSecond = Math.round((1000 * (height - last.height)) / (at - last.at))
       logger.info('fetching blocks', { height, remaining, blocksPerSecond, peers: this.#requests.size })
       last = { at, height }

@@ -5,6 +5,7 @@
  *
  * It runs apart from `block-fetcher.ts`, because an import can wait for a ballot in a damaged block.
  */
+import { once } from 'node:events'
 import {
   type CertifiedBlock,
   decodeCertifiedBlock,
@@ -95,10 +96,8 @@ async function fetchBlock(
   }
 }
 
-function waitForAbort(...signals: readonly AbortSignal[]): Promise<void> {
-  const linked = createLinkedAbortController(...signals)
-  return new Promise<void>((resolve) => {
-    if (linked.signal.aborted) resolve()
-    else linked.signal.addEventListener('abort', () => resolve())
-  }).finally(linked.letGo)
+async function waitForAbort(...signals: readonly AbortSignal[]): Promise<void> {
+  const { signal, letGo } = createLinkedAbortController(...signals)
+  if (!signal.aborted) await once(signal, 'abort')
+  letGo()
 }

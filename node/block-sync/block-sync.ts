@@ -336,12 +336,6 @@ export class BlockSync {
     return groups.flatMap((group) => pickRotatingSlice(group, count, turn))
   }
 
-  #startForkCheck(peer: PeerName): void {
-    this.#runOncePerPeer(this.#comparisons, peer, () =>
-      this.#fetcher.checkForFork(peer, this.#stopping.signal),
-    )
-  }
-
   #runOncePerPeer(underWay: Map<PeerName, Promise<void>>, peer: PeerName, work: () => Promise<void>): void {
     if (underWay.has(peer)) return
     const working = this.#stopOnFailure(work())
@@ -369,7 +363,9 @@ export class BlockSync {
         // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
         // block to find out.
         if (height > 0 && height === chain.height() && !equalBytes(id, chain.state().head.id))
-          this.#startForkCheck(peer)
+          this.#runOncePerPeer(this.#comparisons, peer, () =>
+            this.#fetcher.checkForFork(peer, this.#stopping.signal),
+          )
       }
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error

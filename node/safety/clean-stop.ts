@@ -18,9 +18,10 @@
  * - No snapshot is booted from before the operator gave up a copy, by consent, permission or in the settings.
  * - Blocks that no copy has received are lost with the disk, and their heights are signed again.
  */
+
 import * as z from 'zod'
-import { fromJson, utf8 } from '../../core/base/index.ts'
 import type { DurableFiles } from '../../storage/index.ts'
+import { encodeJsonFile, loadJsonFile } from '../system/files/json-files.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
 
 export interface CleanStop {
@@ -39,12 +40,11 @@ const STOP = z.object({
 })
 
 /** Loads the record. A damaged one counts as missing. */
-export async function loadCleanStopRecord(path: string, files: DurableFiles): Promise<CleanStop | undefined> {
-  const bytes = await files.read(path, MAX_MARK_BYTES).catch(() => undefined)
-  return bytes && STOP.safeParse(fromJson(bytes)).data
+export function loadCleanStopRecord(path: string, files: DurableFiles): Promise<CleanStop | undefined> {
+  return loadJsonFile(files, path, MAX_MARK_BYTES, STOP)
 }
 
 /** Saves the record. If the disk refuses it, the next start is treated as one after a crash. */
 export function saveCleanStopRecord(path: string, stop: CleanStop, files: DurableFiles): Promise<void> {
-  return files.replace(path, utf8(`${JSON.stringify(stop)}\n`)).catch(() => undefined)
+  return files.replace(path, encodeJsonFile(stop)).catch(() => undefined)
 }

@@ -4,11 +4,13 @@
  * `psephos repair --confirm-block` writes that name to `data/consent`. So only the home's owner can consent,
  * and a consent is worthless on an old disk, or after news of a further block.
  */
+
 import * as z from 'zod'
 import { fromJson, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
 import { type DurableFiles, systemFiles } from '../../storage/index.ts'
 import { type DataPaths, dataPaths } from '../home/home.ts'
+import { encodeJsonFile } from '../system/files/json-files.ts'
 import { MAX_MARK_BYTES, MAX_NAMED_ELECTIONS } from './limits.ts'
 
 const ELECTION = z.object({ uuid: z.string(), name: z.string(), ballots: z.number(), hasClosed: z.boolean() })
@@ -90,7 +92,7 @@ export class OperatorConsent {
   }
 
   saveRequest(wait: ConsentWait): Promise<void> {
-    return this.#files.replace(this.#paths.copyWait, utf8(`${JSON.stringify(wait)}\n`))
+    return this.#files.replace(this.#paths.copyWait, encodeJsonFile(wait))
   }
 
   async removeRequestAndConsent(): Promise<void> {

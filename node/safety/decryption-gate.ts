@@ -19,7 +19,18 @@
  */
 
 import { type ElectionWithCeremony, leastToDecrypt, revealsVotes } from '../../client/index.ts'
-import { assert, concat, concatAll, Mutex, present, reasonOf, shell, toHex } from '../../core/base/index.ts'
+import {
+  assert,
+  concat,
+  concatAll,
+  isoTime,
+  Mutex,
+  present,
+  reasonOf,
+  sha256Hex,
+  shell,
+  toHex,
+} from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
 import {
@@ -39,6 +50,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { MAX_CLOCK_STEP_MS } from '../system/limits.ts'
 import type { Logger } from '../system/log/logger.ts'
+import { retainKeys } from '../system/retain-keys.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import type { GateBoard, OpenBatch } from './gate-board.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'
@@ -132,8 +144,7 @@ export class DecryptionGate {
   async retainOnly(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
     for (const uuid of this.#lastLogged.keys())
       if (uuid !== '' && !uuids.has(uuid)) this.#lastLogged.delete(uuid)
-    for (const administrator of this.#waiting.keys())
-      if (!administrators.has(administrator)) this.#waiting.delete(administrator)
+    retainKeys(this.#waiting, administrators)
     await this.#waitingLock.runExclusive(() => this.#saveWaitingList())
   }
 
@@ -258,8 +269,7 @@ export class DecryptionGate {
       if (!(await this.#mayDecryptTally(record, request, known))) return undefined
 
       const { name: _, closedAt: __, ...decryption } = request
-      if (!known)
-        await decryptions.recordDecryption({ ...decryption, at: new Date(clock.now()).toISOString() })
+      if (!known) await decryptions.recordDecryption({ ...decryption, at: isoTime(clock.now()) })
       return shuffledRows
     } catch (error) {
       this.#logOnce(request.election, 'error', UNUSABLE_TEXT, { reason: reasonOf(error) })
@@ -311,12 +321,12 @@ export class DecryptionGate {
     const named = [uuid, ...successors.map(({ publicKey }) => publicKey), ...(isBeforeMark ? [mark.at] : [])]
     const voters = batch.tickets.length
     const request = {
-      ...this.#buildRequest(election, 'tickets', toHex(sha256(named.join(' '))), voters, closesAt),
+      ...this.#buildRequest(election, 'tickets', sha256Hex(named.join(' ')), voters, closesAt),
       cause: isBeforeMark ? mark.cause : undefined,
       successors: successors.length > 0 ? successors : undefined,
     }
     const facts = { closableMs: clock.now() - closesAt, isBeforeMark, hasSuccessors: successors.length > 0 }
-    return this.#ask(election, toHex(sha256(concatAll(batch.tickets))), request, facts, { voters })
+    return this.#ask(election, sha256Hex(concatAll(batch.tickets)), request, facts, { voters })
   }
 
   /**
@@ -405,7 +415,7 @@ function hashTally({ draft, tally: encoded, mixing }: ElectionRecord, shuffledRo
 }
 
 function hashRestoreMark({ at }: TrusteeMark): string {
-  return toHex(sha256(`mark ${at}`))
+  return sha256Hex(`mark ${at}`)
 }
 
 const EARLY_TEXT = 'trustee: coming counts will wait for the permission of the operator, who can give it now'

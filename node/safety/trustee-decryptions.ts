@@ -22,13 +22,14 @@
  * decrypts it only with the operator's permission. A validator sets the same *mark* if it cannot rule out
  * that its disk is an old one, and the file says why.
  */
+
 import { join } from 'node:path'
 import * as z from 'zod'
-import { assert, equalBytes, fromJson, Mutex, toHex, utf8 } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
+import { assert, equalBytes, fromJson, isoTime, Mutex, sha256Hex } from '../../core/base/index.ts'
 import { createMemoryFiles, type DurableFiles, systemFiles } from '../../storage/index.ts'
 import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../home/limits.ts'
 import { NodeError } from '../system/error.ts'
+import { encodeJsonFile } from '../system/files/json-files.ts'
 
 /** Identifies a decryption by its network, election, trustee and kind. */
 export interface DecryptionOf {
@@ -323,7 +324,7 @@ export class DecryptionRecords {
     await this.#writeJsonFile(DECRYPTED_PATH, {
       version: 1,
       decryptions: [],
-      restoredAt: new Date(now).toISOString(),
+      restoredAt: isoTime(now),
       cause: 'restored',
       isUndated: true,
     })
@@ -380,7 +381,7 @@ export class DecryptionRecords {
     const shared = await this.#loadDecryptionsFile()
     if (shared.version === 1) {
       const longer = { ...shared, decryptions: [...shared.decryptions, { ...decryption }] }
-      const bytes = encodeTrusteeJsonFile(longer)
+      const bytes = encodeJsonFile(longer, 2)
       this.#shared = { bytes, content: longer }
       if (bytes.length <= MAX_SHARED_RECORD_BYTES) return await this.#replaceFile(DECRYPTED_PATH, bytes)
       await this.#writeJsonFile(DECRYPTED_PATH, { ...shared, version: 2 })
@@ -413,7 +414,7 @@ export class DecryptionRecords {
   }
 
   #writeJsonFile(name: string, content: object): Promise<void> {
-    return this.#replaceFile(name, encodeTrusteeJsonFile(content))
+    return this.#replaceFile(name, encodeJsonFile(content, 2))
   }
 
   async #replaceFile(name: string, bytes: Uint8Array): Promise<void> {
@@ -432,16 +433,12 @@ function decodeTrusteeJsonFile<T>(path: string, bytes: Uint8Array, schema: z.Zod
   )
 }
 
-function encodeTrusteeJsonFile(content: object): Uint8Array {
-  return utf8(`${JSON.stringify(content, null, 2)}\n`)
-}
-
 /**
  * Returns the path of the file that holds one election's decryptions. The file name is a hash of the uuid,
  * because uuids are case-sensitive and some file systems are not.
  */
 function electionDecryptionsPath({ election }: ElectionOf): string {
-  return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`
+  return `${DECRYPTED_FOLDER}/${sha256Hex(election)}.json`
 }
 
 type StoredOf = Readonly<Record<keyof DecryptionOf, string>>

@@ -5,7 +5,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { concat, memoize, toHex } from '../../core/base/index.ts'
+import { concat, memoize, sha256Hex, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import {
   applies,
@@ -32,14 +32,10 @@ export function hashDraft(
   networkId: Uint8Array,
   { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,
 ): Uint8Array {
-  const [hashes, key] = [hashCacheOf(draft), `${toHex(networkId)}/${toHex(administrator)}`]
-  const known = hashes.get(key)
-  if (known !== undefined) return known
-
-  const bytes = encodeTransaction({ kind: 'draft', draft, administrator, signature: new Uint8Array(64) })
-  const hash = sha256(concat(networkId, bytes))
-  hashes.set(key, hash)
-  return hash
+  return hashCacheOf(draft).getOrInsertComputed(`${toHex(networkId)}/${toHex(administrator)}`, () => {
+    const bytes = encodeTransaction({ kind: 'draft', draft, administrator, signature: new Uint8Array(64) })
+    return sha256(concat(networkId, bytes))
+  })
 }
 
 /**
@@ -63,7 +59,7 @@ type Value = Uint8Array | string | number | bigint | boolean | undefined | reado
 
 /** Hashes values, which may be nested lists, and returns the hash in hexadecimal. */
 export function hashValuesToHex(...values: readonly Value[]): string {
-  return toHex(sha256(JSON.stringify(toJsonValue(values))))
+  return sha256Hex(JSON.stringify(toJsonValue(values)))
 }
 
 function toJsonValue(value: Value): unknown {
@@ -123,9 +119,18 @@ const tallyViews = memoize((networkId: Uint8Array) =>
 )
 
 function hashTallyCheckInputsUncached(networkId: Uint8Array, election: ElectionWithCeremony): string {
-  const { safeguards } = election.record
-  const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
-    election.record
+  const {
+    safeguards,
+    electionKey,
+    electionHash,
+    roll,
+    ballots,
+    ballotsRoot,
+    voted,
+    votedWeight,
+    tally,
+    mixing,
+  } = election.record
   return hashValuesToHex(
     hashCeremonyStepInputs(networkId, 'decryption', election),
     [electionKey, electionHash, roll?.hash],

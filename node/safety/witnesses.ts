@@ -137,9 +137,7 @@ export class Witnesses {
   }
 
   #track(peer: PeerName): Witness {
-    const witness = this.#known.get(peer) ?? { peer, heardAt: this.#dependencies.clock.monotonic() }
-    this.#known.set(peer, witness)
-    return witness
+    return this.#known.getOrInsert(peer, { peer, heardAt: this.#dependencies.clock.monotonic() })
   }
 
   recordTime(peer: PeerName, time: number): void {

@@ -10,10 +10,11 @@
  * A browser gives the token as the password of Basic authentication (RFC 7617), so the token is in no URL and no
  * script. The browser may add it to another site's requests too, but that site cannot read the responses.
  */
+
 import { timingSafeEqual } from 'node:crypto'
 import { lookup } from 'node:dns/promises'
 import fastify from 'fastify'
-import { utf8 } from '../../../core/base/index.ts'
+import { hasErrorCode } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { limitHttpSocketsAndRequests } from '../../../network/index.ts'
 import { NodeError } from '../../system/error.ts'
@@ -122,7 +123,7 @@ async function serveEndpointsAtAddress(
     return { url, stop: (graceMs) => closer.close(graceMs) }
   } catch (error) {
     await closer.close()
-    const code = (error as NodeJS.ErrnoException).code === 'EADDRINUSE' ? 'address-in-use' : 'address-invalid'
+    const code = hasErrorCode(error, 'EADDRINUSE') ? 'address-in-use' : 'address-invalid'
     throw new NodeError(
       code,
       `HTTP cannot be served on ${address.host}:${address.port}: set another httpListen`,
@@ -135,7 +136,7 @@ async function serveEndpointsAtAddress(
 function hasValidAuthToken(header: string | undefined, token: string): boolean {
   const [, scheme = '', value = ''] = /^(Bearer|Basic) (.+)$/i.exec(header ?? '') ?? []
   const given = scheme.toLowerCase() === 'basic' ? decodeBasicPassword(value) : value
-  return timingSafeEqual(sha256(utf8(given)), sha256(utf8(token)))
+  return timingSafeEqual(sha256(given), sha256(token))
 }
 
 function decodeBasicPassword(credentials: string): string {

@@ -2,6 +2,7 @@
  * Defines the health checks that decide whether a node is ready to serve clients. If a check warns, the
  * operator should act soon. If a check fails, clients should use another node.
  */
+
 import { durationText, present } from '../../../core/base/index.ts'
 import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../../chain/verifier/limits.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../consensus/limits.ts'
@@ -19,6 +20,7 @@ import {
   RESTING_HEALTH_INTERVAL_MS,
 } from './limits.ts'
 import type { ValidatorPresence, Vitals } from './vitals.ts'
+import { countHeard, listSilent } from './vitals.ts'
 
 export type HealthCheckName =
   | 'sync'
@@ -87,11 +89,11 @@ const RULES: readonly Rule[] = [
   {
     name: 'validators',
     unit: 'validators',
-    value: ({ validators }) => validators.filter(({ isSilent }) => !isSilent).length,
+    value: ({ validators }) => countHeard(validators),
     limits: ({ quorum, validators }) => ({ warn: validators.length, fail: quorum }),
     isMinimum: true,
     advice: ({ validators }) =>
-      `nothing is heard from ${formatValidatorNames(validators.filter(({ isSilent }) => isSilent))}; call their operators`,
+      `nothing is heard from ${formatValidatorNames(listSilent(validators))}; call their operators`,
   },
   {
     name: 'peers',

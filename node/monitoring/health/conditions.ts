@@ -19,6 +19,7 @@ import {
 import { describePastSlowHeight, type PastHeight } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from './limits.ts'
 import type { Vitals } from './vitals.ts'
+import { countHeard, listSilent } from './vitals.ts'
 
 export interface ConditionInputs {
   readonly vitals: Omit<Vitals, 'validators'> & { readonly validators: readonly JudgedValidator[] }
@@ -162,8 +163,10 @@ function describeMissingQuorum({ vitals }: ConditionInputs): string | undefined 
 
 /** Whether too few validators are up, and that has lasted until a health check fails. */
 function isQuorumLost(vitals: ConditionInputs['vitals']): boolean {
-  const heard = vitals.validators.filter(({ isSilent }) => !isSilent).length
-  return heard < vitals.quorum || (countUp(vitals) < vitals.quorum && isNextBlockOverdue(vitals))
+  return (
+    countHeard(vitals.validators) < vitals.quorum ||
+    (countUp(vitals) < vitals.quorum && isNextBlockOverdue(vitals))
+  )
 }
 
 /**
@@ -205,22 +208,23 @@ function describeStall({ report, vitals }: ConditionInputs): string | undefined 
 function describeSilentValidators({ vitals }: ConditionInputs): string | undefined {
   if (isQuorumLost(vitals)) return undefined
   // Each start and each shutdown has a moment without votes, which needs no attention.
-  return describeAbsences(vitals.validators.filter(({ isSilent }) => isSilent)).join(' ') || undefined
+  return describeAbsences(listSilent(vitals.validators)).join(' ') || undefined
 }
 
 /** Says which validators do not vote, and what to do about it. */
 function describeAbsences(validators: readonly JudgedValidator[]): readonly string[] {
-  const [down, idle] = [namesIn(validators, 'down'), namesIn(validators, 'not-voting')]
-  const describe = (names: readonly string[], one: string, several: string): readonly string[] =>
-    names.length === 0 ? [] : [`${formatNames(names)} ${names.length === 1 ? one : several}`]
+  const describe = (state: ValidatorState, one: string, several: string): readonly string[] => {
+    const names = namesIn(validators, state)
+    return names.length === 0 ? [] : [`${formatNames(names)} ${names.length === 1 ? one : several}`]
+  }
   return [
     ...describe(
-      down,
+      'down',
       'is stopped or unreachable. Call its operator.',
       'are stopped or unreachable. Call their operators.',
     ),
     ...describe(
-      idle,
+      'not-voting',
       'runs, but does not vote yet. If this lasts, its own status says why.',
       'run, but do not vote yet. If this lasts, their own status says why.',
     ),

@@ -233,22 +233,9 @@ const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
 }
 
 export function buildDiagnostics(sources: Sources): Diagnostics {
-  const {
-    genesis,
-    self,
-    clock,
-    chain,
-    mempool,
-    consensus,
-    sync,
-    transport,
-    heights,
-    wal,
-    safety,
-    witnesses,
-  } = sources
+  const { genesis, self, clock, chain, mempool, sync, transport, heights, safety } = sources
   const state = chain.state()
-  const heightReport = consensus.buildHeightReport()?.report
+  const heightReport = sources.consensus.buildHeightReport()?.report
   const waitingElections = listElectionsAwaitingTrustees(state)
   const vitals = measureVitals(sources)
   const { tolerance, validators } = sources.tolerance.assess(vitals)
@@ -260,7 +247,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     weakPoints: tolerance.weakPoints,
     restored: wait?.text,
     report: heightReport,
-    isBehindWal: wal.height() > chain.height() + 1,
+    isBehindWal: sources.wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
   })
 
@@ -297,7 +284,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     checks: runHealthChecks(vitals),
     situations,
     faults: vitals.faults,
-    liveCopies: witnesses.listCopies().map((copy) => assessLiveCopySync(copy, vitals)),
+    liveCopies: sources.witnesses.listCopies().map((copy) => assessLiveCopySync(copy, vitals)),
     awaitsConsent: safety.awaitsConsent,
     patienceMs: wait?.leftMs,
     isUnchecked: safety.isUnchecked,

@@ -98,13 +98,13 @@ export type SlowHeightLevel = 'none' | 'info' | 'warn'
 
 interface Series {
   readonly first: number
-  readonly last: number
-  readonly slow: number
-  readonly late: readonly string[]
-  readonly level: 'info' | 'warn'
+  last: number
+  slow: number
+  late: readonly string[]
+  level: 'info' | 'warn'
   readonly begunAt: number
-  readonly lastSlowAt: number
-  readonly loggedAt: number
+  lastSlowAt: number
+  loggedAt: number
 }
 
 /**
@@ -136,34 +136,34 @@ export class SlowHeightLog {
   }
 
   #extendSeries(past: PastHeight, slowness: Series['level'], now: number): void {
-    const series = this.#series
     const { height, late } = past
-    const times = { begunAt: now, lastSlowAt: now, loggedAt: now }
-    const before: Series = series ?? {
+    const isFirst = this.#series === undefined
+    this.#series ??= {
       first: height,
       last: height,
       slow: 0,
       late: [],
       level: 'info',
-      ...times,
-    }
-    const isWorse = slowness === 'warn' && before.level === 'info'
-    const isNews = series === undefined || isWorse || late.some((name) => !before.late.includes(name))
-    const isReminder = !isNews && now - before.loggedAt >= SLOW_HEIGHTS_REMINDER_MS
-
-    this.#series = {
-      ...before,
-      last: height,
-      slow: before.slow + 1,
-      late: [...new Set([...before.late, ...late])],
-      level: isWorse ? 'warn' : before.level,
+      begunAt: now,
       lastSlowAt: now,
-      loggedAt: isReminder ? now : before.loggedAt,
+      loggedAt: now,
     }
+    const series = this.#series
+    const isWorse = slowness === 'warn' && series.level === 'info'
+    const newNames = late.filter((name) => !series.late.includes(name))
 
-    if (isNews) this.#logger[slowness]('a height was slow', { ...past, why: describePastSlowHeight(past) })
-    if (isReminder)
-      this.#logger[this.#series.level]('heights are slow', summariseSlowHeights(this.#series, now))
+    series.last = height
+    series.slow++
+    series.late = [...series.late, ...new Set(newNames)]
+    series.lastSlowAt = now
+    if (isWorse) series.level = 'warn'
+
+    if (isFirst || isWorse || newNames.length > 0)
+      this.#logger[slowness]('a height was slow', { ...past, why: describePastSlowHeight(past) })
+    else if (now - series.loggedAt >= SLOW_HEIGHTS_REMINDER_MS) {
+      series.loggedAt = now
+      this.#logger[series.level]('heights are slow', summariseSlowHeights(series, now))
+    }
   }
 }
 
@@ -172,12 +172,16 @@ function summariseSlowHeights(
   now: number,
 ): Record<string, unknown> {
   const heights = last - first + 1
-  const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
+  const who = describeAwaited(late)
   const why = `${slow} of ${heights} heights within ${durationText(now - begunAt)} lost a round or more${who}`
   return { slow, heights, late, why }
 }
 
 export function describePastSlowHeight({ height, tookMs, rounds, late }: PastHeight): string {
-  const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
+  const who = describeAwaited(late)
   return `height ${height} took ${(tookMs / 1000).toFixed(1)} s and ${rounds} round${rounds === 1 ? '' : 's'}${who}`
+}
+
+function describeAwaited(late: readonly string[]): string {
+  return late.length === 0 ? '' : `, waiting for ${listText(late)}`
 }

@@ -20,29 +20,20 @@ export async function loadHomeFacts({
 }: PublicHome): Promise<HomeFacts> {
   // The note stays in the home after the pages have given up their certificate.
   const hasCertificate = (settings.pages?.certificate ?? settings.pages?.acme) !== undefined
-  const [waiting, damage, backup, backupFolder, changedAt, certificate] = await Promise.all([
-    loadDecryptionsAwaitingOperator(directory).catch(() => []),
-    loadHomeNote(directory, 'damage'),
-    loadHomeNote(directory, 'backup'),
-    loadBackupFolderFromSetup(directory),
-    genesis.practice === true ? undefined : readLastKeyChangeTime(directory),
-    hasCertificate ? loadHomeNote(directory, 'certificate') : undefined,
-  ])
-
-  const { stop } = detectStartStopCommands(directory)
+  const backup = await loadHomeNote(directory, 'backup')
   return {
     directory,
     name: settings.name,
-    stop,
+    stop: detectStartStopCommands(directory).stop,
     peerId,
-    waiting,
-    ...present({ damage }),
+    waiting: await loadDecryptionsAwaitingOperator(directory).catch(() => []),
+    ...present({ damage: await loadHomeNote(directory, 'damage') }),
     backup,
     isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
-    backupFolder,
-    changedAt,
+    backupFolder: await loadBackupFolderFromSetup(directory),
+    changedAt: genesis.practice === true ? undefined : await readLastKeyChangeTime(directory),
     hasLaterKeys: (await listKeySetNumbers(directory).catch(() => [])).length > 1,
-    certificate,
+    certificate: hasCertificate ? await loadHomeNote(directory, 'certificate') : undefined,
     outdatedSettings: await listOutdatedSettings(directory),
   }
 }

@@ -34,27 +34,7 @@ import {
   URGENT_UPGRADE_MS,
 } from './limits.ts'
 
-/** The kinds of task, in the order of the list. */
-export const TASK_CODES = [
-  'decryption',
-  'damage',
-  'clock',
-  'port',
-  'certificate',
-  'recovery',
-  'keys',
-  'backup',
-  'copy',
-  'release',
-  'motion',
-  'protocol',
-  'limit',
-  'retired',
-  'log',
-  'visitors',
-  'restart',
-] as const
-export type OperatorTaskCode = (typeof TASK_CODES)[number]
+export type OperatorTaskCode = keyof typeof RULES
 
 /** `now` is worth waking the operator. */
 export const URGENCIES = ['now', 'soon'] as const
@@ -129,7 +109,7 @@ interface Facts {
 /** Tasks of one kind. `listOperatorTasks` adds their code. */
 type Tasks = readonly Omit<OperatorTask, 'code'>[]
 
-const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
+const RULES = {
   decryption: listDecryptionApprovalTasks,
   damage: listDamageTasks,
   clock: listClockTasks,
@@ -147,7 +127,10 @@ const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
   log: listDroppedLogTasks,
   visitors: listRefusedVisitorTasks,
   restart: listRestartTasks,
-}
+} satisfies Record<string, (facts: Facts) => Tasks>
+
+/** The kinds of task, in the order of the list. */
+export const TASK_CODES = Object.keys(RULES) as readonly OperatorTaskCode[]
 
 /** Lists the tasks. If the report is not of the home's own node, only its facts about the network count. */
 export function listOperatorTasks(

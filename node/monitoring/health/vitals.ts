@@ -115,7 +115,7 @@ export function measureVitals(sources: VitalsSources): Vitals {
 
   const validators = measureValidatorPresences(sources, nodes)
   // Without a quorum the network could not wake, so the rest no longer excuses the lack of blocks.
-  const canWake = validators.filter(({ isSilent }) => !isSilent).length >= quorum(n)
+  const canWake = countHeard(validators) >= quorum(n)
   const restedMs = canWake ? rest.restedMsSince(chain.lastCommittedAt()) : 0
 
   return present({
@@ -248,4 +248,14 @@ export function computeStallLimitMs(parameters: Parameters, validators: number):
   let limit = parameters.heartbeatMs
   for (let round = 0; round <= lost; round++) limit += timeoutMs(parameters, round)
   return limit
+}
+
+/** Returns the validators that are silent for longer than an honest one. */
+export function listSilent<T extends ValidatorPresence>(validators: readonly T[]): readonly T[] {
+  return validators.filter(({ isSilent }) => isSilent)
+}
+
+/** Counts the validators that are not silent. */
+export function countHeard(validators: readonly ValidatorPresence[]): number {
+  return validators.length - listSilent(validators).length
 }

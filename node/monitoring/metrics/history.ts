@@ -72,23 +72,20 @@ async function takeMetricsSample({
     ...present({ memoryBytes: measureResidentBytes(), diskFreeBytes }),
   }
 
-  const [blocks, rounds, steps, traffic] = await Promise.all([
-    collectSeriesOfMetric(registry, 'psephos_consensus_blocks_total'),
-    collectSeriesOfMetric(registry, 'psephos_consensus_rounds_total'),
-    collectSeriesOfMetric(registry, 'psephos_consensus_step_duration_seconds'),
-    collectSeriesOfMetric(hostRegistry, 'libp2p_data_transfer_bytes_total'),
-  ])
-  const working = steps.filter(
-    ({ metricName, labels }) => metricName?.endsWith('_sum') && labels.step !== 'waiting-for-work',
-  )
+  const isWorkingTime = ({ metricName, labels }: Series): unknown =>
+    metricName?.endsWith('_sum') && labels.step !== 'waiting-for-work'
+  const sumTraffic = (protocol: string): Promise<number> =>
+    sumSeries(hostRegistry, 'libp2p_data_transfer_bytes_total', ({ labels }) => labels.protocol === protocol)
 
   return {
     ...gauges,
-    blocks: sumMetricValues(blocks),
-    rounds: sumMetricValues(rounds),
-    consensusMs: Math.round(1000 * sumMetricValues(working)),
-    receivedBytes: sumMetricValues(traffic.filter(({ labels }) => labels.protocol === 'global received')),
-    sentBytes: sumMetricValues(traffic.filter(({ labels }) => labels.protocol === 'global sent')),
+    blocks: await sumSeries(registry, 'psephos_consensus_blocks_total'),
+    rounds: await sumSeries(registry, 'psephos_consensus_rounds_total'),
+    consensusMs: Math.round(
+      1000 * (await sumSeries(registry, 'psephos_consensus_step_duration_seconds', isWorkingTime)),
+    ),
+    receivedBytes: await sumTraffic('global received'),
+    sentBytes: await sumTraffic('global sent'),
   }
 }
 
@@ -99,10 +96,12 @@ interface Series {
   readonly value: number
 }
 
-async function collectSeriesOfMetric(registry: Registry, name: string): Promise<readonly Series[]> {
-  return (await registry.getSingleMetric(name)?.get())?.values ?? []
-}
-
-function sumMetricValues(series: readonly Series[]): number {
-  return sumOf(series, ({ value }) => value)
+/** Adds up the wanted series of a metric. A metric that is not registered has none. */
+async function sumSeries(
+  registry: Registry,
+  name: string,
+  isWanted: (series: Series) => unknown = () => true,
+): Promise<number> {
+  const series: readonly Series[] = (await registry.getSingleMetric(name)?.get())?.values ?? []
+  return sumOf(series.filter(isWanted), ({ value }) => value)
 }

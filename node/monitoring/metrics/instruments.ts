@@ -39,6 +39,6 @@ export class Instruments {
   }
 
   #createOptions<L extends string>(name: string, help: string, labels: readonly L[]) {
-    return { name: PREFIX + name, help, labelNames: [...labels], registers: [this.registry] }
+    return { name: PREFIX + name, help, labelNames: labels, registers: [this.registry] }
   }
 }

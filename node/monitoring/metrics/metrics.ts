@@ -129,9 +129,8 @@ export const LIBP2P_METRICS: Readonly<Record<string, string>> = {
 }
 
 async function renderLibp2pMetrics(registry: Registry): Promise<string> {
-  const registered = Object.keys(LIBP2P_METRICS).filter(
-    (name) => registry.getSingleMetric(name) !== undefined,
-  )
-  const texts = await Promise.all(registered.map((name) => registry.getSingleMetricAsString(name)))
-  return texts.map((text) => `${text}\n`).join('\n')
+  const texts: string[] = []
+  for (const name of Object.keys(LIBP2P_METRICS))
+    if (registry.getSingleMetric(name)) texts.push(`${await registry.getSingleMetricAsString(name)}\n`)
+  return texts.join('\n')
 }

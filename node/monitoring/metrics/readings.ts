@@ -12,6 +12,7 @@ import { CONDITION_CODES } from '../health/conditions.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, listOperatorTasks, TASK_CODES, URGENCIES } from '../health/operator-tasks.ts'
 import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
+import { listSilent } from '../health/vitals.ts'
 import type { Instruments } from './instruments.ts'
 
 export interface MetricsSnapshot {
@@ -72,11 +73,9 @@ const findMinOrMaxPeerHeight = (
   return heights.length === 0 ? undefined : pick(...heights)
 }
 
-const sum = (values: readonly number[]): number => sumOf(values)
-
 /** Counts the ballots on the boards of these elections, replaced ones included. */
 export function countBallotsOnBoards(elections: readonly ElectionBrief[]): number {
-  return sum(elections.map(({ ballots }) => ballots))
+  return sumOf(elections, ({ ballots }) => ballots)
 }
 
 const READINGS: Readonly<Record<string, Reading>> = {
@@ -112,8 +111,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   consensus_missing_validators: defineUnlabelledGauge(
     'Validators that are silent for longer than an honest one. Bad: above 0; if the others are fewer ' +
       'than the quorum, nothing becomes final.',
-    ({ vitals }) =>
-      vitals.isCatchingUp ? undefined : vitals.validators.filter(({ isSilent }) => isSilent).length,
+    ({ vitals }) => (vitals.isCatchingUp ? undefined : listSilent(vitals.validators).length),
   ),
   failure_tolerance: {
     help:
@@ -279,7 +277,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   ),
   elections_voted: defineUnlabelledGauge(
     'Voters with a ballot that counts, in all elections.',
-    ({ elections }) => sum(elections.map(({ voted }) => voted)),
+    ({ elections }) => sumOf(elections, ({ voted }) => voted),
   ),
 }
 
@@ -289,14 +287,22 @@ export function createGaugeUpdater(instruments: Instruments): (snapshot: Metrics
     label,
     read,
   }))
-  const countTasks = createOperatorTaskGaugeUpdater(instruments)
+  const tasks = instruments.gauge(
+    'operator_tasks',
+    'Tasks that psephos status lists. Bad: above 0.',
+    'code',
+    'urgency',
+  )
   const dropped = instruments.counter(
     'log_lines_dropped_total',
     "Log lines that could not be written. Bad: if it grows, the log's disk is full, or its reader hangs.",
   )
 
   return (snapshot) => {
-    countTasks(snapshot)
+    const { report, home } = snapshot
+    // Each code and urgency has a series, so that an alert ends with its task.
+    for (const code of TASK_CODES) for (const urgency of URGENCIES) tasks.set({ code, urgency }, 0)
+    for (const { code, urgency } of listOperatorTasks(report, home, report.now)) tasks.inc({ code, urgency })
     dropped.reset()
     dropped.inc(snapshot.vitals.droppedLogLines ?? 0)
 
@@ -309,20 +315,6 @@ export function createGaugeUpdater(instruments: Instruments): (snapshot: Metrics
         else if (label === undefined) gauge.remove()
       }
     }
-  }
-}
-
-/** Counts the operator's tasks. Each code and urgency has a series, so that an alert ends with its task. */
-function createOperatorTaskGaugeUpdater(instruments: Instruments): (snapshot: MetricsSnapshot) => void {
-  const gauge = instruments.gauge(
-    'operator_tasks',
-    'Tasks that psephos status lists. Bad: above 0.',
-    'code',
-    'urgency',
-  )
-  return ({ report, home }) => {
-    for (const code of TASK_CODES) for (const urgency of URGENCIES) gauge.set({ code, urgency }, 0)
-    for (const { code, urgency } of listOperatorTasks(report, home, report.now)) gauge.inc({ code, urgency })
   }
 }
 

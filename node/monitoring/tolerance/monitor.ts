@@ -88,7 +88,7 @@ export class ToleranceMonitor {
   readonly links: PeerLinks
   readonly #keys: OwnKeys
   readonly #dependencies: Dependencies
-  #members: { readonly of: object; readonly members: Members } | undefined
+  readonly #members = new WeakMap<object, Members>()
   /** Any peer can ask for a report, so the search runs only if the survey has changed. */
   #last: { readonly survey: string; readonly tolerance: Tolerance } | undefined
 
@@ -238,7 +238,8 @@ export class ToleranceMonitor {
   #listOwnElections(isWanted: (key: Uint8Array) => boolean = () => true): readonly ElectionRecord[] {
     const keys = this.#keys.trustees
       .list()
-      .flatMap(({ publicKey }) => (isWanted(publicKey) ? [publicKey] : []))
+      .map(({ publicKey }) => publicKey)
+      .filter(isWanted)
     if (keys.length === 0) return []
     const records = liveElections(this.#dependencies.chain.state())
     return records.filter(({ draft }) => keys.some((key) => trusteePlace(draft, key) !== undefined))
@@ -256,9 +257,7 @@ export class ToleranceMonitor {
 
   #listMembers(): Members {
     const state = this.#dependencies.chain.state()
-    const of = state.inside.amendments
-    if (this.#members?.of !== of) this.#members = { of, members: listMembers(state) }
-    return this.#members.members
+    return this.#members.getOrInsertComputed(state.inside.amendments, () => listMembers(state))
   }
 }
 

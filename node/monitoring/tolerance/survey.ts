@@ -13,6 +13,7 @@
  * Remaining risks: a node with a trustee's key may still refuse to decrypt, for example after a restore. An
  * exchange's key counts only while tickets wait for it.
  */
+
 import { present, quorum, toHex } from '../../../core/base/index.ts'
 import { exchangeUuidsWhile } from '../../../core/election/internal.ts'
 import {
@@ -32,6 +33,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { LinkRow, PeerName } from '../../../network/index.ts'
 import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
+import { listSilent } from '../health/vitals.ts'
 import { MAX_RELAYS } from './limits.ts'
 import type { Members } from './members.ts'
 import type { Survey, SurveyedElection, SurveyedKey, SurveyedServer } from './tolerance.ts'
@@ -43,7 +45,7 @@ export interface SurveyInputs {
   readonly members: Members
   readonly vitals: Pick<Vitals, 'validators' | 'isCatchingUp'>
   readonly self: PeerName
-  readonly rows: ReadonlyMap<PeerName, LinkRow>
+  readonly rows: ReadonlyMap<PeerName | undefined, LinkRow>
   /** Whether some rows may not show the latest change yet. */
   readonly isSettling: boolean
   readonly isInDoubt: (peer: PeerName) => boolean
@@ -120,7 +122,7 @@ function createLinkJudge(
 ): (a: Server, b: Server) => Link {
   const linksByPeer = new Map([...rows].map(([peer, { links }]) => [peer, new Set(links)]))
   const ask = (teller: Server, { peer }: Server): boolean | undefined =>
-    teller.peer === undefined || peer === undefined ? undefined : linksByPeer.get(teller.peer)?.has(peer)
+    peer === undefined ? undefined : linksByPeer.get(teller.peer)?.has(peer)
   const isMember = ({ peer }: Server): boolean => peer !== undefined && members.peers.has(peer)
 
   const judgeByRows = (a: Server, b: Server): Link => {
@@ -146,7 +148,7 @@ function judgeSigning(
   { peer, presence }: Server,
   { rows, vitals: { validators, isCatchingUp }, isInDoubt }: SurveyInputs,
 ): SurveyedServer['signs'] {
-  const row = peer === undefined ? undefined : rows.get(peer)
+  const row = rows.get(peer)
   if (row?.isSigning === false) return 'no'
   // A node that catches up does not follow the others' votes.
   if (isCatchingUp || (peer !== undefined && isInDoubt(peer))) return 'unknown'
@@ -157,7 +159,7 @@ function judgeSigning(
   // Nodes do not forward a vote that comes too late, so a distant validator can be silent although it signs.
   const isNamed = peer !== undefined && [...rows.values()].some(({ links }) => links.includes(peer))
   if (isNamed && presence.standsAt === undefined) return 'unknown'
-  return validators.filter(({ isSilent }) => isSilent).length >= quorum(validators.length) ? 'unknown' : 'no'
+  return listSilent(validators).length >= quorum(validators.length) ? 'unknown' : 'no'
 }
 
 /** Lists the keys that each unfinished election still needs, by rule 4. */
@@ -171,7 +173,7 @@ function listElections(
   const findKey = ({ name, publicKey }: Party): SurveyedKey => {
     const key = toHex(publicKey)
     const server = servers.findIndex(({ peer, publicKey: validator }) => {
-      const row = peer === undefined ? undefined : rows.get(peer)
+      const row = rows.get(peer)
       const isItsNode = peer !== undefined && peer === peerOf(key)
       if (row === undefined)
         return isItsNode || (validator !== undefined && validator === members.holders.get(key))

@@ -66,13 +66,13 @@ export interface TicketDependencies {
   readonly decryptions: Pick<DecryptionRecords, 'recordTicketBatchDecryption'>
   readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndRecordDraft' | 'recordDraft'>
   readonly mixer: Mixer
-/** Ends the mixer's work when the trustee stops. */
-readonly stopping: AbortSignal
+  /** Ends the mixer's work when the trustee stops. */
+  readonly stopping: AbortSignal
 }
 
 /** The trustee that acts, its batch, and what it needs for that. */
 interface TicketWork extends TicketDependencies, OpenBatch {
-readonly actor: TrusteeIdentity
+  readonly actor: TrusteeIdentity
 }
 
 /** A trustee's current duty for a batch. */
@@ -85,7 +85,11 @@ export interface TicketDuty {
 }
 
 /** Returns a trustee's current duty for a batch, or undefined if it has none. */
-export function findTicketDuty(networkId: Uint8Array, publicKey: Uint8Array, { election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
+export function findTicketDuty(
+  networkId: Uint8Array,
+  publicKey: Uint8Array,
+  { election, batch, exchange, isCounting }: OpenBatch,
+): TicketDuty | undefined {
   const { record, ceremony } = exchange
   const index = trusteePlace(record.draft, publicKey)
   if (index === undefined) return undefined
@@ -95,7 +99,11 @@ export function findTicketDuty(networkId: Uint8Array, publicKey: Uint8Array, { e
   if (owner === undefined || !owners.includes(owner)) return undefined
 
   const key = hashValuesToHex(
-    [hashDraft(networkId, election), hashCeremonyStepInputs(networkId, 'decryption', exchange), record.electionHash],
+    [
+      hashDraft(networkId, election),
+      hashCeremonyStepInputs(networkId, 'decryption', exchange),
+      record.electionHash,
+    ],
     listRegistrarSuccessions(election).map(({ joining }) => joining),
     [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
     batch.shuffles.map(({ transaction }) => transaction),
@@ -108,7 +116,10 @@ export function findTicketDuty(networkId: Uint8Array, publicKey: Uint8Array, { e
  * Creates the trustee's next transaction for a batch. Returns undefined if the trustee must wait for the
  * operator's permission.
  */
-export async function createTicketTransaction(duty: TicketDuty, work: TicketWork): Promise<DutyResult | undefined> {
+export async function createTicketTransaction(
+  duty: TicketDuty,
+  work: TicketWork,
+): Promise<DutyResult | undefined> {
   const { dkgGuard, gate } = work
   try {
     const admitted = await dkgGuard.checkKeyAndRecordDraft(duty.index, work.exchange)
@@ -161,7 +172,10 @@ async function verifyAndRecordBatch(work: TicketWork): Promise<Result<void, Duty
 
   const lists = await fetchTransactions(batch.lists, 'ticketStrike', 'request')
   const cast = await fetchTransactions(batch.ballots, 'ballot')
-  const shuffles = await fetchTransactions(batch.shuffles.map(({ transaction }) => transaction), 'ticketShuffle')
+  const shuffles = await fetchTransactions(
+    batch.shuffles.map(({ transaction }) => transaction),
+    'ticketShuffle',
+  )
   if (lists === undefined || cast === undefined || shuffles === undefined)
     return refuse('later', 'a list, ballot or shuffle of the tickets cannot be read yet')
 
@@ -190,18 +204,28 @@ async function decryptTickets({ index, owner }: TicketDuty, work: TicketWork): P
   const key = await deriveDecryptionKey(actor, { kind: 'decryption', index }, exchange)
   if (!key.ok) return key
 
-  const decryption = await mixer({ kind: 'ticket-decryption', ...buildTicketMixerInput(work), key: toBigEndian(key.value, 32) }, stopping)
+  const decryption = await mixer(
+    { kind: 'ticket-decryption', ...buildTicketMixerInput(work), key: toBigEndian(key.value, 32) },
+    stopping,
+  )
 
   const ownDecryption = { owner, factors: factorsIn(decryption, batch.tickets.length) }
-  const credentials = openedCredentials(exchange, batch.ciphertexts, [...batch.decryptions, ownDecryption]) ?? []
+  const credentials =
+    openedCredentials(exchange, batch.ciphertexts, [...batch.decryptions, ownDecryption]) ?? []
   const step = batch.decryptions.length
   return signForBatch(work, { kind: 'ticketDecryption', step, decryption, credentials })
 }
 
 /** The fields of a transaction about a batch that depend on its kind. */
-type BatchFields<K extends Transaction['kind']> = Omit<TransactionOf<K>, 'uuid' | 'trustee' | 'batch' | 'signature'>
+type BatchFields<K extends Transaction['kind']> = Omit<
+  TransactionOf<K>,
+  'uuid' | 'trustee' | 'batch' | 'signature'
+>
 
-function signForBatch({ actor, election, batch }: TicketWork, fields: BatchFields<'ticketShuffle'> | BatchFields<'ticketDecryption'>): DutyResult {
+function signForBatch(
+  { actor, election, batch }: TicketWork,
+  fields: BatchFields<'ticketShuffle'> | BatchFields<'ticketDecryption'>,
+): DutyResult {
   const trustee = deriveTrusteePublicKey(actor.seed)
   return ok(signAsTrustee(actor, { ...fields, uuid: election.draft.uuid, trustee, batch: batch.number }))
 }

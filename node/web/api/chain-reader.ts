@@ -5,8 +5,8 @@
  */
 
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { asResult, type Client, connect, wrapReader } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { type Client, type ClientError, connect, wrapReader } from '../../../client/index.ts'
+import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { CLIENT_ONLY, type HttpResponder, type Protocol, type Transport } from '../../../network/index.ts'
 import { API_CLIENT } from './catching-up.ts'
@@ -26,7 +26,9 @@ export interface ProvenValue<T> {
 }
 
 /** Runs one query with the client. Fails with an {@link ApiError}. */
-export type ApiReader = <T>(ask: (client: Client) => Promise<T>) => Promise<ProvenValue<T>>
+export type ApiReader = <T>(
+  ask: (client: Client) => Promise<Result<T, ClientError>>,
+) => Promise<ProvenValue<T>>
 
 /** An error from the HTTP API (`api/`), with a machine-readable code. */
 export class ApiError extends Error {
@@ -56,7 +58,7 @@ export async function openApiReader(
 
   return async (query) => {
     const responses: RecordedResponses = new Map()
-    const result = await recording.run(responses, () => asResult(query(client)))
+    const result = await recording.run(responses, () => query(client))
     if (!result.ok) throw new ApiError(result.error.code, result.error.detail)
     return {
       value: result.value,

@@ -4,6 +4,7 @@
  */
 import { setImmediate as pause } from 'node:timers/promises'
 import {
+  asResult,
   ballotIdOf,
   changesValidatorSet,
   decodeSignedHead,
@@ -32,21 +33,21 @@ import type {
 
 export async function fetchNewestHeader(read: ApiReader): Promise<HeaderDetails> {
   // The proof of the validators is the smallest answer under the newest header, and needs no disk.
-  const { answerTo } = await read((client) => client.validators())
+  const { answerTo } = await read((client) => asResult(client.validators()))
   const { head } = unwrap(decodeCertifiedResponse(firstChunkOf(answerTo('validators'))))
   return buildBlockHeaderJson(unwrap(decodeSignedHead(head)))
 }
 
 export async function fetchBlockDetails(read: ApiReader, heightText: string): Promise<BlockDetails> {
   const height = await parseExistingBlockHeight(read, heightText)
-  const { value: block } = await read((client) => client.block(height))
+  const { value: block } = await read((client) => asResult(client.block(height)))
   return buildBlockJson(block)
 }
 
 export async function fetchValidatorList(read: ApiReader, heightText: string): Promise<ValidatorList> {
   const height = await parseExistingBlockHeight(read, heightText)
-  const { value: block } = await read((client) => client.header(height))
-  const { value: offices } = await read((client) => client.genesis())
+  const { value: block } = await read((client) => asResult(client.header(height)))
+  const { value: offices } = await read((client) => asResult(client.genesis()))
 
   const nameValidators = (keys: readonly Uint8Array[], atHeight: number): readonly ListedValidator[] =>
     keys.map((key) => present({ publicKey: toHex(key), name: offices.nameOf('validator', key, atHeight) }))
@@ -69,10 +70,10 @@ export async function fetchBallotDetails(
   const tracker = trackerOf(id)
 
   // Look at the board first, because the node would also find a ballot that only waits in its mempool.
-  const lookup = await read((client) => client.ballot(uuid, tracker))
+  const lookup = await read((client) => asResult(client.ballot(uuid, tracker)))
   const isOnBoard = lookup.value.position !== undefined
-  const standing = isOnBoard ? await read((client) => client.ballotStatus(uuid, id)) : undefined
-  const { record } = (await read((client) => client.electionWithoutVotes(uuid))).value
+  const standing = isOnBoard ? await read((client) => asResult(client.ballotStatus(uuid, id))) : undefined
+  const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
 
   const { value, answerTo } = standing ?? lookup
   const finalFields = standing && buildOnBoardBallotJson(standing, id)
@@ -155,7 +156,7 @@ async function parseExistingBlockHeight(read: ApiReader, text: string): Promise<
   if (!/^[1-9]\d{0,14}$/.test(text))
     throw new ApiError('invalid-parameter', 'a height is a whole number from 1; api/head.json has the newest')
 
-  const { height: newest } = (await read((client) => client.validators())).value
+  const { height: newest } = (await read((client) => asResult(client.validators()))).value
   if (Number(text) <= newest) return Number(text)
   throw new ApiError('unknown-block', `there is no block ${text} yet; this node's newest is ${newest}`)
 }

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import {
   archiveStatusOf,
+  asResult,
   type CertifiedElection,
   countGroup,
   type GroupResult,
@@ -48,16 +49,19 @@ type Content = object | CsvRows | string
 type FetchContent<T> = (read: ApiReader, id: string, tracker: string) => Promise<T | string>
 
 const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiResponses[Path]> } = {
-  'elections.json': async (read) => buildElectionListJson(await read((client) => client.elections())),
-  'elections.csv': async (read) =>
-    buildElectionListCsv((await read((client) => client.elections())).value.elections),
+  'elections.json': async (read) =>
+    buildElectionListJson(await read((client) => asResult(client.elections()))),
+  'elections.csv': async (read) => {
+    const { value } = await read((client) => asResult(client.elections()))
+    return buildElectionListCsv(value.elections)
+  },
   'elections/{uuid}.json': async (read, uuid) => buildElectionDetailsJson(await fetchElection(read, uuid)),
   'elections/{uuid}/result.json': async (read, id) =>
     buildElectionResultJson(await fetchElectionGroupResult(read, id)),
   'elections/{uuid}/result.csv': async (read, id) =>
     groupTable((await fetchElectionGroupResult(read, id)).value),
   'elections/{uuid}/proofs.json': async (read, uuid) =>
-    buildFactorProofsJson((await read((client) => client.result(uuid))).value.record),
+    buildFactorProofsJson((await read((client) => asResult(client.result(uuid)))).value.record),
   'elections/{uuid}/companion.json': async (read, uuid) =>
     requireElectionCompanion((await fetchElection(read, uuid)).value.record),
   'elections/{uuid}/status.json': async (read, uuid) =>
@@ -68,20 +72,22 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiRespon
     return { archive: uuid }
   },
   'elections/{uuid}/ballots/{tracker}.json': fetchBallotDetails,
-  'polls/{id}.json': async (read, id) => buildPollResultJson(await read((client) => client.pollResult(id))),
-  'polls/{id}.csv': async (read, id) => groupTable((await read((client) => client.pollResult(id))).value),
+  'polls/{id}.json': async (read, id) =>
+    buildPollResultJson(await read((client) => asResult(client.pollResult(id)))),
+  'polls/{id}.csv': async (read, id) =>
+    groupTable((await read((client) => asResult(client.pollResult(id)))).value),
   'head.json': fetchNewestHeader,
   'blocks/{height}.json': fetchBlockDetails,
   'validators/{height}.json': fetchValidatorList,
 }
 
 function fetchElection(read: ApiReader, uuid: string): Promise<ProvenValue<CertifiedElection>> {
-  return read((client) => client.electionWithoutVotes(uuid))
+  return read((client) => asResult(client.electionWithoutVotes(uuid)))
 }
 
 /** Reads the result of an election, a poll or a series. Fails with `not-tallied` if there is none. */
 function fetchElectionGroupResult(read: ApiReader, id: string): Promise<ProvenValue<GroupResult>> {
-  return read((client) => client.group(id).then(countGroup).then(requireResult))
+  return read((client) => asResult(client.group(id).then(countGroup).then(requireResult)))
 }
 
 type Path = keyof ApiResponses

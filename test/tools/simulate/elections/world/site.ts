@@ -4,12 +4,7 @@
  */
 
 import { createReader } from '../../../../../client/connection/connect.ts'
-import {
-  asResult,
-  type ElectionWithCeremony,
-  type TrustRoot,
-  wrapReader,
-} from '../../../../../client/index.ts'
+import { type ElectionWithCeremony, type TrustRoot, wrapReader } from '../../../../../client/index.ts'
 import { fromUtf8, quorum, unwrap } from '../../../../../core/base/index.ts'
 import {
   type Decoded,
@@ -117,7 +112,7 @@ export function electionsIn(state: State): readonly ElectionWithCeremony[] {
 function readingOf(trust: TrustRoot, answer: HttpResponder): ApiReader {
   const client = wrapReader(createReader({ trust, peers: [NODE] }, { transport: transportTo(answer) }))
   return async (question) => {
-    const read = await asResult(question(client))
+    const read = await question(client)
     if (!read.ok) throw new ApiError(read.error.code, read.error.detail)
     return { value: read.value, answerTo: () => [] }
   }

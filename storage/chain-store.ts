@@ -227,15 +227,17 @@ class DatabaseChainStore implements ChainStore {
     range: DatabaseRange,
     id: Uint8Array,
   ): Promise<readonly TransactionLocation[]> {
-    return Array.fromAsync(this.#database.entries(range), ([key]) => {
+    const locations: TransactionLocation[] = []
+    for await (const [key] of this.#database.entries(range)) {
       const location = key.subarray(1 + INDEXED_BYTES)
       const height = decodeUint64(location.subarray(0, 8))
       const index = decodeUint32(location.subarray(8))
       if (height === undefined || index === undefined) {
         throw createDamagedDatabaseError(`the place of transaction ${toHex(id)} is not 12 bytes`)
       }
-      return { height, index }
-    })
+      locations.push({ height, index })
+    }
+    return locations
   }
 
   async findHeightsBySubject(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
@@ -246,12 +248,14 @@ class DatabaseChainStore implements ChainStore {
       limit,
     }
 
-    return Array.fromAsync(this.#database.entries(range), ([key]) => {
+    const heights: number[] = []
+    for await (const [key] of this.#database.entries(range)) {
       const height = decodeUint64(key.subarray(1 + ID_BYTES))
       if (height === undefined)
         throw createDamagedDatabaseError(`an entry of subject ${toHex(subject)} has no height`)
-      return height
-    })
+      heights.push(height)
+    }
+    return heights
   }
 
   async *stateEntries({ from, to }: StateRange = {}): AsyncIterable<readonly [Uint8Array, Uint8Array]> {

@@ -59,7 +59,7 @@ export async function loadHistoryDigest(database: Database): Promise<bigint> {
 }
 
 export function buildHistoryDigestWrite(digest: bigint): BatchOperation {
-  return { type: 'put', key: DIGEST_KEY, value: Uint8Array.fromHex(formatDigest(digest)) }
+  return { type: 'put', key: DIGEST_KEY, value: new Uint8Array(Buffer.from(formatDigest(digest), 'hex')) }
 }
 
 /** The offset of a history that fits its stored digest. */

@@ -141,10 +141,14 @@ async function linkOrCopy(from: string, to: string): Promise<void> {
 }
 
 async function readFirstBytes(path: string, size: number): Promise<Uint8Array> {
-  await using file = await fs.open(path, 'r')
-  const bytes = new Uint8Array(size)
-  const { bytesRead } = await file.read(bytes, 0, size, 0)
-  if (bytesRead !== size)
-    throw new StorageError('failed', `${path}: the file became shorter while it was copied`)
-  return bytes
+  const file = await fs.open(path, 'r')
+  try {
+    const bytes = new Uint8Array(size)
+    const { bytesRead } = await file.read(bytes, 0, size, 0)
+    if (bytesRead !== size)
+      throw new StorageError('failed', `${path}: the file became shorter while it was copied`)
+    return bytes
+  } finally {
+    await file.close()
+  }
 }

@@ -89,10 +89,14 @@ async function scrubTable(path: string): Promise<'sound' | 'harmless' | 'dangero
   if (blocks.length === 0) return 'sound'
 
   try {
-    await using file = await open(path, 'r+')
-    for (const { offset, size } of blocks) {
-      const kindAt = offset + size
-      await file.write(Uint8Array.of(table.readUInt8(kindAt) | UNREADABLE), 0, 1, kindAt)
+    const file = await open(path, 'r+')
+    try {
+      for (const { offset, size } of blocks) {
+        const kindAt = offset + size
+        await file.write(Uint8Array.of(table.readUInt8(kindAt) | UNREADABLE), 0, 1, kindAt)
+      }
+    } finally {
+      await file.close()
     }
     return 'harmless'
   } catch (error) {

@@ -115,7 +115,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   },
   'one-down': {
     what: 'the wait for a receipt while validators are killed, frozen or restarted, beside the whole network',
-    options: { rate: 20, seconds: 15, rounds: 3 },
+    options: { rate: 20, seconds: 15, rounds: 3, validators: 0 },
     load: () => import('./one-down.ts'),
   },
   far: {

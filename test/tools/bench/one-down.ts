@@ -67,9 +67,10 @@ const CASES: Readonly<Record<string, Case>> = {
   },
 }
 
-/** Prints `one-down.*`. */
+/** Prints `one-down.*`. `--validators` chooses the cases with a network of that size. */
 export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
   for (const [name, chosen] of Object.entries(CASES)) {
+    if (options.validators > 0 && options.validators !== chosen.validators) continue
     const rate = chosen.hasSlowDisk ? SLOW_DISK.rate : options.rate
     const rounds: (readonly WindowFigures[])[] = []
     while (rounds.length < options.rounds) {

@@ -262,6 +262,7 @@ export async function startDaemon(options: {
   chain.onCommit(markHome)
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
+  sizeHeapForBlock(0)
   chain.onCommit(({ block }) => sizeHeapForBlock(block.transactions.length))
   chain.onCommit(() => web?.afterCommit(running.isBusy()))
 

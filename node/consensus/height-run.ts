@@ -154,6 +154,7 @@ export class HeightRun {
     this.#signer?.startResending()
     this.#dependencies.meter.enterConsensusStep(phaseOf(this.#state))
     await this.#carryOutEffects([])
+    this.skipAbsentProposer()
   }
 
   /** Stops signing until the next call of `startVoting`. */
@@ -321,7 +322,7 @@ export class HeightRun {
   skipAbsentProposer(): void {
     const { clock, enqueue, presence } = this.#dependencies
     this.#absenceTimer?.cancel()
-    if (!this.#isActive || this.#signer === undefined) return
+    if (!this.#isActive || this.#signer === undefined || !this.#state.isBegun) return
 
     if (shouldSkipRound(this.#state, presence.findAbsent())) {
       this.#logStep('timeout', ['R24'])

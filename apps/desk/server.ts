@@ -124,6 +124,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     // Refuse unauthorised requests before their body is read.
     if (!isFor || !(isOpening || isAllowed(session, http, host))) await refuseLocked(http, reply)
     else if (isStopping && !isOpening) {
+      // Refuse a request that arrives while the desk stops.
       const texts = await loadClerkTexts(folder, http)
       await sendNotice(reply.code(503), texts, texts.closing.closed, texts.closing.closedStory)
     }

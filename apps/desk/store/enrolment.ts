@@ -147,9 +147,7 @@ export function registerPath(folder: ElectionFolder, counted: CountedEvidence, r
   return join(dirname(rollPath(folder, counted, roll)), 'register.csv')
 }
 
-/**
- * Returns the path of `missing.csv`, which lists the people who have not enrolled.
- */
+/** Returns the path of `missing.csv`, which lists the people who have not enrolled. */
 export function missingPath(folder: ElectionFolder, { lists }: CountedEvidence): string {
   return join(evidenceFolder(folder), lists, 'missing.csv')
 }

@@ -175,6 +175,7 @@ async function generate(
   const original = originals.at(-1)!
   // The batches that were printed for the cancelled election serve the copy, too.
   const before = await original.progress.read()
+  // The election or series for which the codes were first made.
   const codesFrom = before.codesFrom ?? original.uuid
   // The letters of a series are a task of the series.
   const isDelivered =

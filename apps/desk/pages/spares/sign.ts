@@ -51,7 +51,7 @@ async function loadMotionRolls(
   return meeting && (await loadMotions(request, meeting))?.rolls
 }
 
-/** Handles the form of a change.  */
+/** Handles the form of a change. Refuses it if it has mistakes. */
 export async function takeDecision(
   request: DeskPageRequest,
   election: DeskElection,

@@ -172,6 +172,7 @@ async function submit(
   if ((await comparingOf(election)) === undefined || election.progress.voters === undefined) return undefined
 
   const { key } = orRefuse(await unlocked(request, 'registrar', form))
+  // The parts come from the form's encrypted file, or else from its plain files.
   const file = await form.file('file')
   const { parts } = orRefuse(
     await (file

@@ -227,8 +227,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
       },
       {
         file: 'storage/last-signed.ts',
-        find: 'this.#signature ??= sign(statement).slice()',
-        replace: 'this.#signature = sign(statement).slice()',
+        find: 'signature ??= sign(statement).slice()',
+        replace: 'signature = sign(statement).slice()',
       },
     ],
     convictedBy: ['single-signing'],
@@ -279,8 +279,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
       },
       {
         file: 'storage/last-signed.ts',
-        find: 'this.#signature ??= sign(statement).slice()',
-        replace: 'this.#signature = sign(statement).slice()',
+        find: 'signature ??= sign(statement).slice()',
+        replace: 'signature = sign(statement).slice()',
       },
     ],
     convictedBy: ['single-signing'],

@@ -40,7 +40,7 @@ export const MEMORY: readonly PlantedBug[] = [
       {
         file: 'storage/last-signed.ts',
         find: 'encodeLastSigned(next)',
-        replace: 'encodeLastSigned(this.#recorded ?? next)',
+        replace: 'encodeLastSigned(recorded ?? next)',
       },
     ],
     convictedBy: ['persist-before-speak'],
@@ -71,8 +71,8 @@ export const MEMORY: readonly PlantedBug[] = [
       },
       {
         file: 'storage/last-signed.ts',
-        find: 'this.#signature ??= sign(statement).slice()',
-        replace: 'this.#signature = sign(statement).slice()',
+        find: 'signature ??= sign(statement).slice()',
+        replace: 'signature = sign(statement).slice()',
       },
     ],
     convictedBy: ['single-signing'],

@@ -143,7 +143,6 @@ export interface CheckedSettings {
   /** The texts that YAML may have cut, joined or split. They stop no node. */
   readonly warnings: readonly SettingError[]
   /** Returns the line number of a setting, or undefined if the file does not contain the setting. */
-
   readonly lineOf: (path: readonly PropertyKey[]) => number | undefined
 }
 

@@ -1,3 +1,4 @@
+/** Reads from the chain which nodes the validators run or ran, and which node has each trustee's key. */
 import { toHex } from '../../../core/base/index.ts'
 import type { Amended, GenesisValidator, Party } from '../../../core/ledger/index.ts'
 import type { PeerName } from '../../../network/index.ts'

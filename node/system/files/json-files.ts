@@ -1,5 +1,5 @@
-import type * as z from 'zod'
 /** Encodes and loads the small JSON files of a home. */
+import type * as z from 'zod'
 import { fromJson, utf8 } from '../../../core/base/index.ts'
 import type { DurableFiles } from '../../../storage/index.ts'
 

@@ -178,10 +178,17 @@ export async function startDaemon(options: {
 
     const readDaemon = createDaemonFaultReader(shares.pages < 1, { clock, logger, opener, web: () => web })
     const machine = { ...ports.machine, readings: () => ({ ...ports.machine.readings(), ...readDaemon() }) }
-    const watching = { machine, releases: new PeerReleases(ports), ...damage }
+
     node = await startNode(
       { ...home, ...settings, releaseName, pin: checkpoints.createBlockConstraint() },
-      { ...ports, peers: () => settings.peers, machineTime: createMachineTimePort(home), ...watching },
+      {
+        ...ports,
+        peers: () => settings.peers,
+        machineTime: createMachineTimePort(home),
+        machine,
+        releases: new PeerReleases(ports),
+        ...damage,
+      },
       fail,
     )
     await checkpoints.appendValidatorChanges(node)
@@ -205,11 +212,13 @@ export async function startDaemon(options: {
     if (settings.pages !== undefined) {
       const pages = { ...settings.pages, hosts: chooseOtherNodeWebAddresses(settings.pages, genesis) }
       const file = await readFile(genesisPath(directory))
-      const parts = { startThread, registry: metrics?.registry, socketShare: shares.pages }
+
       web = await startWebServer({
         ...home,
         ...ports,
-        ...parts,
+        startThread,
+        registry: metrics?.registry,
+        socketShare: shares.pages,
         answer: refuseApiWhileBehind(ports.answer, node.isProvenBehind),
         settings: pages,
         genesis: file,
@@ -259,12 +268,14 @@ export async function startDaemon(options: {
 
   if (home.keys.validator) stopHandOvers = watchHandOvers(home, running.setKeys, logger)
   markHome()
-  chain.onCommit(markHome)
   followValidators(chain.state())
-  chain.onCommit(({ state }) => followValidators(state))
   sizeHeapForBlock(0)
-  chain.onCommit(({ block }) => sizeHeapForBlock(block.transactions.length))
-  chain.onCommit(() => web?.afterCommit(running.isBusy()))
+  chain.onCommit(({ state, block }) => {
+    markHome()
+    followValidators(state)
+    sizeHeapForBlock(block.transactions.length)
+    web?.afterCommit(running.isBusy())
+  })
 
   const keepPeers = (peers: readonly string[]): void => {
     settings = { ...settings, peers }
@@ -272,12 +283,10 @@ export async function startDaemon(options: {
   }
 
   await stopOnAbort(signal, lifetime)
-  const urls: { httpUrl?: string; pagesUrl?: string } = {}
-  if (http !== undefined) urls.httpUrl = http.url
-  if (web !== undefined) urls.pagesUrl = web.url
+
   return {
     addresses: () => ports.transport.addresses(),
-    ...urls,
+    ...present({ httpUrl: http?.url, pagesUrl: web?.url }),
     diagnostics,
     onBlock: (listener) =>
       chain.onCommit(({ block }) => listener({ transactions: block.transactions.length })),
@@ -360,11 +369,9 @@ async function openNodeAdapters(
   await requireLinkedData(home.directory)
   await files.prepare(paths.database)
 
-  const opened: { close(): Promise<void> }[] = []
-  const closeOnFailure = <T extends { close(): Promise<void> }>(port: T): T => {
-    opened.push(port)
-    return port
-  }
+  const opened = new AsyncDisposableStack()
+  const closeOnFailure = <T extends { close(): Promise<void> }>(port: T): T =>
+    opened.adopt(port, () => port.close().catch(() => undefined))
   try {
     const database = closeOnFailure(
       await (isPractice
@@ -374,8 +381,8 @@ async function openNodeAdapters(
     const height = await loadLastHeight(database)
     const knowsOthers = home.genesis.validators.length > 1 || addresses().length > 0
     if (home.keys.validator && height === 0) await guardLostChain(home.directory, knowsOthers, files)
-    const homeGuards = home.keys.validator && (await HomeGuards.open(home.directory, height, files))
-    const { wal, lastSigned } = homeGuards ?? { wal: createMemoryWal(), lastSigned: createMemoryLastSigned() }
+    const guards = home.keys.validator && (await HomeGuards.open(home.directory, height, files))
+    const { wal, lastSigned } = guards ?? { wal: createMemoryWal(), lastSigned: createMemoryLastSigned() }
     closeOnFailure(wal)
     closeOnFailure(lastSigned)
 
@@ -402,20 +409,28 @@ async function openNodeAdapters(
     const verifier = createVerifierPool({ threads, logger, onFailure, meter, isBusy })
     const machine = await startDiskAndLagMonitor(home.directory, clock, isResting)
     const decryptions = openDecryptionRecords(home.directory, files)
-    const system = {
-      findRunning: (ownAddresses: readonly string[]) => findReachableAddress(home.networkId, ownAddresses),
-      clock,
-      random: systemRandom,
-      decryptions,
-    }
+
     const diskCaches = isPractice
       ? {}
       : {
           scratch: createFileScratchSpace(paths.scratch),
           startCache: createStartCacheFile(paths.startCache, systemFiles),
         }
-    const guards = homeGuards === undefined ? { wal, lastSigned } : { wal, lastSigned, guards: homeGuards }
-    const ports = { ...system, ...diskCaches, ...guards, database, transport, logger, verifier, machine }
+    const ports = {
+      findRunning: (ownAddresses: readonly string[]) => findReachableAddress(home.networkId, ownAddresses),
+      clock,
+      random: systemRandom,
+      decryptions,
+      ...diskCaches,
+      wal,
+      lastSigned,
+      guards,
+      database,
+      transport,
+      logger,
+      verifier,
+      machine,
+    }
     return {
       ...ports,
       ...metrics?.instrumentPorts(ports),
@@ -423,7 +438,7 @@ async function openNodeAdapters(
       answer,
     }
   } catch (error) {
-    for (const port of opened.reverse()) await port.close().catch(() => undefined)
+    await opened.disposeAsync()
     throw error
   }
 }
@@ -463,11 +478,9 @@ export function stripClientIdsFromLogFields(
   fields: Readonly<Record<string, unknown>>,
   nodes: readonly string[],
 ): Readonly<Record<string, unknown>> {
-  const isNode = (peer: unknown): boolean => nodes.some((address) => address.endsWith(`/p2p/${peer}`))
-  if (
-    (fields.peer === undefined || isNode(fields.peer)) &&
-    (fields.from === undefined || isNode(fields.from))
-  ) {
+  const namesNoClient = (peer: unknown): boolean =>
+    peer === undefined || nodes.some((address) => address.endsWith(`/p2p/${peer}`))
+  if (namesNoClient(fields.peer) && namesNoClient(fields.from)) {
     const { address: _, ...rest } = fields
     return rest
   }

@@ -6,7 +6,7 @@
  * `safety/` says whether the node may sign and decrypt. Its `onMayAct` turns all parts that sign on and off.
  */
 
-import { toHex } from '../core/base/index.ts'
+import { sumOf, toHex } from '../core/base/index.ts'
 import { arithmetic, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
@@ -107,7 +107,7 @@ export interface NodePorts {
    * The owner of `wal` and `lastSigned`, with which a validator recovers (`safety/safety.ts`).
    * Without it, the node trusts its disk, and stops if that proves wrong.
    */
-  readonly guards?: HomeGuards
+  readonly guards?: HomeGuards | undefined
   /** Returns the peers of the settings, which are the live copies of a network's only validator. */
   readonly peers?: () => readonly string[]
   /** Returns one of these addresses at which a node answers. Without it, the node looks for no twin there. */
@@ -216,7 +216,7 @@ async function assembleAndStartNode(
     diagnostics,
     vitals,
     isResting: () => parts.rest.isResting,
-    isBusy: () => parts.consensus.isBusy,
+    isBusy: () => parts.consensus.pacer.isBusy,
     isProvenBehind: () => parts.sync.isProvenBehind,
     chain,
     mempool,
@@ -380,11 +380,8 @@ async function createNodeComponents(
 }
 
 /** Opens the chain and its readers. The store that it returns has no `block`, so all parts use `blocks`. */
-async function openChain(
-  { genesis, networkId, release, pin }: NodeOptions,
-  ports: NodePorts,
-  logger: Logger,
-) {
+async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger) {
+  const { networkId, pin } = options
   const { clock, verifier, startCache } = ports
   const store = await openAndMigrateChainStore(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) })
@@ -399,8 +396,7 @@ async function openChain(
     ports.onDamage?.(damage)
   }
 
-  const chainOptions = release === undefined ? { genesis, networkId } : { genesis, networkId, release }
-  const chain = await Chain.open(chainOptions, {
+  const chain = await Chain.open(options, {
     store,
     verifier,
     ballots,
@@ -451,7 +447,7 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   parts.heights.afterCommit(committed)
   parts.consensus.afterCommit(committed)
   parts.sync.afterCommit()
-  parts.recheck.afterCommit()
+  parts.recheck.startIfBlocksUnverified()
   parts.reviewer.advanceReviews()
   parts.trustees.refreshDuties()
   parts.envelopes.afterCommit(committed)
@@ -548,7 +544,7 @@ function listQueueFillLevels({
   wal,
   envelopes,
 }: Parts): readonly QueueFill[] {
-  const walBytes = wal.records().reduce((sum, record) => sum + record.length, 0)
+  const walBytes = sumOf(wal.records(), ({ length }) => length)
   return [
     ...mempool.queues(),
     { queue: 'verifier', length: verifier.countPending(), limit: MAX_VERIFIER_JOBS },

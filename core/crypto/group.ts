@@ -48,14 +48,21 @@ export function encodePoint(point: Point): Uint8Array {
  * check the subgroup.
  */
 export function decodeCurvePoint(bytes: Uint8Array): Result<Point, PointRejection> {
-  if (bytes.length !== POINT_BYTES)
-    return refuse('point-malformed', `a point has ${POINT_BYTES} bytes, not ${bytes.length}`)
+  if (bytes.length !== POINT_BYTES) return refuseLength(bytes)
   try {
     return ok(ed25519.Point.fromBytes(Uint8Array.from(bytes).reverse(), false))
   } catch {
-    return refuse('point-malformed', 'not the canonical encoding of a point on the curve')
+    return refuseMalformed()
   }
 }
+
+/** Refuses an encoding of the wrong length. */
+export const refuseLength = ({ length }: Uint8Array): RejectedPoint =>
+  refuse('point-malformed', `a point has ${POINT_BYTES} bytes, not ${length}`)
+
+/** Refuses 32 bytes that encode no point. */
+export const refuseMalformed = (): RejectedPoint =>
+  refuse('point-malformed', 'not the canonical encoding of a point on the curve')
 
 export function refuseOutsideSubgroup(): RejectedPoint {
   return refuse('point-outside-subgroup', 'outside the prime-order subgroup')

@@ -19,24 +19,11 @@ export {
   type SchnorrStatement,
   type WeightedPoints,
 } from './arithmetic.ts'
-export {
-  type BatchEquation,
-  type BatchGroup,
-  type BatchMessage,
-  type BatchPlan,
-  type BatchProof,
-  type BatchRecord,
-  batchPoints,
-  type MessagePart,
-  type ProofBatch,
-  type ProvenTexts,
-  type TextRecord,
-  type WithProofBatch,
-} from './batch.ts'
+export * from './batch.ts'
 export { bulkFor, sumOfPoints } from './bulk.ts'
 export { bulkSecretsFor } from './bulk-secrets.ts'
-export { COORDINATES_BYTES, decodeCoordinates, encodeCoordinates } from './coordinates.ts'
-export { eighthOf, GENERATOR_EIGHTH, octupled } from './eighths.ts'
+export * from './coordinates.ts'
+export * from './eighths.ts'
 export {
   encodePoint,
   encodePoints,
@@ -65,7 +52,7 @@ export {
   loadArithmetic,
   pointFromHex,
 } from './points.ts'
-export { type Random, randomScalar, randomScalars } from './random.ts'
+export * from './random.ts'
 export { loadSecrets, multiplySecret, multiplySecrets } from './secrets.ts'
 export {
   createSigner,

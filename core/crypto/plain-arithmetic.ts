@@ -2,7 +2,7 @@
  * Implements the `GroupArithmetic` interface with the noble-curves library, for JavaScript engines that
  * cannot run the kernel. It handles one statement at a time.
  */
-import { assert, concatAll } from '../base/index.ts'
+import { assert } from '../base/index.ts'
 import {
   type CiphertextCommitments,
   type CiphertextGroup,
@@ -21,6 +21,7 @@ import { encodeCoordinates } from './coordinates.ts'
 import {
   decodeCurvePoint,
   encodePoint,
+  encodePoints,
   GENERATOR,
   IDENTITY,
   modOrder,
@@ -102,32 +103,25 @@ function addWeighted(sums: readonly Point[], rows: readonly WeightedPoints[]): r
 }
 
 /** Computes A = g^response point^challenge (specification 4.11.2, 4.16). */
-function commitSchnorr({ point, challenge, response }: SchnorrStatement): SchnorrCommitment {
+function commitSchnorr({ point, ...proof }: SchnorrStatement): SchnorrCommitment {
   const decoded = decode(point)
   const validity = validityOf(decoded)
   if (typeof decoded === 'string') return { verdict: validity, commitment: NO_BYTES }
-  const commitment = combination([
-    [GENERATOR, response],
-    [decoded, challenge],
-  ])
-  return { verdict: validity, commitment: encodePoint(commitment) }
+  return { verdict: validity, commitment: encodePoint(commit(GENERATOR, decoded, proof)) }
+}
+
+/** Computes base^response power^challenge. */
+function commit(base: Point, power: Point, { challenge, response }: Omit<SchnorrStatement, 'point'>): Point {
+  return multiply(base, response).add(multiply(power, challenge))
 }
 
 /** Computes A = g^response X^challenge and B = alpha^response factor^challenge (specification 4.20). */
-function commitPower(X: Point, { base, power, challenge, response }: PowerStatement): PowerCommitments {
+function commitPower(X: Point, { base, power, ...proof }: PowerStatement): PowerCommitments {
   const alpha = decode(base)
   const factor = decode(power)
   if (typeof alpha === 'string' || typeof factor === 'string') return NO_BYTES
 
-  const A = combination([
-    [GENERATOR, response],
-    [X, challenge],
-  ])
-  const B = combination([
-    [alpha, response],
-    [factor, challenge],
-  ])
-  return encodeEach([A, B])
+  return encodePoints([commit(GENERATOR, X, proof), commit(alpha, factor, proof)])
 }
 
 function commitGroup(y: Point, { ciphertexts, sums, equations }: CiphertextGroup): CiphertextCommitments {
@@ -145,22 +139,11 @@ function commitGroup(y: Point, { ciphertexts, sums, equations }: CiphertextGroup
   const added = sums.flatMap((range) => [addRange(range, 0), addRange(range, 1)])
 
   const points = [...halves, ...added]
-  const commitments = equations.flatMap(({ of, value, challenge, response }) => {
+  const commitments = equations.flatMap(({ of, value, ...proof }) => {
     // A = g^response alpha^challenge, and B = y^response (beta / g^value)^challenge (specification 4.12).
-    const A = combination([
-      [GENERATOR, response],
-      [points[2 * of]!, challenge],
-    ])
-    const B = combination([
-      [y, response],
-      [points[2 * of + 1]!, challenge],
-      [GENERATOR, modOrder(-challenge * BigInt(value))],
-    ])
-    return [A, B]
+    const A = commit(GENERATOR, points[2 * of]!, proof)
+    const B = commit(y, points[2 * of + 1]!, proof)
+    return [A, B.add(multiply(GENERATOR, modOrder(-proof.challenge * BigInt(value))))]
   })
-  return { verdicts, sums: encodeEach(added), commitments: encodeEach(commitments) }
-}
-
-function encodeEach(points: readonly Point[]): Uint8Array {
-  return concatAll(points.map(encodePoint))
+  return { verdicts, sums: encodePoints(added), commitments: encodePoints(commitments) }
 }

@@ -10,6 +10,7 @@ import {
   concatAll,
   equalBytes,
   littleEndian,
+  sumOf,
   toBase64,
   toHex,
   utf8,
@@ -54,7 +55,7 @@ interface Opened {
 }
 
 function createBatch(groups: readonly BatchGroup[], random: Random): ProofBatch {
-  const stored = groups.reduce((sum, { plan, records }) => sum + batchPoints(plan, records.length), 0)
+  const stored = sumOf(groups, ({ plan, records }) => batchPoints(plan, records.length))
   assert(stored <= MAX_BATCH_POINTS, 'a batch has at most MAX_BATCH_POINTS points')
 
   const opened = groups.map(({ plan, records }) =>

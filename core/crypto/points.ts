@@ -9,7 +9,8 @@ import {
   POINT_BYTES,
   type Point,
   type PointRejection,
-  type RejectedPoint,
+  refuseLength,
+  refuseMalformed,
   refuseOutsideSubgroup,
 } from './group.ts'
 import { loadKernel, startKernel } from './kernel/start.ts'
@@ -79,11 +80,6 @@ export function findPointFaults(points: readonly Uint8Array[]): readonly (PointR
       return validity === GOOD_POINT ? undefined : refuseOutsideSubgroup().error
     })
 }
-
-const refuseLength = ({ length }: Uint8Array): RejectedPoint =>
-  refuse('point-malformed', `a point has ${POINT_BYTES} bytes, not ${length}`)
-const refuseMalformed = (): RejectedPoint =>
-  refuse('point-malformed', 'not the canonical encoding of a point on the curve')
 
 /** Decodes 64 hexadecimal digits to a point, with the checks of {@link decodePoint}. */
 export function pointFromHex(text: string): Result<Point, PointRejection> {

@@ -121,9 +121,8 @@ function runSelfTest(arithmetic: GroupArithmetic): string {
   const first = encodePoint(p)
   const second = encodePoint(q)
 
-  const [signature] = arithmetic.schnorrCommitments([
-    { point: first, challenge: deriveTestScalar('d'), response: deriveTestScalar('e') },
-  ])
+  const proof = { challenge: deriveTestScalar('d'), response: deriveTestScalar('e') }
+  const [signature] = arithmetic.schnorrCommitments([{ point: first, ...proof }])
   const [group] = arithmetic.ciphertextCommitments(key, [
     {
       ciphertexts: [
@@ -146,9 +145,7 @@ function runSelfTest(arithmetic: GroupArithmetic): string {
     deriveTestScalar('i'),
     deriveTestScalar('j'),
   ])
-  const [powers] = arithmetic.powerCommitments(key, [
-    { base: first, power: second, challenge: deriveTestScalar('d'), response: deriveTestScalar('e') },
-  ])
+  const [powers] = arithmetic.powerCommitments(key, [{ base: first, power: second, ...proof }])
   const sums = arithmetic.addWeighted([p, q], [{ points: concatAll([second, first]), weight: -3n }]) ?? []
   const batch = arithmetic.withBatch(
     [{ plan: PLAN, key, records: createRecords() }],
@@ -161,15 +158,15 @@ function runSelfTest(arithmetic: GroupArithmetic): string {
 
   const answers = [
     Uint8Array.from(arithmetic.check(concatAll([first, second, OF_ORDER_4, NOT_CANONICAL]))),
-    signature?.commitment ?? utf8('none'),
-    group?.sums ?? utf8('none'),
-    group?.commitments ?? utf8('none'),
+    signature?.commitment,
+    group?.sums,
+    group?.commitments,
     encodePoint(sum),
-    many === undefined ? utf8('none') : encodePoint(many),
-    powers ?? utf8('none'),
+    many && encodePoint(many),
+    powers,
     ...sums.map(encodePoint),
-    arithmetic.coordinates(concatAll([first, second])) ?? utf8('none'),
+    arithmetic.coordinates(concatAll([first, second])),
     batch,
   ]
-  return toHex(sha256(concatAll(answers)))
+  return toHex(sha256(concatAll(answers.map((answer) => answer ?? utf8('none')))))
 }

@@ -48,17 +48,9 @@ export class BallotRecheck {
     })
   }
 
-  /**
-   * Starts the recheck if the new block is not marked as verified. Even a fully verified block can lack the
-   * mark, if it was stored while the recheck was saving its progress.
-   */
-  afterCommit(): void {
-    this.#startIfBlocksUnverified()
-  }
-
   setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.#startIfBlocksUnverified()
+    this.startIfBlocksUnverified()
   }
 
   /**
@@ -70,7 +62,11 @@ export class BallotRecheck {
     await this.#work
   }
 
-  #startIfBlocksUnverified(): void {
+  /**
+   * Starts the recheck if a block is not marked as verified. Call this method after each commit: even a fully
+   * verified block can lack the mark, if it was stored while the recheck was saving its progress.
+   */
+  startIfBlocksUnverified(): void {
     if (this.#work !== undefined || !this.#mayWork() || !this.#hasUnverifiedBlocks()) return
 
     this.#work = this.#verifyRemainingBlocks()
@@ -81,7 +77,7 @@ export class BallotRecheck {
       })
       .finally(() => {
         this.#work = undefined
-        this.#startIfBlocksUnverified()
+        this.startIfBlocksUnverified()
       })
   }
 

@@ -194,7 +194,7 @@ export class Chain {
 
     const stored = await store.loadBlock(height)
     const block = stored === undefined ? undefined : decodeBlock(stored.block)
-    if (stored === undefined || block === undefined || !block.ok) {
+    if (stored === undefined || !block?.ok) {
       throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
     }
     if (!equalBytes(block.value.header.stateRoot, stateRoot(state.value))) {
@@ -308,14 +308,16 @@ export class Chain {
       execution: built.execution,
       areProofsDeferred: false,
     })
-    const rejected = new Map(built.rejected.map(({ id, rejection }) => [toHex(id), rejection] as const))
-    return { block, rejected }
+    return {
+      block,
+      rejected: new Map(built.rejected.map(({ id, rejection }) => [toHex(id), rejection] as const)),
+    }
   }
 
   /** Returns the cached execution of a block, if that block directly follows the last final block. */
   findExecutedBlock(id: string): ExecutedBlock | undefined {
     const block = this.#executed.get(id)
-    return block !== undefined && block.header.height === this.height() + 1 ? block : undefined
+    return block?.header.height === this.height() + 1 ? block : undefined
   }
 
   /**

@@ -12,13 +12,8 @@ import {
 import type { Logger } from '../system/log/logger.ts'
 import type { Chain } from './chain.ts'
 
-/** The lists of the genesis file, by the name of their office. */
-const OFFICES = {
-  validator: 'validators',
-  administrator: 'administrators',
-  registrar: 'registrars',
-  trustee: 'trustees',
-} as const
+/** The offices. The genesis file lists the members of each under its plural. */
+const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as const
 
 export function watchAndLogChainChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
   let before = chain.state()
@@ -43,7 +38,8 @@ function logElectionStatusChanges(before: State, after: State, logger: Logger): 
 function logMembershipChanges(before: Genesis, after: Genesis, height: number, logger: Logger): void {
   if (before === after) return
 
-  for (const [office, list] of Object.entries(OFFICES)) {
+  for (const office of OFFICES) {
+    const list = `${office}s` as const
     const logMissing = (message: string, members: readonly Party[], among: readonly Party[]): void => {
       for (const { name, publicKey } of members)
         if (findPartyByPublicKey(among, publicKey) === undefined)

@@ -1,5 +1,6 @@
 /** Limits of importing, executing and rechecking blocks. */
 import { assert } from '../../core/base/index.ts'
+import { MIB } from '../system/limits.ts'
 import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
 
 /** How often a long-running task logs its progress. */
@@ -62,11 +63,11 @@ export const PIECES_AT_ONCE = 8
 export const MAX_BALLOTS_PER_IMPORT = 256
 
 /** Maximum memory for the cached lists of ended elections, besides the largest vote (`list-cache.ts`). */
-export const MAX_CACHED_LIST_BYTES: number = 24 * 1024 * 1024
+export const MAX_CACHED_LIST_BYTES: number = 24 * MIB
 /** How long unused lists stay in the cache. */
 export const LIST_IDLE_MS: number = 30 * 60_000
 /** Maximum memory of lists that count as small. They load in a few hundredths of a second. */
-export const SMALL_LIST_BYTES: number = 1024 * 1024
+export const SMALL_LIST_BYTES: number = MIB
 /** How long a request waits for lists. A client gives up after ten seconds. */
 export const LIST_WAIT_MS = 8000
 /**

@@ -4,6 +4,7 @@
  * The limit does not count the largest group of elections with one closing, such as the ballot papers of a
  * vote. The node has held these together before, and on election night they would push each other out.
  */
+import { addTo, sumOf } from '../../core/base/index.ts'
 import { type ElectionState, estimateElectionListsMemory } from '../../core/ledger/index.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LIST_IDLE_MS, MAX_CACHED_LIST_BYTES } from './limits.ts'
@@ -67,14 +68,7 @@ export class ListCache {
 
   #sumBytesExceptLargestGroup(): number {
     const byClosing = new Map<number, number>()
-    let [total, largest] = [0, 0]
-    for (const { lists, bytes } of this.#cached.values()) {
-      const { closesAt } = lists.record.draft
-      const groupBytes = bytes + (byClosing.get(closesAt) ?? 0)
-      byClosing.set(closesAt, groupBytes)
-      total += bytes
-      largest = Math.max(largest, groupBytes)
-    }
-    return total - largest
+    for (const { lists, bytes } of this.#cached.values()) addTo(byClosing, lists.record.draft.closesAt, bytes)
+    return sumOf(byClosing.values()) - Math.max(0, ...byClosing.values())
   }
 }

@@ -33,5 +33,10 @@ export function hasOnlyTransactionIds(bytes: Uint8Array): boolean {
  */
 export function hasDuplicateTransaction(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false
-  return new Set(items.map((item) => (typeof item === 'string' ? item : item.id))).size < items.length
+  return new Set(items.map(idOfItem)).size < items.length
+}
+
+/** Returns the id of a transaction that a block contains or refers to. */
+export function idOfItem(item: ReferringBlock['items'][number] | undefined): string | undefined {
+  return typeof item === 'string' ? item : item?.id
 }

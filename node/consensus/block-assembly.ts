@@ -17,8 +17,7 @@
  * - A persistent peer's message never joins a fetch that a stranger started.
  * - A fetch that a stranger started never sends requests to persistent peers.
  */
-import { setMaxListeners } from 'node:events'
-import { assert, fromHex, LruMap } from '../../core/base/index.ts'
+import { assert, fromHex, LruMap, sumOf } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
 import { decodeLazilyWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
@@ -28,6 +27,7 @@ import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 import type { QueueFill } from '../system/meter.ts'
 import { sleep } from '../system/time/clock.ts'
+import { idOfItem } from './attached-block.ts'
 import {
   ASSEMBLY_HEDGE_MS,
   ASSEMBLY_HEDGE_PEERS,
@@ -67,8 +67,6 @@ export class BlockAssembly {
 
   constructor(dependencies: BlockAssemblyDependencies) {
     this.#dependencies = dependencies
-    // Lift the listener limit, because each fetch adds a listener. The number of fetches has its own limits.
-    setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
   }
 
   /**
@@ -122,7 +120,6 @@ export class BlockAssembly {
     senders: ReadonlySet<PeerName>,
   ): Promise<WholeBlock | false | undefined> {
     const { find, logger } = this.#dependencies
-    const isPersistent = this.#isPersistentPeer(from)
     const fetched = this.#partialBlocks.collectEarlierFetched(block.id, missing)
     await this.#fetchMissingTransactions(missing, fetched, from, senders)
 
@@ -130,7 +127,8 @@ export class BlockAssembly {
     const isWhole = missingFrom(block, findAnywhere).size === 0
     const counts = { height: block.header.height, missing: missing.size, fetched: fetched.count }
     logger.debug('the transactions of a block are fetched', counts)
-    if (!isWhole) this.#partialBlocks.cacheFetchedTransactions(block.id, fetched, senders, isPersistent)
+    if (!isWhole)
+      this.#partialBlocks.cacheFetchedTransactions(block.id, fetched, senders, this.#isPersistentPeer(from))
     return isWhole ? this.#assemble(block, findAnywhere) : undefined
   }
 
@@ -162,10 +160,7 @@ export class BlockAssembly {
   }
 
   #countWaitingStrangerMessages(): number {
-    return [...this.#waitingByPeer].reduce(
-      (sum, [peer, count]) => sum + (this.#isPersistentPeer(peer) ? 0 : count),
-      0,
-    )
+    return sumOf(this.#waitingByPeer, ([peer, count]) => (this.#isPersistentPeer(peer) ? 0 : count))
   }
 
   #adjustPeerWaitingCount(from: PeerName, change: 1 | -1): void {
@@ -183,9 +178,6 @@ export class BlockAssembly {
   ): Promise<void> {
     const { clock, nodes } = this.#dependencies
     const fetchEnd = createLinkedAbortController(this.#stopping.signal)
-    // Lift the listener limit, because each request adds a listener. The fetch's timeout bounds the number of
-    // requests.
-    setMaxListeners(Number.POSITIVE_INFINITY, fetchEnd.signal)
     const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, fetchEnd.abort)
 
     const asked = new Set<PeerName>()
@@ -251,11 +243,11 @@ export class BlockAssembly {
     const wanted = [...missing].filter((id) => !fetched.find(id)).map(transactionIdFromHex)
     if (wanted.length === 0 || fetched.isTooLarge) return
 
-    const { clock, electionBy } = this.#dependencies
+    const { clock, transport, electionBy, onFailure } = this.#dependencies
     const askedAt = clock.monotonic()
     let bytes = 0
     try {
-      for await (const offered of fetchTransactions(this.#dependencies.transport, peer, wanted, signal)) {
+      for await (const offered of fetchTransactions(transport, peer, wanted, signal)) {
         if (bytes === 0) this.#noteResponseTime(peer, clock.monotonic() - askedAt)
         bytes += offered.bytes.length
 
@@ -270,7 +262,7 @@ export class BlockAssembly {
         )
       }
     } catch (error) {
-      if (!(error instanceof NetworkError)) this.#dependencies.onFailure(error)
+      if (!(error instanceof NetworkError)) onFailure(error)
     }
     if (bytes === 0) this.#noteResponseTime(peer, clock.monotonic() - askedAt)
   }
@@ -296,7 +288,5 @@ function transactionIdFromHex(id: string): Uint8Array {
  * ids from one peer could make the correct copy from another peer fail.
  */
 function haveSameTransactionIds(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
-  const idOf = (item: Decoded | string | undefined): string | undefined =>
-    typeof item === 'string' ? item : item?.id
-  return a.length === b.length && a.every((item, index) => idOf(item) === idOf(b[index]))
+  return a.length === b.length && a.every((item, index) => idOfItem(item) === idOfItem(b[index]))
 }

@@ -17,7 +17,7 @@
  * slow validator behind, so a proposer begins early only while all validators keep up.
  */
 import { type State as HeightState, proposerOf } from '../../consensus/index.ts'
-import { memoize } from '../../core/base/index.ts'
+import { memoize, sumOf } from '../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasOutdatedCountWaitReason,
@@ -30,6 +30,7 @@ import {
   sumLiveElectionAgendas,
 } from '../../core/ledger/index.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
+import { nextBlockTime } from '../mempool/admission.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import {
   BATCH_LEAD_MS,
@@ -126,7 +127,7 @@ export class BlockPacer {
       ...this.#recentBlocks.filter(({ at }) => at > now - RECENT_BALLOTS_MS),
       { ballots, intervalMs, at: now, busyMs: clock.busy?.() },
     ]
-    const recentBallots = isFull ? 0 : this.#recentBlocks.reduce((sum, recent) => sum + recent.ballots, 0)
+    const recentBallots = isFull ? 0 : sumOf(this.#recentBlocks, (recent) => recent.ballots)
     const parameters = this.#parameters()
     this.#longestIntervalMs = computeBlockIntervalMs(transactions.length, parameters, recentBallots)
     this.#shortestIntervalMs = Math.min(...this.#recentBlocks.map((recent) => recent.intervalMs))
@@ -169,7 +170,7 @@ export class BlockPacer {
     const sinceCommitMs = clock.monotonic() - chain.lastCommittedAt()
     // Compare the elections' opening and closing times with the timestamp that the next block would get, not
     // with our clock. The chain's time may be ahead of our clock.
-    const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
+    const blockTime = nextBlockTime(chain.state(), clock.now())
     const turnAt = electionsDueAt(chain.state())
     const dueMs = Math.min(turnAt, this.#workDueAt) - blockTime
     const idleMs = Math.min(heartbeatMs - sinceCommitMs, dueMs)

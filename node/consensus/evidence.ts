@@ -40,7 +40,7 @@ export class EvidenceSubmitter {
   afterCommit({ height, state }: CommittedBlock): void {
     for (const conviction of convictions(state))
       if (conviction.height === height) this.#logConviction(conviction)
-    for (const publicKey of [...this.#waiting.keys()]) this.#addToMempool(publicKey)
+    for (const publicKey of this.#waiting.keys()) this.#addToMempool(publicKey)
   }
 
   /** Submits evidence whose signatures were verified. A validator ignores evidence against itself. */

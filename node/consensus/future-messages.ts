@@ -3,6 +3,7 @@
  * so that no validator can take another's space.
  */
 import type { AuthenticMessage } from '../../consensus/index.ts'
+import { sumOf } from '../../core/base/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
 import { signedStatementKey } from '../chain/validators/consensus-message.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from './limits.ts'
@@ -17,7 +18,7 @@ export class FutureMessages {
 
   /** The largest number of messages that this buffer holds from any one validator. */
   get longestQueueLength(): number {
-    return Math.max(0, ...[...this.#byValidator.values()].map(({ length }) => length))
+    return Math.max(0, ...this.#byValidator.values().map(({ length }) => length))
   }
 
   /**
@@ -33,10 +34,7 @@ export class FutureMessages {
     const key = signedStatementKey(message.signed)
     if (kept.some((earlier) => signedStatementKey(earlier.message.signed) === key)) return
 
-    const bytes = kept.reduce(
-      (sum, earlier) => sum + (earlier.block?.bytes.length ?? 0),
-      block?.bytes.length ?? 0,
-    )
+    const bytes = sumOf([...kept, { block }], (entry) => entry.block?.bytes.length ?? 0)
     if (kept.length >= MAX_INBOX_PER_VALIDATOR || bytes > MAX_INBOX_BYTES_PER_VALIDATOR) return
 
     kept.push({ message, block })
@@ -49,7 +47,7 @@ export class FutureMessages {
    */
   takeForHeight(height: number): readonly FutureMessage[] {
     const taken: FutureMessage[] = []
-    for (const [validator, messages] of [...this.#byValidator]) {
+    for (const [validator, messages] of this.#byValidator) {
       const later = messages.filter(({ message }) => message.signed.statement.height > height)
       taken.push(...messages.filter(({ message }) => message.signed.statement.height === height))
       if (later.length === 0) this.#byValidator.delete(validator)

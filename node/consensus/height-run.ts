@@ -196,8 +196,7 @@ export class HeightRun {
     const effects = await this.#stepAndAppendToWal(timedInput, block)
     await this.#carryOutEffects(effects)
 
-    const refused = effects.find((effect) => effect.type === 'refuse')
-    return refused?.reason
+    return effects.find((effect) => effect.type === 'refuse')?.reason
   }
 
   /** Whether the input is a proposal of a new block that arrives too late by our clock [R23]. */
@@ -205,12 +204,11 @@ export class HeightRun {
     input: Input,
     block: WholeBlock | undefined,
   ): input is Input & { readonly type: 'message' } {
-    const { chain, times } = this.#dependencies
     if (input.type !== 'message' || input.message.kind !== 'proposal' || block === undefined) return false
     const { signed, prepares } = input.message
 
-    if (prepares.length > 0 || chain.height() >= this.height) return false
-    return times.isProposalHarmfullyOld(block, signed.statement.round)
+    if (prepares.length > 0 || this.#isFinal()) return false
+    return this.#dependencies.times.isProposalHarmfullyOld(block, signed.statement.round)
   }
 
   /** Steps the consensus core, keeps the input's block, and appends both to the WAL if a replay needs them. */
@@ -238,7 +236,7 @@ export class HeightRun {
 
     const block = id === undefined || this.#blocksInWal.has(id) ? undefined : this.#blocks.get(id)
     const storedInput = this.#hasShortForms ? stripPreparesFromInput(input, before) : input
-    await this.#dependencies.wal.append(encodeWalRecord(present({ input: storedInput, block: block?.bytes })))
+    await this.#dependencies.wal.append(encodeWalRecord({ input: storedInput, block: block?.bytes }))
     if (id !== undefined && block !== undefined) this.#blocksInWal.add(id)
     return effects
   }
@@ -296,8 +294,7 @@ export class HeightRun {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
         // Sign nothing if this height is already final. A peer may have delivered the final block while the
         // current input was being processed, and this `HeightRun` cannot end until that input is done.
-        const isFinal = this.#dependencies.chain.height() >= this.height
-        const message = isFinal ? undefined : await this.#signer.signAndPublish(request.draft)
+        const message = this.#isFinal() ? undefined : await this.#signer.signAndPublish(request.draft)
         if (message === undefined) this.#pendingEffects.drop(request)
         else this.hasSigned = true
         return message
@@ -333,11 +330,19 @@ export class HeightRun {
   }
 
   #setRoundTimer(round: number, afterMs: number): void {
-    const { clock, enqueue } = this.#dependencies
     this.#roundTimer?.cancel()
-    this.#roundTimer = clock.setTimer(afterMs, () =>
-      enqueue(async () => void (await this.processInput({ type: 'timeout', round }))),
+    this.#roundTimer = this.#dependencies.clock.setTimer(afterMs, () =>
+      this.#enqueueInput({ type: 'timeout', round }),
     )
+  }
+
+  #enqueueInput(input: Input, block?: WholeBlock): void {
+    this.#dependencies.enqueue(async () => void (await this.processInput(input, block)))
+  }
+
+  /** Tells whether the chain already has this height's block. */
+  #isFinal(): boolean {
+    return this.#dependencies.chain.height() >= this.height
   }
 
   #runInBackground(work: () => Promise<void>): void {
@@ -347,9 +352,7 @@ export class HeightRun {
 
   async #buildBlock(round: number): Promise<void> {
     const block = await this.#dependencies.proposer.buildBlock(round)
-    this.#dependencies.enqueue(async () => {
-      await this.processInput({ type: 'blockBuilt', round, blockId: block.id }, block)
-    })
+    this.#enqueueInput({ type: 'blockBuilt', round, blockId: block.id }, block)
   }
 
   /**
@@ -362,21 +365,19 @@ export class HeightRun {
     // The block is missing if newer proposals have evicted it from memory. Its round is then long over.
     if (block === undefined) return
 
-    const { chain, logger, enqueue, times } = this.#dependencies
-    const isExempt = (): boolean => chain.height() >= this.height || wasPrepared(this.#state, id)
+    const { chain, logger, times } = this.#dependencies
+    const isExempt = (): boolean => this.#isFinal() || wasPrepared(this.#state, id)
     await times.waitForClockToReachBlock(block, isExempt, this.#ended.signal)
-    if (this.isOver || chain.height() >= this.height) return
+    if (this.isOver || this.#isFinal()) return
 
     const executed = await chain.executeBlock(block)
-    if (this.isOver || chain.height() >= this.height) return
+    if (this.isOver || this.#isFinal()) return
     if (!executed.ok) {
       const { code, detail } = executed.error
       logger.warn('a proposed block is refused', { height: this.height, blockId: id, code, detail })
     }
 
-    enqueue(
-      async () => void (await this.processInput({ type: 'blockChecked', blockId: id, isValid: executed.ok })),
-    )
+    this.#enqueueInput({ type: 'blockChecked', blockId: id, isValid: executed.ok })
   }
 
   async #finalise(certificate: Certificate): Promise<void> {
@@ -387,7 +388,7 @@ export class HeightRun {
       if (block === undefined) return sync.requestMissingBlock(this.height)
       const outcome = await chain.executeBlock(block)
       if (!outcome.ok) {
-        if (chain.height() >= this.height) return
+        if (this.#isFinal()) return
         throw createDivergenceError(this.height, outcome.error.code)
       }
       executed = outcome.value

@@ -18,32 +18,20 @@ const LIMITS = {
   keys: MAX_PEER_RATE_LIMITERS,
 }
 
-export class PeerRateLimits {
-  readonly #validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis' | 'signerKeyOf'>
-  readonly #clock: Pick<Clock, 'monotonic'>
-  readonly #generalLimiter = new RateLimiter(LIMITS)
-  readonly #ownVoteLimiter = new RateLimiter(LIMITS)
-
-  constructor(
-    validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis' | 'signerKeyOf'>,
-    clock: Pick<Clock, 'monotonic'>,
-  ) {
-    this.#validatorSets = validatorSets
-    this.#clock = clock
-  }
-
-  /** Charges a peer's rate limit for a message. Returns false if the peer has sent too many messages. */
-  tryChargeMessage(from: PeerName, payload: Uint8Array): boolean {
-    const now = this.#clock.monotonic()
-    return (
-      this.#generalLimiter.consume(from, 1, now) ||
-      (this.#isSendersOwnVote(from, payload) && this.#ownVoteLimiter.consume(from, 1, now))
-    )
-  }
+/**
+ * Returns a function that charges a peer's rate limit for a message. It returns false if the peer has sent too
+ * many messages.
+ */
+export function createPeerRateLimiter(
+  validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis' | 'signerKeyOf'>,
+  clock: Pick<Clock, 'monotonic'>,
+): (from: PeerName, payload: Uint8Array) => boolean {
+  const generalLimiter = new RateLimiter(LIMITS)
+  const ownVoteLimiter = new RateLimiter(LIMITS)
 
   /** Whether a message claims to be the sending validator's own vote. The signature is checked later. */
-  #isSendersOwnVote(from: PeerName, payload: Uint8Array): boolean {
-    const { validators } = this.#validatorSets.currentAmendedGenesis()
+  function isSendersOwnVote(from: PeerName, payload: Uint8Array): boolean {
+    const { validators } = validatorSets.currentAmendedGenesis()
     const validatorsAtPeer = validators.filter((validator) => isPeerOfValidator(validator, from))
     if (validatorsAtPeer.length === 0) return false
 
@@ -51,7 +39,15 @@ export class PeerRateLimits {
     const message = envelope.ok ? decodeMessage(envelope.value.message) : envelope
     if (!message.ok) return false
 
-    const signer = this.#validatorSets.signerKeyOf(message.value.signed)
+    const signer = validatorSets.signerKeyOf(message.value.signed)
     return validatorsAtPeer.some(({ publicKey }) => toHex(publicKey) === signer)
+  }
+
+  return (from, payload) => {
+    const now = clock.monotonic()
+    return (
+      generalLimiter.consume(from, 1, now) ||
+      (isSendersOwnVote(from, payload) && ownVoteLimiter.consume(from, 1, now))
+    )
   }
 }

@@ -15,7 +15,8 @@ export type PendingEffect = Extract<
 
 export class PendingEffects {
   readonly #self: number | undefined
-  #requests: { readonly request: PendingEffect; isStarted: boolean }[] = []
+  #requests: PendingEffect[] = []
+  readonly #started = new WeakSet<PendingEffect>()
 
   /** `self` is our validator index. A `sign` request counts as answered only by a message with this index. */
   constructor(self: number | undefined) {
@@ -25,7 +26,7 @@ export class PendingEffects {
   add(effect: Effect): void {
     if (effect.type === 'resend' || effect.type === 'evidence' || effect.type === 'refuse') return
     if (effect.type === 'setTimer') this.#removeWhere(({ type }) => type === 'setTimer')
-    this.#requests.push({ request: effect, isStarted: false })
+    this.#requests.push(effect)
   }
 
   removeAnsweredBy(input: Input): void {
@@ -38,9 +39,9 @@ export class PendingEffects {
 
   /** Returns the requests that have not started and that `mayStart` allows, oldest first, and marks them. */
   claimStartable(mayStart: (request: PendingEffect) => boolean): readonly PendingEffect[] {
-    const startable = this.#requests.filter(({ request, isStarted }) => !isStarted && mayStart(request))
-    for (const pending of startable) pending.isStarted = true
-    return startable.map(({ request }) => request)
+    const startable = this.#requests.filter((request) => !this.#started.has(request) && mayStart(request))
+    for (const request of startable) this.#started.add(request)
+    return startable
   }
 
   /** Whether a pending request needs the bytes of this block, to check or to finalise it. */
@@ -52,11 +53,11 @@ export class PendingEffects {
   }
 
   list(): readonly PendingEffect[] {
-    return this.#requests.map(({ request }) => request)
+    return [...this.#requests]
   }
 
   #removeWhere(isDone: (request: PendingEffect) => boolean): void {
-    this.#requests = this.#requests.filter(({ request }) => !isDone(request))
+    this.#requests = this.#requests.filter((request) => !isDone(request))
   }
 }
 

@@ -6,7 +6,6 @@
  * Many short forms arrive at once, and one answer completes them all. So the later ones wait a moment for the
  * first request. Then each asks its own sender, because the first sender may be faulty.
  */
-import { setMaxListeners } from 'node:events'
 import { encodeSigned, type Signed } from '../../consensus/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
@@ -21,27 +20,23 @@ export interface PreparedFetchesDependencies
   readonly receive: (from: PeerName, payload: Uint8Array) => Promise<unknown>
 }
 
-export class PreparedFetches {
-  readonly #dependencies: PreparedFetchesDependencies
+/** Passes a round change to `receive` as soon as it can be completed. `payload` is its short form. */
+export type RoundChangeFetcher = (from: PeerName, signed: Signed, payload: Uint8Array) => Promise<void>
+
+/** Creates a fetcher that works until `signal` aborts. */
+export function createRoundChangeFetcher(
+  { clock, transport, logger, isMissing, receive }: PreparedFetchesDependencies,
+  signal: AbortSignal,
+): RoundChangeFetcher {
   /** The peers whose short form is waiting. Their further ones are dropped, and their authors repeat them. */
-  readonly #waiting = new Set<PeerName>()
-  readonly #stopping = new AbortController()
+  const waiting = new Set<PeerName>()
 
-  constructor(dependencies: PreparedFetchesDependencies) {
-    this.#dependencies = dependencies
-    // Each waiting peer adds one listener.
-    setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
-  }
+  return async (from, signed, payload) => {
+    if (waiting.has(from)) return
 
-  /** Passes a round change to `receive` as soon as it can be completed. `payload` is its short form. */
-  async fetchFullRoundChange(from: PeerName, signed: Signed, payload: Uint8Array): Promise<void> {
-    const { clock, transport, logger, isMissing, receive } = this.#dependencies
-    const { signal } = this.#stopping
-    if (this.#waiting.has(from)) return
-
-    this.#waiting.add(from)
+    waiting.add(from)
     try {
-      if (this.#waiting.size > 1) await sleep(clock, PREPARED_HEDGE_MS, signal)
+      if (waiting.size > 1) await sleep(clock, PREPARED_HEDGE_MS, signal)
       if (signal.aborted) return
       const payloads = isMissing(signed)
         ? transport.request(from, 'prepared', encodeSigned(signed), signal)
@@ -52,11 +47,7 @@ export class PreparedFetches {
       const reason = error instanceof NetworkError ? error.code : String(error)
       logger.debug('a round change was not completed', { reason })
     } finally {
-      this.#waiting.delete(from)
+      waiting.delete(from)
     }
-  }
-
-  stop(): void {
-    this.#stopping.abort()
   }
 }

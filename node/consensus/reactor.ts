@@ -16,7 +16,6 @@ import {
   beleniosElection,
   type Decoded,
   decodeReferring,
-  type FindBelenios,
   type ReferringBlock,
   type WholeBlock,
 } from '../../core/ledger/index.ts'
@@ -31,17 +30,18 @@ import { TwinDetector, type TwinDetectorDependencies } from '../safety/twin-dete
 import type { QueueFill } from '../system/meter.ts'
 import { hasDuplicateTransaction, hasOnlyTransactionIds, isNamedBlockAttached } from './attached-block.ts'
 import { BlockAssembly } from './block-assembly.ts'
+import type { BlockPacer } from './block-pacing.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import type { RestScheduler } from './idle/rest-scheduler.ts'
 import { KnownStatements } from './known-statements.ts'
 import { type LastHeard, LatestVotes } from './latest-votes.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
-import { PeerRateLimits } from './peer-rate-limits.ts'
-import { PreparedFetches } from './prepared-fetches.ts'
+import { createPeerRateLimiter } from './peer-rate-limits.ts'
+import { createRoundChangeFetcher, type RoundChangeFetcher } from './prepared-fetches.ts'
 import { Presence } from './presence.ts'
 import { Proposer } from './proposer.ts'
 import { ConsensusRunner, type ConsensusRunnerDependencies } from './runner.ts'
-import { SeatAcceptance } from './seat-acceptance.ts'
+import { createSeatAcceptor } from './seat-acceptance.ts'
 import { isShortRoundChange, usesShortRoundChanges } from './short-round-change.ts'
 import { SignerRateLimits } from './signer-rate-limits.ts'
 
@@ -70,14 +70,15 @@ export class ConsensusReactor {
   readonly #twinDetector: TwinDetector
   readonly #latestVotes: LatestVotes
   readonly #evidence: EvidenceSubmitter
-  readonly #acceptance: SeatAcceptance
+  readonly #submitIfSeatOffered: () => void
   readonly #assembly: BlockAssembly
-  readonly #preparedFetches: PreparedFetches
+  readonly #fetchFullRoundChange: RoundChangeFetcher
+  readonly #stopping = new AbortController()
   readonly #runner: ConsensusRunner
   /** When each message was last fed to the runner, by the hash of the message without its envelope. */
   readonly #fedAt = new LruMap<number>(MAX_SEEN_MESSAGES)
   readonly #knownStatements = new KnownStatements()
-  readonly #peerLimits: PeerRateLimits
+  readonly #tryChargeMessage: (from: PeerName, payload: Uint8Array) => boolean
   readonly #signerLimits: SignerRateLimits
 
   constructor(options: ConsensusOptions, dependencies: ConsensusReactorDependencies) {
@@ -86,7 +87,7 @@ export class ConsensusReactor {
 
     const { validatorSets } = options
     const { clock, sync } = dependencies
-    this.#peerLimits = new PeerRateLimits(validatorSets, clock)
+    this.#tryChargeMessage = createPeerRateLimiter(validatorSets, clock)
     this.#signerLimits = new SignerRateLimits(clock)
 
     const onFailure = (error: unknown): void => this.#runner.halt(error)
@@ -96,21 +97,22 @@ export class ConsensusReactor {
     )
 
     this.#evidence = new EvidenceSubmitter(options, dependencies)
-    this.#acceptance = new SeatAcceptance(options, dependencies)
+    this.#submitIfSeatOffered = createSeatAcceptor(options, dependencies)
 
-    const find = (id: string): Decoded | undefined => this.findPendingTransaction(id)
-    const electionBy: FindBelenios = (uuid) => beleniosElection(dependencies.chain.state(), uuid)
     this.#assembly = new BlockAssembly({
       ...dependencies,
-      find,
-      electionBy,
+      find: (id) => this.findPendingTransaction(id),
+      electionBy: (uuid) => beleniosElection(dependencies.chain.state(), uuid),
       nodes: () => sync.listNodePeers(),
     })
-    this.#preparedFetches = new PreparedFetches({
-      ...dependencies,
-      isMissing: (signed) => this.#runner.findPreparedBlockAndVotes(signed) === undefined,
-      receive: (from, payload) => this.receive(from, payload),
-    })
+    this.#fetchFullRoundChange = createRoundChangeFetcher(
+      {
+        ...dependencies,
+        isMissing: (signed) => this.#runner.findPreparedBlockAndVotes(signed) === undefined,
+        receive: (from, payload) => this.receive(from, payload),
+      },
+      this.#stopping.signal,
+    )
 
     this.#runner = new ConsensusRunner(options, {
       ...dependencies,
@@ -129,7 +131,7 @@ export class ConsensusReactor {
   /** Turns this node's voting on or off. */
   setMayAct(isAllowed: boolean): void {
     this.#runner.setVotingAllowed(isAllowed)
-    if (isAllowed) this.#acceptance.submitIfSeatOffered()
+    if (isAllowed) this.#submitIfSeatOffered()
   }
 
   afterCommit(committed: CommittedBlock): void {
@@ -137,12 +139,12 @@ export class ConsensusReactor {
     this.#latestVotes.followNewKeys(committed.state)
     this.#evidence.afterCommit(committed)
     this.#runner.afterCommit(committed)
-    if (this.#runner.isVotingAllowed) this.#acceptance.submitIfSeatOffered()
+    if (this.#runner.isVotingAllowed) this.#submitIfSeatOffered()
   }
 
   async stop(): Promise<void> {
     this.#assembly.stop()
-    this.#preparedFetches.stop()
+    this.#stopping.abort()
     await this.#runner.stop()
   }
 
@@ -153,7 +155,7 @@ export class ConsensusReactor {
    */
   async receive(from: PeerName, payload: Uint8Array): Promise<ValidationResult> {
     const { clock, chain } = this.#dependencies
-    if (!this.#peerLimits.tryChargeMessage(from, payload)) return 'ignore'
+    if (!this.#tryChargeMessage(from, payload)) return 'ignore'
 
     const envelope = decodeEnvelope(payload)
     if (!envelope.ok) return 'reject'
@@ -176,10 +178,10 @@ export class ConsensusReactor {
   /** Authenticates a message for a height that is not final yet, and passes it on if the height is near. */
   #receiveForOpenHeight(unverified: Message, arrival: Arrival): ValidationResult | Promise<ValidationResult> {
     const { chain, sync } = this.#dependencies
-    const { validatorSets, networkId } = this.#options
+    const { validatorSets } = this.#options
     const { height } = unverified.signed.statement
 
-    const message = authenticate(unverified, validatorSets.at(height), networkId, this.#knownStatements.has)
+    const message = this.#authenticate(unverified, height)
     // If this node is far behind, it may not know the validators of the message's height yet.
     if (!message.ok) return validatorSets.isSettledAt(height) ? 'reject' : 'ignore'
     this.#latestVotes.noteMessage(message.value)
@@ -239,7 +241,6 @@ export class ConsensusReactor {
    */
   #receiveForPastHeight(unverified: Message, hasBlock: boolean): ValidationResult {
     const { chain, meter } = this.#dependencies
-    const { validatorSets, networkId } = this.#options
     const { signed } = unverified
     const { height, kind } = signed.statement
     meter.countLateVote(kind)
@@ -250,7 +251,7 @@ export class ConsensusReactor {
       contradicted !== undefined || this.#twinDetector.isSuspectedTwinStatement(signed) || isSignOfLife
     if (!isUseful) return 'ignore'
 
-    const message = authenticate(unverified, validatorSets.at(height), networkId, this.#knownStatements.has)
+    const message = this.#authenticate(unverified, height)
     if (!message.ok) return 'reject'
 
     this.#latestVotes.noteMessage(message.value)
@@ -276,7 +277,7 @@ export class ConsensusReactor {
     if (prepared === undefined) {
       // Do not wait for the answer, because a faulty sender could then block the validation of gossip.
       if (height === this.#dependencies.chain.height() + 1)
-        void this.#preparedFetches.fetchFullRoundChange(from, signed, payload)
+        void this.#fetchFullRoundChange(from, signed, payload)
       return 'ignore'
     }
 
@@ -310,6 +311,11 @@ export class ConsensusReactor {
     return this.#signerLimits.tryChargeForwarding(signed, outcome, round) ? 'accept' : 'ignore'
   }
 
+  #authenticate(message: Message, height: number): ReturnType<typeof authenticate> {
+    const { validatorSets, networkId } = this.#options
+    return authenticate(message, validatorSets.at(height), networkId, this.#knownStatements.has)
+  }
+
   #onEvidence(evidence: Evidence): void {
     this.#evidence.submit(evidence)
     this.#twinDetector.stopIfEvidenceAgainstUs(evidence)
@@ -338,12 +344,9 @@ export class ConsensusReactor {
     this.#twinDetector.checkEncodedStatement(bytes)
   }
 
-  computeHarmlessBallotDelayMs(): number {
-    return this.#runner.computeHarmlessBallotDelayMs()
-  }
-
-  get isBusy(): boolean {
-    return this.#runner.isBusy
+  /** Tells how busy the node is, and how long a ballot may wait for its batch. */
+  get pacer(): Pick<BlockPacer, 'isBusy' | 'computeHarmlessBallotDelayMs'> {
+    return this.#runner.pacer
   }
 
   highestOwnVote(): Statement | undefined {

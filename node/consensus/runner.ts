@@ -41,7 +41,7 @@ export type MessageOutcome = 'new' | 'known' | 'ignore'
 export class ConsensusRunner {
   readonly #options: ConsensusOptions
   readonly #dependencies: ConsensusRunnerDependencies
-  readonly #pacer: BlockPacer
+  readonly pacer: BlockPacer
   readonly #blockTimes: BlockTimes
   readonly #futureMessages = new FutureMessages()
   readonly #mutex = new Mutex()
@@ -58,7 +58,7 @@ export class ConsensusRunner {
     this.#blockTimes = new BlockTimes(dependencies)
 
     const { clock, chain, mempool, rest, presence } = dependencies
-    this.#pacer = new BlockPacer(() => options.validatorSets.currentAmendedGenesis().parameters, {
+    this.pacer = new BlockPacer(() => options.validatorSets.currentAmendedGenesis().parameters, {
       clock,
       chain,
       workDueAt: () => mempool.nextBlockNeededAt(),
@@ -67,14 +67,14 @@ export class ConsensusRunner {
       onWork: (height) => this.#signalBlockIsDue(height),
     })
 
-    rest.onWake(() => this.#pacer.beginHeightWhenDue())
+    rest.onWake(() => this.pacer.beginHeightWhenDue())
     rest.onFarewell(() => {
-      this.#pacer.beginHeightWhenDue()
+      this.pacer.beginHeightWhenDue()
       void this.#enqueue(async () => this.#run?.skipAbsentProposer())
     })
     mempool.onAdded((entry) => {
-      const { workDueAt } = this.#pacer
-      if (workDueAt > 0 && mempool.nextBlockNeededAt([entry]) < workDueAt) this.#pacer.beginHeightWhenDue()
+      const { workDueAt } = this.pacer
+      if (workDueAt > 0 && mempool.nextBlockNeededAt([entry]) < workDueAt) this.pacer.beginHeightWhenDue()
     })
   }
 
@@ -92,7 +92,7 @@ export class ConsensusRunner {
 
   afterCommit(committed: CommittedBlock): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
-    this.#pacer.afterCommit(committed, run?.begunAt)
+    this.pacer.afterCommit(committed, run?.begunAt)
     this.#dependencies.presence.afterCommit()
     if (run?.hasSigned !== true) this.#dependencies.rest.sendSignOfLife()
     void this.#enqueue(() => this.#enterNextHeight())
@@ -105,14 +105,6 @@ export class ConsensusRunner {
       if (this.#isAllowed) await this.#startVotingAtHeight()
       else this.#run?.pauseVoting()
     })
-  }
-
-  computeHarmlessBallotDelayMs(): number {
-    return this.#pacer.computeHarmlessBallotDelayMs()
-  }
-
-  get isBusy(): boolean {
-    return this.#pacer.isBusy
   }
 
   get isVotingAllowed(): boolean {
@@ -212,7 +204,7 @@ export class ConsensusRunner {
   }
 
   async stop(): Promise<void> {
-    this.#pacer.stop()
+    this.pacer.stop()
     this.#isStopped = true
     this.#run?.end()
     await this.#mutex.waitForUnlock()
@@ -272,7 +264,7 @@ export class ConsensusRunner {
     if (run === undefined || run.isOver) return
     await run.startVoting()
 
-    this.#pacer.setAwaitedHeight(run.state)
+    this.pacer.setAwaitedHeight(run.state)
     for (const { message, block } of this.#futureMessages.takeForHeight(run.height)) {
       await run.processInput({ type: 'message', message }, block)
     }

@@ -9,28 +9,18 @@ import { awaitedSeat, encodeTransaction, SETTLED_AHEAD, signTransaction } from '
 import type { ConsensusOptions, OwnKey } from '../chain/validators/validator-sets.ts'
 import type { EvidenceSubmitterDependencies } from './evidence.ts'
 
-export class SeatAcceptance {
-  readonly #options: ConsensusOptions
-  readonly #dependencies: EvidenceSubmitterDependencies
+/**
+ * Returns a function that submits an acceptance if the validators have offered this validator a seat. Call it
+ * only when the node has caught up and could vote.
+ */
+export function createSeatAcceptor(
+  { networkId, validatorSets }: ConsensusOptions,
+  { chain, mempool, logger, onFailure }: EvidenceSubmitterDependencies,
+): () => void {
   /** Height of the latest decision for which this node has submitted an acceptance. */
-  #lastAcceptedDecision = 0
+  let lastAcceptedDecision = 0
 
-  constructor(options: ConsensusOptions, dependencies: EvidenceSubmitterDependencies) {
-    this.#options = options
-    this.#dependencies = dependencies
-  }
-
-  /**
-   * Submits an acceptance if the validators have offered this validator a seat. Call this method only when
-   * the node has caught up and could vote.
-   */
-  submitIfSeatOffered(): void {
-    for (const key of this.#options.validatorSets.ownKeys) this.#submitFor(key)
-  }
-
-  #submitFor({ publicKey: validator, privateKey }: OwnKey): void {
-    const { networkId, validatorSets } = this.#options
-    const { chain, mempool, logger, onFailure } = this.#dependencies
+  function submitFor({ publicKey: validator, privateKey }: OwnKey): void {
     const state = chain.state()
     const awaited = awaitedSeat(state, validator)
     if (awaited === undefined || awaited.measure.from <= state.head.height + SETTLED_AHEAD) return
@@ -42,8 +32,8 @@ export class SeatAcceptance {
     if (held && !changes.some(({ leaving }) => leaving && equalBytes(leaving, held))) return
 
     const acceptance = signTransaction(networkId, { kind: 'acceptance', validator, decided }, privateKey)
-    const isFirstAttempt = this.#lastAcceptedDecision !== decided
-    this.#lastAcceptedDecision = decided
+    const isFirstAttempt = lastAcceptedDecision !== decided
+    lastAcceptedDecision = decided
 
     mempool.add(encodeTransaction(acceptance), undefined, true).then(({ code, detail }) => {
       if (code !== 'accepted' && code !== 'known')
@@ -52,4 +42,6 @@ export class SeatAcceptance {
         logger.info('this validator accepts its seat', { from: measure.from, publicKey: toHex(validator) })
     }, onFailure)
   }
+
+  return () => validatorSets.ownKeys.forEach(submitFor)
 }

@@ -36,10 +36,8 @@ export class SharedStreams {
   ): Promise<void> {
     if (signal.aborted) return
 
-    let begin = (): void => undefined
-    const turn = new Promise<void>((resolve) => {
-      begin = resolve
-    })
+    const { promise: turn, resolve } = Promise.withResolvers<void>()
+    const begin: () => void = resolve
     const request: Request = { peer, sender, begin }
 
     signal.addEventListener('abort', begin)
@@ -58,12 +56,8 @@ export class SharedStreams {
   }
 
   #moveSenderToBackOfQueue(peer: PeerName, sender: PeerName): void {
-    for (const request of listRequestsTo(peer, this.#waiting).filter(
-      (waiting) => waiting.sender === sender,
-    )) {
-      this.#waiting.delete(request)
-      this.#waiting.add(request)
-    }
+    for (const request of listRequestsTo(peer, this.#waiting))
+      if (request.sender === sender && this.#waiting.delete(request)) this.#waiting.add(request)
   }
 
   #startQueuedRequests(peer: PeerName): void {

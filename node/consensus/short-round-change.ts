@@ -26,13 +26,6 @@ export function stripRoundChangePrepares<M extends Message>(message: M): M {
   return message.kind === 'roundChange' ? { ...message, prepares: [] } : message
 }
 
-/** Adds the prepares to a short form, if the state has them. Returns any other message unchanged. */
-function restoreRoundChangePrepares<M extends Message>(message: M, state: State): M {
-  return isShortRoundChange(message)
-    ? { ...message, prepares: preparesFor(state, message.signed) ?? [] }
-    : message
-}
-
 /** Shortens an input for the WAL, if a replay gets the same input back from the state before it. */
 export function stripPreparesFromInput(input: Input, before: State): Input {
   if (input.type !== 'message' || input.message.kind !== 'roundChange') return input
@@ -43,7 +36,7 @@ export function stripPreparesFromInput(input: Input, before: State): Input {
 }
 
 export function restorePreparesInInput(input: Input, before: State): Input {
-  return input.type === 'message'
-    ? { ...input, message: restoreRoundChangePrepares(input.message, before) }
-    : input
+  if (input.type !== 'message' || !isShortRoundChange(input.message)) return input
+  const prepares = preparesFor(before, input.message.signed) ?? []
+  return { ...input, message: { ...input.message, prepares } as typeof input.message }
 }

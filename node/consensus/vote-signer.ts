@@ -106,9 +106,9 @@ export class VoteSigner {
   startResending(): void {
     this.#timer?.cancel()
     this.#timer = this.#dependencies.clock.setTimer(this.#options.timing.roundTimeoutMs / 2, () => {
-      const rounds = [...this.#ownMessages.values()].map((message) => message.signed.statement.round)
+      const rounds = this.#ownMessages.values().map((message) => message.signed.statement.round)
       const latestRound = Math.max(0, ...rounds)
-      for (const [key, message] of [...this.#ownMessages]) {
+      for (const [key, message] of this.#ownMessages) {
         // Keep repeating the previous round's messages, because a commit may still complete that round's
         // quorum.
         if (message.signed.statement.round < latestRound - 1) this.#ownMessages.delete(key)
@@ -120,7 +120,6 @@ export class VoteSigner {
 
   stopResending(): void {
     this.#timer?.cancel()
-    this.#timer = undefined
   }
 
   #publish(message: Message, repeat?: number): void {

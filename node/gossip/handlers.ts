@@ -6,7 +6,7 @@
  * - `ignore` otherwise: the message is already known, outdated or too early, or there is no space for it.
  */
 import { proposerOf } from '../../consensus/index.ts'
-import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
+import { decodeHeaderOf, encodeReferring } from '../../core/ledger/index.ts'
 import type { GossipHandler, PeerName, Topic, ValidationResult } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
@@ -97,12 +97,13 @@ async function receiveGossipedBlock(
   // Tell `sync` about the height, so that it downloads the block if the import below fails.
   if (height > chain.height()) sync.notePeerHeight(from, height)
   try {
-    const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['fillInBlockTransactions']> =>
-      consensus.fillInBlockTransactions(block, from)
-    const imported = await importAnnouncedBlock(header.value, certified.value, complete, options, {
-      chain,
-      logger,
-    })
+    const imported = await importAnnouncedBlock(
+      header.value,
+      certified.value,
+      (block) => consensus.fillInBlockTransactions(block, from),
+      options,
+      { chain, logger },
+    )
     if (imported.ok) return 'accept'
     return imported.error.code === 'not-next' ? 'ignore' : 'reject'
   } catch (error) {

@@ -196,13 +196,11 @@ export function mempoolSlotOf(transaction: Transaction, state: State): MempoolSl
     case 'ballot':
       return voterNumber(state, transaction.ballot)
     case 'evidence':
-      return `evidence/${toHex(transaction.validator)}`
     case 'motion':
-      return `motion/${toHex(transaction.validator)}`
+    case 'acceptance':
+      return `${transaction.kind}/${toHex(transaction.validator)}`
     case 'approval':
       return `approval/${toHex(transaction.motion)}/${toHex(transaction.validator)}`
-    case 'acceptance':
-      return `acceptance/${toHex(transaction.validator)}`
     case 'draft':
     case 'request':
     case 'change':
@@ -213,19 +211,26 @@ export function mempoolSlotOf(transaction: Transaction, state: State): MempoolSl
       return undefined
     case 'ticketShuffle':
     case 'ticketDecryption':
-      return `${transaction.uuid}/${transaction.kind}/${transaction.batch}/${toHex(transaction.trustee)}`
+      return electionSlotOf(transaction, transaction.batch, toHex(transaction.trustee))
     case 'draftWithdrawal':
     case 'returnKey':
-      return `${transaction.uuid}/${transaction.kind}`
+      return electionSlotOf(transaction)
     case 'filePiece':
-      return `${transaction.uuid}/${transaction.kind}/${transaction.index}`
+      return electionSlotOf(transaction, transaction.index)
     case 'mixingPiece':
-      return `${transaction.uuid}/${transaction.kind}/${transaction.owner}/${transaction.index % PIECES_AT_ONCE}`
+      return electionSlotOf(transaction, transaction.owner, transaction.index % PIECES_AT_ONCE)
     case 'finding':
-      return `${transaction.uuid}/${transaction.kind}/${toHex(transaction.validator)}`
+      return electionSlotOf(transaction, toHex(transaction.validator))
     case 'paperTotals':
-      return `${transaction.uuid}/${transaction.kind}/${toHex(transaction.registrar)}`
+      return electionSlotOf(transaction, toHex(transaction.registrar))
     default:
-      return `${transaction.uuid}/${transaction.kind}/${toHex(transaction.trustee)}`
+      return electionSlotOf(transaction, toHex(transaction.trustee))
   }
+}
+
+function electionSlotOf(
+  { uuid, kind }: { readonly uuid: string; readonly kind: string },
+  ...details: readonly (string | number)[]
+): string {
+  return [uuid, kind, ...details].join('/')
 }

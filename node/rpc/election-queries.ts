@@ -56,27 +56,26 @@ export function serveElectionQueries(transport: Pick<Transport, 'handle'>, sourc
     encodeSummaryProof(proveSummary(chain.state(), requireWellFormed(decodeUuid(request)))),
   )
 
-  transport.handle('ballot', async function* (from, request, _signal, host = from) {
-    const question = requireWellFormed(decodeBallotRequest(request))
-    const snapshot = await chain.loadStateWithElection(question.uuid, host)
-    yield encodeWithCertifiedHead(snapshot, encodeBallotProof(proveBallot(snapshot.state(), question)))
-  })
-
-  transport.handle('voters', async function* (from, request, _signal, host = from) {
-    const { uuid, credentials } = requireWellFormed(decodeVotersRequest(request))
-    const snapshot = await chain.loadStateWithElection(uuid, host)
-    yield encodeWithCertifiedHead(
-      snapshot,
-      encodeVotersProof(proveVoters(snapshot.state(), uuid, credentials)),
-    )
-  })
-
-  transport.handle('growth', async function* (from, request, _signal, host = from) {
-    const { uuid, ballots } = requireWellFormed(decodeGrowthRequest(request))
-    const snapshot = await chain.loadStateWithElection(uuid, host)
-    const proof = encodeBoardGrowthProof(proveBoardGrowth(snapshot.state(), uuid, ballots))
-    yield encodeWithCertifiedHead(snapshot, proof)
-  })
+  // These proofs need the election's lists, which the node may first have to load from its disk.
+  const serveListProof = <Q extends { readonly uuid: string }>(
+    protocol: Protocol,
+    decode: (request: Uint8Array) => Result<Q, CodedError<string>>,
+    prove: (state: State, question: Q) => Uint8Array,
+  ): void =>
+    transport.handle(protocol, async function* (from, request, _signal, host = from) {
+      const question = requireWellFormed(decode(request))
+      const snapshot = await chain.loadStateWithElection(question.uuid, host)
+      yield encodeWithCertifiedHead(snapshot, prove(snapshot.state(), question))
+    })
+  serveListProof('ballot', decodeBallotRequest, (state, question) =>
+    encodeBallotProof(proveBallot(state, question)),
+  )
+  serveListProof('voters', decodeVotersRequest, (state, { uuid, credentials }) =>
+    encodeVotersProof(proveVoters(state, uuid, credentials)),
+  )
+  serveListProof('growth', decodeGrowthRequest, (state, { uuid, ballots }) =>
+    encodeBoardGrowthProof(proveBoardGrowth(state, uuid, ballots)),
+  )
 
   serveProof('validators', () => encodeValidatorsProof(proveValidators(chain.state())))
   serveProof('governance', () => getGovernanceProof(chain.state()))
@@ -112,8 +111,9 @@ const getGovernanceProof = memoize((state: State) => encodeGovernanceProof(prove
 const getElectionProofCache = memoize((_: State) => new LruMap<Uint8Array>(MAX_CACHED_ELECTION_PROOFS))
 
 function getElectionProof(state: State, uuid: string): Uint8Array {
-  const cache = getElectionProofCache(state)
-  return getOrInsert(cache, uuid, () => encodeElectionProof(proveElection(state, uuid)))
+  return getOrInsert(getElectionProofCache(state), uuid, () =>
+    encodeElectionProof(proveElection(state, uuid)),
+  )
 }
 
 /**

@@ -160,7 +160,7 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
     createCastHandler({
       ...dependencies,
       submissions,
-      slackMs: () => consensus.computeHarmlessBallotDelayMs(),
+      slackMs: () => consensus.pacer.computeHarmlessBallotDelayMs(),
     }),
   )
 

@@ -55,15 +55,8 @@ export function createHeightQueryRelayHandler({ clock, transport, sync }: RelayD
     const relaying = createLinkedAbortController(signal)
     const timer = clock.setTimer(Math.max(1, hops) * RELAY_HOP_MS, relaying.abort)
 
-    const fetchChunks = async (
-      peer: PeerName,
-      protocol: Protocol,
-      bytes: Uint8Array,
-    ): Promise<Uint8Array[]> => {
-      const chunks: Uint8Array[] = []
-      for await (const chunk of transport.request(peer, protocol, bytes, relaying.signal)) chunks.push(chunk)
-      return chunks
-    }
+    const fetchChunks = (peer: PeerName, protocol: Protocol, bytes: Uint8Array): Promise<Uint8Array[]> =>
+      Array.fromAsync(transport.request(peer, protocol, bytes, relaying.signal))
 
     const fetchAnswers = async (peer: PeerName): Promise<readonly Uint8Array[]> => {
       const [[reached], [statement = new Uint8Array(0)]] = await Promise.all([
@@ -120,10 +113,9 @@ export function createEnvelopeRelayHandler(
     const leave = await queue.acquireSlot(host, signal)
     if (leave === undefined) throw new NetworkError('refused', 'busy: try again later', undefined, 'busy')
 
-    const chunks: Uint8Array[] = []
+    let chunks: Uint8Array[]
     try {
-      const answer = dependencies.transport.request(validator, 'envelopes', request, signal)
-      for await (const chunk of answer) chunks.push(chunk)
+      chunks = await Array.fromAsync(dependencies.transport.request(validator, 'envelopes', request, signal))
     } finally {
       // Leave before sending, because a slow reader must not keep its slot.
       leave()

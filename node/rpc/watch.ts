@@ -48,9 +48,8 @@ export function createElectionWatchHandler({
 
     const due = new Set<Waiter>()
     for (const { uuid, isCourseChanged } of findChangedElections(previousState, state)) {
-      for (const waiter of scopes.record.recordChangeAndListWaiters(uuid, state.head.height)) due.add(waiter)
-      if (!isCourseChanged) continue
-      for (const waiter of scopes.course.recordChangeAndListWaiters(uuid, state.head.height)) due.add(waiter)
+      for (const scope of isCourseChanged ? [scopes.record, scopes.course] : [scopes.record])
+        for (const waiter of scope.recordChangeAndListWaiters(uuid, state.head.height)) due.add(waiter)
     }
     wakeVoterWatchesFirst([...due], clock)
   })
@@ -157,8 +156,7 @@ class RecentChanges {
       const waiter = { since, hasVoter: voter !== undefined, wake }
       const timer = clock.setTimer(WATCH_MS, wake)
       signal.addEventListener('abort', wake)
-      for (const subject of subjects)
-        this.#waiters.set(subject, (this.#waiters.get(subject) ?? new Set()).add(waiter))
+      for (const subject of subjects) this.#waiters.getOrInsertComputed(subject, () => new Set()).add(waiter)
     })
   }
 }

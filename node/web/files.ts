@@ -3,7 +3,7 @@
  * network's genesis file and checkpoint. A node serves these files. `psephos pages export` writes them to a
  * directory, and `psephos pages check` compares them with the files on a server.
  */
-import { createHash } from 'node:crypto'
+import { hash } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
@@ -85,7 +85,7 @@ export async function loadSiteFiles(options: SiteOptions): Promise<ReadonlyMap<s
 
 /** Returns the value of {@link SiteFile.etag}. */
 export function computeEtag(content: Uint8Array): string {
-  return `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
+  return `W/"${hash('sha256', content, 'base64url').slice(0, 22)}"`
 }
 
 /** Returns `site.json`, with the genesis file if it fits, and if its text gives the same bytes again. */
@@ -122,7 +122,7 @@ async function readFilesInDirectory(directory: string): Promise<ReadonlyMap<stri
 /** Returns SHA-256 hashes in Base64. */
 function hashInlineStyles(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
   const styles = findRegexMatchesInFiles(files, '.html', /<style[^>]*>(.*?)<\/style>/gs)
-  return styles.map((style) => createHash('sha256').update(style).digest('base64'))
+  return styles.map((style) => hash('sha256', style, 'base64'))
 }
 
 /** Returns the names of the policies that the scripts create. */

@@ -1,5 +1,6 @@
 /** Limits of the web server. */
 import { assert } from '../../core/base/index.ts'
+import { KIB, MIB } from '../system/limits.ts'
 
 // ---- settings -------------------------------------------------------------------------------------------------------
 
@@ -23,14 +24,14 @@ export const PORT_RETRY_MS = 2000
 /** How long a TLS handshake may take. */
 export const HANDSHAKE_MS = 10_000
 /** Maximum bytes of a request's headers. The pages set no cookies, but browsers send those of a parent domain. */
-export const MAX_HEADER_BYTES: number = 16 * 1024
+export const MAX_HEADER_BYTES: number = 16 * KIB
 /**
  * Maximum bytes of one write with TLS: one record. A connection keeps a buffer as large as its largest write,
  * so a script that is written at once would more than double its memory.
  */
 export const TLS_CHUNK_BYTES = 16_000
 /** Maximum bytes of one write without TLS. Each write shows that the client still reads. */
-export const PLAIN_CHUNK_BYTES: number = 128 * 1024
+export const PLAIN_CHUNK_BYTES: number = 128 * KIB
 
 export interface ConnectionLimits {
   readonly maxConnections: number
@@ -98,7 +99,7 @@ export const MAX_CONTROL_FRAMES: number = MAX_STREAMS
  * Maximum bytes between two checks that belong to no request. It exceeds a flow-control window, because that
  * much of a body may be on its way when its stream is reset.
  */
-export const MAX_OVERHEAD_BYTES: number = 96 * 1024
+export const MAX_OVERHEAD_BYTES: number = 96 * KIB
 /** Maximum number of a request's header fields. Each cookie of a parent domain is one. */
 export const MAX_HEADER_FIELDS = 256
 /** Maximum memory of a session: enough for the headers and one unsent chunk of each stream. */
@@ -111,7 +112,7 @@ export const MAX_SESSION_MEGABYTES = 4
  */
 export const READING_MS = 300_000
 /** Maximum total size, in bytes, of the large responses that clients have not read yet. */
-export const MAX_UNREAD_BYTES: number = 256 * 1024 * 1024
+export const MAX_UNREAD_BYTES: number = 256 * MIB
 /**
  * Maximum total size, in bytes, of the large responses that the clients at one IP address have not read yet.
  * It is about four times the size of the longest list of elections.
@@ -121,11 +122,11 @@ export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
  * Answers up to this size do not count towards the limits on unread bytes, so they are never refused. The
  * memory that they use is still bounded, by the limits on connections and parallel requests.
  */
-export const SMALL_RESPONSE_BYTES: number = 64 * 1024
+export const SMALL_RESPONSE_BYTES: number = 64 * KIB
 
 // ---- queries to the node --------------------------------------------------------------------------------------------
 /** Maximum bytes of requests that the node has not answered yet. */
-export const MAX_HELD_BYTES: number = 64 * 1024 * 1024
+export const MAX_HELD_BYTES: number = 64 * MIB
 /**
  * Each received chunk of a request's body counts as at least this many bytes, because holding even a one-byte
  * chunk costs this much memory.
@@ -172,17 +173,17 @@ export const RETRY_AFTER_S = 5
 /** How long a response that is the same for all clients is reused, unless a further block is final sooner. */
 export const SHARED_MS = 5000
 /** Maximum bytes of shared answers in memory. */
-export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
+export const MAX_SHARED_BYTES: number = 32 * MIB
 /** How long voters' queries are gathered before they cross to the node, if they keep coming. */
 export const GATHER_MS = 80
 /** The node collects this many bytes of a response before it sends them to the server's thread. */
-export const CROSSING_BYTES: number = 64 * 1024
+export const CROSSING_BYTES: number = 64 * KIB
 
 // ---- the HTTP API ---------------------------------------------------------------------------------------------------
 /** How long the server and its clients may cache a response of the HTTP API (`api/`). */
 export const API_SECONDS = 5
 /** Maximum total size of the responses in each of the HTTP API's two caches, in bytes. */
-export const MAX_API_BYTES: number = 32 * 1024 * 1024
+export const MAX_API_BYTES: number = 32 * MIB
 /**
  * The limits of the queues for blocks and validators, and for ballots. A full block keeps this thread busy,
  * and a ballot may wait for the lists of an ended election. Together they have fewer slots than the queue

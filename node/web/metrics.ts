@@ -16,35 +16,30 @@ export function createWebMetrics(registry: Registry): (measurements: WebMeasurem
     labelNames: ['kind', 'outcome'],
     registers,
   })
-  const waiting = new Gauge({
-    name: 'psephos_pages_waiting',
-    help:
-      'Questions of web pages that wait for this node. Bad: above 1,000, browsers are sent to other ' +
+  const createGauge = (name: string, help: string): Gauge => new Gauge({ name, help, registers })
+  const waiting = createGauge(
+    'psephos_pages_waiting',
+    'Questions of web pages that wait for this node. Bad: above 1,000, browsers are sent to other ' +
       'nodes.',
-    registers,
-  })
-  const connections = new Gauge({
-    name: 'psephos_pages_connections',
-    help: 'Open connections to the web pages. Bad: near 8,192.',
-    registers,
-  })
+  )
+  const connections = createGauge(
+    'psephos_pages_connections',
+    'Open connections to the web pages. Bad: near 8,192.',
+  )
   const refused = new Counter({
     name: 'psephos_pages_connections_refused_total',
     help: 'Connections to the web pages that were closed for lack of room. Bad: grows.',
     registers,
   })
-  const expires = new Gauge({
-    name: 'psephos_pages_certificate_seconds',
-    help: 'Time until the certificate of the web pages expires. Bad: near 0; psephos status says what to do.',
-    registers,
-  })
-  const failures = new Gauge({
-    name: 'psephos_pages_certificate_failures',
-    help:
-      'Failed attempts to get a certificate by ACME since the last success. Bad: above 0; the log gives ' +
+  const expires = createGauge(
+    'psephos_pages_certificate_seconds',
+    'Time until the certificate of the web pages expires. Bad: near 0; psephos status says what to do.',
+  )
+  const failures = createGauge(
+    'psephos_pages_certificate_failures',
+    'Failed attempts to get a certificate by ACME since the last success. Bad: above 0; the log gives ' +
       'the cause.',
-    registers,
-  })
+  )
 
   return (measurements) => {
     for (const [key, count] of measurements.requests) {

@@ -45,8 +45,15 @@ type QueueName = keyof typeof RPC_QUEUES
  * height it was computed, so a stale answer would look as if this node had hidden a transaction.
  */
 const SHARED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
-  ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
-  ...(['records', 'count-end'] as const),
+  'elections',
+  'election',
+  'summary',
+  'growth',
+  'validators',
+  'governance',
+  'light',
+  'records',
+  'count-end',
 ])
 /** A page's last query on the connection of its files, and on its other one. */
 const LAST_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['election', 'elections', 'cast'])
@@ -78,17 +85,9 @@ export class WebRpc {
   /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
   readonly unread: UnreadResponses = new UnreadResponses()
   readonly #bridge: BridgeClient
-  readonly #queues: Readonly<Record<QueueName, RequestQueue>> = {
-    short: new RequestQueue(RPC_QUEUES.short),
-    voters: new RequestQueue(RPC_QUEUES.voters),
-    boards: new RequestQueue(RPC_QUEUES.boards),
-    ballots: new RequestQueue(RPC_QUEUES.ballots),
-    envelopes: new RequestQueue(RPC_QUEUES.envelopes),
-    watch: new RequestQueue(RPC_QUEUES.watch),
-    events: new RequestQueue(RPC_QUEUES.events),
-    own: new RequestQueue(RPC_QUEUES.own),
-    long: new RequestQueue(RPC_QUEUES.long),
-  }
+  readonly #queues = Object.fromEntries(
+    Object.entries(RPC_QUEUES).map(([name, limits]) => [name, new RequestQueue(limits)]),
+  ) as Readonly<Record<QueueName, RequestQueue>>
   readonly #requestMemory = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
   readonly #sharedResponses = new ResponseCache<Uint8Array | undefined>(
     SHARED_MS,

@@ -8,8 +8,8 @@ export type PostBatch<T> = (messages: readonly T[], buffers: readonly ArrayBuffe
 
 export class ThreadOutbox<T> {
   readonly #post: PostBatch<T>
-  #messages: T[] = []
-  #buffers: ArrayBuffer[] = []
+  readonly #messages: T[] = []
+  readonly #buffers: ArrayBuffer[] = []
   #isFlushScheduled = false
   /** Runs for `GATHER_MS` after a batch with a message that could wait. */
   #throttleTimer: NodeJS.Timeout | undefined
@@ -43,12 +43,8 @@ export class ThreadOutbox<T> {
   }
 
   #flush(): void {
-    const messages = this.#messages
-    const buffers = this.#buffers
-    this.#messages = []
-    this.#buffers = []
     this.#isFlushScheduled = false
 
-    if (messages.length > 0) this.#post(messages, buffers)
+    if (this.#messages.length > 0) this.#post(this.#messages.splice(0), this.#buffers.splice(0))
   }
 }

@@ -72,10 +72,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
     api: createPublicApiHandler(read),
     events,
     secret: randomBytes(32).toString('hex'),
-    countRequest: (kind, outcome) => {
-      const key = `${kind} ${outcome}`
-      addTo(requestCounts, key)
-    },
+    countRequest: (kind, outcome) => addTo(requestCounts, `${kind} ${outcome}`),
   }
 
   let route = createRouter(site)

@@ -23,7 +23,7 @@ import { MAX_WAL_RECORD_BYTES, type WriteAheadLog } from '../../../storage/index
 /** An input of the consensus core, with the encoded block if no earlier record contains that block. */
 export interface WalRecord {
   readonly input: Input
-  readonly block?: Uint8Array
+  readonly block?: Uint8Array | undefined
 }
 
 /**

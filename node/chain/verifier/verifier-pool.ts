@@ -120,7 +120,7 @@ class VerifierPool implements BallotVerifier {
   }
   /** The ballots that are queued or being verified, by id. */
   readonly #pending = new Map<string, PendingBallot>()
-  #roomWaiters: (() => void)[] = []
+  readonly #roomWaiters: (() => void)[] = []
   #nextBatchNumber = 0
   /** Average time to verify one ballot, in milliseconds. The initial value is a guess. */
   #ballotMs = 1
@@ -161,7 +161,7 @@ class VerifierPool implements BallotVerifier {
   }
 
   waitForRoom(): Promise<void> {
-    if (this.#isStopped || this.#hasRoom()) return Promise.resolve()
+    if (this.#hasRoom()) return Promise.resolve()
     return new Promise((resolve) => this.#roomWaiters.push(resolve))
   }
 
@@ -173,23 +173,18 @@ class VerifierPool implements BallotVerifier {
     this.#threads.clear()
     await Promise.all(threads.map(({ worker }) => worker.terminate()))
 
-    const ballots = [...this.#pending.values()]
     for (const queue of Object.values(this.#queues)) queue.length = 0
+    for (const ballot of this.#pending.values()) deliverBallotResult(ballot, 'busy')
     this.#pending.clear()
-    for (const ballot of ballots) deliverBallotResult(ballot, 'busy')
     this.#wakeRoomWaiters()
   }
 
   #hasRoom(): boolean {
-    return this.#queues.normal.length < this.#maxJobs / 2
+    return this.#isStopped || this.#queues.normal.length < this.#maxJobs / 2
   }
 
   #wakeRoomWaiters(): void {
-    if (!this.#isStopped && !this.#hasRoom()) return
-
-    const waiters = this.#roomWaiters
-    this.#roomWaiters = []
-    for (const wake of waiters) wake()
+    if (this.#hasRoom()) for (const wake of this.#roomWaiters.splice(0)) wake()
   }
 
   #enqueueAll(jobs: readonly BallotJob[], urgency: VerificationPriority, call: Call): void {

@@ -172,7 +172,7 @@ export class RestScheduler {
     this.#restEndsAt = restsUntil(chain.state())
     this.#slowdownMs = computeHeartbeatMs(chain.state()) - this.#usualHeartbeatMs()
 
-    this.#idleSpan = { ...this.#idleSpan, to: Math.min(now, this.#idleSpan.to ?? now) }
+    this.#endIdleSpan(now)
     if (this.#restEndsAt !== undefined && chain.height() >= this.#awakeUntil) this.#idleSpan = { from: now }
     else if (this.#isHeartbeatSlowed()) this.#idleSpan = { from: now, to: now + this.#slowdownMs }
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
@@ -231,9 +231,14 @@ export class RestScheduler {
     if (!wasIdle) return
 
     const now = this.#dependencies.clock.monotonic()
-    this.#idleSpan = { ...this.#idleSpan, to: Math.min(now, this.#idleSpan.to ?? now) }
+    this.#endIdleSpan(now)
     this.#pulseDueAt = now + REST_LOOK_MS
     this.#onWake()
+  }
+
+  #endIdleSpan(now: number): void {
+    const { from, to = now } = this.#idleSpan
+    this.#idleSpan = { from, to: Math.min(now, to) }
   }
 
   #sendPulse(): void {

@@ -14,10 +14,10 @@ export const RESTS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/runner.ts',
-        find: '    this.#pacer.setAwaitedHeight(run.state)',
+        find: '    this.pacer.setAwaitedHeight(run.state)',
         replace: `    const { rest, proposer } = this.#dependencies
     if (rest.isResting) proposer.held = await proposer.buildBlock(0)
-    this.#pacer.setAwaitedHeight(run.state)`,
+    this.pacer.setAwaitedHeight(run.state)`,
       },
       {
         file: 'node/consensus/proposer.ts',

@@ -84,7 +84,7 @@ function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array
   const handlers = new Map<string, network.RequestHandler>()
   registerRpcHandlers({
     ...on,
-    consensus: { computeHarmlessBallotDelayMs: () => 0 },
+    consensus: { pacer: { computeHarmlessBallotDelayMs: () => 0 } },
     transport: { handle: handlers.set.bind(handlers) },
   } as unknown as RpcDependencies)
   return async (protocol, body) => {

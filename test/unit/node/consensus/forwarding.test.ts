@@ -5,7 +5,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { decodeEnvelope, derivePeerName, encodeEnvelope } from '../../../../network/index.ts'
 import { START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
 import { PEER_MESSAGES_BURST, REPEAT_INTERVAL_MS } from '../../../../node/consensus/limits.ts'
-import { PeerRateLimits } from '../../../../node/consensus/peer-rate-limits.ts'
+import { createPeerRateLimiter } from '../../../../node/consensus/peer-rate-limits.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeNetwork, type NodeNetwork, nameOf } from '../../../support/node/node-network.ts'
@@ -81,7 +81,7 @@ describe('a validator that has forwarded more than its rate limit', () => {
       ...one,
       addresses: [`/dns/a.example/tcp/1/p2p/${peers[index]}`],
     }))
-    const budgets = new PeerRateLimits(
+    const tryCharge = createPeerRateLimiter(
       {
         currentAmendedGenesis: () => ({ ...founded, validators }),
         signerKeyOf: ({ validator }) => toHex(validators[validator]!.publicKey),
@@ -95,10 +95,9 @@ describe('a validator that has forwarded more than its rate limit', () => {
     }
     const foreign = voteOf(3)
     for (const peer of [peers[0]!, 'stranger']) {
-      for (let count = 0; count < PEER_MESSAGES_BURST; count++)
-        assert.ok(budgets.tryChargeMessage(peer, foreign))
-      assert.equal(budgets.tryChargeMessage(peer, foreign), false)
-      assert.equal(budgets.tryChargeMessage(peer, voteOf(0)), peer === peers[0])
+      for (let count = 0; count < PEER_MESSAGES_BURST; count++) assert.ok(tryCharge(peer, foreign))
+      assert.equal(tryCharge(peer, foreign), false)
+      assert.equal(tryCharge(peer, voteOf(0)), peer === peers[0])
     }
   })
 })

@@ -4,6 +4,7 @@
  *
  * The checkpoint is a file of its own, because released readers limit `site.json` to 64 KiB.
  */
+import { isTexts } from '../core/base/index.ts'
 
 /** The name of the settings file, which is served from the pages' folder. */
 export const SITE_FILE = 'site.json'
@@ -67,8 +68,4 @@ export function parseSite(value: unknown): SiteSettings | undefined {
     ...(isTexts(enrolment) && { enrolment }),
     ...(hasCheckpoint === true && { hasCheckpoint }),
   }
-}
-
-function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.every((item) => typeof item === 'string')
 }

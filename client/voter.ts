@@ -1,7 +1,7 @@
 /** Implements `psephos/client` for all platforms. The entry points are `programs.ts` and `browsers.ts`. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { equalBytes, fromHex, present, toHex } from '../core/base/index.ts'
+import { collect, equalBytes, fromHex, ignoreError, present, toHex } from '../core/base/index.ts'
 import {
   createCredential,
   createEnrolment,
@@ -142,7 +142,7 @@ export function voterOf(session: Session): Voter {
     const records = known === undefined ? papers : [known.record, ...papers]
     const hasDigits = records.some((record) => provisionsOf(record).returnCodes)
     // If the code for the digits fails to load now, `returnCodes` reports that.
-    if (hasDigits) loadDigits().catch(() => undefined)
+    if (hasDigits) loadDigits().catch(ignoreError)
     return loadSecrets(hasDigits || records.some(({ draft }) => draft.questions.some(isNumbers)))
   }
 
@@ -162,7 +162,7 @@ export function voterOf(session: Session): Voter {
 
   const listed = async (list: CertifiedElectionList): ReturnType<Voter['elections']> => {
     const exchanges = await checkedExchangesAmong(list, async (uuid) => {
-      const read = await electionWithoutVotes(reader(), uuid).catch(() => undefined)
+      const read = await electionWithoutVotes(reader(), uuid).catch(ignoreError)
       return read?.record.draft.questions
     })
     return listedElections(list.elections, exchanges)
@@ -194,7 +194,7 @@ export function voterOf(session: Session): Voter {
     papers: async (letter) => {
       const { findPapers } = await withSecrets(awaitModule(import('./voting/papers.ts')))
       const found = await findPapers(reader(), letter)
-      last.papers = found.papers.flatMap(({ election }) => recordBehind(election) ?? [])
+      last.papers = collect(found.papers, ({ election }) => recordBehind(election))
       void loadKernels()
       return found
     },

@@ -7,7 +7,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { close, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { type CodedError, jsonOf } from '../../core/base/index.ts'
+import { type CodedError, jsonOf, mapAsync } from '../../core/base/index.ts'
 import { type ClosedPort, describeClosedPort } from '../../node/web/index.ts'
 import { OfficeError, unwritable } from '../office/base/index.ts'
 import { untilAborted } from './abort.ts'
@@ -70,14 +70,14 @@ export async function startDaemons(
   process.on('exit', killAll)
   const stop = async (): Promise<void> => {
     isStopping = true
-    await Promise.all(running.map(stopDaemon))
+    await mapAsync(running, stopDaemon)
     process.off('exit', killAll)
   }
 
   try {
     signal.throwIfAborted()
     for (const node of nodes) running.push(launchDaemon(node, self, passphrase))
-    await Promise.race([Promise.all(running.map(awaitReady)), aborted])
+    await Promise.race([mapAsync(running, awaitReady), aborted])
     signal.throwIfAborted()
   } catch (error) {
     await stop()

@@ -5,7 +5,7 @@
  */
 
 import { stat } from 'node:fs/promises'
-import { present, shell, unicodeText } from '../../core/base/index.ts'
+import { countWhere, ignoreError, present, shell, unicodeText } from '../../core/base/index.ts'
 import { findPassphraseError, type KeyProtection, normalisePassphrase } from '../../node/home/index.ts'
 import { OfficeError, readAtMost, readInput, usageError } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
@@ -90,7 +90,7 @@ export async function chooseProtection(
 }
 
 export function requireOneStdin(...files: readonly (string | undefined)[]): void {
-  if (files.filter((file) => file === '-').length > 1)
+  if (countWhere(files, (file) => file === '-') > 1)
     throw usageError('only one secret can come from standard input; give - once, and files for the others')
 }
 
@@ -109,8 +109,7 @@ async function readPassphrase(file: string, sources: Sources): Promise<string> {
   const text = await readSecretText(file, PASSPHRASE_BYTES_MAX, sources)
   // Only warn if the passphrase file is world-readable. Users cannot always set the permissions of a file
   // that is mounted by a container or a service supervisor.
-  const about =
-    file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(() => undefined)
+  const about = file === '-' || process.platform === 'win32' ? undefined : await stat(file).catch(ignoreError)
   if (about?.isFile() && (about.mode & 0o004) !== 0)
     sources.warn(
       shell`every user of this machine can read the passphrase; restrict it with chmod 600 ${file}`,

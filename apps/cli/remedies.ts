@@ -1,7 +1,7 @@
 /** Says how a user of commands takes each remedy of the office. */
 
-import { lastArgument, optionArgs, shell } from '../../core/base/index.ts'
-import { compact, type OfficeError, type Remedy, type Spelling, unique } from '../office/base/index.ts'
+import { compact, lastArgument, optionArgs, shell, unique } from '../../core/base/index.ts'
+import type { OfficeError, Remedy, Spelling } from '../office/base/index.ts'
 
 /** The values of the remedies. Each remedy has only those that its words name. */
 type Values = OfficeError['values'] &

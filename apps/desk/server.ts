@@ -9,7 +9,7 @@ import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
-import { toHex } from '../../core/base/index.ts'
+import { ignoreError, toHex } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
 import { limitHttpSocketsAndRequests, ServerCloser } from '../../node/web/index.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
@@ -189,7 +189,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     release()
 
     // Ignore a failure to remove the lock file, because the next desk to start replaces a stale lock file.
-    await releaseLock(folder.path, ownUrl).catch(() => {})
+    await releaseLock(folder.path, ownUrl).catch(ignoreError)
     await closer.close()
   }
 
@@ -213,7 +213,7 @@ async function listenOnLoopback(server: FastifyInstance, port: number): Promise<
 async function openRealFolder(path: string): Promise<DeskFolder> {
   const folder = await DeskFolder.open(path)
   // The pages report a damaged genesis file.
-  const trust = await folder.trust().catch(() => undefined)
+  const trust = await folder.trust().catch(ignoreError)
   if (trust?.genesis.practice !== true) return folder
   throw new OfficeError('not-a-desk', `${folder.path} is a desk's practice; name the folder that contains it`)
 }
@@ -295,9 +295,8 @@ function openNetwork(folder: DeskFolder): OpenNetwork {
     addresses.isUnsaved = false
     network.unsavedTrust = undefined
     // If the disk is full, the desk learns both again at its next start.
-    if (isUnsaved)
-      await folder.settings.change((settings) => addresses.stored(settings)).catch(() => undefined)
-    if (trust) await folder.saveCheckpoint(trust).catch(() => undefined)
+    if (isUnsaved) await folder.settings.change((settings) => addresses.stored(settings)).catch(ignoreError)
+    if (trust) await folder.saveCheckpoint(trust).catch(ignoreError)
   }
 
   return {

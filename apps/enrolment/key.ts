@@ -15,22 +15,21 @@ import {
   sign,
 } from '../../core/crypto/index.ts'
 import { provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
-import { readKeyFile } from '../../node/home/index.ts'
+import { hexSchema, readKeyFile } from '../../node/home/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
 import { OfficeError, say, textOf, usageError, writeNewFile } from '../office/base/index.ts'
 import { nameOf, type SigningSession } from '../office/network/index.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
 
-const HEX = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 const FILE = z.object({
   kind: z.literal('psephos enrolment desk'),
-  network: HEX(32),
+  network: hexSchema(32),
   election: z.string(),
-  publicKey: HEX(PUBLIC_KEY_BYTES),
-  registrar: HEX(PUBLIC_KEY_BYTES),
+  publicKey: hexSchema(PUBLIC_KEY_BYTES),
+  registrar: hexSchema(PUBLIC_KEY_BYTES),
   until: z.int(),
-  signature: HEX(SIGNATURE_BYTES),
-  privateKey: HEX(PRIVATE_KEY_BYTES),
+  signature: hexSchema(SIGNATURE_BYTES),
+  privateKey: hexSchema(PRIVATE_KEY_BYTES),
 })
 
 /**

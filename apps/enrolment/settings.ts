@@ -5,6 +5,7 @@
 import { dirname, resolve } from 'node:path'
 import type { Document } from 'yaml'
 import * as z from 'zod'
+import { hasFields } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
 import { normaliseWebAddress } from '../../network/index.ts'
 import { parseYaml } from '../../node/home/index.ts'
@@ -142,10 +143,7 @@ export const ENROLMENT_SETTINGS = z.strictObject({
     .describe('The list of the people who may enrol.'),
   person: z
     .record(TEXT, TEXT)
-    .refine(
-      (rule) => Object.keys(rule).length > 0,
-      'name at least one claim and its column, like email: email',
-    )
+    .refine((rule) => hasFields(rule), 'name at least one claim and its column, like email: email')
     .describe('The claims that identify a person, each with its column, such as `{ email: email }`.'),
   confirmation: z
     .union([z.literal('post'), MAIL])

@@ -4,9 +4,9 @@
  */
 
 import type { DeskNotice } from '../../client/index.ts'
-import { listText, reasonOf } from '../../core/base/index.ts'
+import { compact, countWhere, listText, mapAsync, reasonOf } from '../../core/base/index.ts'
 import { readAndCheckTlsCertificate } from '../../node/web/index.ts'
-import { compact, describeEncoding, keyGapWarnings, type Reporter, textOf } from '../office/base/index.ts'
+import { describeEncoding, keyGapWarnings, type Reporter, textOf } from '../office/base/index.ts'
 import { cellWarnings, extractAddress, listSummary, type VoterList } from '../office/importing/index.ts'
 import { MailConnection } from '../office/mail/index.ts'
 import { fetchThroughProxy } from '../office/network/index.ts'
@@ -48,10 +48,8 @@ export async function trySettings(
     ['desks', () => tryOtherServers(settings, files)],
   ]
 
-  const results = await Promise.all(
-    trials.map(async ([about, attempt]) =>
-      (await attempt().catch((error: unknown) => [problem(error)])).map((outcome) => ({ about, ...outcome })),
-    ),
+  const results = await mapAsync(trials, async ([about, attempt]) =>
+    (await attempt().catch((error: unknown) => [problem(error)])).map((outcome) => ({ about, ...outcome })),
   )
   return results.flat()
 }
@@ -148,7 +146,7 @@ function checkWeights(exchanges: readonly string[], { voters }: VoterList): read
   const weights = weightsWithoutExchange([...indexExchanges({ exchanges }).values()], voters)
   if (weights.length === 0) return []
 
-  const people = voters.filter(({ weight }) => weights.includes(weight)).length
+  const people = countWhere(voters, ({ weight }) => weights.includes(weight))
   const votersHave = people === 1 ? 'voter has a weight' : 'voters have weights'
   return [
     problem(
@@ -246,19 +244,17 @@ async function tryOtherServers(
   { desks: servers, election }: EnrolmentSettings,
   { network }: ServerFiles,
 ): Promise<readonly TrialResult[]> {
-  return Promise.all(
-    servers.map(async ({ address }) => {
-      try {
-        const answer = await fetchThroughProxy(new URL('enrolment.json', address), {
-          signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
-        })
-        const notice = (await answer.json()) as Partial<DeskNotice>
-        if (notice.election !== election || notice.network !== network)
-          return problem(`${address} is a server of another election`)
-        return fine(`${address} answers: ${notice.registrar}`)
-      } catch {
-        return warning(`${address} does not answer yet`)
-      }
-    }),
-  )
+  return mapAsync(servers, async ({ address }) => {
+    try {
+      const answer = await fetchThroughProxy(new URL('enrolment.json', address), {
+        signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
+      })
+      const notice = (await answer.json()) as Partial<DeskNotice>
+      if (notice.election !== election || notice.network !== network)
+        return problem(`${address} is a server of another election`)
+      return fine(`${address} answers: ${notice.registrar}`)
+    } catch {
+      return warning(`${address} does not answer yet`)
+    }
+  })
 }

@@ -5,7 +5,7 @@
  * the order of ballots and changes, and the holders of offices rest on the validators' word.
  */
 
-import { fromHex, sumBigInts, toHex } from '../../core/base/index.ts'
+import { fromHex, indexesWhere, itemsAt, sumBigInts, toHex, without } from '../../core/base/index.ts'
 import type { RollEntry } from '../../core/election/index.ts'
 import {
   agreedTotals,
@@ -29,7 +29,6 @@ import {
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { itemsAt } from '../lists.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { readGovernance } from '../queries/offices.ts'
 import { readTransaction } from '../queries/transactions.ts'
@@ -100,7 +99,7 @@ export async function verifyChanges(
   let successions = 0
   for (const agreement of agreementsIn(record, acts)) {
     const name = isChange(agreement) ? `${agreement.name} (${agreement.act.kind})` : agreement.name
-    const unusedIndexes = agreement.places.filter((index) => !used.has(index))
+    const unusedIndexes = without(agreement.places, used)
     for (const index of unusedIndexes) used.add(index)
     const then = withSuccessions(record, agreement.act.kind === 'succeed' ? successions++ : 0)
     await verifyAgreement(reader, { record, then }, { ...agreement, name }, itemsAt(acts, unusedIndexes))
@@ -217,9 +216,7 @@ export async function verifySpares(
   if (spares.size > (provisionsOf(record).spares ?? 0))
     throw urnError('the record has more spare codes than the draft allows')
 
-  const spareIndexes = credentials
-    .flatMap((credential, index) => (spares.has(credential) ? [index] : []))
-    .join()
+  const spareIndexes = indexesWhere(credentials, (credential) => spares.has(credential)).join()
   const hash = record.roll && toHex(record.roll.hash)
   const signers = new Map<number, string | undefined>()
   for (const act of acts) {

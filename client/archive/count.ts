@@ -25,6 +25,7 @@ import {
   type Result,
   sumBigInts,
   toHex,
+  unique,
 } from '../../core/base/index.ts'
 import {
   type AnyBallot,
@@ -56,7 +57,6 @@ import {
   rowsAfter,
 } from '../../core/ledger/index.ts'
 import { RECOUNT_BATCH } from '../limits.ts'
-import { distinct } from '../lists.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 
 /**
@@ -351,7 +351,7 @@ export function findShufflerShortage(
   { record: { draft, mixing }, ceremony }: ElectionWithCeremony,
   owners: readonly number[],
 ): string | undefined {
-  const decryptions = distinct(owners).map((owner) => ({ owner }))
+  const decryptions = unique(owners).map((owner) => ({ owner }))
   return mixing?.turn === 0 && neededOwners({ draft, decryptions }, ceremony).length > 0
     ? 'too few trustees have shuffled the ballots'
     : undefined

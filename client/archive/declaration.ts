@@ -6,7 +6,7 @@
  * The maker of a proof chooses its blocks. So a verifier demands that none is older than a declaration in it:
  * an older block could lack the copy of an electorate, or the name of a successor.
  */
-import { equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
+import { collect, equalBytes, maxOf, ok, type Result, refuse } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, objectShape, type Shape } from '../../core/election/index.ts'
 import {
   decodeElectionProof,
@@ -124,7 +124,7 @@ export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot
     elections.push({ record: record.value, block: provingBlock(head.value, genesis.value) })
   }
 
-  const declaredAt = Math.max(...elections.map(({ record }) => record.ending?.declaration?.time ?? 0))
+  const declaredAt = maxOf(elections, ({ record }) => record.ending?.declaration?.time ?? 0)
   return [genesis.value, ...elections.map(({ block }) => block)].every(({ time }) => time >= declaredAt)
     ? ok({ elections, genesis: genesis.value })
     : refuse('bad-proof', 'a part of it is older than the declaration')
@@ -151,7 +151,7 @@ function withVotesFrom(votes: readonly Uint8Array[], record: ElectionRecord): Ve
     return [{ id: transactionId(decoded.value), content: decoded.value.content }]
   })
 
-  const contents = ids.flatMap((id) => pieces.find((piece) => equalBytes(piece.id, id))?.content ?? [])
+  const contents = collect(ids, (id) => pieces.find((piece) => equalBytes(piece.id, id))?.content)
   return contents.length === ids.length
     ? ok(withPieces(record, contents))
     : refuse('bad-proof', `it lacks certified votes of ${record.draft.uuid}`)

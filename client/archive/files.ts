@@ -4,7 +4,7 @@
  * Remaining risks: a crafted zip can give another program other files than those that its directory lists here.
  * So only the result that `psephos verify` prints is proved, and an unpacked declaration needs its own check.
  */
-import { type CodedError, ok, type Result, reasonOf, refuse } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, reasonOf, refuse, sortBy } from '../../core/base/index.ts'
 import type { ByteSource } from '../../core/election/index.ts'
 
 /** `archive` also stands for any unknown file, because only an audit tells it from a damaged archive. */
@@ -76,9 +76,10 @@ export async function readDossier(zip: Uint8Array): Promise<Result<Dossier, Code
   }
 
   const files = [...names].map((name) => ({ name, content: unpacked[name]! }))
-  const declarations = files
-    .filter(({ name }) => /html$/i.test(name))
-    .sort((a, b) => a.name.length - b.name.length)
+  const declarations = sortBy(
+    files.filter(({ name }) => /html$/i.test(name)),
+    ({ name }) => name.length,
+  )
   const archives = files
     .filter(({ name }) => /bel$/i.test(name))
     .map((file) => {

@@ -9,7 +9,7 @@
  * peer forged the archive or a quorum certified it.
  */
 
-import { batchesOf, ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import { batchesOf, ok, reasonOf, refuse, toHex, unique } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import {
   decodeTransaction,
@@ -21,7 +21,6 @@ import {
 import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
-import { distinct } from '../lists.ts'
 import { fetchResponseChunks } from '../rpc/query.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { BoardCounter, type CountVerifier, type ShuffleVerifier, type TallyCheck } from './count.ts'
@@ -121,7 +120,7 @@ function createArchiveRecount(source: RecountSource): Recount {
       await verifier.stop()
     }
 
-    return refuse('later', `no peer has shown all ballots: ${distinct(faults).join('; ')}`)
+    return refuse('later', `no peer has shown all ballots: ${unique(faults).join('; ')}`)
   }
 }
 

@@ -11,10 +11,12 @@
  */
 import {
   type CodedError,
+  countWhere,
   equalBytes,
   ok,
   type Result,
   refuse,
+  setOf,
   sumBigInts,
   toHex,
 } from '../../core/base/index.ts'
@@ -96,7 +98,7 @@ export async function readUrn(
   if (isFinal) verifyWeights(record, source, struck, undecrypted)
   verifyAdmission(record, spares, positionedBallots(source, leftOut))
 
-  const revokedBallots = [...leftOut.values()].filter(({ credential }) => revoked.has(credential)).length
+  const revokedBallots = countWhere([...leftOut.values()], ({ credential }) => revoked.has(credential))
   const stated = record.changes?.leftOut ?? 0
   if (revokedBallots !== stated)
     throw urnError(
@@ -118,7 +120,7 @@ function verifyUndecryptedVoters(
   record: ElectionRecord,
   ballots: readonly ArchivedBallot[],
 ): ReadonlySet<string> {
-  const voters = new Set(ballots.map(({ credential }) => credential))
+  const voters = setOf(ballots, ({ credential }) => credential)
   const stated = record.reconciliation?.sealed?.ballots
   if (stated === undefined) {
     const [first] = ballots

@@ -4,6 +4,7 @@
  * name can contain the words and separators of a sentence.
  */
 
+import { setOf, sortBy } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Cause,
@@ -11,7 +12,6 @@ import {
   listCausePlaceholders,
   SENTENCES,
 } from '../../core/ledger/index.ts'
-import { sortBy } from '../lists.ts'
 
 export interface StoredCause {
   /** The record's English sentence; undefined if the election has not ended without a result. */
@@ -31,7 +31,7 @@ export function storedCause({
 }: Pick<ElectionRecord, 'reason' | 'ending' | 'draft'>): StoredCause {
   if (reason === undefined || ending !== undefined) return { sentence: reason, cause: ending?.cause }
 
-  const names = new Set(allTrustees(draft).map(({ name }) => name))
+  const names = setOf(allTrustees(draft), ({ name }) => name)
   const longestFirst = sortBy(names, ({ length }) => -length)
   return {
     sentence: reason,

@@ -1,4 +1,6 @@
 /** Words the ledger's causes. The build compiles the English texts from `apps/locales/en/causes.json`. */
+
+import { objectFrom } from '../../core/base/index.ts'
 import { type Cause, formatCauseInEnglish, listCausePlaceholders } from '../../core/ledger/index.ts'
 import type { Texts } from '../compiled/causes.ts'
 import type { StoredCause } from './stored-cause.ts'
@@ -24,9 +26,7 @@ export function causeText({ code, values }: Cause, locale: CauseLocale): string 
   const message = sentences[code]
   if (typeof message === 'string') return message
   return message(
-    Object.fromEntries(
-      listCausePlaceholders(code).map((placeholder, i) => [placeholder, formatValue(placeholder, values[i])]),
-    ) as never,
+    objectFrom(listCausePlaceholders(code), (placeholder, i) => formatValue(placeholder, values[i])) as never,
   )
 }
 

@@ -1,5 +1,6 @@
 /** Lists the acts that an election's registrars have made, each with its sentence and its signers. */
 
+import { compact, itemsAt, sortBy } from '../../core/base/index.ts'
 import {
   type ElectionRecord,
   type MadeAct,
@@ -8,7 +9,6 @@ import {
   type Succession,
   successionsOf,
 } from '../../core/ledger/index.ts'
-import { compact, itemsAt, sortBy } from '../lists.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import { madeText } from './lines.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'

@@ -1,9 +1,8 @@
 /**
  * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
  */
-import { present } from '../../core/base/index.ts'
+import { compact, present } from '../../core/base/index.ts'
 import { awaitsCount, type ElectionRecord } from '../../core/ledger/index.ts'
-import { compact } from '../lists.ts'
 import type { BallotShortage } from '../queries/short-members.ts'
 import { type ReconciliationFigures, reconciliationOf } from '../result/reconciliation.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'

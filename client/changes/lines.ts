@@ -3,6 +3,7 @@
  * comes last in its line.
  */
 
+import { compact } from '../../core/base/index.ts'
 import {
   type Act,
   cancellationOf,
@@ -15,7 +16,6 @@ import {
   madeChanges,
   type Withdrawal,
 } from '../../core/ledger/index.ts'
-import { compact } from '../lists.ts'
 import { waitLines } from './count.ts'
 import { isMeetingRoll } from './status.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'

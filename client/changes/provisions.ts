@@ -1,5 +1,6 @@
 /** Writes what a draft says about changes of plans, and about the elections to which it is linked. */
 
+import { compact } from '../../core/base/index.ts'
 import { MAX_SPARES } from '../../core/election/rules/index.ts'
 import {
   companionOf,
@@ -9,7 +10,6 @@ import {
   provisionsOf,
   type WithCompanion,
 } from '../../core/ledger/index.ts'
-import { compact } from '../lists.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
 
 /** Returns a sentence for each provision of a draft. */

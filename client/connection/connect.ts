@@ -1,6 +1,7 @@
 /** Sets up a client. Commands, trustees, other programs and web pages all use {@link connect} for this. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
+import { ignoreError } from '../../core/base/index.ts'
 import {
   createHttpAndLibp2pTransport,
   createLibp2pTransport,
@@ -75,7 +76,7 @@ export async function connect(
     const reader = createReader(options, { timeOfDay: Date.now, ...dependencies, ...stores, transport })
     return { reader, transport, close }
   } catch (error) {
-    await close().catch(() => undefined)
+    await close().catch(ignoreError)
     throw error
   }
 }

@@ -1,5 +1,6 @@
 /** Counts the rankings or grades for a question, using the counting method that the question specifies. */
 
+import { countWhere, intersect } from '../../core/base/index.ts'
 import {
   type BrokenTie,
   type CountingMethod,
@@ -34,7 +35,7 @@ export function isByLot(
   { by, answers, narrowed = answers, chosen }: BrokenTie,
   lot: CountedNumbers['lot'] = [],
 ): boolean {
-  const drawn = narrowed.filter((answer) => lot.includes(answer))
+  const drawn = intersect(narrowed, lot)
   return by === 'order' && drawn.length > 1 && drawn.includes(chosen[0]!)
 }
 
@@ -55,5 +56,5 @@ export function countNumbers(
 
 /** Counts the blank ballots. A ballot is blank if all its numbers are 0. */
 export function blankIn(ballots: DecryptedNumbers): number {
-  return ballots.filter((numbers) => numbers.every((number) => number === 0)).length
+  return countWhere(ballots, (numbers) => numbers.every((number) => number === 0))
 }

@@ -3,6 +3,7 @@
  * pictures, in the language that the caller supplies.
  */
 
+import { compact, countWhere, itemsAt, tabulate } from '../../core/base/index.ts'
 import {
   type BrokenTie,
   type CountingMethod,
@@ -17,7 +18,6 @@ import {
   type StatedMethod,
   statedMethod,
 } from '../../core/election/internal.ts'
-import { compact, itemsAt } from '../lists.ts'
 import {
   blankIn,
   type CountedNumbers,
@@ -234,7 +234,7 @@ export function tabulateNumbers(
 
   const highest = ballots.reduce((max, numbers) => Math.max(max, ...numbers), 0)
   const last = Math.min(highest, Math.max(answers.length, COLUMNS_MAX))
-  const columns = Array.from({ length: last + 1 }, (_, column) => number(column))
+  const columns = tabulate(last + 1, (column) => number(column))
   if (highest > last) columns.push(texts.over({ number: number(last) }))
   const rows = answers.map((written, answer) => {
     const counts = columns.map(() => 0)
@@ -256,7 +256,7 @@ function tabulateGrades(
   const { heads, legend } = gradeColumns(grades.map(name), locale)
   const rows = answers.map((written, answer) => [
     name(written),
-    ...grades.map((_, i) => number(ballots.filter((numbers) => numbers[answer] === i + 1).length)),
+    ...grades.map((_, i) => number(countWhere(ballots, (numbers) => numbers[answer] === i + 1))),
   ])
   return [tablePart(texts.gradesGiven, [texts.answer, ...heads], rows, 1), ...textPart(legend)]
 }

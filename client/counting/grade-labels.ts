@@ -2,6 +2,7 @@
  * Chooses the short labels by which people read and type grades. A ballot stores the position of a grade, but
  * on a scale such as 5, 4, 3, 2, 1, people would take that position for another grade.
  */
+import { collect, countDistinct } from '../../core/base/index.ts'
 
 /** Returns the first number in a text, such as `5` for "5 stars", or `-1`. */
 export function numberInName(name: string): string | undefined {
@@ -17,8 +18,8 @@ export function numberInName(name: string): string | undefined {
  * are the positions from 1, or letters if a name has a number that is not its position.
  */
 export function gradeLabels(grades: readonly string[]): readonly string[] {
-  const numbers = grades.flatMap((grade) => numberInName(grade) ?? [])
-  if (new Set(numbers.map(normaliseLabel)).size === grades.length) return numbers
+  const numbers = collect(grades, numberInName)
+  if (countDistinct(numbers, normaliseLabel) === grades.length) return numbers
 
   const positions = grades.map((_, i) => String(i + 1))
   const isClear = grades.every((grade, i) => [undefined, positions[i]].includes(numberInName(grade)))

@@ -3,8 +3,8 @@
  * grades and points.
  */
 
+import { itemsAt, sortNumbers, without } from '../../core/base/index.ts'
 import type { GradesOutcome, PairsOutcome, PointsOutcome } from '../../core/election/counting/index.ts'
-import { itemsAt, sortNumbers } from '../lists.ts'
 import { gradeLabels, numberInName } from './grade-labels.ts'
 import { type CountPart, decimalsFor, ranksIn, tablePart, textPart, votesText } from './parts.ts'
 import type { CountLocale } from './texts.ts'
@@ -44,7 +44,7 @@ function reasonLines(
   const best = ranking[0]!
   const [first] = best as [number]
   const beats = (a: number, b: number): boolean => pairs[a]![b]! > pairs[b]![a]!
-  const others = ranking.flat().filter((answer) => answer !== first)
+  const others = without(ranking.flat(), [first])
   if (best.length === 1 && others.every((rival) => beats(first, rival)))
     return [texts.beatsAll({ name: answers[first]! })]
 

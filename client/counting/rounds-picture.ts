@@ -1,4 +1,6 @@
 /** Prepares the chart of a count in rounds: the bars of each round, and where their votes came from. */
+
+import { maxOf } from '../../core/base/index.ts'
 import {
   addFractions,
   type CountRound,
@@ -41,9 +43,11 @@ export function chartRounds(
     }
   })
 
-  const scale = pictures
-    .flatMap((picture) => [picture.line, picture.exhausted, ...picture.bars])
-    .reduce((max, bar) => Math.max(max, bar?.votes ?? 0), 0)
+  const scale = maxOf(
+    pictures.flatMap((picture) => [picture.line, picture.exhausted, ...picture.bars]),
+    (bar) => bar?.votes ?? 0,
+    0,
+  )
   return { kind: 'rounds', caption: texts.roundsPicture, scale, rounds: pictures }
 }
 

@@ -3,13 +3,13 @@
  * per round says what happened.
  */
 
+import { collect, compact, itemsAt, unique } from '../../core/base/index.ts'
 import {
   type CountRound,
   compareFractions,
   type Fraction,
   type RoundsOutcome,
 } from '../../core/election/counting/index.ts'
-import { compact, distinct, itemsAt } from '../lists.ts'
 import { type CountPart, decimalsFor, tablePart, textPart, votesText } from './parts.ts'
 import { chartRounds, exhaustedVotes, findFate } from './rounds-picture.ts'
 import type { CountLocale } from './texts.ts'
@@ -92,11 +92,11 @@ function isTied(votes: CountRound['votes'], answer: number): boolean {
  */
 function sortByFinish({ rounds }: RoundsOutcome, remaining: readonly number[]): readonly number[] {
   const { votes } = rounds.at(-1)!
-  const excluded = rounds.flatMap((round) => round.excluded ?? []).reverse()
+  const excluded = collect(rounds, (round) => round.excluded).reverse()
   const lasting = remaining
     .filter((answer) => votes[answer] !== undefined && !excluded.includes(answer))
     .sort((a, b) => compareFractions(votes[b]!, votes[a]!))
-  return distinct([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...remaining])
+  return unique([...rounds.flatMap(({ elected }) => elected), ...lasting, ...excluded, ...remaining])
 }
 
 function roundText(

@@ -3,9 +3,8 @@
  * name. Lists of numbers are in the same order as `answers`, which has no withdrawn answers.
  */
 
-import { present } from '../../core/base/index.ts'
+import { itemsAt, present } from '../../core/base/index.ts'
 import { decimalText, type Fraction, type MethodOutcome } from '../../core/election/counting/index.ts'
-import { itemsAt } from '../lists.ts'
 import type { CountedNumbers } from './count-numbers.ts'
 import type { CountJson } from './view-types.ts'
 

@@ -3,7 +3,7 @@
  * draft prove nothing, because the administrator can write any name there. This module therefore compares the
  * draft's keys with the certified keys of the network's trustees, registrars and administrators.
  */
-import { equalBytes, present, toHex } from '../../core/base/index.ts'
+import { countWhere, equalBytes, present, toHex, without } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -50,11 +50,11 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
   const members = sharing.filter(
     (_, i) => ceremony === undefined || memberNumber(ceremony, mandatoryCount + i) !== undefined,
   )
-  const leftOut = sharing.filter((holder) => !members.includes(holder))
+  const leftOut = without(sharing, members)
 
   const threshold = draft.trusteeThreshold
   const suffice = (isInGroup: (holder: KeyHolder) => boolean): boolean =>
-    mandatory.every(isInGroup) && sharing.filter(isInGroup).length >= threshold
+    mandatory.every(isInGroup) && countWhere(sharing, isInGroup) >= threshold
   // An institution that has changed its key can appear several times among a draft's trustees.
   const distinct = holders.filter(
     (holder, i) => holders.findIndex((other) => isSameHolder(holder, other)) === i,

@@ -1,8 +1,7 @@
 /** Explains in sentences who can decrypt an election. */
 
-import { appendTo } from '../../core/base/index.ts'
+import { appendTo, compact } from '../../core/base/index.ts'
 import type { Custody, KeyHolder } from '../api/custody.ts'
-import { compact } from '../lists.ts'
 import { type CustodyLocale, ENGLISH_CUSTODY } from './texts.ts'
 
 /** The sentences that people must read before they publish a draft, sign its roll, or vote. */

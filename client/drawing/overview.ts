@@ -1,12 +1,12 @@
 /** Draws the table of a whole vote. In a narrow window, the cells of a row stand below each other. */
-import { distinct } from '../lists.ts'
+import { unique } from '../../core/base/index.ts'
 import type { OverviewRow, VerdictChart, VerdictTexts } from '../verdict/index.ts'
 import { drawBar } from './pictures.ts'
 import { type Drawing, draw, drawBox } from './tree.ts'
 
 /** Draws outcomes and votes, or else the figures to compare if any row has such. */
 export function drawOverview(rows: readonly OverviewRow[], { overview: t, columns }: VerdictTexts): Drawing {
-  const labels = distinct(rows.flatMap(({ checks = [] }) => checks.map(({ label }) => label)))
+  const labels = unique(rows.flatMap(({ checks = [] }) => checks.map(({ label }) => label)))
   const hasChecks = labels.length > 0
   const heads = [t.subject, ...(hasChecks ? labels : [t.outcome, columns.votes])]
 

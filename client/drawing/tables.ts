@@ -1,7 +1,7 @@
 /** Draws the tables of a result. */
 
+import { sortBy } from '../../core/base/index.ts'
 import type { TablePart } from '../counting/parts.ts'
-import { sortBy } from '../lists.ts'
 import type { VotesRow, VotesTable } from '../verdict/index.ts'
 import { drawBar, drawLineKey } from './pictures.ts'
 import { type Drawing, draw, drawBox } from './tree.ts'

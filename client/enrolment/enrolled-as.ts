@@ -16,7 +16,7 @@
  * - Each of three servers gets a third of the log-ins. A server gets more if others are down, or if it is
  *   listed under several addresses. Users of the command should vary the order in `--log-in`.
  */
-import { utf8 } from '../../core/base/index.ts'
+import { collect, utf8 } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
 import type { DeskReceipt, EnrolledAs } from '../api/enrolment.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
@@ -61,7 +61,7 @@ export function findAgreedPerson(
   receipts: readonly NamedReceipt[],
   needed: number,
 ): EnrolledAs | 'unconfirmed' {
-  const people = receipts.flatMap(({ person }) => person ?? [])
+  const people = collect(receipts, ({ person }) => person)
   const isAgreed = ({ name, votes }: EnrolledAs): boolean =>
     registrarsIn(receipts.filter(({ person }) => person?.name === name && person.votes === votes)) >= needed
   return people.find(isAgreed) ?? 'unconfirmed'

@@ -9,6 +9,8 @@
  * only one server gets the nonce during the log-in. The other servers learn the nonce at least a second after
  * the voter's token was issued.
  */
+
+import { ignoreError } from '../../core/base/index.ts'
 import type { Fetch } from '../../network/index.ts'
 import type { HandedIn, LoggedIn } from '../api/enrolment.ts'
 import type { DeskNotice } from '../api/enrolment-messages.ts'
@@ -55,7 +57,7 @@ export async function completeLogIn(
   while (token === undefined) {
     const result = await ports.awaitLogIn()
     if ('reference' in result)
-      token = await fetchToken({ desk: server, ...result }, ports.fetch).catch(() => undefined)
+      token = await fetchToken({ desk: server, ...result }, ports.fetch).catch(ignoreError)
     if (token === undefined) ports.onRefusal('refused' in result ? result.refused : 'not-logged-in')
   }
 

@@ -1,5 +1,5 @@
 /** Finds an election's exchanges that currently accept credentials, using only certified state. */
-import { equalBytes } from '../../core/base/index.ts'
+import { equalBytes, setOf } from '../../core/base/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
 import { type ExchangeTerms, exchangeUuid } from '../../core/election/internal.ts'
 import {
@@ -61,7 +61,7 @@ async function requireNoFalseExchange(reader: ChainReader, election: CertifiedEl
 
 /** Throws unless each combination of weight and voter group has an exchange that is not abandoned. */
 function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]): void {
-  for (const weight of new Set(exchanges.map((exchange) => exchange.weight))) {
+  for (const weight of setOf(exchanges, (exchange) => exchange.weight)) {
     const ofWeight = exchanges.filter((exchange) => exchange.weight === weight)
     const { groups } = ofWeight[0]!
     for (let group = 0; group < groups; group++) {

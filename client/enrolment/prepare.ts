@@ -10,7 +10,7 @@
  * decrypt the credential.
  */
 
-import { assert, bigEndian, fromHex, toHex } from '../../core/base/index.ts'
+import { assert, bigEndian, fromHex, tabulate, toHex, unique } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import {
   type AnyElection,
@@ -28,7 +28,6 @@ import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/electio
 import type { PreparedLogIn } from '../api/enrolment.ts'
 import type { HandedTicket } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
-import { distinct } from '../lists.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 
@@ -86,7 +85,7 @@ function chooseExchanges(
   earlierEntry: string,
   random: Random,
 ): readonly ReadyExchange[] {
-  const weights = distinct(exchanges.map(({ weight }) => weight))
+  const weights = unique(exchanges.map(({ weight }) => weight))
   const chosen = weights.flatMap((weight) => {
     const ofWeight = exchanges.filter((exchange) => exchange.weight === weight)
     const earlier = ofWeight.find(({ belenios }) => earlierEntry.includes(`"${belenios.uuid}"`))
@@ -121,7 +120,7 @@ function createExchangeTicket(exchange: ReadyExchange, credential: Uint8Array, r
  */
 function drawTicket({ uuid }: AnyElection, group: number, groups: number, random: Random): string {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
-    const codes = Array.from({ length: groups }, () => createCredential(random))
+    const codes = tabulate(groups, () => createCredential(random))
     const encoded = publicCredentials(codes.map((code) => credentialSecret(uuid, code)))
     const size = encoded.length / groups
     const index = codes.findIndex(

@@ -6,7 +6,7 @@
  * server uses its key to sign a receipt for each entry that it stores. A voter who is missing from the roll
  * can show the receipt as evidence.
  */
-import { fromHex, utf8 } from '../../core/base/index.ts'
+import { countDistinct, fromHex, utf8 } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
 import { normaliseWebAddress } from '../../network/index.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from '../api/enrolment.ts'
@@ -74,7 +74,7 @@ export function receiptError(
  * because one enrolment server can answer at many addresses.
  */
 export function registrarsIn(receipts: readonly DeskReceipt[]): number {
-  return new Set(receipts.map(({ receipt }) => receipt.key.registrar)).size
+  return countDistinct(receipts, ({ receipt }) => receipt.key.registrar)
 }
 
 /**

@@ -7,13 +7,12 @@
  *   false refusal.
  */
 
-import { isObject, jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
+import { isObject, jsonOf, mapAsync, reasonOf, unique, utf8 } from '../../core/base/index.ts'
 import { buildPostOptions, type Fetch, normaliseWebAddress } from '../../network/index.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from '../api/enrolment.ts'
 import type { DeskNotice, Entry } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
 import { ENROLMENT_RESPONSE_BYTES_MAX, ENROLMENT_TIMEOUT_MS } from '../limits.ts'
-import { distinct } from '../lists.ts'
 import { enrolmentServerAddress } from './address.ts'
 import { findAgreedPerson, type NamedReceipt, verifyPerson } from './enrolled-as.ts'
 import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
@@ -89,9 +88,9 @@ export async function handInAt(
 ): Promise<HandedIn> {
   const text = entryText(entry)
   const { tickets } = JSON.parse(text) as Entry
-  const addresses = distinct(desks.map((desk) => normaliseWebAddress(desk) ?? desk))
+  const addresses = unique(desks.map((desk) => normaliseWebAddress(desk) ?? desk))
   const known = { ...facts, tickets, token: entry.token }
-  const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known, via)))
+  const outcomes = await mapAsync(addresses, (desk) => handInAtOne(desk, text, known, via))
 
   const named = outcomes.filter((outcome) => 'receipt' in outcome)
   const receipts = named.map(({ desk, receipt }) => ({ desk, receipt }))

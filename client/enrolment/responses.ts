@@ -1,6 +1,6 @@
 /** Parses the JSON responses of enrolment servers. Fields that this release does not know are dropped. */
 
-import { isObject } from '../../core/base/index.ts'
+import { isObject, isTexts, mapValues, objectFrom } from '../../core/base/index.ts'
 import type { EnrolledAs } from '../api/enrolment.ts'
 import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from '../api/enrolment-messages.ts'
 
@@ -20,7 +20,7 @@ function pickFields<T>(value: unknown, types: Types<T>): T | undefined {
   if (!isObject(value)) return undefined
   const names = Object.keys(types)
   const isRight = names.every((name) => hasType((value as Fields)[name], types[name as keyof T]))
-  return isRight ? (Object.fromEntries(names.map((name) => [name, (value as Fields)[name]])) as T) : undefined
+  return isRight ? (objectFrom(names, (name) => (value as Fields)[name]) as T) : undefined
 }
 
 /**
@@ -36,7 +36,7 @@ function shortLine(text: string): string {
 /** Truncates each string in `fields` and collapses it to a single line. */
 function withShortTexts<T extends object>(fields: T): T {
   const short = (value: unknown): unknown => (typeof value === 'string' ? shortLine(value) : value)
-  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, short(value)])) as T
+  return mapValues(fields, (value) => short(value)) as T
 }
 
 export function parseEnrolmentRejection(json: unknown): DeskRefusal | undefined {
@@ -86,7 +86,7 @@ export function parseNotice(json: unknown): DeskNotice | undefined {
   if (fields === undefined || key === undefined) return undefined
 
   const { desks, contact } = json as Fields
-  if (!Array.isArray(desks) || !desks.every((desk) => typeof desk === 'string')) return undefined
+  if (!isTexts(desks)) return undefined
 
   const texts = withShortTexts({ ...fields, ...(typeof contact === 'string' && { contact }) })
   return {

@@ -10,6 +10,8 @@ import {
   durationText,
   equalBytes,
   fromHex,
+  includesAll,
+  intersect,
   listText,
   ok,
   type Result,
@@ -148,11 +150,11 @@ export function buildLeaving(
 ): Intended {
   const held = OFFICES.filter((office) => holdersOf(decided, office).some((holder) => holder.name === name))
   if (held.length === 0) return refuseUnknownParty(name, decided, offices ?? OFFICES)
-  const isClear = held.length === 1 || held.every((office) => INSTITUTION.includes(office))
+  const isClear = held.length === 1 || includesAll(INSTITUTION, held)
   if (offices === undefined && !isClear)
     return refuse('office-missing', `"${name}" is ${listText(held)}; say with --office what it gives up`)
 
-  const left = offices === undefined ? held : OFFICES.filter((office) => offices.includes(office))
+  const left = offices === undefined ? held : intersect(OFFICES, offices)
   const missing = left.find((office) => !held.includes(office))
   if (missing !== undefined) return refuseUnknownParty(name, decided, [missing])
   const last = left.find((office) => office !== 'trustee' && holdersOf(decided, office).length === 1)

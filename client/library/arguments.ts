@@ -3,6 +3,8 @@
  * because programs pass wider objects, and values that happen to work. A call that fails gets the explanation
  * as its error, and any other as a warning. No message has a value, because that could be a credential.
  */
+
+import { isTexts } from '../../core/base/index.ts'
 import type {
   Abortable,
   CastOptions,
@@ -31,7 +33,7 @@ const KINDS: Readonly<Record<Kind, (value: unknown) => boolean>> = {
   'a boolean': (value) => typeof value === 'boolean',
   'a function': (value) => typeof value === 'function',
   'an array': Array.isArray,
-  'an array of strings': (value) => Array.isArray(value) && value.every((item) => typeof item === 'string'),
+  'an array of strings': isTexts,
   "the file's bytes, as a Uint8Array": ArrayBuffer.isView,
   'an AbortSignal': (value) => 'aborted' in Object(value),
   'the result of election()': (value) => 'uuid' in Object(value),

@@ -19,14 +19,15 @@ import {
   type CodedError,
   equalBytes,
   getOrInsert,
+  ignoreError,
   LruMap,
   ok,
   type Result,
+  sortBy,
   toHex,
 } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { ADDRESSES_MAX, CACHED_HEADS_MAX } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
 import type { SignedHeader } from '../types.ts'
 import type { LightStore } from './trusted-store.ts'
@@ -225,7 +226,7 @@ export function createForkDetector(
       if (shown.has(`${other.peer} ${old.id}`)) return
       const response = await peers
         .awaitPromptly(requests.fetchVerifiedSameHeightHeader(other.peer, old))
-        .catch(() => undefined)
+        .catch(ignoreError)
       if (response?.ok && response.value.id === old.id) return noteShown(old, other.peer)
       if (response?.ok) disputing = other.peer
       // Forget a peer that is silent or lies, so that it delays the client only once.

@@ -8,7 +8,16 @@
  * `certificate` and `validators`. Headers and certificates are in their wire format, encoded as base64.
  * Hashes and public keys are hexadecimal.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  collect,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  setOf,
+  toHex,
+} from '../../core/base/index.ts'
 import {
   arrayShape,
   base64Shape,
@@ -86,13 +95,13 @@ export function verifyForkFile(
       return refuse('no-fork', `block ${signed.id} is not shown to be the network's: ${step.error.detail}`)
   }
 
-  const others = new Set(listSignerKeys(second).map(toHex))
+  const others = setOf(listSignerKeys(second), toHex)
   const signedBoth = listSignerKeys(first).filter((key) => others.has(toHex(key)))
   return ok({ height, blocks: [first.id, second.id], signedBoth })
 }
 
 function listSignerKeys({ certificate, validators }: SignedHeader): ValidatorKeys {
-  return certificate.signatures.flatMap(({ validator }) => validators[validator] ?? [])
+  return collect(certificate.signatures, ({ validator }) => validators[validator])
 }
 
 /** Parses the two signed headers in a fork file, without verifying them. */

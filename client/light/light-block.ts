@@ -5,7 +5,15 @@
  */
 
 import { decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
-import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  countDistinct,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  toHex,
+} from '../../core/base/index.ts'
 import { blockId, decodeHeader, encodeHeader, type Genesis, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
@@ -103,5 +111,5 @@ export function encodeSignedHead({ header, certificate }: SignedHead): Certified
 
 /** Whether these keys are all different and have the Merkle root `root`. */
 export function matchesValidatorsRoot(keys: ValidatorKeys, root: Uint8Array): boolean {
-  return new Set(keys.map(toHex)).size === keys.length && equalBytes(validatorsRoot(keys), root)
+  return countDistinct(keys, toHex) === keys.length && equalBytes(validatorsRoot(keys), root)
 }

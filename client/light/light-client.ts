@@ -12,7 +12,7 @@
  * the same height above the checkpoint prove a fork. The client then stores the proof and fails all later
  * calls, because people must decide which chain is the real one.
  */
-import { type CodedError, equalBytes, LruMap, ok, type Result } from '../../core/base/index.ts'
+import { type CodedError, clamp, equalBytes, LruMap, ok, type Result } from '../../core/base/index.ts'
 import { longestAwakeBlockGapMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
@@ -142,7 +142,7 @@ export class HeaderClient {
    */
   estimateNetworkTime(): number {
     const proved = this.#clock.now()
-    return Math.min(Math.max(proved, this.#deviceTime()), proved + longestRestMs(NEWEST_VERSION))
+    return clamp(this.#deviceTime(), proved, proved + longestRestMs(NEWEST_VERSION))
   }
 
   /**

@@ -1,11 +1,10 @@
 /** Follows the chain to the newest head that the peers report, and stores that head. */
 
-import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, sortBy } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import {
   createNoResponseError,
   type PeerQuery,

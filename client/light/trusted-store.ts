@@ -23,19 +23,21 @@ import {
   type CodedError,
   concat,
   equalBytes,
+  intersect,
   Mutex,
   ok,
   type Result,
   refuse,
+  sortBy,
   toBigEndian,
   toHex,
   utf8,
+  without,
 } from '../../core/base/index.ts'
 import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/index.ts'
 import type { BatchOperation, Database } from '../../storage/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import type { LightBlock, SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
 import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
@@ -195,7 +197,7 @@ async function pruneStoreToCheckpoint(
 
   const { fork } = content
   const blocks = selectCheckpointDescendants(trust, content.blocks)
-  const removed = content.blocks.filter((block) => !blocks.includes(block))
+  const removed = without(content.blocks, blocks)
   // The store may lack the blocks that lead to one side, so a fork that was found from this floor stays.
   const isSettled =
     fork !== undefined &&
@@ -310,14 +312,14 @@ function createLightStore(
       storedBlocks = trimToLimits(sortBy([...before, ...fresh], ({ header }) => header.height))
       blocks = [...checkpointBlocks, ...storedBlocks]
       return write([
-        ...fresh
-          .filter((block) => blocks.includes(block))
-          .map((block) => buildBlockWrite(encodeBlockKey(block.header.height), toSentLightBlock(block))),
-        ...before.filter((block) => !blocks.includes(block)).map(buildBlockRemoval),
+        ...intersect(fresh, blocks).map((block) =>
+          buildBlockWrite(encodeBlockKey(block.header.height), toSentLightBlock(block)),
+        ),
+        ...without(before, blocks).map(buildBlockRemoval),
       ])
     },
     remove: (removed) => {
-      storedBlocks = storedBlocks.filter((block) => !removed.includes(block))
+      storedBlocks = without(storedBlocks, removed)
       blocks = [...checkpointBlocks, ...storedBlocks]
       return write(removed.map(buildBlockRemoval))
     },

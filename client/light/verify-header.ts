@@ -36,7 +36,7 @@
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
-import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, setOf, toHex } from '../../core/base/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { refusePart } from '../error.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
@@ -192,7 +192,7 @@ function verifyNonAdjacent(
   next: SignedHeader,
   overlap: TrustLevel,
 ): Result<void, LightRejection> {
-  const notSigned = new Set(trusted.validators.map(toHex))
+  const notSigned = setOf(trusted.validators, toHex)
   const trustedCount = notSigned.size
   for (const { validator } of next.certificate.signatures) {
     const key = next.validators[validator]

@@ -1,6 +1,6 @@
 /** Describes the transactions of a block, for the library and the HTTP API. */
 
-import { toBase64, toHex, unwrap } from '../../core/base/index.ts'
+import { toBase64, toHex, unique, unwrap } from '../../core/base/index.ts'
 import { ballotId, tracker } from '../../core/election/index.ts'
 import {
   computeReplacingTransactionId,
@@ -11,7 +11,6 @@ import {
 } from '../../core/ledger/index.ts'
 import type { FinalTransaction } from '../api.ts'
 import { orThrow } from '../error.ts'
-import { distinct } from '../lists.ts'
 import { readBlock, requireHeight } from './blocks.ts'
 import type { ChainReader } from './certified-reads.ts'
 
@@ -44,6 +43,6 @@ export function describeTransaction(
 function electionsNamedBy(transaction: Transaction): readonly string[] {
   if (transaction.kind === 'draft') return [transaction.draft.uuid]
   if (transaction.kind === 'ballot') return [transaction.ballot.uuid]
-  if (transaction.kind === 'request') return distinct(transaction.request.parts.map(({ uuid }) => uuid))
+  if (transaction.kind === 'request') return unique(transaction.request.parts.map(({ uuid }) => uuid))
   return 'uuid' in transaction ? [transaction.uuid] : []
 }

@@ -29,6 +29,7 @@ import {
   ok,
   type Result,
   refuse,
+  sortBy,
   sumOf,
 } from '../../core/base/index.ts'
 import { isNumbers, isUuid } from '../../core/election/index.ts'
@@ -60,7 +61,6 @@ import { errorOf, PsephosError } from '../error.ts'
 import type { HeaderClient } from '../light/light-client.ts'
 import { queryUntilCurrent } from '../light/reached-heights.ts'
 import { READ_AWAY_MS, READ_IN_LINE_MS, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'

@@ -1,10 +1,9 @@
 /** Describes how voters answer a question of kind `numbers`, and how the answers are counted. */
 
-import { present } from '../../core/base/index.ts'
+import { present, sortNumbers } from '../../core/base/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
 import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
 import type { Question } from '../api.ts'
-import { sortNumbers } from '../lists.ts'
 import { toApiQuestion } from './api-question.ts'
 
 export interface QuestionMethod extends StatedMethod {

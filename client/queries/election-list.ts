@@ -11,7 +11,7 @@
  * from two peers. With fewer responses they read the list as above, so that one peer cannot hide an election.
  */
 
-import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, minOf, ok, type Result, refuse, sortBy } from '../../core/base/index.ts'
 import {
   decodeSummaryProof,
   type ElectionSummary,
@@ -29,7 +29,6 @@ import {
   RESPONSE_BYTES_MAX,
   WHOLE_LIST_MAX,
 } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import type { PeerQuery, PeerResponses, PeerSet } from '../rpc/peer-set.ts'
 import type { SignedHead } from '../types.ts'
 import {
@@ -107,7 +106,10 @@ export async function fetchSelection(
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)
     pages.push(...(await fetchUpdates(reader, answers)))
-    from = Math.min(...answers.filter(({ value }) => !isAtEnd(value)).map(({ value }) => endOf(value)))
+    from = minOf(
+      answers.filter(({ value }) => !isAtEnd(value)),
+      ({ value }) => endOf(value),
+    )
   }
 
   // A peer that is behind does not vouch for the elections that were drafted since.

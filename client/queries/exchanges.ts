@@ -3,11 +3,11 @@
  * defines which exchanges are valid.
  */
 
+import { countFrom, mapAsync } from '../../core/base/index.ts'
 import { type ExchangeTerms, exchangeIn, exchangeUuid } from '../../core/election/internal.ts'
 import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
 import { unlessUnknown } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
-import { countFrom } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'
 
@@ -41,8 +41,8 @@ async function readNumbered(
   // The first request asks for only one exchange, because most elections have no exchange.
   for (let from = 0, count = 1; from < EXCHANGES_MAX; from += count, count = ELECTORATES_AT_ONCE) {
     const numbers = countFrom(from, count)
-    const reads = await Promise.all(
-      numbers.map((number) => unlessUnknown(electionWithoutVotes(reader, exchangeUuid(uuid, number)))),
+    const reads = await mapAsync(numbers, (number) =>
+      unlessUnknown(electionWithoutVotes(reader, exchangeUuid(uuid, number))),
     )
     for (const read of reads) {
       if (read === undefined || isDraftedAfter(read.record, record)) return exchanges

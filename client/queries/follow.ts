@@ -1,5 +1,5 @@
 /** Reads verdicts, and follows elections to them, for the library. Pages load this module on demand. */
-import { equalBytes } from '../../core/base/index.ts'
+import { equalBytes, minOf } from '../../core/base/index.ts'
 import {
   canElectionBeCopied,
   type ElectionRecord,
@@ -76,7 +76,7 @@ async function* followGroup(
   })
   let group = await unlessEnded(() => retryWhileBusy(reader, () => find(source)))
 
-  const since = Math.min(...[...reads.values()].map(({ height }) => height))
+  const since = minOf([...reads.values()], ({ height }) => height)
   const watch = new ElectionWatch(reader, 'record', since, false)
   // A new motion or paper has no read yet that a change could outdate, so any news causes a search.
   let searchedAt = since

@@ -1,5 +1,5 @@
 /** Decides a whole group, as data for programs. */
-import { present } from '../../core/base/index.ts'
+import { collect, present, sortDescending } from '../../core/base/index.ts'
 import { canElectionBeCopied, hasEndedWithoutResult, statusOf } from '../../core/ledger/index.ts'
 import { decide } from '../verdict/decide.ts'
 import { type DecisionField, decisionField } from '../verdict/json.ts'
@@ -21,9 +21,10 @@ export function groupDecision(group: GroupResult): DecisionField {
     ...decisionField(decide(recordFigures(record))),
   }))
 
-  const [busiest] = members
-    .flatMap(({ decision }) => decision ?? [])
-    .sort((a, b) => b.turnout.voted - a.turnout.voted)
+  const [busiest] = sortDescending(
+    collect(members, ({ decision }) => decision),
+    ({ turnout }) => turnout.voted,
+  )
   if (busiest === undefined) return {}
   if (group.kind === 'election') return { decision: busiest }
 

@@ -7,7 +7,7 @@
  * administrator can give an election a uuid that looks like the id of a poll, and before protocol version 4
  * also like that of a series. Each election is read by itself, so members can be certified at different heights.
  */
-import { batchesOf } from '../../core/base/index.ts'
+import { batchesOf, compact, countFrom, mapAsync } from '../../core/base/index.ts'
 import type { ElectionSeries } from '../../core/election/rules/index.ts'
 import {
   canSharePoll,
@@ -29,7 +29,6 @@ import {
 } from '../../core/ledger/index.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import { ELECTORATES_AT_ONCE, MEMBERS_AT_ONCE } from '../limits.ts'
-import { compact, countFrom } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 
 export interface GroupMember {
@@ -225,7 +224,7 @@ async function readSeries(
   const numbers = [...memberUuids(id, series).keys()]
   const members = compact([first])
   for (const next of batchesOf(numbers.slice(1), MEMBERS_AT_ONCE)) {
-    const found = await Promise.all(next.map((number) => readSeriesMember(source, id, number)))
+    const found = await mapAsync(next, (number) => readSeriesMember(source, id, number))
     members.push(...compact(found))
     if (series.kind === 'meeting' && found.includes(undefined)) break
   }
@@ -291,7 +290,7 @@ async function readAllElectorates(
   const reads: CertifiedElection[] = []
   while (reads.length < length) {
     const numbers = countFrom(reads.length, Math.min(ELECTORATES_AT_ONCE, length - reads.length))
-    reads.push(...(await Promise.all(numbers.map((number) => source.election(electorateUuid(id, number))))))
+    reads.push(...(await mapAsync(numbers, (number) => source.election(electorateUuid(id, number)))))
   }
   return reads
 }

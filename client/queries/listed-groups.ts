@@ -3,7 +3,7 @@
  * complete, because its id covers the questions. Only the reader in `group.ts` does.
  */
 
-import { appendTo } from '../../core/base/index.ts'
+import { appendTo, collect, indexBy } from '../../core/base/index.ts'
 import {
   type ElectionSummary,
   electorateUuid,
@@ -37,7 +37,7 @@ interface ElectionList {
  */
 export function pollsAmong({ elections, administrators }: ElectionList): readonly ListedGroup[] {
   const positions = new Map(elections.map(({ uuid }, position) => [uuid, position]))
-  const byUuid = new Map(elections.map((election) => [election.uuid, election]))
+  const byUuid = indexBy(elections, (election) => election.uuid)
   const terms = new Map<string, string>()
   for (const [i, { uuid, name, opensAt, closesAt }] of elections.entries())
     if (pollIdIn(uuid) !== undefined && name.includes(SEPARATOR))
@@ -49,7 +49,7 @@ export function pollsAmong({ elections, administrators }: ElectionList): readonl
     const members: string[] = []
     for (let i = 0; i < MAX_ELECTORATES && terms.get(electorateUuid(id, i)) === terms.get(uuid); i++)
       members.push(electorateUuid(id, i))
-    const drafted = members.flatMap((member) => positions.get(member) ?? [])
+    const drafted = collect(members, (member) => positions.get(member))
     if (members.length < 2 || isIdTaken(positions.get(id), drafted)) return []
 
     // A copy holds an electorate's place only if the ledger has marked the poll as complete.
@@ -60,7 +60,7 @@ export function pollsAmong({ elections, administrators }: ElectionList): readonl
 
 /** Returns the series that the uuids in a list name. Before protocol version 4, any election could name one. */
 export function seriesAmong({ elections }: Pick<ElectionList, 'elections'>): readonly ListedGroup[] {
-  const byUuid = new Map(elections.map((election) => [election.uuid, election]))
+  const byUuid = indexBy(elections, (election) => election.uuid)
   const series = new Map<string, string[]>()
   for (const { uuid } of elections) {
     const id = seriesIdIn(uuid)
@@ -70,7 +70,7 @@ export function seriesAmong({ elections }: Pick<ElectionList, 'elections'>): rea
 }
 
 function copiesOf(uuids: readonly string[], byUuid: ReadonlyMap<string, ElectionSummary>): readonly string[] {
-  const copies = uuids.flatMap((uuid) => byUuid.get(uuid)?.course?.successor ?? [])
+  const copies = collect(uuids, (uuid) => byUuid.get(uuid)?.course?.successor)
   return copies.length === 0 ? [] : [...copies, ...copiesOf(copies, byUuid)]
 }
 

@@ -8,7 +8,7 @@
  * with a proof.
  */
 
-import { type CodedError, LruMap, memoize, ok, type Result, toHex } from '../../core/base/index.ts'
+import { type CodedError, LruMap, memoize, ok, type Result, sortBy, toHex } from '../../core/base/index.ts'
 import {
   closingOf,
   countedBallotIn,
@@ -27,7 +27,6 @@ import {
   READ_PEERS,
   RESPONSE_BYTES_MAX,
 } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
 import type { ChangeHint } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead } from '../types.ts'

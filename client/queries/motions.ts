@@ -1,5 +1,6 @@
 /** Follows a meeting from motion to motion, with few enough queries to repeat them every second. */
 
+import { sortBy } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import {
   CLOSING_NOTICE_MS,
@@ -16,7 +17,6 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
-import { sortBy } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { followCopies } from './group.ts'
 import { isUnsettled } from './status.ts'

@@ -1,6 +1,6 @@
 /** Reads the figures of an election from its record, and adds up the figures of a poll's electorates. */
 
-import { present, sumBigInts, sumOf } from '../../core/base/index.ts'
+import { collect, countDistinct, countWhere, present, sumBigInts, sumOf } from '../../core/base/index.ts'
 import { addCounts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
@@ -148,7 +148,7 @@ function paperFigures(record: ElectionRecord): PaperFigures | undefined {
     ending === undefined || isBeforeCount(record) ? undecidedStrikes(record) : (ending.unfinishedStrikes ?? 0)
   if (!isUsed && !isExpected && totals === undefined && struck + undecided === 0) return undefined
 
-  const revoked = madeChanges(record).filter(({ hadBallot }) => hadBallot).length
+  const revoked = countWhere(madeChanges(record), ({ hadBallot }) => hadBallot)
   const leftOut = hasFinalTally(record)
     ? (paper?.leftOut ?? 0) - (changes?.leftOut ?? 0)
     : (paper?.withdrawn ?? 0) - revoked
@@ -203,7 +203,7 @@ export function addFigures(electorates: readonly ElectionFigures[]): ElectionFig
     result: others.reduce((sum, figures) => addCounts(sum, figures.result ?? []), first.result ?? []),
     // Pool the rankings and grades. Most counting methods need all ballots together, because partial results
     // cannot be added up.
-    numbers: first.numbers?.map((_, question) => summed.flatMap(({ numbers }) => numbers?.[question] ?? [])),
+    numbers: first.numbers?.map((_, question) => collect(summed, ({ numbers }) => numbers?.[question])),
     roll: {
       voters: sumOf(summed, ({ roll }) => roll?.voters ?? 0),
       totalWeight: sumBigInts(summed, ({ roll }) => roll?.totalWeight ?? 0n),
@@ -220,7 +220,7 @@ function areAlike(
   electorates: readonly ElectionFigures[],
   part: (figures: ElectionFigures) => unknown,
 ): boolean {
-  return new Set(electorates.map((figures) => JSON.stringify(part(figures)))).size === 1
+  return countDistinct(electorates, (figures) => JSON.stringify(part(figures))) === 1
 }
 
 /** A poll's result is declared once that of each electorate is. */
@@ -263,8 +263,8 @@ export function publishedPollFigures(poll: GroupResult): ElectionFigures | undef
  * paper ballots than struck-off voters.
  */
 function addPaper(electorates: readonly ElectionFigures[]): PaperFigures {
-  const papers = electorates.flatMap(({ paper }) => paper ?? [])
-  const totals = papers.flatMap((paper) => paper.totals ?? [])
+  const papers = collect(electorates, ({ paper }) => paper)
+  const totals = collect(papers, (paper) => paper.totals)
   const [first] = totals
   const offRoll = sumOf(papers, (paper) => paper.offRoll ?? 0)
   const isUnfinished = electorates.some(lacksPaperTotals)
@@ -291,7 +291,7 @@ function addPaper(electorates: readonly ElectionFigures[]): PaperFigures {
 /** Adds up the details of paper totals. Undefined if the totals of any paper ballots have no details. */
 function addDetails(totals: readonly PaperTotals[]): PaperDetails | undefined {
   if (totals.some(({ ballots, details }) => ballots > 0 && details === undefined)) return undefined
-  const allDetails = totals.flatMap(({ details }) => details ?? [])
+  const allDetails = collect(totals, ({ details }) => details)
   if (allDetails.length === 0) return undefined
   return allDetails.reduce((sum, { weight, invalid, numbers }) => ({
     weight: sum.weight + weight,

@@ -1,6 +1,6 @@
 /** Recomputes the results of an election group on this device, and adds up those of a poll. */
 
-import { present, sumOf } from '../../core/base/index.ts'
+import { collect, compact, present, sumOf } from '../../core/base/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
 import {
@@ -14,7 +14,6 @@ import {
   type PaperTotals,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { compact } from '../lists.ts'
 import type { gapInSum } from '../result/figures.ts'
 import type { ChainReader } from './certified-reads.ts'
 import {
@@ -132,7 +131,7 @@ export function sumGroup(group: ElectionGroup): GroupResult {
   const differences = pollDifferences(group)
   if (differences.otherQuestions !== undefined) return { ...counted, ...differences, isComplete: false }
   const sum = totalCounts(compact(members.map(({ result }) => result)))
-  const papers = members.flatMap(({ paper }) => paper ?? [])
+  const papers = collect(members, ({ paper }) => paper)
   const counts = totalCounts(papers.map((paper) => paper.counts))
   const ballots = sumOf(papers, (paper) => paper.ballots)
   return { ...counted, ...differences, ...present({ sum, paper: counts && { ballots, counts } }) }

@@ -16,7 +16,7 @@
  *   another program made it on only some open papers.
  * - The revocation of another voter's code with the same weight can pass for a repetition.
  */
-import { addTo, LruMap, memoize } from '../../core/base/index.ts'
+import { addTo, flatMapAsync, indexBy, LruMap, memoize, without } from '../../core/base/index.ts'
 import {
   closingOf,
   companionOf,
@@ -100,7 +100,7 @@ async function fetchOtherMembers(
     const other = uuid === undefined ? undefined : await unlessUnknown(fetchRecord(uuid))
     return other === undefined ? [] : [other, ...(await fetchWithCopies(other.course?.successor))]
   }
-  return (await Promise.all(uuids.filter((uuid) => uuid !== record.draft.uuid).map(fetchWithCopies))).flat()
+  return await flatMapAsync(without(uuids, [record.draft.uuid]), fetchWithCopies)
 }
 
 /** Bounds the ballots of a counted election that revoked codes may have cast; undefined if there are none. */
@@ -109,9 +109,7 @@ export function countRevokedBallots(
   others: readonly ElectionRecord[],
 ): RevokedBallots | undefined {
   const here = listRevocations(record)
-  const elsewhere = new Map(
-    others.flatMap(listRevocations).map((revocation) => [revocation.mark, revocation]),
-  )
+  const elsewhere = indexBy(others.flatMap(listRevocations), (revocation) => revocation.mark)
   const repetitions = new Set(here.filter(({ mark }) => !elsewhere.has(mark)))
   for (const { mark } of here) elsewhere.delete(mark)
 

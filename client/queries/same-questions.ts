@@ -3,6 +3,8 @@
  * The ledger compares the copy of an electorate with its original only if the poll is complete at that time,
  * so each reader of a poll must compare them again.
  */
+
+import { countDistinct, indexBy, unique } from '../../core/base/index.ts'
 import { anyQuestionsJson } from '../../core/election/index.ts'
 import { companionOf, type ElectionRecord, isCorrectedElectionCopy } from '../../core/ledger/index.ts'
 import type { ElectionFigures } from '../result/figures.ts'
@@ -11,7 +13,7 @@ type Asking = ElectionRecord | Pick<ElectionFigures, 'questions' | 'rules'>
 
 /** Whether all these elections have the same questions, the same order of answers and the same rules. */
 export function haveSameQuestions(elections: readonly Asking[]): boolean {
-  if (new Set(elections.map(askedText)).size > 1) return false
+  if (countDistinct(elections, askedText) > 1) return false
   return !isReorderedInTranslation(elections.filter((election) => 'draft' in election))
 }
 
@@ -31,12 +33,10 @@ export function withOtherQuestions(
  */
 function isReorderedInTranslation(records: readonly ElectionRecord[]): boolean {
   const each = records.map((record) => companionOf(record).translations ?? {})
-  const distinct = [
-    ...new Map(each.map((translations) => [JSON.stringify(translations), translations])).values(),
-  ]
+  const distinct = [...indexBy(each, (translations) => JSON.stringify(translations)).values()]
   if (distinct.length < 2) return false
 
-  return [...new Set(distinct.flatMap(Object.keys))].some((language) =>
+  return unique(distinct.flatMap(Object.keys)).some((language) =>
     records[0]!.draft.questions.some(({ answers }) => {
       const positions = new Map<string, number>()
       for (const translations of distinct) {

@@ -8,6 +8,7 @@
  * - In the last minute, and after a refusal, each wave asks all peers. If the voter leaves, one wave does.
  */
 
+import { countFrom, unique } from '../../core/base/index.ts'
 import { MAX_CAST_WAIT_MS } from '../../network/index.ts'
 import {
   FIRST_ROUND_PAUSES_MS,
@@ -16,7 +17,6 @@ import {
   SHORT_CAST_WAIT_MS,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
-import { countFrom, distinct } from '../lists.ts'
 import { backOffMs, jittered } from './back-off.ts'
 
 /** An attempt to begin. `peer` is an index into the client's peers, and `waitMs` goes into the request. */
@@ -83,7 +83,7 @@ export class CastSchedule {
     // A held response hides that its peer has the ballot. The voter wants to know that soon, and a refusal is
     // only believed if no peer has the ballot.
     const isShort = (): boolean => this.#attempts.size === 0 || (this.#isRefused && !this.#isTaken)
-    return distinct([...chosen, ...renewed]).map((peer) => {
+    return unique([...chosen, ...renewed]).map((peer) => {
       const waitMs = isShort() ? SHORT_CAST_WAIT_MS : MAX_CAST_WAIT_MS
       this.#attempts.delete(peer)
       this.#attempts.set(peer, { at: now, waitMs })

@@ -3,6 +3,8 @@
  * election's status from its phase. The proof about a credential shows none of these, so these functions also
  * need the election's record.
  */
+
+import { clamp } from '../../core/base/index.ts'
 import {
   CLOSING_NOTICE_MS,
   closingOf,
@@ -106,7 +108,7 @@ export function canChange(record: ElectionRecord): boolean {
 /** Returns the earliest closing that changes after this read can give an election. */
 function earliestClosing({ record, time }: CertifiedElection): number {
   const { earliest = Number.POSITIVE_INFINITY } = provisionsOf(record).closing ?? {}
-  return Math.min(closingOf(record), Math.max(earliest, time + CLOSING_NOTICE_MS))
+  return clamp(time + CLOSING_NOTICE_MS, earliest, closingOf(record))
 }
 
 const REVOCATIONS = {

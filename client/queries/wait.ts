@@ -1,4 +1,6 @@
 /** Waits for an election to reach a given state. */
+
+import { clamp } from '../../core/base/index.ts'
 import {
   type Ceremony,
   type ElectionRecord,
@@ -72,6 +74,6 @@ export async function waitFor(
  * limits. `leftMs` is the time until the deadline.
  */
 function pauseAfter(waitedMs: number, leftMs: number): number {
-  const pause = Math.max(POLL_INTERVAL_MS, Math.min(POLL_INTERVAL_MAX_MS, Math.round(waitedMs / 20)))
+  const pause = clamp(Math.round(waitedMs / 20), POLL_INTERVAL_MS, POLL_INTERVAL_MAX_MS)
   return Math.min(pause, leftMs)
 }

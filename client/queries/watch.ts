@@ -8,7 +8,7 @@
  * All waiting is done by short calls of the reader's `sleep`, one after the other. So no timer outlives a
  * wait, and a caller can end the wait by making `sleep` throw.
  */
-import { memoize, ok } from '../../core/base/index.ts'
+import { memoize, ok, setOf, unique } from '../../core/base/index.ts'
 import {
   decodeChanges,
   encodeWatchRequest,
@@ -121,7 +121,7 @@ export class ElectionWatch {
     const proofs = this.#proofs?.uuid === uuid && this.#proofs.height >= since ? this.#proofs : undefined
     if (proofs !== undefined) this.#proofs = undefined
     const late = [...this.#lanes].filter(([, { isLate }]) => isLate)
-    return { since, received: proofs, askedLast: new Set(late.map(([peer]) => peer)) }
+    return { since, received: proofs, askedLast: setOf(late, ([peer]) => peer) }
   }
 
   /** Waits until the caller should read again. The peers go on holding their requests afterwards. */
@@ -170,7 +170,7 @@ export class ElectionWatch {
   }
 
   #setSubjects(wanted: readonly string[]): void {
-    const distinct = [...new Set(wanted)]
+    const distinct = unique(wanted)
     const needed = distinct.filter(
       (subject) => !distinct.some((other) => other !== subject && subject.startsWith(other)),
     )

@@ -3,6 +3,7 @@
  * tickets of voters who voted on paper.
  */
 
+import { maxOf, sortNumbers } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -11,7 +12,6 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { sortNumbers } from '../lists.ts'
 import { type ChainReader, electionWithoutVotes, withVotes } from '../queries/certified-reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
@@ -101,6 +101,6 @@ export function missingForTickets(election: ElectionWithCeremony): MissingDecryp
   return {
     mandatory: sortNumbers(new Set(steps.flatMap(({ mandatory }) => mandatory))),
     members: sortNumbers(new Set(steps.flatMap(({ members }) => members))),
-    needed: Math.max(0, ...steps.map(({ needed }) => needed)),
+    needed: maxOf(steps, ({ needed }) => needed, 0),
   }
 }

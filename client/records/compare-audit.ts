@@ -1,5 +1,6 @@
 /** Compares the audit of an archive with the certified record. */
 
+import { hasFields } from '../../core/base/index.ts'
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import {
   countLeftOutBallots,
@@ -34,7 +35,7 @@ export function needsUrn(record: ElectionRecord): boolean {
   const { course, ending, unstrikes } = record
   if (statusOf(record) === 'sorting') return false
 
-  const hasProvisions = Object.keys(provisionsOf(record)).length > 0
+  const hasProvisions = hasFields(provisionsOf(record))
   const hasAgreements =
     madeChanges(record).length + successionsOf(record).length > 0 ||
     (unstrikes ?? ending?.release ?? ending?.totals ?? ending?.declaration) !== undefined

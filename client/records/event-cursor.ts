@@ -1,9 +1,9 @@
 /** Orders events, and says how far a listener has come. */
 
+import { compact, includesAll } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
 import type { EventOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { compact } from '../lists.ts'
 
 /** An event's place in the stream. Subject 0 is the network, and n + 1 the election with index n. */
 export type EventPlace = readonly [time: number, subject: number, rank: number]
@@ -71,7 +71,7 @@ export function selectEvents(network: string, { after, election, organiser }: Ev
   const wanted = compact([election, organiser && organiserName(organiser)])
   return {
     after: after === 'now' ? after : parseCursor(network, after),
-    wants: (names) => wanted.every((name) => names.includes(name)),
+    wants: (names) => includesAll(names, wanted),
   }
 }
 

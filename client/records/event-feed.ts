@@ -9,7 +9,7 @@
  *   answer name an earlier piece, a listener that resumes between the two pieces misses `counted`.
  */
 
-import { batchesOf, ok, refuse, toHex } from '../../core/base/index.ts'
+import { batchesOf, compact, mapAsync, ok, refuse, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import {
   type BlockHeader,
@@ -32,7 +32,6 @@ import {
 import { decodeCertifiedResponse, encodeRecordsRequest, encodeUuid } from '../../network/index.ts'
 import type { NetworkEvent } from '../api.ts'
 import { COUNT_ENDS_AT_ONCE, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
-import { compact } from '../lists.ts'
 import {
   type ChainReader,
   credibleResponses,
@@ -113,9 +112,7 @@ export class EventFeed {
       ([, { record, names, claimed }]) =>
         !exchangeIn(record.draft.questions) && this.#wants([...names, ...claimed]),
     )
-    const overdue = wanted
-      .map(([index, { record }]) => placeOfLateFailure(record, index + 1))
-      .filter((place) => place !== undefined)
+    const overdue = compact(wanted.map(([index, { record }]) => placeOfLateFailure(record, index + 1)))
     if (this.#cursor === 'now')
       this.#cursor = advanceCursor(FIRST_CURSOR, { place: [header.time, LAST_SUBJECT, 0] }, overdue)!
 
@@ -242,11 +239,9 @@ export class EventFeed {
       return countEnd === undefined && hasEndedByCountWork(record) && latest >= since
     })
     for (const batch of batchesOf(undated, COUNT_ENDS_AT_ONCE))
-      await Promise.all(
-        batch.map(async (followed) => {
-          followed.countEnd = await fetchCountEnd(this.#reader, followed)
-        }),
-      )
+      await mapAsync(batch, async (followed) => {
+        followed.countEnd = await fetchCountEnd(this.#reader, followed)
+      })
   }
 }
 

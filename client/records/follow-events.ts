@@ -1,5 +1,5 @@
 /** Follows the events of a network, for the library and the command. */
-import { toHex } from '../../core/base/index.ts'
+import { toHex, without } from '../../core/base/index.ts'
 import type { Abortable, EventOptions, NetworkEvent } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { EVENTS_READ_MS, FOLLOW_PAUSE_MS } from '../limits.ts'
@@ -24,7 +24,7 @@ export async function* followEvents(
   signal?.addEventListener('abort', watch.release)
   try {
     for (;;) {
-      const turnouts = batch.turnouts.filter((turnout) => !told.has(turnout))
+      const turnouts = without(batch.turnouts, told)
       told = new Set(batch.turnouts)
       for (const { event } of [...batch.events, ...turnouts])
         yield await unlessEnded(async () => ({ ...event }))

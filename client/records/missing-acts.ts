@@ -10,7 +10,7 @@
  * - key shares from a ceremony attempt that was ended by a complaint
  */
 
-import { assert, sumOf, toHex } from '../../core/base/index.ts'
+import { assert, compact, countFrom, countWhere, setOf, sumOf, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -24,7 +24,6 @@ import {
   placeOfOwner,
   registrarsOf,
 } from '../../core/ledger/index.ts'
-import { compact, countFrom } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { workParts } from './mixing.ts'
 import { agreementsIn, seatOfAuthor } from './registrars.ts'
@@ -67,10 +66,8 @@ export function findMissingActs(read: CertifiedElection, acts: readonly Recorded
   const { record, ceremony } = read
   const { draft, roll, rolls, paper } = record
   const keyOf = (kind: ActKind, author = '', of: string | number = ''): string => `${kind} ${author} ${of}`
-  const present = new Set(
-    acts.map(({ kind, by, attempt, roll, work }) =>
-      keyOf(kind, by?.publicKey, attempt ?? roll?.hash ?? (work && `${work.hash} ${work.index}`)),
-    ),
+  const present = setOf(acts, ({ kind, by, attempt, roll, work }) =>
+    keyOf(kind, by?.publicKey, attempt ?? roll?.hash ?? (work && `${work.hash} ${work.index}`)),
   )
   const missing: string[] = []
   const expect: Expect = (kind, author, name, of) => {
@@ -200,7 +197,7 @@ function findMissingRequests(record: ElectionRecord, acts: readonly RecordedAct[
 
   return record.draft.registrars.flatMap((_, seat) => {
     const registrar = holderOf(record, seat)
-    const lacking = (record.changes?.acts[seat] ?? 0) - seats.filter((author) => author === seat).length
+    const lacking = (record.changes?.acts[seat] ?? 0) - countWhere(seats, (author) => author === seat)
     if (lacking > 0)
       return [`${countNoun(lacking, 'act')} of ${registrar} about changes of plans or other requests`]
     return agreements.flatMap(({ name, signers, places }) =>
@@ -214,7 +211,7 @@ function findMissingRequests(record: ElectionRecord, acts: readonly RecordedAct[
 /** Describes the shuffles and decryptions of finished ticket batches that are missing from `acts`. */
 function findMissingBatches({ tickets }: ElectionRecord, acts: readonly RecordedAct[]): readonly string[] {
   if (tickets === undefined) return []
-  const isOpen = new Set(tickets.open.map(({ number }) => number))
+  const isOpen = setOf(tickets.open, ({ number }) => number)
   const batches = countFrom(1, tickets.batches)
 
   const decrypted = new Set(acts.flatMap(({ kind, batch }) => (kind === 'ticketDecryption' ? [batch] : [])))

@@ -3,7 +3,7 @@
  * shuffle or decryption may take several transactions, which are shown as a single act. The certified record
  * says whether that act was an accepted shuffle, an accepted decryption, or work that does not count.
  */
-import { sumOf, toHex } from '../../core/base/index.ts'
+import { countWhere, indexBy, sumOf, tabulate, toHex } from '../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../core/election/index.ts'
 import { decryptionBytes, shuffleBytes } from '../../core/election/internal.ts'
 import {
@@ -41,7 +41,7 @@ function acceptedWork({ mixing, decryptions }: ElectionRecord): readonly Work[] 
 function partCount({ draft: { questions }, voted, review }: ElectionRecord, what: Work['what']): number {
   if (review !== undefined) return 1
 
-  const rows = questions.filter(isNumbers).length
+  const rows = countWhere(questions, isNumbers)
   const sums = sumOf(questions, choiceCount)
   const bytes = what === 'shuffle' ? shuffleBytes(rows, voted) : decryptionBytes(sums + rows * voted)
   return Math.max(1, Math.ceil(bytes / MAX_MIXING_PART_BYTES))
@@ -50,7 +50,7 @@ function partCount({ draft: { questions }, voted, review }: ElectionRecord, what
 /** Lists all parts of the accepted shuffles and decryptions. Each part must be a transaction on the chain. */
 export function workParts(record: ElectionRecord): readonly (Work & { readonly index: number })[] {
   return acceptedWork(record).flatMap((work) =>
-    Array.from({ length: partCount(record, work.what) }, (_, index) => ({ ...work, index })),
+    tabulate(partCount(record, work.what), (index) => ({ ...work, index })),
   )
 }
 
@@ -136,7 +136,7 @@ export function joinWorkParts(
 ): readonly RecordedAct[] {
   const publications = groupPublications(acts)
   const standings = classifyPublications(election, publications)
-  const byLastPart = new Map(publications.map((publication) => [publication.parts.at(-1), publication]))
+  const byLastPart = indexBy(publications, (publication) => publication.parts.at(-1))
 
   return acts.flatMap((act) => {
     const { work, ...rest } = act

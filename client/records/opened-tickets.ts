@@ -6,7 +6,7 @@
  * - the ticket's owner signed the ballot that was cast with the ticket in the exchange, and
  * - the trustees signed each shuffle and decryption.
  */
-import { batchesOf, fromHex, toHex } from '../../core/base/index.ts'
+import { batchesOf, fromHex, mapAsync, setOf, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/internal.ts'
 import {
@@ -73,7 +73,7 @@ export async function readOpened(
     if (exchange === undefined) throw batchError(batch, 'its tickets are on the roll of no exchange')
     const context = { networkId: reader.trust.networkId, election: election.record, exchange: exchange.read }
     const ballots = await fetchTicketBallots(reader, exchange, named)
-    const isNamed = new Set(named.map(toHex))
+    const isNamed = setOf(named, toHex)
     const proven = provenCiphertexts(context, {
       tickets: named,
       lists: lists.filter((list) =>
@@ -150,7 +150,6 @@ function fetchTicketBallots(
 
 async function mapInGroups<T, R>(items: readonly T[], ask: (item: T) => Promise<R>): Promise<readonly R[]> {
   const responses: R[] = []
-  for (const batch of batchesOf(items, MAX_PARALLEL_REQUESTS))
-    responses.push(...(await Promise.all(batch.map(ask))))
+  for (const batch of batchesOf(items, MAX_PARALLEL_REQUESTS)) responses.push(...(await mapAsync(batch, ask)))
   return responses
 }

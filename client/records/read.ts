@@ -5,7 +5,17 @@
  * (`missing-acts.ts`).
  */
 
-import { appendTo, equalBytes, getOrInsert, present, refuse, toHex } from '../../core/base/index.ts'
+import {
+  appendTo,
+  equalBytes,
+  getOrInsert,
+  includesAll,
+  present,
+  refuse,
+  sortBy,
+  sortNumbers,
+  toHex,
+} from '../../core/base/index.ts'
 import {
   type Conviction,
   decodeTransaction,
@@ -27,7 +37,6 @@ import {
 import { isMeetingRoll } from '../changes/index.ts'
 import { errorOf } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
-import { sortBy, sortNumbers } from '../lists.ts'
 import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
 import { type ChainReader, oneChunk, readElection } from '../queries/certified-reads.ts'
 import { readGenesis, readValidators } from '../queries/offices.ts'
@@ -173,7 +182,7 @@ async function collectBlocks(
   for (let from = 1; from <= last;) {
     const { named, upTo } = await readHeights(reader, { uuid, from }, peers)
     const isWanted = (height: number): boolean =>
-      height <= last && !collection.has(height) && !named.get(height)!.every((peer) => liars.has(peer))
+      height <= last && !collection.has(height) && !includesAll(liars, named.get(height)!)
     let heights = sortNumbers([...named.keys()].filter(isWanted))
 
     while (heights.length > 0) {

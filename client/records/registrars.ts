@@ -3,7 +3,7 @@
  * versions have one for each. {@link signatureIn} gives them one form, so that no other file tells them
  * apart.
  */
-import { appendTo, fromHex, isSameValue, present, toHex } from '../../core/base/index.ts'
+import { appendTo, fromHex, isSameValue, mapValues, present, toHex } from '../../core/base/index.ts'
 import {
   agreedTotals,
   currentOrFormerRegistrarSeatOf,
@@ -71,7 +71,7 @@ export function actFields(act: LedgerAct): Pick<ActRequest, 'kind'> {
     return Array.isArray(value) ? value.map(plain) : value
   }
   return {
-    ...Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, plain(value)])),
+    ...mapValues(fields, (value) => plain(value)),
     kind: act.kind,
   }
 }

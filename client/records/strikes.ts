@@ -2,7 +2,7 @@
  * Works out which voters enough registrars have struck off. The record only counts them, so this file replays
  * the registrars' lists by the ledger's own rule.
  */
-import { equalBytes, fromHex, toHex } from '../../core/base/index.ts'
+import { equalBytes, fromHex, indexesWhere, toHex } from '../../core/base/index.ts'
 import {
   addOrRetractStrikeSignature,
   applies,
@@ -57,8 +57,9 @@ export function madeStrikes(
     const passed = successions.filter(({ places }) => isStrict && (places.at(-1) ?? index) < index)
     const then = withSuccessions(record, passed.length)
     const { registrars } = genesis.at(act.height)
-    const vacant = registrarsOf(then).flatMap((key, index) =>
-      isStrict && !registrars.some(({ publicKey }) => equalBytes(publicKey, key)) ? [index] : [],
+    const vacant = indexesWhere(
+      registrarsOf(then),
+      (key) => isStrict && !registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
     )
 
     const by = { seat, vacant, isRetraction: act.kind === 'strikeRetraction', time: act.signedAt ?? 0 }

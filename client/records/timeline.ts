@@ -6,7 +6,7 @@
  * block at or after a certain time.
  */
 
-import { assert, equalBytes, toHex } from '../../core/base/index.ts'
+import { assert, equalBytes, itemsAt, sortBy, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   buildFaultCause,
@@ -27,7 +27,6 @@ import {
 import { storedCause } from '../causes/index.ts'
 import { isMeetingRoll, meaningOf } from '../changes/index.ts'
 import { isExchangeRecord } from '../changes/status.ts'
-import { itemsAt, sortBy } from '../lists.ts'
 import type { CertifiedElection } from '../types.ts'
 import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing-acts.ts'

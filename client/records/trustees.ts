@@ -4,7 +4,7 @@
  * this module. The rules themselves are in the ledger.
  */
 
-import { isoTime, listText, present, shell, toHex } from '../../core/base/index.ts'
+import { compact, isoTime, listText, present, setOf, shell, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   awaitedPlaces,
@@ -28,7 +28,6 @@ import {
 import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
-import { compact } from '../lists.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
 import { leastToDecrypt, mayHoldForWeights, revealsVotes } from './secrecy.ts'
@@ -245,7 +244,7 @@ export function waitingText(election: ElectionWithCeremony): string | undefined 
 function ticketsText(election: ElectionWithCeremony): string {
   const count = election.record.tickets?.waiting
   const text = `waits for the trustees to open the tickets of voters who voted on paper: ${count}`
-  return [text, ...new Set(ticketSteps(election).map((step) => ticketStepText(election, step)))].join('; ')
+  return [text, ...setOf(ticketSteps(election), (step) => ticketStepText(election, step))].join('; ')
 }
 
 function ticketStepText(

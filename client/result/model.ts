@@ -4,7 +4,7 @@
  * those, and computes nothing itself.
  */
 
-import { sumBigInts, sumOf } from '../../core/base/index.ts'
+import { collect, sumBigInts, sumOf, tabulate } from '../../core/base/index.ts'
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
@@ -125,7 +125,7 @@ export function resultModel(figures: ElectionFigures): ResultModel {
 
 function allNumbers({ numbers, paper }: ElectionFigures, question: number): DecryptedNumbers {
   const piles = paper?.totals?.details?.numbers[question] ?? []
-  const onPaper = piles.flatMap((pile) => Array.from({ length: pile.count }, () => pile.numbers))
+  const onPaper = piles.flatMap((pile) => tabulate(pile.count, () => pile.numbers))
   return [...(numbers?.[question] ?? []), ...onPaper]
 }
 
@@ -153,7 +153,7 @@ export function turnoutOf(figures: ElectionFigures): ResultTurnout {
   const stated = statedEligible(figures)?.people ?? 0
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
 
-  const parts = (figures.uncertainParts ?? [figures]).flatMap(({ uncertain }) => uncertain ?? [])
+  const parts = collect(figures.uncertainParts ?? [figures], ({ uncertain }) => uncertain)
   const sealed = sumOf(parts, (part) => part.sealed)
   const sealedWeight = sumBigInts(parts, (part) => part.sealedWeight)
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined

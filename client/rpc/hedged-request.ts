@@ -8,6 +8,8 @@
  * - After the query is settled, the client stops waiting for a late peer and asks another peer instead.
  *   If none is left, the query ends, unless the caller insists on a late peer's response.
  */
+
+import { countWhere } from '../../core/base/index.ts'
 import type { DeadlineTimer } from '../../network/index.ts'
 import { GRACE_MS, LINGER_MS, READ_PEERS } from '../limits.ts'
 
@@ -101,7 +103,7 @@ export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P
       }
     }
 
-    const lateCount = [...running].filter(({ isLate }) => isLate).length
+    const lateCount = countWhere([...running], ({ isLate }) => isLate)
     const awaitedCount = running.size - (isSettled ? lateCount : 0)
     // While waiting for a late peer, ask other peers too, but only until `READ_PEERS` requests are running.
     // More requests would only compete for a slow connection.

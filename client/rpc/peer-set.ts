@@ -7,7 +7,16 @@
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
 
-import { type CodedError, groupBy, type Result, reasonOf } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  groupBy,
+  ignoreError,
+  type Result,
+  reasonOf,
+  rotate,
+  sortBy,
+  unique,
+} from '../../core/base/index.ts'
 import {
   type DeadlineTimer,
   isConnectionLost,
@@ -19,7 +28,6 @@ import {
 } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
-import { distinct, sortBy } from '../lists.ts'
 import { sendHedged } from './hedged-request.ts'
 import {
   type BufferedQuery,
@@ -183,7 +191,7 @@ export function createPeerSet(
     prefer: list.prefer,
     collect,
     preconnect: (count) => {
-      for (const entry of list.entries().slice(0, count)) connect(transport, entry).catch(() => undefined)
+      for (const entry of list.entries().slice(0, count)) connect(transport, entry).catch(ignoreError)
     },
     ban: penalties.ban,
     awaitPromptly,
@@ -202,7 +210,7 @@ function createPeerList(
   more: PeerSetOptions['more'],
   now: () => number,
 ) {
-  let entries: KnownPeer[] = distinct(addresses)
+  let entries: KnownPeer[] = unique(addresses)
     .slice(0, ADDRESSES_MAX)
     .map((address) => ({ address }))
   let turn = 0
@@ -219,7 +227,7 @@ function createPeerList(
       for (const entry of entries) entry.isSilent = false
       if (!isLearning) hasLearned = false
     }
-    const order = [...entries.slice(first), ...entries.slice(0, first)]
+    const order = rotate(entries, first)
     const lateness = (entry: KnownPeer): number =>
       (entry.isSilent ? 1 : 0) + (askedLast.has(entry.name ?? '') ? 2 : 0) + (wasLate(entry, now) ? 4 : 0)
     return sortBy(order, lateness)

@@ -1,7 +1,7 @@
 /** Lists the validators' addresses, which a client connects to if its user specifies no peers. */
 
+import { collect, unique } from '../../core/base/index.ts'
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { distinct } from '../lists.ts'
 import type { TrustRoot } from '../types.ts'
 import { parsePageAddress } from './page-address.ts'
 
@@ -54,7 +54,5 @@ export function multiaddrToPageUrl(address: string): string | undefined {
 export function listValidatorPageUrls(
   validators: readonly Pick<GenesisValidator, 'addresses'>[],
 ): readonly string[] {
-  return distinct(
-    validators.flatMap(({ addresses }) => addresses.map(multiaddrToPageUrl).find(Boolean) ?? []),
-  )
+  return unique(collect(validators, ({ addresses }) => addresses.map(multiaddrToPageUrl).find(Boolean)))
 }

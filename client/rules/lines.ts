@@ -1,5 +1,6 @@
 /** Writes an election's rules as sentences. */
 
+import { compact, itemsAt } from '../../core/base/index.ts'
 import {
   abstentionsOf,
   BASE_PARTS,
@@ -16,7 +17,6 @@ import {
   type StatedBase,
 } from '../../core/election/rules/index.ts'
 import { votesText } from '../format/index.ts'
-import { compact, itemsAt } from '../lists.ts'
 import { amountText } from './money.ts'
 import { type RuleLocale, type RuleTexts, weightText } from './texts.ts'
 

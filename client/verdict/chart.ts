@@ -1,11 +1,10 @@
 /** Chooses the one figure of each answer that the table of a vote shows as a bar. */
 
-import { sumBigInts, sumOf } from '../../core/base/index.ts'
+import { compact, sumBigInts, sumOf } from '../../core/base/index.ts'
 import { decimalText, type Fraction, remainingAnswers } from '../../core/election/counting/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
 import { votesText } from '../counting/parts.ts'
-import { compact } from '../lists.ts'
 import { localeForRules, weightText } from '../rules/index.ts'
 import { answerRows } from './rows.ts'
 import { countLocaleOf, type VerdictLocale } from './texts.ts'

@@ -1,6 +1,6 @@
 /** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
 
-import { memoize } from '../../core/base/index.ts'
+import { countFrom, countWhere, intersect, memoize, unique } from '../../core/base/index.ts'
 import {
   type BrokenTie,
   type DecisiveTie,
@@ -9,7 +9,6 @@ import {
 } from '../../core/election/counting/index.ts'
 import { statedMethod } from '../../core/election/internal.ts'
 import { type CountedNumbers, countNumbers, isByLot } from '../counting/count-numbers.ts'
-import { countFrom, distinct } from '../lists.ts'
 import { withdrawnAnswers } from './rows.ts'
 import type { CountVerdict, DecidedNumbers } from './types.ts'
 
@@ -46,9 +45,9 @@ function countWithLot(ruled: RuledNumbers, first: CountedNumbers, drawn: readonl
   const tie = findDecisiveTie(first, ruled.ballots)
   if (tie === undefined) return { ...first, lot: [] }
 
-  const lot = drawn.filter((answer) => tie.answers.includes(answer))
+  const lot = intersect(drawn, tie.answers)
   if (lot.length < tie.answers.length) return cutAtTie(first, tie)
-  return { ...countByRule(ruled, distinct([...lot, ...first.answers.keys()]))!, lot }
+  return { ...countByRule(ruled, unique([...lot, ...first.answers.keys()]))!, lot }
 }
 
 /** Returns the ties of a count that a result speaks of: all that may have changed who wins. */
@@ -70,7 +69,7 @@ export function cutAtTie(counted: CountedNumbers, { certain, ...tie }: DecisiveT
   const { answers } = tie
   const { winners, ties } = counted.outcome
   const isOpen = ({ by, answers: tied }: BrokenTie): boolean =>
-    by === 'order' && tied.filter((answer) => answers.includes(answer)).length > 1
+    by === 'order' && countWhere(tied, (answer) => answers.includes(answer)) > 1
   const open = Math.max(0, ties.findIndex(isOpen))
   const outcome = { ...counted.outcome, winners: certain, ties: ties.slice(0, open) }
   const tied = { ...counted, outcome, lot: [], openTie: { ...tie, seats: winners.length - certain.length } }

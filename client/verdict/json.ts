@@ -1,6 +1,6 @@
 /** Turns a decision into data for programs. */
 
-import { isoTime, present } from '../../core/base/index.ts'
+import { compact, isoTime, present, sortBy } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { ListsVerdict, MajorityHurdle, SeatsVerdict } from '../../core/election/verdict/index.ts'
 import type {
@@ -13,7 +13,6 @@ import type {
 import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
-import { compact, sortBy } from '../lists.ts'
 import { answerNames, localeForRules, namedBase } from '../rules/index.ts'
 import { countByRule, withoutWinners } from './count.ts'
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'

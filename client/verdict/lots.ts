@@ -3,10 +3,9 @@
  *
  * If a lot in a budget leads to a second tie, the question's lot must name the projects of both ties.
  */
-import { present } from '../../core/base/index.ts'
+import { itemsAt, present, sortBy, without } from '../../core/base/index.ts'
 import type { SeatTie } from '../../core/election/verdict/index.ts'
 import type { Lot } from '../../core/ledger/index.ts'
-import { itemsAt, sortBy } from '../lists.ts'
 import { answerNames } from '../rules/index.ts'
 import type { DecidedElection, QuestionVerdict } from './types.ts'
 
@@ -48,6 +47,6 @@ export function openTies({ questions }: DecidedElection): readonly OpenTie[] {
  */
 export function withLot(lots: readonly Lot[], { question, order }: Lot): readonly Lot[] {
   const before = lots.find((lot) => lot.question === question)?.order ?? []
-  const joined = { question, order: [...before.filter((answer) => !order.includes(answer)), ...order] }
+  const joined = { question, order: [...without(before, order), ...order] }
   return sortBy([...lots.filter((lot) => lot.question !== question), joined], ({ question }) => question)
 }

@@ -3,7 +3,7 @@
  * page. It has a row for each ballot paper, or for each question of a counted paper. Turnouts are never added
  * up, because the papers share their voters.
  */
-import { compact, distinct, itemsAt } from '../lists.ts'
+import { compact, itemsAt, unique } from '../../core/base/index.ts'
 import { answerNames } from '../rules/index.ts'
 import { buildChart, type ChartLimit, type VerdictChart } from './chart.ts'
 import { listDecidingTies } from './count.ts'
@@ -82,7 +82,7 @@ export function overviewRows(
       question: isExplained || view.question === name ? undefined : locale.name(view.question),
       call: callOutcome(decided, view, decision, locale),
       chart: buildChart(decided, view, decision, locale, limit),
-      notes: distinct(i === views.length - 1 ? [...doubts, ...ownNotes, ...notes] : ownNotes),
+      notes: unique(i === views.length - 1 ? [...doubts, ...ownNotes, ...notes] : ownNotes),
     }
   })
 }

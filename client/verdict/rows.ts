@@ -1,4 +1,6 @@
 /** Finds the rows of a result by the numbers that rules and verdicts give to answers and candidates. */
+
+import { collect } from '../../core/base/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { ResultRow, VotesResult } from '../result/index.ts'
 import { answerNames, type QuestionAnswers } from '../rules/index.ts'
@@ -25,7 +27,10 @@ export function withdrawnAnswers(withdrawn: readonly Withdrawal[]): readonly num
 }
 
 export function withdrawnCandidates(withdrawn: readonly Withdrawal[], list: number): readonly number[] {
-  return withdrawn.filter(({ answer }) => answer === list).flatMap(({ candidate }) => candidate ?? [])
+  return collect(
+    withdrawn.filter(({ answer }) => answer === list),
+    ({ candidate }) => candidate,
+  )
 }
 
 export function withdrawnNames(

@@ -1,6 +1,6 @@
 /** Writes the verdict on a question as sentences. */
 
-import { assert } from '../../core/base/index.ts'
+import { assert, compact, itemsAt, sortBy } from '../../core/base/index.ts'
 import type { BudgetRule, MotionRule, QuestionRule } from '../../core/election/rules/index.ts'
 import type {
   BudgetVerdict,
@@ -9,7 +9,6 @@ import type {
   SeatsVerdict,
   SeatTie,
 } from '../../core/election/verdict/index.ts'
-import { compact, itemsAt, sortBy } from '../lists.ts'
 import { amountText, answerNames, majorityText, type QuestionAnswers, weightText } from '../rules/index.ts'
 import { candidateNames } from './rows.ts'
 import type { VerdictLocale } from './texts.ts'

@@ -1,9 +1,9 @@
 /** Builds the table of a question's votes, with its shares, bars and marks. */
 
+import { compact } from '../../core/base/index.ts'
 import { abstentionsOf } from '../../core/election/rules/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
-import { compact } from '../lists.ts'
 import {
   amountsOf,
   barPercent,

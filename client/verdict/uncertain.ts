@@ -10,7 +10,7 @@
  * electorate hide each other, unless the weights of their voters differ.
  */
 
-import { sumBigInts, sumOf } from '../../core/base/index.ts'
+import { countWhere, sumBigInts, sumOf } from '../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
 import type { Uncertainty } from '../api/decision.ts'
 import {
@@ -54,7 +54,7 @@ export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined 
   if (parts.length === 0) return undefined
 
   const add = (kind: 'surplus' | 'missing' | 'sealed'): number => sumOf(parts, (part) => part[kind])
-  const mixUps = parts.filter(({ figures }) => hasOtherWeight(figures)).length
+  const mixUps = countWhere(parts, ({ figures }) => hasOtherWeight(figures))
   const revoked = sumOf(parts, (part) => part.revoked?.ballots ?? 0)
   return {
     mixUps,

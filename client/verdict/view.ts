@@ -1,5 +1,6 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
 
+import { compact, sortBy } from '../../core/base/index.ts'
 import {
   explainDetails,
   explainNumbers,
@@ -9,7 +10,6 @@ import {
 } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
-import { compact, sortBy } from '../lists.ts'
 import { answerNames, localeForRules, quorumLines, ruleLines } from '../rules/index.ts'
 import { listDecidingTies } from './count.ts'
 import { withdrawnNames } from './rows.ts'

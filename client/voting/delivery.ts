@@ -4,7 +4,7 @@
  * `cast.ts` says which refusals the client believes.
  */
 
-import { getOrInsert, ok } from '../../core/base/index.ts'
+import { clamp, countWhere, getOrInsert, ok, unique } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
 import {
@@ -26,7 +26,6 @@ import {
   RESPONSE_BYTES_MAX,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
-import { distinct } from '../lists.ts'
 import {
   ballotCheck,
   type ChainReader,
@@ -107,7 +106,7 @@ async function buildProvedCast(
 
 /** Returns the pause before a read is repeated. It grows with the time waited, to spare the peers. */
 function pauseAfter(waitedMs: number): number {
-  return Math.min(POLL_INTERVAL_MAX_MS, Math.max(POLL_INTERVAL_MS, waitedMs / 3))
+  return clamp(waitedMs / 3, POLL_INTERVAL_MS, POLL_INTERVAL_MAX_MS)
 }
 
 const ADVICE = {
@@ -220,7 +219,7 @@ class Delivery {
       // A sleep cannot be cancelled, so a long one would keep a program running after the cast.
       const dueMs = isLate ? POLL_INTERVAL_MS : Math.min(leftMs, this.#schedule.nextAt(now()) - now())
       const woken = new Promise<void>((resolve) => (this.#wake = resolve))
-      await Promise.race([woken, sleep(Math.max(1, Math.min(POLL_INTERVAL_MS, dueMs)))])
+      await Promise.race([woken, sleep(clamp(dueMs, 1, POLL_INTERVAL_MS))])
     }
   }
 
@@ -343,9 +342,8 @@ class Delivery {
   /** Extends the voter's wait if two peers are busy, or the only one that works. */
   #waitInLine(): void {
     const asked = [...this.#asked.values()]
-    const busy = asked.filter(({ outcome }) => outcome?.code === 'busy').length
-    const working =
-      this.#addresses.length - this.#useless.size - asked.filter((peer) => peer.hasFailed).length
+    const busy = countWhere(asked, ({ outcome }) => outcome?.code === 'busy')
+    const working = this.#addresses.length - this.#useless.size - countWhere(asked, (peer) => peer.hasFailed)
     if (busy < Math.min(READ_PEERS, working)) return
 
     const { patience, onProgress } = this.#terms
@@ -359,7 +357,7 @@ class Delivery {
   async #findPeers(): Promise<void> {
     this.#search = 'running'
     if (this.#addresses.length < SUBMIT_PEERS_MAX) await this.#reader.peers.learn()
-    this.#addresses = distinct([...this.#addresses, ...this.#reader.peers.addresses()])
+    this.#addresses = unique([...this.#addresses, ...this.#reader.peers.addresses()])
     this.#search = 'done'
   }
 
@@ -386,7 +384,7 @@ class Delivery {
     if (!this.#schedule.hasHeardAll(this.#reader.now())) return
 
     const asked = [...this.#asked.values()]
-    const silent = asked.filter(({ outcome }) => outcome === undefined).length
+    const silent = countWhere(asked, ({ outcome }) => outcome === undefined)
     const responses = asked.flatMap(({ name = '', outcome }) =>
       outcome === undefined ? [] : { peer: name, outcomes: [outcome], silent },
     )

@@ -8,6 +8,7 @@
  * its summary has changed.
  */
 
+import { sortBy, without } from '../../core/base/index.ts'
 import {
   decodeSummaryProof,
   type ElectionStatus,
@@ -20,7 +21,6 @@ import { encodeUuid, type PeerName, type VoterRequest } from '../../network/inde
 import type { Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import { recordBehind } from '../queries/api-election.ts'
 import { type ChainReader, type ProvedValue, provedQuery, queryNewest } from '../queries/certified-reads.ts'
 import { canChange } from '../queries/status.ts'
@@ -151,8 +151,9 @@ class Agenda {
     const urgent = listLikelyChanges(members, round)
     for (const number of urgent) await this.#check(number, isSurvey ? READ_PEERS : 1)
 
-    const others = sortBy(due, (number) => this.#heights[number]!).filter(
-      (number) => !urgent.includes(number),
+    const others = without(
+      sortBy(due, (number) => this.#heights[number]!),
+      urgent,
     )
     for (const isEnded of isSurvey ? [false, true] : []) {
       const number = others.find((candidate) => hasEnded(members[candidate]?.election) === isEnded)

@@ -2,6 +2,8 @@
  * Finds a voter's elections in a series. The client asks each roll for the voter's public credential, so the
  * peers that it asks can tell that these credentials belong to one voter.
  */
+
+import { countWhere, mapAsync } from '../../core/base/index.ts'
 import {
   hasEndedWithoutResult,
   isDraft,
@@ -30,7 +32,7 @@ export async function findPapers(
     return { papers: motionsAmong(members), unready: 0, ...(whyInvalid && { whyInvalid }) }
   }
 
-  const lookUps = await Promise.all(uuids.map((uuid) => findPaper(reader, uuid, credential)))
+  const lookUps = await mapAsync(uuids, (uuid) => findPaper(reader, uuid, credential))
   const listed = lookUps.filter((paper) => typeof paper !== 'string')
   // All spares are on every roll, but the registrars give one out only for the papers of its voter.
   const papers = listed.filter(({ status }) => status.whyInvalid !== 'spare')
@@ -38,7 +40,7 @@ export async function findPapers(
   const whyInvalid = isInvalid ? (papers[0] ?? listed[0])?.status.whyInvalid : undefined
   return {
     papers,
-    unready: lookUps.filter((paper) => paper === 'unready').length,
+    unready: countWhere(lookUps, (paper) => paper === 'unready'),
     ...(whyInvalid && { whyInvalid }),
   }
 }

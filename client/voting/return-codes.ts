@@ -16,7 +16,7 @@
  *   reveal how many answers were chosen, and a person who also sees the letter learns the vote.
  */
 
-import { type CodedError, ok, type Result } from '../../core/base/index.ts'
+import { type CodedError, clamp, ok, type Result, sortNumbers } from '../../core/base/index.ts'
 import { isHomomorphic } from '../../core/election/index.ts'
 import {
   MAX_ENVELOPES_BYTES,
@@ -35,7 +35,6 @@ import {
   MEMBERS_TIMEOUT_MS,
   POLL_INTERVAL_MAX_MS,
 } from '../limits.ts'
-import { sortNumbers } from '../lists.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { formatPeerFailures, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -166,7 +165,7 @@ async function gather<T extends { readonly index: number }>(
   try {
     do {
       void askAll()
-      const pause = Math.min(POLL_INTERVAL_MAX_MS, Math.max(ENVELOPES_PAUSE_MS, (now() - from) / 3))
+      const pause = clamp((now() - from) / 3, ENVELOPES_PAUSE_MS, POLL_INTERVAL_MAX_MS)
       await Promise.race([ended, sleep(pause)])
     } while (!signal.aborted && now() - from < timeoutMs)
   } finally {

@@ -11,7 +11,7 @@
  * - It sees a voter's address and downloads, and can link that voter's ballot papers.
  */
 
-import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, countWhere, type Result, refuse, sortBy } from '../../core/base/index.ts'
 import { encodeTransaction, type Transaction } from '../../core/ledger/index.ts'
 import {
   decodeOutcomes,
@@ -21,7 +21,6 @@ import {
 } from '../../network/index.ts'
 import { errorOf } from '../error.ts'
 import { RESPONSE_BYTES_MAX, SUBMIT_BATCH_BYTES_MAX, SUBMIT_BATCH_MAX, SUBMIT_PEERS_MAX } from '../limits.ts'
-import { sortBy } from '../lists.ts'
 import { type ChainReader, oneChunk } from '../queries/certified-reads.ts'
 import { createNoResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { SubmitResponse } from '../types.ts'
@@ -111,7 +110,7 @@ export function summariseSubmission(submissions: readonly SubmitResponse[], posi
   const refusals = responses.filter((response) => !isTaken(response))
   const reasons = refusals.filter(({ code }) => code !== 'busy')
   const support = (refusal: PeerRejection | undefined): number =>
-    reasons.filter(({ code }) => code === refusal?.code).length
+    countWhere(reasons, ({ code }) => code === refusal?.code)
   const [reason] = sortBy(reasons, (refusal) => -support(refusal))
 
   return {

@@ -1,4 +1,4 @@
-/** Small operations on lists and maps that older browsers lack. */
+/** Adds up, limits and splits values, and builds maps, sets and objects. Also runs in older browsers. */
 
 /** Adds up numbers, or the amounts of other items. */
 export function sumOf(items: Iterable<number>): number
@@ -16,6 +16,29 @@ export function sumBigInts<T>(items: Iterable<T>, amountOf = (item: T): bigint =
   let sum = 0n
   for (const item of items) sum += amountOf(item)
   return sum
+}
+
+/** Limits a number to a range. If `low` is above `high`, the result is `high`. */
+export function clamp(value: number, low: number, high: number): number {
+  return Math.min(high, Math.max(low, value))
+}
+
+/** Returns the highest amount of the items, and at least `floor`. */
+export function maxOf<T>(
+  items: readonly T[],
+  amountOf: (item: T) => number,
+  floor: number = -Infinity,
+): number {
+  return items.reduce((max, item) => Math.max(max, amountOf(item)), floor)
+}
+
+/** Returns the lowest amount of the items, and at most `ceiling`. */
+export function minOf<T>(
+  items: readonly T[],
+  amountOf: (item: T) => number,
+  ceiling: number = Infinity,
+): number {
+  return items.reduce((min, item) => Math.min(min, amountOf(item)), ceiling)
 }
 
 /** Splits a list into batches of `size` items. The last one may be shorter. */
@@ -64,4 +87,35 @@ export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): Readon
   const groups = new Map<K, T[]>()
   for (const item of items) appendTo(groups, keyOf(item), item)
   return groups
+}
+
+/** Maps keys to their items. If several items have one key, the last one stays. */
+export function indexBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T> {
+  return new Map(items.map((item) => [keyOf(item), item]))
+}
+
+/** Returns the set of the items' keys. */
+export function setOf<T, K>(items: readonly T[], keyOf: (item: T) => K): Set<K> {
+  return new Set(items.map(keyOf))
+}
+
+/** Returns an object with these keys. */
+export function objectFrom<K extends string, V>(
+  keys: readonly K[],
+  valueFor: (key: K, index: number) => V,
+): Record<string, V> {
+  return Object.fromEntries(keys.map((key, i) => [key, valueFor(key, i)]))
+}
+
+/** Returns an object with the same keys and converted values. */
+export function mapValues<T, V>(
+  object: Readonly<Record<string, T>> | object,
+  convert: (value: T, key: string) => V,
+): Record<string, V> {
+  return Object.fromEntries(Object.entries(object).map(([key, value]) => [key, convert(value, key)]))
+}
+
+/** Whether an object has an enumerable field of its own. */
+export function hasFields(value: object): boolean {
+  return Object.keys(value).length > 0
 }

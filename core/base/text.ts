@@ -36,3 +36,8 @@ export function listText(names: readonly string[]): string {
   const last = parts.at(-1) ?? ''
   return parts.length < 2 ? last : `${parts.slice(0, -1).join(', ')} and ${last}`
 }
+
+/** Writes JSON for a file that people may read: indented, and with a line feed at its end. */
+export function jsonFileText(value: unknown): string {
+  return `${JSON.stringify(value, null, 2)}\n`
+}

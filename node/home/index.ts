@@ -65,6 +65,7 @@ export {
 export {
   decodeKeystore,
   findPassphraseError,
+  hexSchema,
   isKeystore,
   type KeyProtection,
   normalisePassphrase,

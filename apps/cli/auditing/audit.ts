@@ -4,7 +4,7 @@
  */
 
 import { statSync } from 'node:fs'
-import { shell } from '../../../core/base/index.ts'
+import { countWhere, shell } from '../../../core/base/index.ts'
 import {
   openArchives,
   requireKind,
@@ -39,7 +39,7 @@ export async function runAudit(file: string, options: AuditOptions, context: Com
     if (audits.length > 0) context.say('')
     // If no election can be read, the error tells a person all that the table would.
     if (election !== '') context.say(auditText(audit, undefined, context))
-    else if (checks.filter(({ ok }) => !ok).length > 1) context.say(inPipe(auditText(audit)))
+    else if (countWhere(checks, ({ ok }) => !ok) > 1) context.say(inPipe(auditText(audit)))
     audits.push(audit)
   }
 

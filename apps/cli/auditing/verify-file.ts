@@ -10,7 +10,7 @@ import {
   openTies,
   resultView,
 } from '../../../client/verdict/index.ts'
-import { isoTime, shell } from '../../../core/base/index.ts'
+import { compact, isoTime, mapAsync, minOf, shell, unique } from '../../../core/base/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import {
   auditFailure,
@@ -26,15 +26,7 @@ import {
   unpackDossier,
   type VerifyOptions,
 } from '../../office/audit/index.ts'
-import {
-  compact,
-  ENGLISH_VERDICTS,
-  joinLines,
-  OfficeError,
-  oneLine,
-  resultText,
-  unique,
-} from '../../office/base/index.ts'
+import { ENGLISH_VERDICTS, joinLines, OfficeError, oneLine, resultText } from '../../office/base/index.ts'
 import {
   type DeclaredResult,
   declaredFigures,
@@ -81,7 +73,7 @@ export async function runVerifyFile(
     return { ...verified, name }
   }
   const main = await verify(first)
-  const others = await Promise.all(further.map(verify))
+  const others = await mapAsync(further, verify)
   const { id, results, genesis } = main
   const forged = [main, ...others].find(({ difference }) => difference !== undefined)
   const parts = results.flatMap((result) => result.parts)
@@ -115,7 +107,11 @@ export async function runVerifyFile(
   const isVerdictCorrected = corrections.some(({ hasOtherVerdict }) => hasOtherVerdict)
   context.say(
     `A quorum of the validators of "${oneLine(trust.genesis.network)}" certified the above as declared.`,
-    describeSigners(trust, genesis, Math.min(...parts.map(({ block }) => block.height))),
+    describeSigners(
+      trust,
+      genesis,
+      minOf(parts, ({ block }) => block.height),
+    ),
   )
   if (!forged)
     context.say(
@@ -202,7 +198,7 @@ async function verifyByNetwork(
   })
   context.progress('without a declaration, only the network can certify an archive; asking it')
   const records = await withKnownValidators(options, context, ({ client }) =>
-    Promise.all(unique(uuids).map(async (uuid) => (await client.election(uuid)).record)),
+    mapAsync(unique(uuids), async (uuid) => (await client.election(uuid)).record),
   )
   const open = records.find(({ result }) => result === undefined)?.draft.uuid
   if (open !== undefined)

@@ -10,7 +10,7 @@ import {
   recordFigures,
   type UrnCounts,
 } from '../../../client/index.ts'
-import { isoTime, toHex } from '../../../core/base/index.ts'
+import { collect, compact, isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import {
@@ -30,16 +30,7 @@ import {
   verifyElection,
   withArchiveFile,
 } from '../../office/audit/index.ts'
-import {
-  compact,
-  count,
-  localTime,
-  OfficeError,
-  oneLine,
-  orFail,
-  usageError,
-  warn,
-} from '../../office/base/index.ts'
+import { count, localTime, OfficeError, oneLine, orFail, usageError, warn } from '../../office/base/index.ts'
 import {
   changedLines,
   courseFields,
@@ -95,7 +86,7 @@ async function verifyGroup(
   }
   if (parts.length === 0) throw new OfficeError('not-open', `no part of ${id} has opened yet`)
 
-  const problems = parts.flatMap(({ problem }) => problem ?? [])
+  const problems = collect(parts, ({ problem }) => problem)
   const records = currentRecords(group).map(
     (certified) =>
       parts.find(({ record }) => record?.draft.uuid === certified.draft.uuid)?.record ?? certified,

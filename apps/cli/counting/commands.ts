@@ -1,5 +1,6 @@
 /** Defines the commands `count` and `print`. */
 import { InvalidArgumentError } from 'commander'
+import { tabulate } from '../../../core/base/index.ts'
 import { METHODS, MISTAKES } from '../../../core/election/counting/index.ts'
 import { FUNDINGS } from '../../office/counting/index.ts'
 import type { Command } from '../command.ts'
@@ -155,7 +156,5 @@ function appendNames(text: string, earlier: readonly string[] = []): readonly st
 
 /** Parses `--grades`: a list of names, or a number N for the grades 1 to N. */
 function parseGrades(text: string): readonly string[] {
-  return /^\d{1,3}$/.test(text.trim())
-    ? Array.from({ length: Number(text) }, (_, i) => String(i + 1))
-    : parseNames(text)
+  return /^\d{1,3}$/.test(text.trim()) ? tabulate(Number(text), (i) => String(i + 1)) : parseNames(text)
 }

@@ -1,7 +1,8 @@
 /** Implements `psephos count FILE... --method NAME`. */
 
 import { extname } from 'node:path'
-import { compact, count, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
+import { collect, compact } from '../../../core/base/index.ts'
+import { count, oneLine, requireFree, usageError, writeNewFile } from '../../office/base/index.ts'
 import {
   BALLOT_MAPPING,
   type BallotMapping,
@@ -104,7 +105,7 @@ async function writeBallots(out: string, counted: FileCount): Promise<string> {
 }
 
 function requireOneMapping({ files }: FileCount): BallotMapping {
-  const mappings = files.flatMap(({ table }) => table?.mapping ?? [])
+  const mappings = collect(files, ({ table }) => table?.mapping)
   if (mappings.length === 1) return mappings[0]!
   throw usageError(`--save-mapping needs exactly one spreadsheet, but this count has ${mappings.length}`)
 }

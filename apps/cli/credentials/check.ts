@@ -5,7 +5,7 @@
  */
 
 import { type Client, invalidText } from '../../../client/index.ts'
-import { fromHex, shell } from '../../../core/base/index.ts'
+import { fromHex, mapAsync, shell } from '../../../core/base/index.ts'
 import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
 import { eligibleOf, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
 import { localTime, OfficeError } from '../../office/base/index.ts'
@@ -103,15 +103,13 @@ async function explainMissingRoll(
   const notYet = missing(`the registrars make it after ${localTime(enrolled.closesAt)}; look again then`)
   if (!enrolled.hidesWhoVotes) return notYet
 
-  const tickets = await Promise.all(
-    enrolled.entry.tickets.map(async ({ election, credential }) => {
-      const { record } = await client.election(election)
-      const isOnRoll =
-        record.roll !== undefined && (await client.voter(election, fromHex(credential)!)).isOnRoll
-      const isHeld = !hasEndedWithoutResult(record)
-      return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
-    }),
-  )
+  const tickets = await mapAsync(enrolled.entry.tickets, async ({ election, credential }) => {
+    const { record } = await client.election(election)
+    const isOnRoll =
+      record.roll !== undefined && (await client.voter(election, fromHex(credential)!)).isOnRoll
+    const isHeld = !hasEndedWithoutResult(record)
+    return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
+  })
 
   const held = tickets.filter(({ isHeld }) => isHeld)
   if (held.length === 0) throw abandonedError(`the exchange of election ${uuid}`, tickets[0]?.reason)

@@ -6,7 +6,7 @@
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import { type CodedError, jsonOf, ok, type Result, refuse } from '../../../core/base/index.ts'
+import { type CodedError, ignoreError, jsonOf, ok, type Result, refuse } from '../../../core/base/index.ts'
 import { ignoring, ofFile, readText, replaceFile } from '../../office/base/index.ts'
 
 const FILE_BYTES_MAX = 1024 * 1024
@@ -92,9 +92,7 @@ export async function loadEarlierEntry(credential: string, election: string): Pr
   const entries = await readdir(directory, { withFileTypes: true }).catch(() => [])
   const names = entries.flatMap((entry) => (entry.isFile() && entry.name.endsWith(ENDING) ? entry.name : []))
   for (const name of names.sort()) {
-    const file = await readEnrolmentFile(join(directory, name).slice(0, -ENDING.length)).catch(
-      () => undefined,
-    )
+    const file = await readEnrolmentFile(join(directory, name).slice(0, -ENDING.length)).catch(ignoreError)
     if (file?.election === election) return JSON.stringify(file.entry)
   }
   return undefined

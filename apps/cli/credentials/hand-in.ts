@@ -4,6 +4,7 @@
  */
 
 import { type HandedIn, registrarsIn } from '../../../client/index.ts'
+import { rotate } from '../../../core/base/index.ts'
 import { moveDurably } from '../../../node/system/index.ts'
 import { count, OfficeError, oneLine } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
@@ -129,5 +130,5 @@ export async function setAside(
 /** Orders the enrolment servers so that the one after `last` comes first. */
 export function serversAfter(servers: readonly string[], last: string | undefined): readonly string[] {
   const next = last === undefined ? 0 : servers.indexOf(last) + 1
-  return [...servers.slice(next), ...servers.slice(0, next)]
+  return rotate(servers, next)
 }

@@ -5,10 +5,9 @@
 
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
-import { shell, sumOf } from '../../../core/base/index.ts'
+import { compact, shell, sumOf } from '../../../core/base/index.ts'
 import { requireKeysSent, testTrustees } from '../../office/acts/index.ts'
 import {
-  compact,
   count,
   ENROLMENT_ERRORS_MAX,
   indent,

@@ -7,7 +7,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
 import { companionFileOf, proofsFileOf, thresholdText, verifyReceipt } from '../../../client/index.ts'
-import { shell, toHex } from '../../../core/base/index.ts'
+import { compact, shell, toHex } from '../../../core/base/index.ts'
 import type { QuestionOutcome } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
@@ -15,7 +15,6 @@ import { type ElectionRecord, resultOf } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { checksTable, runTimedAudit, writeCompanion, writeProofs } from '../../office/audit/index.ts'
 import {
-  compact,
   isFailure,
   makePrivateDirectory,
   OfficeError,

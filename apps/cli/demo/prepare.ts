@@ -7,7 +7,7 @@ import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { thresholdText } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
-import { sumOf } from '../../../core/base/index.ts'
+import { countWhere, sumOf } from '../../../core/base/index.ts'
 import { type AnyElection, createUuid, publicCredentialsJson } from '../../../core/election/index.ts'
 import {
   type Ceremony,
@@ -195,7 +195,7 @@ export function createCeremonyWatcher(
     if (ceremony.attempt !== attempt) reportedCounts = {}
     attempt = ceremony.attempt
     for (const [part, name] of PARTS) {
-      const count = members.filter((member) => member[part] !== undefined).length
+      const count = countWhere(members, (member) => member[part] !== undefined)
       if (count === 0 || count === reportedCounts[part]) continue
       reportedCounts[part] = count
       onProgress(`ceremony: attempt ${attempt}, ${count} of ${members.length} ${name}`)

@@ -7,6 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedElection, Client } from '../../../client/index.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
+import { clamp } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { decodeStatus } from '../../../network/index.ts'
 import { interrupted, isFailure, OfficeError, resultText } from '../../office/base/index.ts'
@@ -107,7 +108,7 @@ export async function awaitNetwork(
   const start = performance.now()
   const reached = await reachHeight(stage, first, height + PACE_BLOCKS)
   const expected = (reached - height) * testnet.genesis.parameters.heartbeatMs
-  const slowness = Math.min(SLOWNESS_MAX, Math.max(1, (performance.now() - start) / expected))
+  const slowness = clamp((performance.now() - start) / expected, 1, SLOWNESS_MAX)
 
   for (const node of others) await reachHeight(stage, node, 1)
   const validatorsFinalise =

@@ -2,7 +2,7 @@
  * Simulates the voters of a demo: makes their choices, lets some vote twice, and computes the expected
  * result.
  */
-import { compareBytes } from '../../../core/base/index.ts'
+import { compareBytes, tabulate } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
 import { type AnyQuestion, choiceCount, isNumbers } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
@@ -24,7 +24,7 @@ export function createVoters(
   weights: readonly bigint[] | undefined,
   random: Random,
 ): readonly DemoVoter[] {
-  return Array.from({ length: count }, (_, i): DemoVoter => {
+  return tabulate(count, (i): DemoVoter => {
     const weight = weights?.[i % weights.length] ?? 1n
     const first = randomChoice(questions, random)
     return { weight, choices: i % TWICE_EVERY === 0 ? [first, randomChoice(questions, random)] : [first] }
@@ -39,7 +39,7 @@ export function countInTheClear(questions: readonly AnyQuestion[], voters: reado
   return questions.map((question, q) => {
     const last = voters.map(({ choices }) => choices.at(-1)?.[q] ?? [])
     if (isNumbers(question)) return last
-    return Array.from({ length: choiceCount(question) }, (_, c) =>
+    return tabulate(choiceCount(question), (c) =>
       last.reduce((sum, row, i) => sum + voters[i]!.weight * BigInt(row[c] ?? 0), 0n),
     )
   })

@@ -1,6 +1,6 @@
 /** Defines the results of `psephos doctor`, and writes them for people. */
 
-import { present } from '../../../core/base/index.ts'
+import { countWhere, present } from '../../../core/base/index.ts'
 import { count, FOR_SCRIPTS, oneLine, type Wording } from '../../office/base/index.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import { shorten } from '../layout/wrap.ts'
@@ -103,7 +103,7 @@ export function resultsView(
   })
 
   const countState = (state: DoctorResult['state']): number =>
-    findings.filter((finding) => finding.state === state).length
+    countWhere(findings, (finding) => finding.state === state)
   const problems = `${count(countState('warn'), 'warning')}, ${countState('fail')} failed`
   return [...lines, '', `${countState('ok')} ok, ${problems}, ${countState('not-checked')} not checked`]
 }

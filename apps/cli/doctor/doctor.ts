@@ -1,10 +1,10 @@
 /** `psephos doctor`: checks a node as voters and other nodes see it, and says what to do about each fault. */
 
-import { fromHex, toHex } from '../../../core/base/index.ts'
+import { fromHex, toHex, unique } from '../../../core/base/index.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import { loadHomeNote, type PublicHome, readHome } from '../../../node/home/index.ts'
 import { listRuntimeWarnings } from '../../../node/system/index.ts'
-import { OfficeError, unique, usageError } from '../../office/base/index.ts'
+import { OfficeError, usageError } from '../../office/base/index.ts'
 import { serverAddress } from '../../office/hosting/index.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -2,7 +2,7 @@
 import { mkdtempDisposable, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { durationText, reasonOf, shell } from '../../../core/base/index.ts'
+import { durationText, ignoreError, reasonOf, shell } from '../../../core/base/index.ts'
 import { type PublicHome, peerIdPath } from '../../../node/home/index.ts'
 import {
   type BackupManifest,
@@ -72,7 +72,7 @@ export async function checkBackup(
   try {
     const manifest = await loadBackupManifest(directory)
     await requireSound(directory, manifest, context)
-    const peerId = (await readFile(peerIdPath(directory), 'utf8').catch(() => undefined))?.trim()
+    const peerId = (await readFile(peerIdPath(directory), 'utf8').catch(ignoreError))?.trim()
     return judgeBackup(manifest, peerId, owner)
   } catch (error) {
     if (error instanceof NodeError && error.code === 'disk-full')

@@ -5,11 +5,10 @@ import { once } from 'node:events'
 import { connect, isIP, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { connect as connectTls, type TLSSocket } from 'node:tls'
-import { durationText } from '../../../core/base/index.ts'
+import { collect, durationText, mapAsync, unique } from '../../../core/base/index.ts'
 import { loadFailureExplainer } from '../../../network/index.ts'
 import { rateTlsRenewalUrgency } from '../../../node/monitoring/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
-import { unique } from '../../office/base/index.ts'
 import { fetchThroughProxy, loadSecureContext, proxyFor } from '../../office/network/index.ts'
 import { type DoctorResult, hasFinding, PORTS, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
@@ -36,7 +35,7 @@ export async function checkReach(address: string): Promise<Reachability> {
   const ips = allIps.slice(0, ADDRESSES_MAX)
 
   const named = judgeName(name, allIps)
-  const tried = await Promise.all(ips.map((ip) => checkIp(new URL(address), ip)))
+  const tried = await mapAsync(ips, (ip) => checkIp(new URL(address), ip))
   const findings = [named, ...tried.flatMap((result) => result.findings)]
   const direct = { findings, hosts: [name, ...ips], isOpen: tried.some(({ isOpen }) => isOpen) }
 
@@ -67,7 +66,7 @@ async function checkThroughProxy(url: URL, direct: Reachability): Promise<Reacha
 }
 
 export function isThisMachine(host: string): boolean {
-  const ownAddresses = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? [])
+  const ownAddresses = collect(Object.values(networkInterfaces()), (addresses) => addresses)
   return (isIP(host) === 4 && host.startsWith('127.')) || ownAddresses.some(({ address }) => address === host)
 }
 

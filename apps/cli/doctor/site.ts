@@ -1,7 +1,7 @@
 /** Checks the pages that a server sends, and the network that they belong to. */
 
 import type { TrustRoot } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { ignoreError, toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { GENESIS_FILE } from '../../../node/web/index.ts'
 import { GENESIS_BYTES_MAX, throttleProgress } from '../../office/base/index.ts'
@@ -49,7 +49,7 @@ export async function checkSite(
 
 async function fetchTrust(address: string, signal: AbortSignal): Promise<TrustRoot | undefined> {
   const url = new URL(GENESIS_FILE, address)
-  const file = (await fetchPageFile(url, GENESIS_BYTES_MAX, signal).catch(() => undefined))?.content
+  const file = (await fetchPageFile(url, GENESIS_BYTES_MAX, signal).catch(ignoreError))?.content
   if (file === undefined) return undefined
   const genesis = parseGenesis(file)
   return genesis.ok ? { genesis: genesis.value, networkId: networkIdOf(file) } : undefined

@@ -4,7 +4,7 @@ import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type ElectionGroup, readDescription } from '../../../client/index.ts'
-import { shell } from '../../../core/base/index.ts'
+import { compact, jsonFileText, shell } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -21,7 +21,6 @@ import {
   selectedRecords,
 } from '../../office/acts/index.ts'
 import {
-  compact,
   joinLines,
   OfficeError,
   oneLine,
@@ -147,7 +146,7 @@ export async function runCopy(
     const { dir, name } = parse(out)
     if (record.pieces !== undefined) await requireFree(join(dir, `${name}.files`))
     const file = await copyWithFiles(client, record, copy, dir, `${name}.files`)
-    const text = /\.json$/i.test(out) ? `${JSON.stringify(file, null, 2)}\n` : stringify(file, YAML_STYLE)
+    const text = /\.json$/i.test(out) ? jsonFileText(file) : stringify(file, YAML_STYLE)
     await writeNewFile(out, text, 0o644)
 
     for (const warning of listCopyWarnings(record, hasExchange, isElectorate)) context.warn(warning)

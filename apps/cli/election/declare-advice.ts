@@ -1,8 +1,7 @@
 /** Says what the registrars must do to make provisional results final. */
 
 import { type DecidedElection, openTies } from '../../../client/verdict/index.ts'
-import { shell } from '../../../core/base/index.ts'
-import { compact } from '../../office/base/index.ts'
+import { compact, shell } from '../../../core/base/index.ts'
 import type { GivenArgs } from '../advice.ts'
 
 /** Returns the next step for these decisions; no line if none of them can be declared with a verdict. */

@@ -2,6 +2,7 @@
 
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
+import { countWhere } from '../../../core/base/index.ts'
 import { createEnrolmentKey } from '../../enrolment/key.ts'
 import { readServerFiles } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
@@ -61,7 +62,7 @@ export async function runCheck(
     )
   }
 
-  const problems = findings.filter(({ result }) => result === 'problem').length
+  const problems = countWhere(findings, ({ result }) => result === 'problem')
   context.end({ ok: problems === 0, findings, claims: trial?.claims, userinfo: trial?.userinfo })
   if (problems > 0) {
     const isOnlyLogIn = problems === 1 && trial?.verdict.result === 'problem'

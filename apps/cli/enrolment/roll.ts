@@ -1,11 +1,10 @@
 /** Implements `psephos enrolment export`, `roll` and `forget`. */
 
-import { listText, shell } from '../../../core/base/index.ts'
+import { compact, listText, shell } from '../../../core/base/index.ts'
 import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
 import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
-import { compact } from '../../office/base/index.ts'
 import { publishCommand } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, type OutputPassage } from '../layout/layout.ts'

@@ -4,7 +4,7 @@
  */
 
 import { readFile } from 'node:fs/promises'
-import { toHex } from '../../../core/base/index.ts'
+import { ignoreError, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
   type Card,
@@ -69,8 +69,8 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Command
 /** Returns the card that an earlier run with these options has made, if its key opens. */
 async function loadSameCard(options: KeysCreateOptions, context: CommandContext): Promise<Card | undefined> {
   const { office, name, out, unencrypted = false } = options
-  const card = await readCard(cardFileOf(out)).catch(() => undefined)
-  const file = card && (await readFile(out).catch(() => undefined))
+  const card = await readCard(cardFileOf(out)).catch(ignoreError)
+  const file = card && (await readFile(out).catch(ignoreError))
   if (!file || card.office !== office || card.name !== name || isKeystore(file) === unencrypted)
     return undefined
   const key = await loadKey(out, office, context.passphrase(out))

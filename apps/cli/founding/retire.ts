@@ -6,7 +6,7 @@
  * therefore show that old keys are not needed. Only a recent one can show that for keys that were never used.
  */
 
-import { shell, toHex } from '../../../core/base/index.ts'
+import { shell, toHex, without } from '../../../core/base/index.ts'
 import { destroyKeySets } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
@@ -66,12 +66,7 @@ export async function runKeysRetire(options: RetireOptions, context: CommandCont
     }
 
     // The node drops them first, so that it cannot accept a seat for a key that is gone.
-    if (
-      !(await handOver(
-        opened,
-        sets.filter((set) => !unneeded.includes(set)),
-      ))
-    )
+    if (!(await handOver(opened, without(sets, unneeded))))
       context.warn('the node has not answered. If it runs, restart it, because it still has these keys')
     await destroyKeySets(
       home.directory,

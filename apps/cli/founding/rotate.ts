@@ -10,7 +10,7 @@
 
 import { dirname, join, relative } from 'node:path'
 import { isSameChange, scheduleMeasure } from '../../../client/index.ts'
-import { isoTime, shell, toHex } from '../../../core/base/index.ts'
+import { compact, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
   type GenesisValidator,
@@ -38,7 +38,7 @@ import {
 } from '../../../node/home/index.ts'
 import { backupHome, formatDatedBackupName, isInLastBackup } from '../../../node/offline/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { compact, OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'
+import { OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
 import { requireCurrentNetwork } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'

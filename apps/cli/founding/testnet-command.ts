@@ -1,7 +1,7 @@
 /** Implements `psephos testnet DIR`, which creates a network on this machine, and with `--start` runs it. */
 
 import { join, relative, resolve } from 'node:path'
-import { shell, toHex } from '../../../core/base/index.ts'
+import { compact, shell, toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, takesBallots } from '../../../core/ledger/index.ts'
 import {
   genesisPath,
@@ -11,7 +11,7 @@ import {
   pathExists,
   settingsPath,
 } from '../../../node/home/index.ts'
-import { compact, count, isFailure, OfficeError, table, usageError } from '../../office/base/index.ts'
+import { count, isFailure, OfficeError, table, usageError } from '../../office/base/index.ts'
 import { withClient } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { logOf, startDaemons } from '../daemons.ts'

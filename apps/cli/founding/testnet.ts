@@ -5,7 +5,7 @@
 
 import { basename, join, resolve } from 'node:path'
 import { TESTNET_NOTICE_BLOCKS } from '../../../client/index.ts'
-import { equalBytes } from '../../../core/base/index.ts'
+import { compact, countFrom, equalBytes } from '../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
   type Genesis,
@@ -24,7 +24,6 @@ import {
 } from '../../../node/home/index.ts'
 import type { LogLevel } from '../../../node/system/index.ts'
 import {
-  compact,
   makePrivateDirectory,
   OfficeError,
   orFail,
@@ -214,5 +213,5 @@ export async function choosePorts({
   const count = (2 + (websockets ? 1 : 0) + (pages ? 1 : 0)) * validators
   if (basePort === undefined) return [...(await findFreePorts(count))]
   if (basePort + count - 1 > 65_535) throw usageError(`${count} ports from ${basePort} on go beyond 65535`)
-  return Array.from({ length: count }, (_, i) => basePort + i)
+  return countFrom(basePort, count)
 }

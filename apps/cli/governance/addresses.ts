@@ -4,7 +4,7 @@
  * that the address is usable.
  */
 import { multiaddrToPageUrl } from '../../../client/index.ts'
-import { equalBytes } from '../../../core/base/index.ts'
+import { collect, equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import { OfficeError } from '../../office/base/index.ts'
@@ -12,8 +12,8 @@ import { OfficeError } from '../../office/base/index.ts'
 /** Returns one line for each address in a measure. */
 export function addressLines(measure: Measure): readonly string[] {
   if (measure.kind !== 'offices') return []
-  return measure.changes.flatMap(
-    ({ joining }) => joining?.addresses.map((address) => `address of ${joining.name}: ${address}`) ?? [],
+  return collect(measure.changes, ({ joining }) =>
+    joining?.addresses.map((address) => `address of ${joining.name}: ${address}`),
   )
 }
 

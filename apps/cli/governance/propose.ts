@@ -15,7 +15,7 @@ import {
   type MeasureIntent,
   scheduleMeasure,
 } from '../../../client/index.ts'
-import { ok, type Result, shell, toHex } from '../../../core/base/index.ts'
+import { countWhere, ok, type Result, shell, toHex } from '../../../core/base/index.ts'
 import {
   amendedAt,
   type Genesis,
@@ -87,9 +87,9 @@ export async function runProposeLeave(
   context: CommandContext,
 ): Promise<void> {
   const countOffices = (genesis: Genesis): number =>
-    (options.office ?? OFFICES).filter((office) =>
+    countWhere(options.office ?? OFFICES, (office) =>
       holdersOf(genesis, office).some((party) => party.name === name),
-    ).length
+    )
   const holds: Holds = ({ genesis, read, network }, height) =>
     countOffices(genesis.at(height)) === 0 &&
     // A name that never had the office is a mistake.

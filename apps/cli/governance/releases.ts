@@ -1,8 +1,8 @@
 /** Names the validators that an upgrade of the protocol would stop, before a validator signs for it. */
 
-import { listText, quorum, reasonOf } from '../../../core/base/index.ts'
+import { compact, listText, quorum, reasonOf } from '../../../core/base/index.ts'
 import type { Measure } from '../../../core/ledger/index.ts'
-import { compact, oneLine } from '../../office/base/index.ts'
+import { oneLine } from '../../office/base/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { withNode } from '../operating/ask-node.ts'

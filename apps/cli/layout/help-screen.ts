@@ -4,7 +4,7 @@
  */
 
 import { Help, type Option } from 'commander'
-import { unique } from '../../office/base/index.ts'
+import { intersect, sortBy, unique, without } from '../../../core/base/index.ts'
 import { type Command, fullName } from '../command.ts'
 import { readsHomeVariable } from '../home-variable.ts'
 import { COLUMNS_USUAL } from './layout.ts'
@@ -132,11 +132,11 @@ function listOptions(command: Command, width: number, room: number): readonly st
 
   const described = terms.filter(({ argument }) => argument.description !== '')
   const rankOf = ({ long = '', mandatory }: Option): number => (mandatory ? -2 : USUAL.indexOf(long))
-  const ordered = command.options.toSorted((a, b) => rankOf(a) - rankOf(b))
+  const ordered = sortBy(command.options, rankOf)
   const draw = (options: readonly Option[]): readonly string[] => {
     const rows: readonly Row[] = [
       ...described.map(({ argument, term }): Row => [term, HELP.argumentDescription(argument)]),
-      ...ordered.filter((option) => options.includes(option)).map((option) => optionRow(command, option)),
+      ...intersect(ordered, options).map((option) => optionRow(command, option)),
     ]
     return [...fill(['Usage:', ...usage.map((part) => ` ${part}`)], width, 7), ...drawRows(rows, width)]
   }
@@ -157,7 +157,10 @@ function rankOptions(command: Command): readonly Option[] {
     ...first,
     ...USUAL,
     ...others.flat(),
-    ...plain.map(({ long = '' }) => long).filter((long) => !RARE.includes(long)),
+    ...without(
+      plain.map(({ long = '' }) => long),
+      RARE,
+    ),
   ]
   return unique(flags).flatMap((flag) => optional.filter(({ long }) => long === flag))
 }

@@ -2,7 +2,9 @@
  * Lays out text for a terminal or a pipe. Every string loses its control characters here. Colour comes only
  * from a {@link MarkedText}, so no string of another party can cause it.
  */
-import { compact, type Optional, oneLine, printable, table } from '../../office/base/index.ts'
+
+import { compact } from '../../../core/base/index.ts'
+import { type Optional, oneLine, printable, table } from '../../office/base/index.ts'
 import { drawTable, findTable } from './tables.ts'
 import { blanksBefore, wrapLine } from './wrap.ts'
 

@@ -3,6 +3,7 @@
  * enough, the table is divided, or each row becomes a list.
  */
 import widthOf from 'fast-string-width'
+import { maxOf, tabulate } from '../../../core/base/index.ts'
 import { wordsOf } from './line-breaks.ts'
 import { blanksBefore, fill, wrapLine } from './wrap.ts'
 
@@ -68,11 +69,13 @@ function drawGrid(table: readonly TerminalColumn[], room: number): readonly stri
   const widths = fitWidths(table, room)
   const [head = [], ...body] = table[0]!.cells.map((_, row) => {
     const cells = table.map(({ cells }, i) => wrapCell(cells[row]!, widths[i]!))
-    return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
-      cells
-        .map((cell, i) => pad(cell[line] ?? '', widths[i]!, table[i]!.isRight))
-        .join(GAP)
-        .trimEnd(),
+    return tabulate(
+      maxOf(cells, ({ length }) => length),
+      (line) =>
+        cells
+          .map((cell, i) => pad(cell[line] ?? '', widths[i]!, table[i]!.isRight))
+          .join(GAP)
+          .trimEnd(),
     )
   })
   return [...head, widths.map((width) => '-'.repeat(width)).join(GAP), ...body.flat()]
@@ -125,7 +128,7 @@ function pad(text: string, width: number, isRight: boolean): string {
 }
 
 function widest(texts: readonly string[]): number {
-  return texts.reduce((max, text) => Math.max(max, widthOf(text)), 0)
+  return maxOf(texts, widthOf, 0)
 }
 
 function totalOf(widths: readonly number[]): number {

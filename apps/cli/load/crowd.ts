@@ -1,7 +1,7 @@
 /** Runs a load test of separate voters, who come at a fixed rate however slowly the network answers. */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { addTo, assert, unwrap } from '../../../core/base/index.ts'
+import { addTo, assert, rotate, unwrap } from '../../../core/base/index.ts'
 import type { AnyElection } from '../../../core/election/index.ts'
 import { attachId, decodeLazily } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
@@ -65,7 +65,7 @@ export async function runCrowd(
   // The voters open the pages of all nodes in equal parts.
   const sites = nodes.map((_, i) => ({
     networkId,
-    nodes: [...nodes.slice(i), ...nodes.slice(0, i)],
+    nodes: rotate(nodes, i),
   }))
 
   const devices = new Set<SimulatedBrowser>()

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type AttemptEnd, backOffMs, CastSchedule } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
+import { sortDescending, unwrap } from '../../../core/base/index.ts'
 import {
   type BlockHeader,
   DEFAULT_PARAMETERS,
@@ -73,9 +73,10 @@ export class PageSession {
     this.#freshUntil = Math.max(this.#freshUntil, time + freshMs)
     this.#shown.add(`${node.host} ${height}`)
 
-    const [highest] = [...this.#newest]
-      .filter(([otherNode]) => otherNode !== node)
-      .sort((a, b) => b[1] - a[1])
+    const [highest] = sortDescending(
+      [...this.#newest].filter(([otherNode]) => otherNode !== node),
+      ([, amount]) => amount,
+    )
     this.#newest.set(node, height)
     if (highest === undefined || highest[1] === height) return
     const [higher, to] = highest[1] > height ? [highest[0], height] : [node, highest[1]]
@@ -158,7 +159,7 @@ export class PageSession {
   /** Returns the nodes as the client orders them: the one that has shown the highest block comes first. */
   #inOrder(): URL[] {
     const heightAt = (node: URL): number => this.#newest.get(node) ?? 0
-    return this.#site.nodes.toSorted((a, b) => heightAt(b) - heightAt(a))
+    return sortDescending(this.#site.nodes, heightAt)
   }
 }
 

@@ -7,7 +7,7 @@
  */
 
 import type { FinalisedBlock } from '../../../client/index.ts'
-import { addTo, assert, sha256Hex, sumOf } from '../../../core/base/index.ts'
+import { addTo, assert, clamp, sha256Hex, sumOf } from '../../../core/base/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
 import type { BallotList } from './ballot-file.ts'
 
@@ -210,5 +210,5 @@ export function computePercentiles(durations: readonly number[]): Percentiles {
 export function percentile(values: readonly number[], share: number): number {
   const ascending = Float64Array.from(values).sort()
   const index = Math.ceil(share * ascending.length) - 1
-  return ascending[Math.min(ascending.length - 1, Math.max(0, index))] ?? Number.NaN
+  return ascending[clamp(index, 0, ascending.length - 1)] ?? Number.NaN
 }

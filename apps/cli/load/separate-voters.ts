@@ -1,6 +1,6 @@
 /** `psephos load crowd UUID`: lets separate voters cast the ballots, and reports what they met. */
 
-import { addTo, shell } from '../../../core/base/index.ts'
+import { addTo, shell, tabulate } from '../../../core/base/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import { encodeVoterRequest, normaliseWebAddress } from '../../../network/index.ts'
 import { count, OfficeError, pairs } from '../../office/base/index.ts'
@@ -33,7 +33,7 @@ export async function runLoadCrowd(
     requirePurpose(purpose, record, trust.networkId, load)
     return electionOf(record)!
   })
-  const ballots = Array.from({ length: prepared.length }, (_, i) => prepareBallot(election, prepared.at(i)!))
+  const ballots = tabulate(prepared.length, (i) => prepareBallot(election, prepared.at(i)!))
   await requireAnswers({ networkId, nodes }, ballots[0]!)
 
   context.show(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)

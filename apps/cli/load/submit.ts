@@ -4,7 +4,7 @@
  * answer, its ballots go to another peer.
  */
 
-import { reasonOf } from '../../../core/base/index.ts'
+import { clamp, mapAsync, reasonOf, unique } from '../../../core/base/index.ts'
 import {
   decodeOutcomes,
   encodeTransactionBatch,
@@ -13,7 +13,7 @@ import {
   type Transport,
 } from '../../../network/index.ts'
 import { type Clock, sleep } from '../../../node/system/index.ts'
-import { OfficeError, orFail, unique } from '../../office/base/index.ts'
+import { OfficeError, orFail } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import {
   LOAD_BATCH_BALLOTS,
@@ -144,7 +144,7 @@ export async function submitBallots(
     // Wake up as soon as enough ballots are due to fill a request. After a longer sleep, the extra ballots
     // would need a second request, and a small request has as much overhead as a full one.
     const fullInMs = schedule.dueAt(next + LOAD_BATCH_BALLOTS - FULL_MARGIN) - clock.now()
-    await sleep(clock, Math.min(LOAD_GATHER_MS, Math.max(LOAD_POLL_MS, fullInMs)), signal)
+    await sleep(clock, clamp(fullInMs, LOAD_POLL_MS, LOAD_GATHER_MS), signal)
   }
   return targets.map(({ share }) => ({ ...share }))
 }
@@ -194,15 +194,13 @@ export async function reachTargets(
   context: Pick<CommandContext, 'warn'>,
 ): Promise<readonly SubmitTarget[]> {
   const names = new Set<string>()
-  await Promise.all(
-    unique(addresses).map(async (address) => {
-      try {
-        names.add(await transport.dial(address))
-      } catch (error) {
-        context.warn(`${address} gets no ballots: ${reasonOf(error)}`)
-      }
-    }),
-  )
+  await mapAsync(unique(addresses), async (address) => {
+    try {
+      names.add(await transport.dial(address))
+    } catch (error) {
+      context.warn(`${address} gets no ballots: ${reasonOf(error)}`)
+    }
+  })
   if (names.size === 0)
     throw new OfficeError(
       'no-peer',

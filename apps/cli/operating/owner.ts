@@ -4,6 +4,7 @@ import { lchown, lstat, mkdir, mkdtemp, readFile, rmdir, stat } from 'node:fs/pr
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
+import { ignoreError, mapAsync } from '../../../core/base/index.ts'
 import {
   type HomeOwner,
   isInSystemdHomesFolder,
@@ -23,7 +24,7 @@ const PROGRAM = fileURLToPath(import.meta.url)
 export async function findOtherOwner(home: string): Promise<HomeOwner | undefined> {
   if (process.geteuid?.() !== 0) return undefined
   // A link's owner comes first, because that user chooses where it leads.
-  const stats = await Promise.all([lstat, stat].map((look) => look(resolve(home)).catch(() => undefined)))
+  const stats = await mapAsync([lstat, stat], (look) => look(resolve(home)).catch(ignoreError))
   if (stats[0] === undefined && isInSystemdHomesFolder(home)) return findOtherOwner(SERVICE_HOMES)
   return stats.find((about) => about !== undefined && about.uid !== 0)
 }

@@ -4,7 +4,7 @@
  */
 
 import { proposerOf } from '../../../consensus/index.ts'
-import { durationText, listText } from '../../../core/base/index.ts'
+import { durationText, listText, without } from '../../../core/base/index.ts'
 import {
   type OperatorTask,
   type PeerRelease,
@@ -175,7 +175,10 @@ export function roundRows({
   const name = (index: number): string => validators[index]?.name ?? `validator ${index}`
   const who = (voters: readonly number[]): string => {
     if (voters.length === n) return 'all'
-    const missing = validators.map(({ index }) => index).filter((index) => !voters.includes(index))
+    const missing = without(
+      validators.map(({ index }) => index),
+      voters,
+    )
     return voters.length > n / 2
       ? `all but ${listText(missing.map(name))}`
       : listText(voters.map(name)) || '-'

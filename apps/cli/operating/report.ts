@@ -4,7 +4,7 @@
  */
 import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
-import { fromJson } from '../../../core/base/index.ts'
+import { fromJson, objectFrom } from '../../../core/base/index.ts'
 import { encodeLinksRequest, type Transport } from '../../../network/index.ts'
 import type { Diagnostics } from '../../../node/monitoring/index.ts'
 import { listOf, readAtMost, recordOf } from '../../office/base/index.ts'
@@ -33,7 +33,7 @@ const RELEASE = { release: TEXT.optional(), knownTo: NUMBER.optional() }
 
 /** Maps each of the named fields of `T` to the same schema. The compiler checks the field names. */
 function fields<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Record<string, z.ZodType> {
-  return Object.fromEntries(names.map((name) => [name, type]))
+  return objectFrom(names, () => type)
 }
 
 type One<T> = T extends readonly (infer Item)[] ? Item : never

@@ -3,7 +3,7 @@
  * does not vote on blocks.
  */
 
-import { toHex } from '../../../core/base/index.ts'
+import { ignoreError, toHex } from '../../../core/base/index.ts'
 import {
   applyDefaultSettings,
   dropRootPermanently,
@@ -49,7 +49,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   const open = (ask: PassphraseProvider): Promise<Home> => openObserver(options, context, ask)
   const prepared = await prepareDaemon(options, context, options.observe ? open : undefined)
   const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
-  context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
+  context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(ignoreError))
   const daemon = await starting
 
   const addresses = daemon.addresses()

@@ -6,7 +6,7 @@
  * not give the report. That server does not prove who it is, so `--can-stop` never relies on it.
  */
 import { get, type IncomingMessage } from 'node:http'
-import { toHex } from '../../../core/base/index.ts'
+import { ignoreError, toHex } from '../../../core/base/index.ts'
 import { loadCheckpointIntoTrustRoot, type PublicHome, readHome } from '../../../node/home/index.ts'
 import {
   listOperatorTasks,
@@ -41,7 +41,7 @@ export async function runStatus(
   const home = await readHomeIfSound(options)
   const fetch = async (): Promise<NamedReport> => {
     const isOwn = home !== undefined && (options.peer ?? options.genesis ?? options.checkpoint) === undefined
-    const report = isOwn ? await fetchOverHttp(home).catch(() => undefined) : undefined
+    const report = isOwn ? await fetchOverHttp(home).catch(ignoreError) : undefined
     const validators = home?.genesis.validators ?? []
     if (report && (!isTerminal || arePeersNamed(validators, report.peers))) return { report, validators }
     return (await import('./ask-node.ts')).fetchNamedReport(options, context, isTerminal)
@@ -93,5 +93,5 @@ async function loadTasksOfHome(
 }
 
 async function readHomeIfSound({ home }: Pick<ConnectionOptions, 'home'>): Promise<PublicHome | undefined> {
-  return home === undefined ? undefined : readHome(home).catch(() => undefined)
+  return home === undefined ? undefined : readHome(home).catch(ignoreError)
 }

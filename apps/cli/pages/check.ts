@@ -1,16 +1,8 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
-import { fromHex } from '../../../core/base/index.ts'
+import { compact, fromHex, mapAsync, unique } from '../../../core/base/index.ts'
 import type { Wording } from '../../office/base/index.ts'
-import {
-  compact,
-  count,
-  idText,
-  indent,
-  OfficeError,
-  throttleProgress,
-  unique,
-} from '../../office/base/index.ts'
+import { count, idText, indent, OfficeError, throttleProgress } from '../../office/base/index.ts'
 import {
   checkServer,
   compareCheckpoints,
@@ -38,10 +30,8 @@ export async function runPagesCheck(
   const release = await loadOwnRelease()
   const signal = context.signal()
   const progress = throttleProgress(context)
-  const reports = await Promise.all(
-    addresses.map((address) =>
-      checkServer(address, signal, (done, total) => progress(() => `${address}: ${done} of ${total} files`)),
-    ),
+  const reports = await mapAsync(addresses, (address) =>
+    checkServer(address, signal, (done, total) => progress(() => `${address}: ${done} of ${total} files`)),
   )
 
   const servers = compareCheckpoints(reports)

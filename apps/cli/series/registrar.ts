@@ -1,6 +1,6 @@
 /** Implements `psephos credentials generate` and the `roll` commands for several ballot papers. */
 
-import { shell, toHex } from '../../../core/base/index.ts'
+import { minOf, shell, toHex } from '../../../core/base/index.ts'
 import type { CheckedRoll } from '../../office/acts/index.ts'
 import {
   awaitsReturnKey,
@@ -76,7 +76,7 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     hash: toHex(all.roll.hash),
     voters,
     totalWeight,
-    signatures: Math.min(...views.map(({ signatures }) => signatures)),
+    signatures: minOf(views, ({ signatures }) => signatures),
     accepted,
     registrarThreshold,
     compared: all.compared,

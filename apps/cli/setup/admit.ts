@@ -5,7 +5,7 @@
 
 import { buildJoining, isSameChange, isVacancy, scheduleMeasure, vacancy } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
-import { equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
+import { equalBytes, flatMapAsync, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
   canMeasureTakeEffectEarly,
   findBlockingAmendmentHeight,
@@ -89,9 +89,7 @@ async function loadCheckedCards(
   { check }: AdmitOptions,
   context: CommandContext,
 ): Promise<Card[]> {
-  const cards = (
-    await Promise.all(files.map((file) => readBytesAs(file, REPLY_BYTES_MAX, decodeReply)))
-  ).flat()
+  const cards = await flatMapAsync(files, (file) => readBytesAs(file, REPLY_BYTES_MAX, decodeReply))
   cards.sort((first, second) => (first.office < second.office ? -1 : 1))
   if (cards.length > 1 && cards.map(({ office }) => office).join() !== 'administrator,registrar')
     throw usageError('admit one clerk or one institution at a time')

@@ -1,11 +1,10 @@
 /** Implements `psephos invite`. */
 
 import { lastCheckpointChangeOf, presentId, type TrustRoot } from '../../../client/index.ts'
-import { shell, toHex } from '../../../core/base/index.ts'
+import { compact, shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/index.ts'
 import {
-  compact,
   GENESIS_BYTES_MAX,
   INVITATION_PEERS_MAX,
   idText,

@@ -2,7 +2,7 @@
 
 import { type CertifiedGovernance, hasVacancy, heightText, type TrustRoot } from '../../../client/index.ts'
 import { maxFaulty } from '../../../consensus/index.ts'
-import { shell, toHex } from '../../../core/base/index.ts'
+import { compact, shell, toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
 import {
   type Card,
@@ -12,7 +12,6 @@ import {
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
 import { hostnameOfUrl } from '../../../node/web/index.ts'
-import { compact } from '../../office/base/index.ts'
 import { fingerprintOfCards } from '../../office/founding/index.ts'
 import { changesIn } from '../governance/decisions.ts'
 import { isListedAt } from '../peer-names.ts'

@@ -1,6 +1,6 @@
 /** The options of `psephos setup`, and the answers that it keeps in the home for its next run. */
 import * as z from 'zod'
-import { unicodeJson } from '../../../core/base/index.ts'
+import { jsonFileText, unicodeJson } from '../../../core/base/index.ts'
 import { pathExists, setupChoicesPath } from '../../../node/home/index.ts'
 import { OfficeError, readInput, replaceFile } from '../../office/base/index.ts'
 import type { PromptOptions } from '../context.ts'
@@ -72,5 +72,5 @@ export async function loadSentryAddress(home: string): Promise<string | undefine
 }
 
 export async function saveChoices(home: string, choices: SetupChoices): Promise<void> {
-  await replaceFile(setupChoicesPath(home), `${JSON.stringify(choices, null, 2)}\n`)
+  await replaceFile(setupChoicesPath(home), jsonFileText(choices))
 }

@@ -3,7 +3,7 @@
 import { readdir } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { presentIds, type TrustRoot } from '../../../client/index.ts'
-import { shell, toHex } from '../../../core/base/index.ts'
+import { compact, ignoreError, shell, toHex, unique, without } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
 import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import {
@@ -28,14 +28,12 @@ import {
   readAndCheckTlsCertificate,
 } from '../../../node/web/index.ts'
 import {
-  compact,
   INVITATION_BYTES_MAX,
   indent,
   OfficeError,
   orFail,
   pairs,
   readBytesAs,
-  unique,
   usageError,
 } from '../../office/base/index.ts'
 import {
@@ -187,7 +185,7 @@ async function loadNewToken(
   const token = requireHttpToken(await readSecret(httpTokenFile, context), '--http-token-file')
   const read = (): Promise<unknown> =>
     readHttpToken({ directory: home, settings: { httpTokenFile: TOKEN_FILE } })
-  return token === (await asHomeOwner(home, read).catch(() => undefined)) ? undefined : token
+  return token === (await asHomeOwner(home, read).catch(ignoreError)) ? undefined : token
 }
 
 async function requireCertificate(
@@ -257,9 +255,7 @@ async function askInvitation(
 /** Returns the addresses that the genesis file lacks. The node needs them if the founders have left. */
 function laterPeers({ trust, peers }: Invited): readonly string[] {
   const known = trust.genesis.validators.flatMap(({ addresses }) => addresses)
-  return peers
-    .filter((peer) => !known.includes(peer))
-    .flatMap((peer) => selectDialableAddressesOfOnePeer([peer]))
+  return without(peers, known).flatMap((peer) => selectDialableAddressesOfOnePeer([peer]))
 }
 
 /** Refuses options that describe another network than the one that the home has joined. */

@@ -2,7 +2,7 @@
 
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
-import { present, shell } from '../../../core/base/index.ts'
+import { present, shell, unique } from '../../../core/base/index.ts'
 import {
   checkSettings,
   formatSettingsYaml,
@@ -16,7 +16,7 @@ import {
   LETS_ENCRYPT,
   type PagesSettings,
 } from '../../../node/web/index.ts'
-import { OfficeError, unique, usageError } from '../../office/base/index.ts'
+import { OfficeError, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { wildcardAddresses } from '../ports.ts'
 import { flag } from '../remedies.ts'

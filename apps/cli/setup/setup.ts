@@ -5,7 +5,7 @@
 
 import { join } from 'node:path'
 import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
-import { present, toHex } from '../../../core/base/index.ts'
+import { ignoreError, mapAsync, present, toHex, unique } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import type { NodeSettings } from '../../../node/home/index.ts'
@@ -21,7 +21,7 @@ import {
   type ValidatorCard,
 } from '../../../node/home/index.ts'
 import { createDirectoryAtomically, systemRandom } from '../../../node/system/index.ts'
-import { OfficeError, orFail, replaceFile, unique, usageError } from '../../office/base/index.ts'
+import { OfficeError, orFail, replaceFile, usageError } from '../../office/base/index.ts'
 import {
   createFounderHome,
   fingerprintOfCards,
@@ -207,7 +207,7 @@ async function enterNetwork(
   const { way, network, notice = way === 'alone' ? LONE_NOTICE_BLOCKS : undefined } = plan.choices
   if (way === 'found' && options.card === undefined) return next.cardsStep(plan)
 
-  const otherCards = await Promise.all((options.card ?? []).map(readCard))
+  const otherCards = await mapAsync(options.card ?? [], readCard)
   const cards = [ownCard, ...otherCards.filter(({ publicKey }) => publicKey !== ownCard.publicKey)]
   const parameters = { ...DEFAULT_PARAMETERS, ...present({ noticeBlocks: notice }) }
   const genesis = orFail(foundNetwork(network!, cards, Date.now(), { parameters, allowsVacancies: true }))
@@ -273,7 +273,7 @@ async function runNode(
 /** Fails if the node has stopped, or lacks a port. Otherwise says that it runs, and what is urgent. */
 async function reportState(plan: SetupPlan, context: CommandContext): Promise<void> {
   const { home, choices } = plan
-  const report = await withNode({ home }, context, (ask) => ask()).catch(() => undefined)
+  const report = await withNode({ home }, context, (ask) => ask()).catch(ignoreError)
   if (choices.service === 'systemd') await requireActive(home)
   else if (report === undefined && !(await isAnswering(home, context)))
     throw new OfficeError('start-failed', 'the node has stopped; the last line of its log says why')

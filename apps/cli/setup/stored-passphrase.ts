@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { access, constants, readFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { durationText, shell } from '../../../core/base/index.ts'
+import { compact, durationText, shell } from '../../../core/base/index.ts'
 import {
   homeKeyFiles,
   isInSystemdHomesFolder,
@@ -15,7 +15,7 @@ import {
   runAsRootIfPathNamed,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
-import { compact, OfficeError, replaceFile } from '../../office/base/index.ts'
+import { OfficeError, replaceFile } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { PASSPHRASE_PAUSE_MS_MAX } from '../limits.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'

@@ -5,7 +5,7 @@ import { lstat, mkdir, readFile, realpath, rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import * as z from 'zod'
-import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
+import { ignoreError, jsonOf, mapAsync, reasonOf, shell } from '../../../core/base/index.ts'
 import {
   isInSystemdHomesFolder,
   LOCAL_UNITS,
@@ -74,7 +74,7 @@ export async function requireSystemd(
 
   if (!isInSystemdHomesFolder(home) || !/^\w[\w-]*$/.test(basename(home)))
     throw usageError(`the service needs a home like ${SERVICE_HOMES}/node; leave out --home`)
-  const paths = await Promise.all([...self, ...files].map((path) => realpath(path).catch(() => path)))
+  const paths = await mapAsync([...self, ...files], (path) => realpath(path).catch(() => path))
   const hidden = paths.find(isHidden)
   if (hidden !== undefined)
     throw usageError(`the service may not read ${hidden}; install it for all users, as in /usr/local or /etc`)
@@ -160,7 +160,7 @@ async function writeFiles(files: UnitFiles): Promise<void> {
 
 /** Whether the files are as listed, and systemd has enabled the unit. */
 async function isInstalled(files: UnitFiles, unit: string): Promise<boolean> {
-  const texts = await Promise.all(files.map(([path]) => readFile(path, 'utf8').catch(() => undefined)))
+  const texts = await mapAsync(files, ([path]) => readFile(path, 'utf8').catch(ignoreError))
   return files.every(([, text], i) => text === texts[i]) && (await succeeds('is-enabled', unit))
 }
 

@@ -13,7 +13,7 @@ import {
   type TrustRoot,
   verifyChallenge,
 } from '../../../client/index.ts'
-import { present } from '../../../core/base/index.ts'
+import { mapAsync, minOf, present } from '../../../core/base/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import type { Wording } from '../../office/base/index.ts'
@@ -44,9 +44,10 @@ export async function runChallengeCheck(
     throw usageError('--commitment belongs to one ballot; give only the file of that ballot')
   if (files.length > CHALLENGES_MAX) throw usageError(`at most ${CHALLENGES_MAX} files at once`)
 
-  const texts = await Promise.all(
-    files.map(async (file) => ({ file, text: await readText(file, CHALLENGE_BYTES_MAX) })),
-  )
+  const texts = await mapAsync(files, async (file) => ({
+    file,
+    text: await readText(file, CHALLENGE_BYTES_MAX),
+  }))
   const isOnline = options.home !== undefined || options.peer !== undefined
   const trust = isOnline || genesis === undefined ? undefined : await readTrust(genesis, checkpoint)
   const opened = isOnline
@@ -55,7 +56,7 @@ export async function runChallengeCheck(
   requireFresh(opened)
 
   for (const challenge of opened) sayChallenge(challenge, context)
-  const certifiedAt = Math.min(...opened.map((challenge) => challenge.certifiedAt ?? 0))
+  const certifiedAt = minOf(opened, (challenge) => challenge.certifiedAt ?? 0)
   context.say(certifiedText(isOnline, certifiedAt, context))
   if (!isOnline && opened.some(({ isOld }) => isOld))
     context.say('These validators have changed since, and could have forged the proof. Ask the network, too.')

@@ -8,7 +8,7 @@ import {
   type ClientError,
   type Custody,
 } from '../../../client/index.ts'
-import { ok, type Result } from '../../../core/base/index.ts'
+import { compact, ok, type Result } from '../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -17,7 +17,7 @@ import {
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
 import { custodyText, unusualFacts } from '../../office/acts/index.ts'
-import { briefTime, compact, ENGLISH_CHANGES, machineTimeZone, oneLine } from '../../office/base/index.ts'
+import { briefTime, ENGLISH_CHANGES, machineTimeZone, oneLine } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type TextSpan } from '../layout/layout.ts'
 

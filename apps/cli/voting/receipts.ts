@@ -14,7 +14,7 @@ import {
   type TrustRoot,
   verifyReceipt,
 } from '../../../client/index.ts'
-import { isoTime, shell } from '../../../core/base/index.ts'
+import { compact, isoTime, shell } from '../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -24,7 +24,6 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import {
-  compact,
   ENGLISH_CHANGES,
   isFailure,
   localTime,

@@ -10,9 +10,9 @@ import {
   listValidatorPageUrls,
   type TrustRoot,
 } from '../../../client/index.ts'
+import { includesAll, intersect, unique, without } from '../../../core/base/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
-import { unique } from '../../office/base/index.ts'
 import { type AddressedValidators, addWebAddresses, genesisPeers } from '../../office/network/index.ts'
 import type { DeskSettings } from '../store/folder.ts'
 
@@ -46,7 +46,7 @@ export class PeerAddresses {
     const known = peers.length === 0 ? genesisPeers({ validators: this.validators }) : []
     const founders = addressesOf(trust.genesis.validators)
     this.peers = [...peers, ...known]
-    this.#followed = [...followed, ...known.filter((peer) => !founders.includes(peer))]
+    this.#followed = [...followed, ...without(known, founders)]
     this.#pages = page
     this.#taken = this.addWebAddresses()
   }
@@ -66,9 +66,9 @@ export class PeerAddresses {
     // The holders of this office come from cards, with their addresses.
     const onCards = addressesOf(offices.everyone('validator') as readonly GenesisValidator[])
     const present = addressesOf(validators)
-    const former = [...onCards, ...this.#followed].filter((address) => !present.includes(address))
-    const formerPeers = this.peers.filter((peer) => former.includes(peer))
-    const followed = [...present, ...formerPeers].filter((address) => !onCards.includes(address))
+    const former = without([...onCards, ...this.#followed], present)
+    const formerPeers = intersect(this.peers, former)
+    const followed = without([...present, ...formerPeers], onCards)
     const formerPages = this.#pages.filter((page) => former.includes(page) && !this.#formerPages.has(page))
 
     this.isUnsaved ||= formerPages.length > 0 || followed.join() !== this.#followed.join()
@@ -81,10 +81,10 @@ export class PeerAddresses {
     const wanted = this.peers.some(isWebAddress)
       ? listValidatorPageUrls(validators)
       : genesisPeers(offices.next)
-    const next = unique([...this.peers.filter((peer) => !formerPeers.includes(peer)), ...wanted])
+    const next = unique([...without(this.peers, formerPeers), ...wanted])
     const isRerouted = this.addWebAddresses().join() !== this.#taken.join()
     this.proposed = formerPeers.length > 0 || isRerouted ? next : undefined
-    if (formerPeers.length > 0 || wanted.every((peer) => this.peers.includes(peer))) return false
+    if (formerPeers.length > 0 || includesAll(this.peers, wanted)) return false
     this.take(next)
     return true
   }
@@ -98,7 +98,7 @@ export class PeerAddresses {
 
   /** Returns the settings with what the desk has learnt. A new page never takes the place of a former one. */
   stored(settings: DeskSettings): DeskSettings {
-    const page = settings.page.filter((address) => !this.#formerPages.has(address))
+    const page = without(settings.page, this.#formerPages)
     const validators = this.validators.map(({ addresses }) => ({ addresses }))
     return { ...settings, peers: this.peers, page, followed: this.#followed, validators }
   }

@@ -5,6 +5,7 @@
 
 import { isVacancy } from '../../../client/index.ts'
 import { dependsOnEligible } from '../../../client/rules/index.ts'
+import { countWhere, unique, without } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
   isPlainLine,
@@ -14,7 +15,6 @@ import {
 } from '../../../core/election/rules/index.ts'
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
 import type { Problem } from '../../office/base/index.ts'
-import { unique } from '../../office/base/index.ts'
 import {
   checkContent,
   checkWithoutLetters,
@@ -111,7 +111,7 @@ function checkGroups(electorates: readonly string[], field: DraftField): void {
 
 /** Refuses a group that one registrar would run alone, although the network has a second. */
 function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField): void {
-  if (genesis.registrars.filter((registrar) => !isVacancy(registrar)).length < 2) return
+  if (countWhere(genesis.registrars, (registrar) => !isVacancy(registrar)) < 2) return
   for (const [i, name] of groupNames(draft).entries()) {
     const { registrars, registrarThreshold } = { ...fieldsIn(draft), ...fieldsIn(draft.electorates![i]) }
     if (Number(registrarThreshold) === 1 || (Array.isArray(registrars) && registrars.length === 1))
@@ -174,5 +174,5 @@ export function translatableTexts(draft: DraftContent): readonly string[] {
 export function outdatedTexts(draft: DraftContent): readonly string[] {
   const present = new Set(translatableTexts(draft))
   const originals = Object.values(draft.translations ?? {}).flatMap(Object.keys)
-  return unique(originals).filter((text) => !present.has(text))
+  return without(unique(originals), present)
 }

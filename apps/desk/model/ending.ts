@@ -1,6 +1,7 @@
 /** Reads what the last tasks of an election depend on: its group, its ties, and the seats that lack a holder. */
 
 import { currentRecords, type ElectionGroup, haveSameQuestions } from '../../../client/index.ts'
+import { maxOf } from '../../../core/base/index.ts'
 import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import {
   contestsOf,
@@ -49,7 +50,7 @@ export function hasOpenTie(group: ElectionGroup): boolean {
 
 /** Returns the time of the latest declaration among these elections; 0 if there is none. */
 export function declaredAt(records: readonly ElectionRecord[]): number {
-  return Math.max(0, ...records.map(({ ending }) => ending?.declaration?.time ?? 0))
+  return maxOf(records, ({ ending }) => ending?.declaration?.time ?? 0, 0)
 }
 
 /** Reads the validators' decisions; undefined if the network has never answered. */

@@ -1,5 +1,6 @@
 /** Keeps track of what clerks must do after an act: hand out a spare letter, or tell the voters. */
 
+import { mapAsync, setOf } from '../../../core/base/index.ts'
 import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.ts'
 import { lastSpareLetters, requestsOf } from '../../office/network/index.ts'
 import { keepsCodes } from '../../office/register/index.ts'
@@ -27,7 +28,7 @@ export async function readFollowUps(
   )
 
   const spareLetters = new Map<string, SpareLetter>()
-  for (const record of new Set(due.map((request) => request.record))) {
+  for (const record of setOf(due, (request) => request.record)) {
     const home = originals.includes(record)
       ? await resolveElection(network!, new ElectionFolder(folder, record.draft.uuid))
       : election
@@ -47,7 +48,7 @@ async function findCodeSharers(
 
   const originals = originalsIn(election, copy)
   const folders = [copy, ...originals].map(({ draft }) => new ElectionFolder(folder, draft.uuid))
-  const successors = await Promise.all(folders.map(({ progress }) => progress.read()))
+  const successors = await mapAsync(folders, ({ progress }) => progress.read())
   const end = originals.findIndex((original, i) => successors[i]!.needsLetters || !keepsCodes(original, copy))
   return end < 0 ? originals : originals.slice(0, end)
 }

@@ -2,6 +2,8 @@
  * Keeps the clerk's keys open for a short time, in memory only. The codes lock with the registrar's key.
  * The registers and lists of names stay open until the clerk locks, because a polling desk needs them all day.
  */
+
+import { collect, ignoreError, without } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { clearReadCaches, deriveFileKey, officeOf, type SecretKind } from '../../office/base/index.ts'
 import type { SigningKey } from '../../office/network/index.ts'
@@ -32,7 +34,7 @@ export class Keyring {
   get until(): number | undefined {
     // Timers stand still while a computer sleeps, so the clock decides, too.
     for (const [office, { until }] of this.#open) if (Date.now() >= until) this.#open.delete(office)
-    const times = [...this.#open.values(), ...this.#separate].flatMap(({ until }) => until ?? [])
+    const times = collect([...this.#open.values(), ...this.#separate], ({ until }) => until)
     return times.length === 0 ? undefined : Math.max(...times)
   }
 
@@ -50,8 +52,8 @@ export class Keyring {
     if (key !== undefined || passphrase === '') return key
 
     // The other key may be missing or damaged, which must not stop this signature.
-    const others = OFFICES.filter((second) => second !== office).map((second) =>
-      this.#try(second, passphrase).catch(() => {}),
+    const others = without(OFFICES, [office]).map((second) =>
+      this.#try(second, passphrase).catch(ignoreError),
     )
     await Promise.all([this.#try(office, passphrase), ...others])
     if (this.#lasting.size > 0) await encryptLists(this.#folder, this.#isNeeded)

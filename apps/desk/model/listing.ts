@@ -1,7 +1,7 @@
 /** Gives each complete poll, series and meeting one entry in the network's list of elections. */
 
 import { type ElectionGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
-import { groupBy, memoize } from '../../../core/base/index.ts'
+import { groupBy, memoize, sortBy } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
   type ElectionStatus,
@@ -10,7 +10,6 @@ import {
   isUpcoming,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { sortBy } from '../store/lists.ts'
 import { firstRecordOf, PROGRESS } from './members.ts'
 import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
 

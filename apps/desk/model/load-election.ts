@@ -4,7 +4,7 @@
  */
 
 import type { CertifiedElection } from '../../../client/index.ts'
-import { type CodedError, toHex } from '../../../core/base/index.ts'
+import { type CodedError, intersect, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { administratorOf, companionOf, hasResult, type WithCompanion } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
@@ -169,7 +169,7 @@ export async function findTakenId(
   if (slowest !== undefined || progress.publisher === undefined) return undefined
 
   const listed = new Set((await network!.elections()).value?.map((entry) => entry.uuid))
-  for (const sent of [uuid, ...(await loadSentGroups(folder))].filter((id) => listed.has(id))) {
+  for (const sent of intersect([uuid, ...(await loadSentGroups(folder))], listed)) {
     const { value, problem } = await network!.election(sent)
     if (value !== undefined && isTaken(value, progress)) {
       const key = toHex(value.record.administrator)

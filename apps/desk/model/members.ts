@@ -10,7 +10,7 @@ import {
   followCopies,
   readOriginals,
 } from '../../../client/index.ts'
-import { concatAll, equalBytes, present, toHex } from '../../../core/base/index.ts'
+import { collect, concatAll, equalBytes, indexBy, present, toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import {
   agreedTotals,
@@ -26,11 +26,11 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
+import { hexSchema } from '../../../node/home/index.ts'
 import { includesBytes, OfficeError } from '../../office/base/index.ts'
 import { isPaperGroup, isTooOld, type PaperGroup, recordsIn } from '../../office/network/index.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { electionFile, fileSchema, STRINGS_BY_NAME } from '../store/json-file.ts'
-import { indexBy } from '../store/lists.ts'
 import type { CachedRead, NetworkCache } from './network-cache.ts'
 
 /** A roll that registrars sign. For ballot papers, it stands for one roll of each paper. */
@@ -205,7 +205,7 @@ export function liveAmong(records: readonly ElectionRecord[]): ElectionRecord[] 
 type RollSets = Readonly<Record<string, Readonly<Record<string, string>>>>
 
 const ROLL_SETS = fileSchema({
-  sets: z.record(z.string().regex(/^[0-9a-f]{64}$/), STRINGS_BY_NAME).default({}),
+  sets: z.record(hexSchema(32), STRINGS_BY_NAME).default({}),
 })
 
 const rollSetsFile = electionFile('rolls.json', ROLL_SETS)
@@ -281,7 +281,7 @@ function joinRolls(
     const fits = (hash: string): boolean =>
       rolls.every((roll, i) => roll === undefined || sets[hash]![records[i]!.draft.uuid] === toHex(roll.hash))
     return {
-      hash: Object.keys(sets).find(fits) ?? sha256Hex(concatAll(rolls.flatMap((roll) => roll?.hash ?? []))),
+      hash: Object.keys(sets).find(fits) ?? sha256Hex(concatAll(collect(rolls, (roll) => roll?.hash))),
       publisher,
       isComplete: rolls.every((roll) => roll && signedRoll(roll).isComplete),
       signers: registrars.filter((key) => rolls.every((roll) => roll && includesBytes(roll.signers, key))),

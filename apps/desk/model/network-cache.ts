@@ -24,10 +24,17 @@ import {
   type TrustRoot,
   unlessUnknown,
 } from '../../../client/index.ts'
-import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
+import {
+  type CodedError,
+  compact,
+  ignoreError,
+  mapAsync,
+  present,
+  reasonOf,
+  toHex,
+} from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import type { Reporter } from '../../office/base/index.ts'
-import { compact } from '../../office/base/index.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/founding/index.ts'
 import {
   foundersOf,
@@ -120,7 +127,7 @@ export class NetworkCache {
   async replaceCheckpoint(checkpoint: Checkpoint): Promise<void> {
     this.#shared = { reached: new ReachedHeights() }
     this.#startFrom(checkpoint)
-    await Promise.all([...this.#entries.values()].map(({ running }) => running))
+    await mapAsync([...this.#entries.values()], ({ running }) => running)
     this.#entries.clear()
     this.#lastGroup = undefined
   }
@@ -140,7 +147,7 @@ export class NetworkCache {
       if (checkpoint !== undefined && this.trust === before) this.#startFrom(checkpoint)
     }
     this.#extending ??= extend(this.trust)
-      .catch(() => undefined)
+      .catch(ignoreError)
       .finally(() => (this.#extending = undefined))
   }
 
@@ -185,7 +192,7 @@ export class NetworkCache {
 
   /** Returns the records of those elections that are known. */
   async records(uuids: readonly string[]): Promise<ElectionRecord[]> {
-    return compact(await Promise.all(uuids.map((uuid) => this.record(uuid))))
+    return compact(await mapAsync(uuids, (uuid) => this.record(uuid)))
   }
 
   async client(): Promise<Client> {
@@ -304,7 +311,7 @@ export class NetworkCache {
       this.#reconnect()
     }
     this.#moving ??= move()
-      .catch(() => undefined)
+      .catch(ignoreError)
       .finally(() => (this.#moving = undefined))
   }
 

@@ -1,9 +1,8 @@
 /** Finds the desk's folders of votes that ended too long ago to be in the network's first list. */
 
 import { allRecords } from '../../../client/index.ts'
-import { memoize } from '../../../core/base/index.ts'
+import { compact, ignoreError, mapAsync, memoize } from '../../../core/base/index.ts'
 import { hasEnded } from '../../../core/ledger/index.ts'
-import { compact } from '../../office/base/index.ts'
 import { findFileGroups, loadAfterwards } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -43,7 +42,7 @@ export async function findOldVotes(
   }
 
   // A folder that cannot be read must not hide the others. Its own page reports the fault.
-  return compact(await Promise.all(ids.map((id) => find(id).catch(() => undefined))))
+  return compact(await mapAsync(ids, (id) => find(id).catch(ignoreError)))
 }
 
 async function fetchEndedName(network: NetworkCache, id: string): Promise<string | undefined> {

@@ -3,7 +3,7 @@ import { createReadStream, existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { statusFileOf } from '../../../client/index.ts'
-import { sumOf, toHex } from '../../../core/base/index.ts'
+import { ignoreError, sumOf, toHex } from '../../../core/base/index.ts'
 import { ZIP_BYTES_MAX, type ZippedFile } from '../../office/base/index.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'
@@ -68,7 +68,7 @@ async function findRollFile(path: string, hash: string): Promise<string | undefi
 export async function findOnDisk(paths: Record<string, string | undefined>): Promise<readonly PublicFile[]> {
   const files: PublicFile[] = []
   for (const [name, path = ''] of Object.entries(paths)) {
-    const stats = await stat(path).catch(() => undefined)
+    const stats = await stat(path).catch(ignoreError)
     // The file is opened only when its content is read.
     const content = { [Symbol.asyncIterator]: () => createReadStream(path)[Symbol.asyncIterator]() }
     if (stats) files.push({ name, bytes: stats.size, content })

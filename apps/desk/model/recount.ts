@@ -2,7 +2,7 @@
 
 import { rm } from 'node:fs/promises'
 import { allRecords, currentRecords, type ElectionGroup, haveSameQuestions } from '../../../client/index.ts'
-import { sumOf } from '../../../core/base/index.ts'
+import { collect, mapAsync, sumOf } from '../../../core/base/index.ts'
 import { type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { auditFailure } from '../../office/audit/index.ts'
@@ -59,14 +59,14 @@ export interface RecountStanding {
 
 export async function loadRecountStanding(vote: WholeVote): Promise<RecountStanding> {
   const { group, home, counted } = vote
-  const steps = await Promise.all(counted.map(({ folder }) => loadAfterwards(folder)))
+  const steps = await mapAsync(counted, ({ folder }) => loadAfterwards(folder))
   const { callsInJointReport = 0, statesInJointReport } = await loadAfterwards(home)
   const hasJointReport =
     group === undefined ||
     (callsInJointReport === ((await countCalls(vote)) ?? 0) &&
       allRecords(group).every((record) => statesInJointReport?.[record.draft.uuid] === stateOf(record)))
 
-  const recounts = steps.flatMap(({ record }) => record ?? [])
+  const recounts = collect(steps, ({ record }) => record)
   return {
     recounts,
     isUpToDate: hasJointReport && counted.every(({ record }, i) => isCurrent(steps[i]!, record)),
@@ -77,7 +77,7 @@ export async function loadRecountStanding(vote: WholeVote): Promise<RecountStand
 /** Adds up the calls about check numbers; undefined if this desk has counted none. */
 async function countCalls({ home, counted }: WholeVote): Promise<number | undefined> {
   const folders = [home, ...counted.map(({ folder }) => folder).filter(({ uuid }) => uuid !== home.uuid)]
-  const steps = await Promise.all(folders.map((folder) => loadAfterwards(folder)))
+  const steps = await mapAsync(folders, (folder) => loadAfterwards(folder))
   return steps.some(({ calls }) => calls !== undefined) ? sumOf(steps, ({ calls = 0 }) => calls) : undefined
 }
 

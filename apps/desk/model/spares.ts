@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import type { CertifiedElection } from '../../../client/index.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
+import { fromHex, mapAsync, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -94,8 +94,8 @@ export async function knownRegisters(election: PublishedElection, all: string): 
     const register = election.papers === undefined ? all : await registerFor(election, record)
     return register === undefined ? [] : [{ read: { record }, register }]
   }
-  const papers = await Promise.all(recordsOf(election).map(paired))
-  const cancelled = await Promise.all(cancelledIn(election).map(({ record }) => paired(record)))
+  const papers = await mapAsync(recordsOf(election), paired)
+  const cancelled = await mapAsync(cancelledIn(election), ({ record }) => paired(record))
   return { all, papers: papers.flat(), cancelled: cancelled.flat() }
 }
 

@@ -1,8 +1,8 @@
 /** Loads a whole vote by any of its ids: that of the series, of a ballot paper, or of a corrected copy. */
 
+import { compact, mapAsync } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { isCorrectedElectionCopy, statusOf } from '../../../core/ledger/index.ts'
-import { compact } from '../../office/base/index.ts'
 import { fetchPendingCopies, loadOwnCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
 import { folderOf } from './desk.ts'
@@ -52,7 +52,7 @@ async function loadCorrections(desk: Desk, election: DeskElection): Promise<read
 
 async function loadReissued(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
   const copies = election.papers ? liveAmong(recordsOf(election)).filter(isCorrectedElectionCopy) : []
-  const loaded = await Promise.all(copies.map(({ draft }) => loadElection(desk, draft.uuid)))
+  const loaded = await mapAsync(copies, ({ draft }) => loadElection(desk, draft.uuid))
 
   const hasNewCodes = ({ progress, snapshot }: DeskElection): boolean =>
     progress.needsLetters === true ||

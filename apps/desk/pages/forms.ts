@@ -1,8 +1,7 @@
 /** Parses the forms that browsers submit, including uploaded files. */
 
-import { unique } from '../../office/base/index.ts'
+import { mapAsync, objectFrom, unique } from '../../../core/base/index.ts'
 import { versionOf } from '../store/json-file.ts'
-import { objectFrom } from '../store/lists.ts'
 
 export interface UploadedFile {
   readonly name: string
@@ -56,9 +55,10 @@ export function formOf(data: FormData): SubmittedForm {
     const chosen = data
       .getAll(name)
       .flatMap((entry) => (typeof entry === 'string' || entry.name === '' ? [] : [entry]))
-    return Promise.all(
-      chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) })),
-    )
+    return mapAsync(chosen, async (file) => ({
+      name: file.name,
+      bytes: new Uint8Array(await file.arrayBuffer()),
+    }))
   }
 
   return {

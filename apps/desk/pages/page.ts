@@ -4,6 +4,7 @@
  */
 
 import type { PageNotice } from '../../../client/format/index.ts'
+import { hasFields } from '../../../core/base/index.ts'
 import type { Desk } from '../model/desk.ts'
 import type { Practice } from '../model/practice/practice.ts'
 import type { SubmittedForm } from './forms.ts'
@@ -55,7 +56,7 @@ export interface DeskScreen {
 export type FieldErrors = Readonly<Record<string, string>>
 
 export function hasErrors(errors: FieldErrors): boolean {
-  return Object.keys(errors).length > 0
+  return hasFields(errors)
 }
 
 /** A file that the browser shows or saves. */

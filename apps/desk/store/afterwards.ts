@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { type ElectionFigures, recordFigures } from '../../../client/index.ts'
-import { isoTime } from '../../../core/base/index.ts'
+import { ignoreError, isoTime, mapAsync } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import {
   agreedTotals,
@@ -139,7 +139,7 @@ export function contestDay({ contestUntil }: Partial<ClosingSteps>, record: Elec
 
 /** Returns the groups of private files ({@link FILE_GROUPS}) that are not deleted yet. */
 export async function findFileGroups({ path }: ElectionFolder): Promise<readonly FileGroupId[]> {
-  const paths = await Promise.all(FILE_GROUP_IDS.map((id) => FILE_GROUPS[id].find(path)))
+  const paths = await mapAsync(FILE_GROUP_IDS, (id) => FILE_GROUPS[id].find(path))
   return FILE_GROUP_IDS.filter((_, i) => paths[i]!.length > 0)
 }
 
@@ -154,7 +154,7 @@ export async function destroyFileGroup(folder: ElectionFolder, id: FileGroupId, 
   const note = (): Promise<unknown> =>
     afterwardsFile(folder).change((after) => ({ ...after, destroyed: { ...after.destroyed, [id]: now } }))
   // Record the time first, because the desk may be killed. If the disk is full, try again after deleting.
-  const noted = await note().catch(() => undefined)
+  const noted = await note().catch(ignoreError)
 
   await deleteUnsent(folder)
   await FILE_GROUPS[id].destroy?.(folder, now)

@@ -5,6 +5,7 @@
 
 import { parse } from 'node:path'
 import * as z from 'zod'
+import { indexesWhere } from '../../../core/base/index.ts'
 import type { Question } from '../../../core/election/index.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
 import { machineTimeZone } from '../../office/base/index.ts'
@@ -329,7 +330,7 @@ export function beginsPaper({ name, column, values, isUnnamed }: PaperHead, inde
 
 /** Returns the index of each ballot paper's first question. */
 export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'paperHeads'>): readonly number[] {
-  return paperHeads.flatMap((head, i) => (beginsPaper(head, i) ? [i] : []))
+  return indexesWhere(paperHeads, (head, i) => beginsPaper(head, i))
 }
 
 /** Returns the draft as `psephos election draft` reads it. */

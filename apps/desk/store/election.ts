@@ -6,6 +6,7 @@ import { basename, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
+import { hexSchema } from '../../../node/home/index.ts'
 import { OfficeError, replaceFile, toJson } from '../../office/base/index.ts'
 import { VOTER_MAPPING, type VoterOptions } from '../../office/importing/index.ts'
 import { type DraftContent, draftContent, NO_DRAFT } from './draft.ts'
@@ -63,7 +64,7 @@ const STORED_LIST: z.ZodType<StoredList> = z.object({
   voters: z.int(),
 })
 
-const LISTS_BY_ROLL = z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional()
+const LISTS_BY_ROLL = z.record(hexSchema(32), STORED_LIST).optional()
 
 const PROGRESS = fileSchema({
   /** Whether the draft might already have been sent to the network. If so, it must not be edited. */

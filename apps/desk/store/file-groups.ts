@@ -6,12 +6,12 @@
 import { existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { flatMapAsync, ignoreError, mapAsync } from '../../../core/base/index.ts'
 import { findClaims } from '../../office/base/index.ts'
 import { codeDirectories, codesIn, registerFilesIn } from '../../office/register/index.ts'
 import { attendancePath, deleteAttendance, loadDeletionDay } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { type FileGroupId, groupOfFile } from './files.ts'
-import { flatMapAsync } from './lists.ts'
 import { listDeskFolder } from './small-files.ts'
 
 /** Files that are destroyed together. */
@@ -76,7 +76,7 @@ function pathsIn(folder: string, fits: (name: string) => boolean): readonly stri
 /** Finds the temporary files of a desk that was killed. They can contain names. */
 async function findLeftovers(folder: string): Promise<readonly string[]> {
   const drafts = pathsIn(folder, (name) => /^\.[0-9a-f-]{36}$/.test(name))
-  const ages = await Promise.all(drafts.map((path) => stat(path).catch(() => undefined)))
+  const ages = await mapAsync(drafts, (path) => stat(path).catch(ignoreError))
   return drafts.filter((_, i) => (ages[i]?.mtimeMs ?? Infinity) < Date.now() - LEFT_MS)
 }
 

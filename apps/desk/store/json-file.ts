@@ -2,7 +2,7 @@
 
 import { existsSync, statSync } from 'node:fs'
 import * as z from 'zod'
-import { assert, unicodeJson, utf8 } from '../../../core/base/index.ts'
+import { assert, jsonFileText, unicodeJson, utf8 } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import { changeFile, createReadCache, OfficeError } from '../../office/base/index.ts'
 import { FORM_BYTES_MAX, SMALL_FILE_BYTES_MAX } from '../limits.ts'
@@ -88,7 +88,7 @@ export class JsonFile<T extends object> {
    * an unreadable file.
    */
   #readable(content: T): Uint8Array {
-    const bytes = utf8(`${JSON.stringify(content, null, 2)}\n`)
+    const bytes = utf8(jsonFileText(content))
     const unchanged = `${this.path} was not changed, because`
     if (bytes.length > this.#bytesMax)
       throw new OfficeError('file-too-large', `${unchanged} it would be larger than ${this.#bytesMax} bytes`)

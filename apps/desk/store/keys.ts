@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/index.ts'
-import { equalBytes, fromHex } from '../../../core/base/index.ts'
+import { equalBytes, flatMapAsync, fromHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import {
   decodeCard,
@@ -20,7 +20,6 @@ import { createDirectoryAtomically } from '../../../node/system/index.ts'
 import { ofFile, type SecretKind } from '../../office/base/index.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/founding/index.ts'
 import type { DeskFolder } from './folder.ts'
-import { flatMapAsync } from './lists.ts'
 import { readDeskFile } from './small-files.ts'
 
 export const OFFICES = ['administrator', 'registrar'] as const

@@ -8,7 +8,15 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile, rmdir, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import {
+  equalBytes,
+  ignoreError,
+  setOf,
+  sortDescending,
+  toHex,
+  unique,
+  without,
+} from '../../../core/base/index.ts'
 import { moveDurably } from '../../../node/system/index.ts'
 import {
   loadKind,
@@ -17,7 +25,6 @@ import {
   readInput,
   reencrypt,
   replaceFile,
-  unique,
   VOTERS_BYTES_MAX,
 } from '../../office/base/index.ts'
 import type { SigningKey } from '../../office/network/index.ts'
@@ -37,7 +44,10 @@ function prefixOf(publicKey: Uint8Array): `old-key-${string}` {
 async function findNumbers({ path }: ElectionFolder, publicKey: Uint8Array): Promise<readonly number[]> {
   const prefix = prefixOf(publicKey)
   const names = (await readdir(path)).filter((name) => name.startsWith(prefix))
-  return names.map((name) => Number(name.slice(prefix.length))).sort((a, b) => b - a)
+  return sortDescending(
+    names.map((name) => Number(name.slice(prefix.length))),
+    Number,
+  )
 }
 
 export async function hasFilesAside(desk: DeskFolder, publicKey: Uint8Array): Promise<boolean> {
@@ -59,7 +69,7 @@ export async function putFilesAside(
       if (names.length === 0) return
 
       // The page of voters cannot go on with an unfinished import whose file lies aside.
-      const { offered } = (await folder.progress.read().catch(() => undefined)) ?? {}
+      const { offered } = (await folder.progress.read().catch(ignoreError)) ?? {}
       if (offered !== undefined) await folder.progress.set({ offered: undefined })
 
       const [last = 0] = await findNumbers(folder, publicKey)
@@ -74,7 +84,7 @@ export async function putFilesAside(
 /** Makes the desk ask for a new backup, because the last one opens only with an old key. */
 export async function forgetBackup({ progress }: ElectionFolder): Promise<void> {
   // One election's damaged file must not keep the clerk from replacing a key.
-  const { savedCodes } = (await progress.read().catch(() => undefined)) ?? {}
+  const { savedCodes } = (await progress.read().catch(ignoreError)) ?? {}
   if (savedCodes !== undefined) await progress.set({ savedCodes: undefined })
 }
 
@@ -88,7 +98,7 @@ async function findEncrypted(folder: string, office: DeskOffice): Promise<readon
   }
 
   const topOf = (name: string): string => name.split('/')[0]!
-  const partlyPlain = new Set(files.filter((name) => !encrypted.has(name)).map(topOf))
+  const partlyPlain = setOf(without(files, encrypted), topOf)
   return unique([...encrypted].map((name) => (partlyPlain.has(topOf(name)) ? name : topOf(name))))
 }
 

@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import type { TrustRoot } from '../../../client/index.ts'
+import { ignoreError } from '../../../core/base/index.ts'
 import { replaceFile } from '../../office/base/index.ts'
 import { verifyDeclaration } from '../../office/documents/index.ts'
 import type { ElectionFolder } from './election.ts'
@@ -15,7 +16,7 @@ export async function hasMisprint({ path }: ElectionFolder, trust: TrustRoot): P
   const file = fileIn(path, 'declaration.html')
   if (!existsSync(file)) return false
 
-  const verified = await verifyDeclaration(await readFile(file, 'utf8'), trust).catch(() => undefined)
+  const verified = await verifyDeclaration(await readFile(file, 'utf8'), trust).catch(ignoreError)
   return verified?.results.some(({ misprint }) => misprint !== undefined) ?? true
 }
 

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { utf8 } from '../../../core/base/index.ts'
+import { ignoreError, utf8 } from '../../../core/base/index.ts'
 import { inTurn, OfficeError, replaceFile } from '../../office/base/index.ts'
 import { UNSENT_BYTES_MAX, UNSENT_MS } from '../limits.ts'
 import { fileSchema, JsonFile, OPTIONAL_STRING } from './json-file.ts'
@@ -27,7 +27,7 @@ const pathIn = (desk: string): string => join(desk, 'unsent.json')
 
 async function read(desk: string): Promise<readonly UnsentControl[]> {
   // Each page reads this file, so its damage must not stop the desk.
-  const file = await new JsonFile(pathIn(desk), UNSENT, undefined, UNSENT_BYTES_MAX).read().catch(() => {})
+  const file = await new JsonFile(pathIn(desk), UNSENT, undefined, UNSENT_BYTES_MAX).read().catch(ignoreError)
   return file?.controls ?? []
 }
 

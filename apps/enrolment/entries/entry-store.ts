@@ -20,10 +20,20 @@
 
 import type { JWK } from 'jose'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
-import { concat, fromHex, fromJson, present, sumOf, toHex, utf8 } from '../../../core/base/index.ts'
+import {
+  compact,
+  concat,
+  fromHex,
+  fromJson,
+  includesAny,
+  present,
+  sumOf,
+  toHex,
+  utf8,
+  without,
+} from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { BatchOperation, Database } from '../../../storage/index.ts'
-import { compact } from '../../office/base/index.ts'
 import { REPLACED_NONCES_MAX } from '../limits.ts'
 import { keyId } from '../log-in/token.ts'
 
@@ -234,7 +244,7 @@ export class EntryStore {
     const later: Waiting[] = []
     for (const waiting of this.#waiting) {
       const marks = [waiting.entry.place, ...credentialsIn(waiting.entry.entry)]
-      if (marks.some((mark) => busy.has(mark))) later.push(waiting)
+      if (includesAny(busy, marks)) later.push(waiting)
       else batch.push(waiting)
       for (const mark of marks) busy.add(mark)
     }
@@ -262,7 +272,7 @@ export class EntryStore {
 
     const hasReplaced = current.hasReplaced || current.ids.some((id) => nonceIn(id) !== nonce)
     const isAgain = this.standing(index) === nonce && at <= current.at
-    const ended = at > current.at ? current.ids.map(nonceIn).filter((other) => other !== nonce) : []
+    const ended = at > current.at ? without(current.ids.map(nonceIn), [nonce]) : []
 
     const replaced = [...current.replaced, ...ended].slice(-REPLACED_NONCES_MAX)
     return { ...entry, hasReplaced, replaced, ...(isAgain && { arrivedAt: current.arrivedAt }) }

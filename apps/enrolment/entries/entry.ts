@@ -5,7 +5,15 @@
  */
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../../client/index.ts'
-import { type CodedError, equalBytes, fromHex, ok, type Result, refuse } from '../../../core/base/index.ts'
+import {
+  type CodedError,
+  countDistinct,
+  equalBytes,
+  fromHex,
+  ok,
+  type Result,
+  refuse,
+} from '../../../core/base/index.ts'
 import {
   logInNonce,
   MAX_TICKETS,
@@ -137,12 +145,12 @@ export class EntryCheck {
 
     if (matching.length === 0)
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
-    if (new Set(matching.map(({ exchange }) => exchange?.isReserve)).size < matching.length)
+    if (countDistinct(matching, ({ exchange }) => exchange?.isReserve) < matching.length)
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
     // The first ticket and the reserve ticket must belong to the same group of voters. Otherwise the person
     // would get two credentials if one group's first exchange and another group's reserve exchange took
     // place.
-    if (new Set(matching.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
+    if (countDistinct(matching, ({ exchange }) => `${exchange?.group}/${exchange?.groups}`) > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
 
     for (const { ticket, exchange } of matching) {

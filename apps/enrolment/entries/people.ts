@@ -7,8 +7,7 @@
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
 
-import { appendTo } from '../../../core/base/index.ts'
-import { compact } from '../../office/base/index.ts'
+import { appendTo, compact, countWhere, sortBy } from '../../../core/base/index.ts'
 import { cleanName, headingKey, type ListedVoter, type VoterList } from '../../office/importing/index.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
 
@@ -216,7 +215,7 @@ const MONTHS = 12
  */
 function createDateWriter(dates: readonly string[]): (date: string) => string {
   const dotted = dates.map((date) => DOTTED.exec(cleanName(date)))
-  const daysAt = (index: number): number => dotted.filter((parts) => Number(parts?.[index]) > MONTHS).length
+  const daysAt = (index: number): number => countWhere(dotted, (parts) => Number(parts?.[index]) > MONTHS)
   const isDayFirst = daysAt(1) >= daysAt(2)
 
   return (date) => {
@@ -234,5 +233,5 @@ function isClaimDate(date: string): boolean {
 
 /** Returns the names of people in the order of the list of voters. */
 export function namesInListOrder(people: Iterable<IndexedVoter>): readonly string[] {
-  return [...people].sort((a, b) => a.place - b.place).map(({ name }) => name)
+  return sortBy(people, ({ place }) => place).map(({ name }) => name)
 }

@@ -6,9 +6,9 @@
 import { randomUUID } from 'node:crypto'
 import { rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../core/base/index.ts'
+import { compact, ignoreError, toHex } from '../../../core/base/index.ts'
 import { copyLevelDatabase, openLevelDatabase, StorageError } from '../../../storage/index.ts'
-import { compact, OfficeError, requireFree, writeTable } from '../../office/base/index.ts'
+import { OfficeError, requireFree, writeTable } from '../../office/base/index.ts'
 import { readTrust } from '../../office/network/index.ts'
 import { writeEvidence } from '../evidence/file.ts'
 import { readEnrolmentKey } from '../key.ts'
@@ -168,7 +168,7 @@ export async function forgetEntries(
   user: { agrees(facts: string, question: string): Promise<boolean> },
 ): Promise<boolean> {
   const entries = join(data, 'entries')
-  if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntriesError(data)
+  if (!(await stat(entries).catch(ignoreError))?.isDirectory()) throw noEntriesError(data)
 
   const database = await openLevelDatabase(entries).catch((error: unknown) => {
     if (!(error instanceof StorageError && error.code === 'locked')) throw error

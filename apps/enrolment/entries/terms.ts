@@ -4,7 +4,7 @@
  */
 
 import type { CertifiedExchange } from '../../../client/index.ts'
-import { assert } from '../../../core/base/index.ts'
+import { assert, sortByText } from '../../../core/base/index.ts'
 import {
   type AnyElection,
   type ExchangeTerms,
@@ -96,7 +96,7 @@ export function encodeTerms(terms: EnrolmentTerms): string {
     issuer,
     audiences: audiences.toSorted(),
     acr: acr.toSorted(),
-    person: Object.entries(person).sort(([a], [b]) => (a < b ? -1 : 1)),
+    person: sortByText(Object.entries(person), ([key]) => key),
     assignsAddresses: terms.assignsAddresses === true,
     exchanges: exchanges.toSorted(),
     backdatesTokens: terms.backdatesTokens === true,

@@ -1,8 +1,8 @@
 /** Finds the enrolment terms and the identity provider's keys on which most evidence files agree. */
 
 import type { JWK } from 'jose'
-import { groupBy, isoTime } from '../../../core/base/index.ts'
-import { compact, OfficeError } from '../../office/base/index.ts'
+import { compact, groupBy, isoTime } from '../../../core/base/index.ts'
+import { OfficeError } from '../../office/base/index.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
 import { keyId, ProviderKeys } from '../log-in/token.ts'

@@ -2,7 +2,7 @@
  * Warns if the evidence files may lack entries. Every file matters, because an entry counts even if only one
  * file has it.
  */
-import { isoTime, listText } from '../../../core/base/index.ts'
+import { countWhere, isoTime, listText, sortDescending } from '../../../core/base/index.ts'
 import type { EnrolmentTerms } from '../entries/terms.ts'
 import { LATE_ENTRY_MS } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'
@@ -72,13 +72,11 @@ function findAbsentRegistrars(heads: readonly EvidenceHead[]): readonly string[]
   // The warning names only the first few registrars. Sort by how many files list each key, so that keys
   // invented by one server come last.
   const lists = heads.map(({ registrars }) => new Set(registrars))
-  const countMentions = (key: string): number => lists.filter((list) => list.has(key)).length
-  return [...keys]
-    .sort((a, b) => countMentions(b) - countMentions(a))
-    .map((key) => {
-      const statedNames = new Set(
-        heads.map(({ names }) => names[key]).filter((name) => typeof name === 'string'),
-      )
-      return quoted(statedNames.size === 1 ? [...statedNames][0]! : `the registrar with the key ${key}`)
-    })
+  const countMentions = (key: string): number => countWhere(lists, (list) => list.has(key))
+  return sortDescending(keys, countMentions).map((key) => {
+    const statedNames = new Set(
+      heads.map(({ names }) => names[key]).filter((name) => typeof name === 'string'),
+    )
+    return quoted(statedNames.size === 1 ? [...statedNames][0]! : `the registrar with the key ${key}`)
+  })
 }

@@ -26,7 +26,15 @@
  *   voter. A later log-in that a cheating server obtains can still replace the entry.
  */
 
-import { appendTo, groupBy } from '../../../core/base/index.ts'
+import {
+  appendTo,
+  collect,
+  groupBy,
+  setOf,
+  sortBy,
+  sortDescending,
+  without,
+} from '../../../core/base/index.ts'
 import type { IdentifiedEntry } from '../entries/entry.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 
@@ -98,7 +106,10 @@ interface PersonStatus {
 
 /** Decides which entries count, and names the people with conflicts. */
 export function resolveConflicts(entries: readonly VerifiedEntry[], servers: number): PersonStatus {
-  const entriesByPerson = [...groupBy(entries, ({ person }) => person.place)].sort(([a], [b]) => a - b)
+  const entriesByPerson = sortBy(
+    groupBy(entries, ({ person }) => person.place),
+    ([key]) => key,
+  )
   const conflicts = new Map<Conflict, string[]>()
   const chosen: VerifiedEntry[] = []
   const common: VerifiedEntry[] = []
@@ -128,7 +139,7 @@ export function resolveConflicts(entries: readonly VerifiedEntry[], servers: num
     return people === undefined ? [] : [{ code, people, detail: DETAILS[code] }]
   })
 
-  const standing = chosen.filter((entry) => !losers.has(entry))
+  const standing = without(chosen, losers)
   return { standing, common, faults: [...losers.values(), ...faults] }
 }
 
@@ -156,9 +167,9 @@ export function findSharedKeys(
 
   const shared = new Map<VerifiedEntry, EntryConflict>()
   for (const holder of holders) {
-    const owner = holder.listed
-      .flatMap((ticket) => owners.get(ticket) ?? [])
-      .find((person) => person !== holder.person)
+    const owner = collect(holder.listed, (ticket) => owners.get(ticket)).find(
+      (person) => person !== holder.person,
+    )
     if (owner === undefined) continue
     shared.set(holder, { code: 'key-shared', detail: KEY_SHARED, people: [holder.person.name, owner.name] })
   }
@@ -184,7 +195,7 @@ function findOwners(
   const proofs = copies.filter(
     ({ isProven, tickets }) => isProven && tickets.some(({ credential }) => credential === ticket),
   )
-  const proven = new Set(proofs.map(({ nonce }) => nonce))
+  const proven = setOf(proofs, ({ nonce }) => nonce)
 
   const compare = (a: Held, b: Held): number =>
     Number(proven.has(b.nonce)) - Number(proven.has(a.nonce)) ||
@@ -207,7 +218,7 @@ function findOwners(
  * hold a copy with a log-in at t or later. A single server therefore cannot change the time.
  */
 function mergeCopies(copies: readonly VerifiedEntry[], servers: number): Held {
-  const latestFirst = copies.toSorted((a, b) => b.at - a.at)
+  const latestFirst = sortDescending(copies, ({ at }) => at)
   const isProven = copies.some((copy) => copy.isProven)
   const { issuedAt, client } = copies.toSorted(
     (a, b) => a.issuedAt - b.issuedAt || (a.client < b.client ? -1 : 1),
@@ -230,7 +241,10 @@ function mergeCopies(copies: readonly VerifiedEntry[], servers: number): Held {
 function chooseEntry(held: readonly Held[]): { readonly entry?: Held; readonly conflict?: Conflict } {
   if (held.length === 1) return { entry: held[0]! }
 
-  const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
+  const [latest, next] = sortDescending(
+    held.filter(({ isCommon }) => isCommon),
+    ({ at }) => at,
+  )
   if (latest === undefined) {
     // Choose none of the entries. Any of them could come from a cheating enrolment server, which could then
     // vote in the person's place.

@@ -3,6 +3,8 @@
  * the registrars who signed an accepted roll may not have used the same files as this registrar. A cheating
  * enrolment server can sign several different files, and a file can be missing.
  */
+
+import { intersect } from '../../../core/base/index.ts'
 import { resolveConflicts, type VerifiedEntry } from './conflicts.ts'
 
 /** A signed evidence file. Other code refers to a file by its index in the list of sources. */
@@ -69,7 +71,7 @@ export function selectHeld(
   // Entries in the same files share one set, because a set takes more memory than the rest of the copy.
   const sets = new Map<string, Set<number>>()
   return valid.flatMap((entry) => {
-    const holders = files.filter((file) => entry.files.has(file))
+    const holders = intersect(files, entry.files)
     if (holders.length === 0) return []
     return { ...entry, files: sets.getOrInsertComputed(holders.join(), () => new Set(holders)) }
   })

@@ -11,6 +11,7 @@ import * as z from 'zod'
 import { isSigned, serverKeyBytes } from '../../../client/index.ts'
 import { isObject, reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
+import { hexSchema } from '../../../node/home/index.ts'
 import {
   isFailure,
   listOf,
@@ -26,7 +27,7 @@ import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from '../limits.ts'
 import type { EnrolmentSigner } from '../serving/enrolment-server.ts'
 
 const TERMS: z.ZodType<EnrolmentTerms> = z.object({
-  network: z.string().regex(/^[0-9a-f]{64}$/),
+  network: hexSchema(32),
   election: z.string(),
   opensAt: z.number(),
   closesAt: z.number(),

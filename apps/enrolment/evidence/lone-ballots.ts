@@ -10,7 +10,7 @@
 import { join } from 'node:path'
 import * as z from 'zod'
 import type { HandedTicket } from '../../../client/index.ts'
-import { fromJson } from '../../../core/base/index.ts'
+import { fromJson, indexBy, sortByText } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { pathExists } from '../../../node/home/index.ts'
 import { OfficeError, readInput, writeNewFile } from '../../office/base/index.ts'
@@ -51,7 +51,7 @@ export async function collectBallots(
   paths: readonly string[],
   verifier: EntryVerifier,
 ): Promise<readonly HandedTicket[]> {
-  const wanted = new Map(entries.map((entry) => [idOf(entry), entry]))
+  const wanted = indexBy(entries, idOf)
   const ballots: HandedTicket[] = []
 
   for (const [file, path] of paths.entries()) {
@@ -68,7 +68,7 @@ export async function collectBallots(
     }
   }
 
-  return ballots.sort((a, b) => (a.credential < b.credential ? -1 : 1))
+  return sortByText(ballots, ({ credential }) => credential)
 }
 
 /** Writes the ballots next to the rolls, and returns the path. */

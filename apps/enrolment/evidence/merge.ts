@@ -19,7 +19,7 @@
  */
 
 import type { HandedTicket } from '../../../client/index.ts'
-import { addTo, fromHex } from '../../../core/base/index.ts'
+import { addTo, fromHex, mapAsync, sortByText, sortDescending } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
 import type { VoterList } from '../../office/importing/index.ts'
 import { EntryCheck } from '../entries/entry.ts'
@@ -208,17 +208,15 @@ async function verifyFile(
     onEntry()
   }
 
-  const refusals = [...refused]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([reason, count]): MergeWarning => {
-      const entriesDo = count === 1 ? 'one entry does' : `${count} entries do`
-      return {
-        code: 'entries-invalid',
-        desk: head.registrar,
-        people: [],
-        detail: `${entriesDo} not count: ${reason}`,
-      }
-    })
+  const refusals = sortByText(refused, ([key]) => key).map(([reason, count]): MergeWarning => {
+    const entriesDo = count === 1 ? 'one entry does' : `${count} entries do`
+    return {
+      code: 'entries-invalid',
+      desk: head.registrar,
+      people: [],
+      detail: `${entriesDo} not count: ${reason}`,
+    }
+  })
   return [...warnOfReplaced(head.registrar, replaced), ...refusals]
 }
 
@@ -236,7 +234,7 @@ async function selectCountingFiles(
   paths: readonly string[],
   { registrars, registrarName }: MergeSteps,
 ): Promise<Pick<MergedEvidence, 'given' | 'faults'> & { readonly files: readonly File[] }> {
-  const loaded = await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))
+  const loaded = await mapAsync(paths, async (path) => ({ path, head: await readHead(path) }))
   refuseDoubles(loaded)
   refuseStrangers(loaded, registrars)
 
@@ -284,7 +282,7 @@ function countReason(counts: Map<string, number>, reason: string): void {
 /** Returns the election name that appears in the most files. */
 function findCommonName(heads: readonly EvidenceHead[]): string {
   const names = heads.map(({ electionName }) => electionName)
-  return quoted(names.toSorted((first, other) => countOf(names, other) - countOf(names, first))[0]!)
+  return quoted(sortDescending(names, (name) => countOf(names, name))[0]!)
 }
 
 /** Throws if two files of one enrolment server have no export time, or are for different elections or networks. */

@@ -2,6 +2,8 @@
  * Chooses the names by which a report refers to the enrolment servers. The name in an evidence file cannot be
  * trusted: each server writes its own file, and could claim another registrar's name.
  */
+
+import { countWhere } from '../../../core/base/index.ts'
 import { printable } from '../../office/base/index.ts'
 import { QUOTE_LENGTH_MAX } from '../limits.ts'
 import type { EvidenceHead } from './file.ts'
@@ -41,7 +43,7 @@ function findAgreedName(subject: EvidenceHead, heads: readonly EvidenceHead[]): 
 }
 
 export function countOf(texts: readonly string[], text: string): number {
-  return texts.filter((other) => other === text).length
+  return countWhere(texts, (other) => other === text)
 }
 
 /** Returns the text that makes up more than half of a list, if any. */

@@ -7,7 +7,7 @@
  * can use stolen log-ins. Or it can refuse entries for all other groups, which works because older releases
  * of the voters' page choose a new group on each attempt.
  */
-import { groupBy } from '../../../core/base/index.ts'
+import { groupBy, intersect, minOf, without } from '../../../core/base/index.ts'
 import type { ExchangeTerms } from '../../../core/election/internal.ts'
 import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
 import { type EnrolmentTerms, indexExchanges } from '../entries/terms.ts'
@@ -41,13 +41,13 @@ export function capGroups(
   for (const group of groups.values()) {
     const uuids = group.map(({ belenios }) => belenios.uuid)
     const members = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
-    const max = Math.min(...group.map(maxTickets))
+    const max = minOf(group, maxTickets)
     if (members.length > max) for (const entry of orderByTurns(members).slice(max)) dropped.add(entry)
   }
 
   return {
-    kept: entries.filter((entry) => !dropped.has(entry)),
-    dropped: entries.filter((entry) => dropped.has(entry)),
+    kept: without(entries, dropped),
+    dropped: intersect(entries, dropped),
   }
 }
 

@@ -7,8 +7,7 @@
  * empty file.
  */
 
-import { sha256Hex } from '../../../core/base/index.ts'
-import { unique } from '../../office/base/index.ts'
+import { mapAsync, maxOf, sha256Hex, unique } from '../../../core/base/index.ts'
 import { readEntry } from '../entries/entry.ts'
 import { encodeTerms } from '../entries/terms.ts'
 import { finalFrom } from './completeness.ts'
@@ -46,11 +45,11 @@ export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): 
 }
 
 async function chooseNewest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
-  const time = Math.max(...files.map(({ head }) => head.exportedAt))
+  const time = maxOf(files, ({ head }) => head.exportedAt)
   const tied = files.filter(({ head }) => head.exportedAt === time)
   const final = tied.filter(({ head }) => isFinal(head))
   const latest = final.length > 0 ? final : tied
-  const fingerprints = await Promise.all(latest.map(({ path }) => computeFingerprint(path)))
+  const fingerprints = await mapAsync(latest, ({ path }) => computeFingerprint(path))
   return latest[fingerprints.indexOf(fingerprints.toSorted()[0]!)]!
 }
 

@@ -2,6 +2,8 @@
  * Keeps the identity provider's public keys in memory, to verify tokens. Also stores them in the database as
  * evidence, because a provider stops publishing its old keys.
  */
+
+import { ignoreError } from '../../../core/base/index.ts'
 import type { Logger } from '../../../node/system/index.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from '../limits.ts'
@@ -57,7 +59,7 @@ export async function startKeyCache(
     })
     return reading
   }
-  const refresh = (): Promise<void> => read().catch(() => {})
+  const refresh = (): Promise<void> => read().catch(ignoreError)
 
   const timer = setInterval(refresh, KEYS_INTERVAL_MS).unref()
   await refresh()

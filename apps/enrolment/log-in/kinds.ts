@@ -1,4 +1,6 @@
 /** Says what each identity provider that `provider.kind` can name needs, and which settings cannot work. */
+
+import { includesAny } from '../../../core/base/index.ts'
 import type { AuthenticationSettings } from './authentication.ts'
 
 export const KINDS = [
@@ -92,8 +94,7 @@ export function findImposture(
   claims: readonly string[],
 ): string | undefined {
   const isKeycloak = kind === undefined ? /\/realms\/[^/]+\/?$/.test(issuer) : kind === 'keycloak'
-  const usesAny = (candidates: readonly string[]): boolean =>
-    claims.some((claim) => candidates.includes(claim))
+  const usesAny = (candidates: readonly string[]): boolean => includesAny(candidates, claims)
   if (!isKeycloak || assignsNames === true || !usesAny(NAMES) || usesAny(UNIQUE)) return undefined
 
   return (

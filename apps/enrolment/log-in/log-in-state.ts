@@ -8,7 +8,7 @@
  * without its query.
  */
 import { createCipheriv, createDecipheriv, createHmac, hash, randomBytes } from 'node:crypto'
-import { fromJson, LruMap } from '../../../core/base/index.ts'
+import { fromJson, indexBy, LruMap } from '../../../core/base/index.ts'
 import { LOG_IN_MS, LONG_RETURNS_MAX } from '../limits.ts'
 
 export interface LogInState {
@@ -61,8 +61,9 @@ export function createLogInStates(
     state,
     verifier: createHmac('sha256', pkce).update(state).digest('base64url'),
   })
-  const pagesByHash = new Map(
-    pages.map((page) => new URL(page).href).map((page) => [hashAddress(page), page]),
+  const pagesByHash = indexBy(
+    pages.map((page) => new URL(page).href),
+    hashAddress,
   )
   const longReturns = new LruMap<string>(LONG_RETURNS_MAX)
 

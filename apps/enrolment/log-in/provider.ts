@@ -6,8 +6,7 @@
 import { randomUUID } from 'node:crypto'
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
-import { present } from '../../../core/base/index.ts'
-import { unique } from '../../office/base/index.ts'
+import { objectFrom, present, unique } from '../../../core/base/index.ts'
 import { isThisMachine } from '../../office/mail/index.ts'
 import { fetchThroughProxy } from '../../office/network/index.ts'
 import {
@@ -79,7 +78,10 @@ export class OidcProvider {
       // Ask for `email_verified`, because an unverified email address would let a person enrol as somebody
       // else.
       ...(claims.includes('email') && { email_verified: null }),
-      ...Object.fromEntries(claims.filter((claim) => claim !== 'sub').map((claim) => [claim, null])),
+      ...objectFrom(
+        claims.filter((claim) => claim !== 'sub'),
+        () => null,
+      ),
     }
     const wanted = signedUserinfo
       ? { id_token: time, userinfo: person }

@@ -6,6 +6,8 @@
  * never used to build a roll that has yet to be signed, because a cheating registrar can choose which roll is
  * accepted first.
  */
+
+import { indexBy, setOf, without } from '../../../core/base/index.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 import { namesInListOrder } from '../entries/people.ts'
 import { indexExchanges } from '../entries/terms.ts'
@@ -92,7 +94,7 @@ export function withAcceptedRolls(
   for (const [election, whole] of merged.rolls) {
     const entries = named.get(election)?.entries ?? withoutOtherGroups(election, ownEntries)
     const roll = buildRoll(election, entries)
-    const onRoll = new Set(roll.map(({ person }) => person))
+    const onRoll = setOf(roll, ({ person }) => person)
     if (!accepted.has(election)) for (const { person } of whole) if (!onRoll.has(person)) leftOut.add(person)
     rolls.set(election, roll)
   }
@@ -108,12 +110,12 @@ export function withAcceptedRolls(
 }
 
 function withoutRepeats(faults: readonly MergeWarning[]): readonly MergeWarning[] {
-  return [...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]
+  return [...indexBy(faults, (fault) => JSON.stringify(fault)).values()]
 }
 
 function findKeyless({ entries, claimants }: NamedRoll): readonly IndexedVoter[] {
-  const owners = new Set(entries.map(({ person }) => person))
-  return [...claimants].filter((person) => !owners.has(person))
+  const owners = setOf(entries, ({ person }) => person)
+  return without([...claimants], owners)
 }
 
 function buildWarning(
@@ -140,7 +142,7 @@ function findKeyOwners(
   matching: readonly SelectionCount[],
 ): NamedRoll | undefined {
   const keyOf = (entry: VerifiedEntry): string | undefined => keyIn(election, entry)
-  const ownEntries = new Map(merged.map((entry) => [entry.person, entry]))
+  const ownEntries = indexBy(merged, (entry) => entry.person)
   const isCommon = ({ files }: VerifiedEntry): boolean => 2 * files.size > servers
   // Even an honest server's file can contain a key that the voter later replaced, if the file was exported
   // before enrolment ended.
@@ -154,8 +156,8 @@ function findKeyOwners(
   )
   if (first === undefined) return undefined
 
-  const owners = new Map(first.entries.map((entry) => [keyOf(entry), entry]))
-  const claimants = new Set(first.entries.map(({ person }) => person))
+  const owners = indexBy(first.entries, keyOf)
+  const claimants = setOf(first.entries, ({ person }) => person)
   for (const entry of [...merged, ...others.flatMap(({ entries }) => entries)]) {
     const owner = owners.get(keyOf(entry))
     if (owner === undefined || claimants.has(entry.person)) continue

@@ -5,7 +5,7 @@
  */
 
 import { join } from 'node:path'
-import { listText, shell, sumOf, toHex } from '../../../core/base/index.ts'
+import { listText, mapAsync, setOf, shell, sumOf, toHex } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry, rollEntries } from '../../../core/election/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../core/election/internal.ts'
 import { pathExists } from '../../../node/home/index.ts'
@@ -47,7 +47,7 @@ export async function readLetters(
   const directory = new PersonDirectory<IndexedVoter>(people.all)
   const find = finderOf(people.all, directory)
   const onRolls = [...rolls.values()].flat()
-  const enrolled = new Set(onRolls.map(({ person }) => person.place))
+  const enrolled = setOf(onRolls, ({ person }) => person.place)
 
   const readHolders = async (election: string, register: string): Promise<readonly Enrollee[]> => {
     const registerFile = await readRegisterFile(election, register)
@@ -73,7 +73,7 @@ export async function readLetters(
   const letters: LetterRoll[] = []
   const reserveRegisters: ReserveRegister[] = []
   const elections = [...rolls.keys()]
-  const expanded = await Promise.all(options.map((option) => expandDirectory(option, elections)))
+  const expanded = await mapAsync(options, (option) => expandDirectory(option, elections))
   for (const option of expanded.flat()) {
     const { election, directory } = parseLettersOption(option, elections)
     const register = await registerIn(directory)

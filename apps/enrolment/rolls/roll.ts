@@ -5,17 +5,15 @@
 
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
-import { sumOf, toHex } from '../../../core/base/index.ts'
+import { collect, compact, setOf, sortBy, sumOf, toHex, unique, without } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
 import {
-  compact,
   makePrivateDirectory,
   OfficeError,
   type Reporter,
   requireFree,
   type TableFormat,
   throttleProgress,
-  unique,
   writeTable,
 } from '../../office/base/index.ts'
 import {
@@ -145,7 +143,7 @@ export async function makeRolls(
       election: uuid,
       enrollees: [...enrollees, ...rollLetters.flatMap((letter) => letter.people)],
       unnamed: rollLetters.flatMap((letter) => letter.unnamed),
-      owners: rollLetters.flatMap((letter) => letter.owners ?? []),
+      owners: collect(rollLetters, (letter) => letter.owners),
     }
   })
   const rolls = allRolls.filter(({ enrollees, unnamed }) => enrollees.length + unnamed.length > 0)
@@ -170,7 +168,7 @@ export async function makeRolls(
   }
 
   const voters = rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person))
-  const onRoll = new Set(voters.map(({ place }) => place))
+  const onRoll = setOf(voters, ({ place }) => place)
   const absent = people.all.filter(({ place }) => !onRoll.has(place))
   const missing = join(out, `missing.${format}`)
   if (absent.length > 0) await writeMissing(missing, absent, list)
@@ -184,7 +182,7 @@ export async function makeRolls(
     ...(await withLoneBallots(choices, merged.acceptedEntries, out, faults)),
     eligible: people.all.length,
     rolls: written,
-    empty: allRolls.filter((roll) => !rolls.includes(roll)).map(({ election }) => election),
+    empty: without(allRolls, rolls).map(({ election }) => election),
     byLetter: sumOf(letters, (letter) => letter.people.length),
     ...(absent.length > 0 && { missing }),
     ...(!isExchange && { weights: warnOfWeights(voters, reporter) }),
@@ -235,9 +233,9 @@ function warnOfUnnamed(reserve: string, count: number, reporter: Reporter): void
 }
 
 async function writeRegister(path: string, enrollees: readonly Enrollee[]): Promise<void> {
-  const rows = enrollees
-    .toSorted((a, b) => a.person.place - b.person.place)
-    .map(({ person: { name, id = '', email = '' }, credential }) => [name, toHex(credential), id, email])
+  const rows = sortBy(enrollees, ({ person }) => person.place).map(
+    ({ person: { name, id = '', email = '' }, credential }) => [name, toHex(credential), id, email],
+  )
   await writeTable(path, ['name', 'credential', 'number', 'email'], rows, 0o600)
 }
 
@@ -286,5 +284,5 @@ export function withFewKeyNotes(faults: readonly MergeWarning[]): readonly Merge
 
   const detail = `${first.detail}. This holds for each of these pairs`
   const people = [...further].map((fault) => fault.people.join(' / '))
-  return [...faults.filter((fault) => !further.has(fault)), { ...first, detail, people }]
+  return [...without(faults, further), { ...first, detail, people }]
 }

@@ -10,7 +10,7 @@
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Client, type HandedTicket, summariseSubmission } from '../../../client/index.ts'
-import { batchesOf, fromHex, unwrap } from '../../../core/base/index.ts'
+import { batchesOf, fromHex, ignoreError, mapAsync, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import type { Logger } from '../../../node/system/index.ts'
@@ -121,7 +121,7 @@ export async function submitBallots(
         logFailure('the ballots of the exchange cannot be handed in now; the server tries again', error)
       isDown = true
     }
-    await wait(pauseMs, undefined, { signal }).catch(() => {})
+    await wait(pauseMs, undefined, { signal }).catch(ignoreError)
   }
 }
 
@@ -142,7 +142,10 @@ async function handIn(
     if (!voter.isOnRoll) notOnRoll.add(credential)
     else if (voter.tracker !== undefined) onBoard.add(credential)
   }
-  await Promise.all(tickets.filter(({ credential }) => sent.has(credential) || !isOpen).map(lookUp))
+  await mapAsync(
+    tickets.filter(({ credential }) => sent.has(credential) || !isOpen),
+    lookUp,
+  )
   if (!isOpen) return
 
   const submit = async (batch: readonly HandedTicket[]): Promise<void> => {
@@ -157,7 +160,7 @@ async function handIn(
     }
   }
   const missing = tickets.filter((ticket) => isMissing(ticket, progress))
-  await Promise.all(batchesOf(missing, BALLOTS_IN_REQUEST).map(submit))
+  await mapAsync(batchesOf(missing, BALLOTS_IN_REQUEST), submit)
 }
 
 /** Yields each ticket of an exchange once, even if two people have handed in the same ticket. */

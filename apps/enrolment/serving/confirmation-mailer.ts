@@ -4,6 +4,7 @@
  * breaks before the mail server confirms an e-mail, that e-mail is not sent again.
  */
 import { setTimeout as wait } from 'node:timers/promises'
+import { ignoreError } from '../../../core/base/index.ts'
 import type { Logger } from '../../../node/system/index.ts'
 import { isFailure, OfficeError } from '../../office/base/index.ts'
 import { extractAddress } from '../../office/importing/index.ts'
@@ -104,7 +105,7 @@ export class ConfirmationMailer {
         this.#isDown = true
         // Try another e-mail next, so that a fault with one address cannot hold up the others.
         this.#waiting.push(...this.#waiting.splice(0, 1))
-        await wait(this.#messages.pauseMs, undefined, { signal }).catch(() => {})
+        await wait(this.#messages.pauseMs, undefined, { signal }).catch(ignoreError)
       }
     }
   }

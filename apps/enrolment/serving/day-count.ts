@@ -4,7 +4,7 @@
  * them.
  */
 
-import { isoTime } from '../../../core/base/index.ts'
+import { hasFields, isoTime } from '../../../core/base/index.ts'
 import type { Logger } from '../../../node/system/index.ts'
 
 /** How often to check whether a new day has begun. */
@@ -27,7 +27,7 @@ export function startDayCount(logger: Logger, now: () => number): DayCount {
   let lastDay = {}
 
   const logCounts = (): void => {
-    if (Object.keys(counts).length > 0) logger.info('entries and refusals of a day', { day, ...counts })
+    if (hasFields(counts)) logger.info('entries and refusals of a day', { day, ...counts })
     counts = {}
   }
   const rollOver = (): void => {

@@ -5,7 +5,7 @@
 
 import { withdrawnName } from '../../../client/changes/index.ts'
 import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { setOf, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -211,7 +211,7 @@ function findCandidate(
 
   // A list has no longer name, so only the question tells it from a candidate who has its name.
   const lists = matches.filter(({ wishes }) => wishes[0]!.change.candidate === undefined)
-  const papers = new Set(matches.map(({ wishes }) => wishes[0]!.record))
+  const papers = setOf(matches, ({ wishes }) => wishes[0]!.record)
   if (question !== undefined && lists.length === 1 && papers.size === 1) return lists[0]!
 
   const choices = matches

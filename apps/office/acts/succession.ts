@@ -1,6 +1,6 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
 
-import { equalBytes, groupBy, toHex } from '../../../core/base/index.ts'
+import { equalBytes, groupBy, toHex, without } from '../../../core/base/index.ts'
 import {
   type Amended,
   administratorOf,
@@ -169,7 +169,7 @@ export function planSuccession(
     ),
     office: isAdministrator ? 'administrator' : 'registrar',
     view: viewSuccession,
-    leftOut: records.filter((record) => !signed.includes(record)).map((record) => ({ record, why })),
+    leftOut: without(records, signed).map((record) => ({ record, why })),
   }
 
   const dropsRoll = (record: ElectionRecord): boolean =>

@@ -5,9 +5,9 @@
 
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
+import { compact, sortBy, tabulate } from '../../../core/base/index.ts'
 import type { BadCredential, ExaminedBallots, FileLocation } from '../../../core/election/audit/index.ts'
 import { startThread } from '../../../node/system/index.ts'
-import { compact } from '../base/lists.ts'
 import type { AuditRequest, AuditResponse, AuditTask, MadeHints } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 
@@ -39,7 +39,7 @@ export function startAuditThreads(
   cores: number = availableParallelism(),
 ): AuditThreads {
   const count = archiveBytes > THREADS_FROM_BYTES ? cores - 1 : 0
-  const workers = Array.from({ length: count }, () => startThread('audit-worker', import.meta.url))
+  const workers = tabulate(count, () => startThread('audit-worker', import.meta.url))
   const ended = workers.map(
     (worker) => new Promise((resolve) => worker.on('error', resolve).on('exit', resolve)),
   )
@@ -58,7 +58,7 @@ export function startAuditThreads(
       const answers: (BadCredential | undefined)[] = []
       const add = (bad: BadCredential | undefined): void => {
         answers.push(bad)
-        if (answers.length === count) take(compact(answers).sort((a, b) => a.piece - b.piece)[0])
+        if (answers.length === count) take(sortBy(compact(answers), ({ piece }) => piece)[0])
       }
       for (const [share, worker] of workers.entries())
         order(worker, { kind: 'roll', task: { archive, place, share, of: count } }, add)

@@ -15,6 +15,7 @@ import {
   ENGLISH_VERDICTS,
   publishedCount,
 } from '../../../client/verdict/index.ts'
+import { itemsAt } from '../../../core/base/index.ts'
 import type { AuditReport, QuestionOutcome } from '../../../core/election/audit/index.ts'
 import type { CountingMethod } from '../../../core/election/counting/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -107,7 +108,7 @@ function summariseCount(decided: DecidedNumbers): CountSummary {
   return {
     ballots: { all: valid + blank + invalid.length, blank, valid, invalid: invalid.length },
     method: counted.method,
-    winners: winners.map((answer) => question.answers[answer]!),
+    winners: itemsAt(question.answers, winners),
     ...(decided.lacksPaper && { lacksPaperBallots: true }),
   }
 }

@@ -7,7 +7,7 @@ import { mkdtempDisposable, open } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ArchiveSink } from '../../../client/index.ts'
-import { reasonOf } from '../../../core/base/index.ts'
+import { ignoreError, reasonOf } from '../../../core/base/index.ts'
 import { createSequentialFileWriter } from '../../../node/system/index.ts'
 import { OfficeError } from '../base/error.ts'
 import type { SharedFile } from './file-source.ts'
@@ -32,7 +32,7 @@ export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise
   await using directory = await mkdtempDisposable(join(tmpdir(), 'psephos-')).catch(failed)
   await using file = await open(join(directory.path, 'archive.bel'), 'wx+', 0o600).catch(failed)
   // Windows cannot remove an open file. On Windows, this call fails and the file is removed at the end.
-  await directory.remove().catch(() => {})
+  await directory.remove().catch(ignoreError)
   const { length, ...sink } = createSequentialFileWriter(file, failed)
   return await use({ ...sink, shared: () => ({ path: 'the archive', file: file.fd, length: length() }) })
 }

@@ -1,7 +1,7 @@
 /** Runs an audit on all cores, times it, and formats the findings for people and for scripts. */
 
 import type { CheckedCompanion } from '../../../client/index.ts'
-import { present } from '../../../core/base/index.ts'
+import { compact, present } from '../../../core/base/index.ts'
 import {
   type AuditCheck,
   type AuditProgress,
@@ -16,7 +16,6 @@ import { OfficeError } from '../base/error.ts'
 import { count, oneLine, table } from '../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../base/format/wording.ts'
 import type { Optional } from '../base/lists.ts'
-import { compact } from '../base/lists.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { companionNote } from './companion.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'

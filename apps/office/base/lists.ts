@@ -1,18 +1,8 @@
 /** Small functions on lists. */
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { compact, equalBytes, indexBy, toHex } from '../../../core/base/index.ts'
 
 /** An item of a list, or nothing. */
 export type Optional<T> = T | false | undefined
-
-/** Leaves out the items that are `false` or undefined. */
-export function compact<T>(items: readonly Optional<T>[]): T[] {
-  return items.filter((item): item is T => item !== false && item !== undefined)
-}
-
-/** Returns each item once, in the order of its first appearance. */
-export function unique<T>(items: Iterable<T>): T[] {
-  return [...new Set(items)]
-}
 
 export function includesBytes(list: readonly Uint8Array[], bytes: Uint8Array): boolean {
   return list.some((item) => equalBytes(item, bytes))
@@ -24,12 +14,7 @@ export function joinLines(...lines: readonly Optional<string>[]): string {
 }
 
 export function uniqueBytes(list: readonly Uint8Array[]): Uint8Array[] {
-  return [...new Map(list.map((bytes) => [toHex(bytes), bytes])).values()]
-}
-
-/** Leaves out the items that are among `unwanted`. Both lists should be short. */
-export function without<T>(items: readonly T[], unwanted: readonly unknown[]): T[] {
-  return items.filter((item) => !unwanted.includes(item))
+  return [...indexBy(list, toHex).values()]
 }
 
 /** Whether a list has an item twice. */
@@ -45,8 +30,4 @@ export function findRepeat<T>(items: readonly T[]): T | undefined {
 /** Whether more than half of the items pass a test. */
 export function isMost<T>(items: readonly T[], test: (item: T, index: number) => unknown): boolean {
   return 2 * items.filter(test).length > items.length
-}
-
-export function hasFields(value: object): boolean {
-  return Object.keys(value).length > 0
 }

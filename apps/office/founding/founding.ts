@@ -6,7 +6,7 @@
  */
 
 import { vacancy } from '../../../client/index.ts'
-import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import { type CodedError, fromHex, maxOf, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
   type Genesis,
@@ -63,7 +63,7 @@ export function foundNetwork(
   }
   const genesis: Genesis = {
     network,
-    time: Math.max(0, ...cards.map(({ made }) => Date.parse(made))),
+    time: maxOf(cards, ({ made }) => Date.parse(made), 0),
     validators: validators.map(({ name, publicKey, addresses }) => ({
       ...party(name, publicKey),
       addresses,

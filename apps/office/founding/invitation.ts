@@ -8,10 +8,14 @@ import * as z from 'zod'
 import { listValidatorPageUrls } from '../../../client/index.ts'
 import {
   type CodedError,
+  compact,
+  jsonFileText,
   ok,
   type Result,
   refuse,
+  sortDescending,
   unicodeJson,
+  unique,
   unwrap,
   utf8,
 } from '../../../core/base/index.ts'
@@ -19,7 +23,6 @@ import { parseGenesis } from '../../../core/ledger/index.ts'
 import { isWebAddress, normaliseWebAddress } from '../../../network/index.ts'
 import { MAX_ADDRESS_LENGTH } from '../../../node/home/index.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../base/limits.ts'
-import { compact, unique } from '../base/lists.ts'
 import { genesisPeers } from '../network/connection.ts'
 
 export interface Invitation {
@@ -42,7 +45,7 @@ const INVITATION = z.strictObject({
 
 export function encodeInvitation({ genesis, page, peers }: Invitation): Uint8Array {
   const fields = { format: FORMAT, page, peers, genesis: new TextDecoder().decode(genesis) }
-  return utf8(`${JSON.stringify(fields, null, 2)}\n`)
+  return utf8(jsonFileText(fields))
 }
 
 export function decodeInvitation(file: Uint8Array): Result<Invitation, CodedError<'invitation-invalid'>> {
@@ -63,7 +66,7 @@ export function invitationPeers({ genesis, page, peers }: Invitation): readonly 
   const named = normaliseWebAddress(page ?? '')
   const founders = [...listValidatorPageUrls(founding.validators), ...genesisPeers(founding)]
   // Try web addresses first, because the firewalls of offices often block other ports.
-  return unique([...founders, ...compact([named]), ...peers]).sort(
-    (a, b) => Number(isWebAddress(b)) - Number(isWebAddress(a)),
+  return sortDescending(unique([...founders, ...compact([named]), ...peers]), (item) =>
+    Number(isWebAddress(item)),
   )
 }

@@ -4,6 +4,7 @@
  */
 import {
   type CodedError,
+  jsonFileText,
   ok,
   type Result,
   refuse,
@@ -20,7 +21,7 @@ import { REPLY_BYTES_MAX, REPLY_CARDS_MAX } from '../base/limits.ts'
 const CHECK_BYTES = 16
 
 export function encodeReply(cards: readonly Card[]): Uint8Array {
-  return utf8(`${JSON.stringify(cards, null, 2)}\n`)
+  return utf8(jsonFileText(cards))
 }
 
 export function decodeReply(

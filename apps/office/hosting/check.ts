@@ -4,7 +4,7 @@
  */
 
 import { CHECKPOINT_BYTES_MAX, parsePageAddress } from '../../../client/index.ts'
-import { equalBytes, fromJson, present, toHex } from '../../../core/base/index.ts'
+import { countDistinct, equalBytes, fromJson, present, sortByText, toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
 import {
   CHECKPOINT_FILE,
@@ -165,7 +165,7 @@ async function compareFiles(
   }
   // If the server stops answering, abort the other requests, too.
   await Promise.all(Array.from({ length: PAGE_FILES_AT_ONCE }, work)).finally(() => stop.abort())
-  return faults.sort((a, b) => (a.name < b.name ? -1 : 1))
+  return sortByText(faults, ({ name }) => name)
 }
 
 function compareFile({ name, content, headers }: SiteFile, answer: PageFileResponse): FileMismatch {
@@ -180,7 +180,7 @@ function compareFile({ name, content, headers }: SiteFile, answer: PageFileRespo
  */
 export function findContradictions(reports: readonly ServerReport[]): readonly string[] {
   const known = reports.filter(({ site }) => site)
-  if (new Set(known.map(({ site }) => site!.network)).size < 2) return []
+  if (countDistinct(known, ({ site }) => site!.network) < 2) return []
   const networks = known.map(({ address, site }) => `${address} has ${site!.network}`)
   return [`the servers are of different networks: ${networks.join('; ')}`]
 }

@@ -1,7 +1,6 @@
 /** Describes the differences between a server's pages and a release, and their consequences for visitors. */
-import { groupBy, listText } from '../../../core/base/index.ts'
+import { compact, groupBy, listText } from '../../../core/base/index.ts'
 import { count } from '../base/format/text.ts'
-import { compact } from '../base/lists.ts'
 import type { HeaderError } from './headers.ts'
 
 /** A difference from the release, with the files that it affects. */

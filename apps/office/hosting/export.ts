@@ -7,7 +7,17 @@ import {
   encodeCheckpointFile,
   lastCheckpointChangeOf,
 } from '../../../client/index.ts'
-import { equalBytes, listText, present, toHex, utf8 } from '../../../core/base/index.ts'
+import {
+  compact,
+  equalBytes,
+  intersect,
+  listText,
+  present,
+  sortBy,
+  toHex,
+  utf8,
+  without,
+} from '../../../core/base/index.ts'
 import { genesisPath, readHome } from '../../../node/home/index.ts'
 import {
   chooseOtherNodeWebAddresses,
@@ -22,7 +32,6 @@ import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { readInput, replaceFile, unwritable } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../base/limits.ts'
-import { compact } from '../base/lists.ts'
 import { trustOf } from '../network/connection.ts'
 import { loadReleasedFiles, MANIFEST_FILE } from './release.ts'
 import { buildServerFiles, MARK } from './server-files.ts'
@@ -80,7 +89,7 @@ export async function planExport(
   }
 
   const names = [...contents.keys()]
-  const existing = names.filter((name) => found.has(name))
+  const existing = intersect(names, found)
   const replaced: string[] = []
   for (const name of existing)
     if (!(await hasContent(join(directory, name), contents.get(name)!))) replaced.push(name)
@@ -88,9 +97,9 @@ export async function planExport(
     contents,
     hasPages: found.has(MANIFEST_FILE),
     site,
-    created: names.filter((name) => !found.has(name)),
+    created: without(names, found),
     replaced,
-    unchanged: existing.filter((name) => !replaced.includes(name)),
+    unchanged: without(existing, replaced),
     others: [...found.difference(contents)],
   }
 }
@@ -100,7 +109,7 @@ export async function exportPages(directory: string, plan: ExportPlan): Promise<
   await mkdir(directory, { recursive: true }).catch(unwritable(directory))
   // Write the HTML files last, so that a page never refers to a file that is still missing.
   const isPage = (name: string): number => Number(name.endsWith('.html'))
-  for (const name of [...plan.created, ...plan.replaced].sort((a, b) => isPage(a) - isPage(b)))
+  for (const name of sortBy([...plan.created, ...plan.replaced], isPage))
     await replaceFile(join(directory, name), plan.contents.get(name)!)
 }
 

@@ -2,6 +2,7 @@
  * Compares the headers of a server's response with the headers that the pages need. The server's headers are
  * allowed to be stricter, or formatted differently.
  */
+import { indexBy } from '../../../core/base/index.ts'
 
 /** A header that is missing, weaker than it must be, or not allowed. */
 export interface HeaderError {
@@ -32,7 +33,7 @@ const COMPARISONS: Readonly<Record<string, Comparison>> = {
     found.split(',').some((policy) => normalisePolicy(policy) === normalisePolicy(expected)),
   'permissions-policy': (expected, found) => {
     // If a permission appears twice, browsers use its last value.
-    const values = new Map(splitList(found).map((item) => [item.split('=')[0], item]))
+    const values = indexBy(splitList(found), (item) => item.split('=')[0])
     return splitList(expected).every((item) => values.get(item.split('=')[0]) === item)
   },
   'strict-transport-security': (expected, found) => maxAgeOf(found) >= maxAgeOf(expected),

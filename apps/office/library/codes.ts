@@ -2,6 +2,7 @@
 
 import { mkdtempDisposable, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { collect } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -76,7 +77,7 @@ export async function loadEarlierCodes(
     )
 
     const codeOf = codesByCredential(id, await loadAllCodes(out))
-    const codes = people.flatMap(({ credential }) => codeOf.get(credential) ?? [])
+    const codes = collect(people, ({ credential }) => codeOf.get(credential))
     if (codes.length === list.voters.length) return (await hasOtherRoll(id, out, records)) ? undefined : codes
   } catch (error) {
     throw isFailure(error) ? existsError(error.message, error) : error

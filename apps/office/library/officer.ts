@@ -1,7 +1,7 @@
 /** Connects a program's key to the network, and hands the office's plans to the program. */
 
 import * as z from 'zod'
-import { present } from '../../../core/base/index.ts'
+import { ignoreError, present, without } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { loadKey } from '../../../node/home/index.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
@@ -186,7 +186,7 @@ export function offerAct<P extends ActPlan, Outcome, Json = Outcome, Shown exten
     const plan = await makePlan(session)
     const refused = plan.disclosure?.reason === undefined ? plan.disclosure?.codes : undefined
     const binding = plan.problems.filter(({ code, isAdvisory }) => !isAdvisory || refused?.includes(code))
-    const advisory = plan.problems.filter((problem) => !binding.includes(problem))
+    const advisory = without(plan.problems, binding)
     for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))
 
     const viewer = viewerOf(session)
@@ -212,7 +212,7 @@ export function offerAct<P extends ActPlan, Outcome, Json = Outcome, Shown exten
         } catch (error) {
           // A transaction that an interrupted run has sent can become final at any moment.
           const since = isFailure(error, ...TOO_LATE) ? pollUntil(earlier, Boolean) : earlier()
-          const made = await since.catch(() => undefined)
+          const made = await since.catch(ignoreError)
           if (made) return made.outcome
           throw error
         }

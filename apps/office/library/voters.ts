@@ -4,9 +4,8 @@
  */
 
 import * as z from 'zod'
-import { assert, utf8 } from '../../../core/base/index.ts'
+import { assert, maxOf, objectFrom, tabulate, unique, utf8 } from '../../../core/base/index.ts'
 import { ofFile, usageError } from '../base/error.ts'
-import { unique } from '../base/lists.ts'
 import type { VoterMapping } from '../importing/voters/mapping.ts'
 import { readVoterList } from '../importing/voters/voter-list.ts'
 import type { VotersFile } from '../importing/voters/voters-file.ts'
@@ -42,8 +41,8 @@ export function buildVoterList(voters: unknown): VotersFile {
     throw usageError(`voters[${unweighted}] has no weight; give one for all voters or for none`)
 
   const headings = unique(records.flatMap(({ columns = {} }) => Object.keys(columns)))
-  const length = records.reduce((most, { address }) => Math.max(most, address.length), 0)
-  const lines = Array.from({ length }, (_, i) => `address ${i + 1}`)
+  const length = maxOf(records, ({ address }) => address.length, 0)
+  const lines = tabulate(length, (i) => `address ${i + 1}`)
   const taken = [...FIELDS, ...lines].find((field) => headings.includes(field))
   if (taken !== undefined)
     throw usageError(`give "${taken}" as a field of the voter, not among its "columns"`)
@@ -57,7 +56,7 @@ export function buildVoterList(voters: unknown): VotersFile {
     .map((row) => row.map(quoteCell).join())
     .join('\n')
 
-  const columns = { ...Object.fromEntries(fields.map((field) => [field, [field]])), line: lines }
+  const columns = { ...objectFrom(fields, (field) => [field]), line: lines }
   const mapping: VoterMapping = {
     encoding: 'utf-8',
     separator: ',',

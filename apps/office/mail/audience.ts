@@ -5,14 +5,13 @@
 
 import { join } from 'node:path'
 import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
-import { present, toHex } from '../../../core/base/index.ts'
+import { hasFields, indexBy, present, toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { fetchVoterGroup, findVoter, withRegistersOf } from '../acts/code-change/named-voter.ts'
 import { wrongSetting } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { oneLine } from '../base/format/text.ts'
-import { hasFields } from '../base/lists.ts'
 import { extractAddress } from '../importing/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../importing/voters/directory.ts'
 import { isPaperGroup } from '../network/queries/papers.ts'
@@ -81,7 +80,7 @@ export function selectAbsent(
 export function indexChanged(register: VoterRegister | undefined): ReadonlyMap<string, RegisterEntry> {
   const people = register?.changes.flatMap(({ person }) => (person && register.find(person)) ?? []) ?? []
   const changed = people.filter((person) => hasFields(register!.status(person)))
-  return new Map(changed.map((person) => [toHex(person.credentialOf()), person]))
+  return indexBy(changed, (person) => toHex(person.credentialOf()))
 }
 
 export function toMissed(

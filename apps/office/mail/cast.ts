@@ -5,6 +5,7 @@
  */
 
 import { type Client, currentRecords } from '../../../client/index.ts'
+import { countWhere } from '../../../core/base/index.ts'
 import {
   currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
@@ -133,6 +134,6 @@ export async function writeCastList(
   await writeTable(out, [...CAST_HEADING, ...more], rows, 0o600)
   return {
     counted: voted.length,
-    withoutAddress: voted.filter(({ address }) => address === undefined).length,
+    withoutAddress: countWhere(voted, ({ address }) => address === undefined),
   }
 }

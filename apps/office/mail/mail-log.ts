@@ -7,7 +7,7 @@
 
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
-import { jsonOf, Mutex } from '../../../core/base/index.ts'
+import { ignoreError, jsonOf, Mutex } from '../../../core/base/index.ts'
 import { syncDirectory } from '../../../node/system/index.ts'
 import { OfficeError } from '../base/error.ts'
 import { makePrivateDirectory } from '../base/files/read-write.ts'
@@ -54,7 +54,7 @@ export class MailLog {
   /** Reads the log, including entries that another desk has written meanwhile. */
   read(): Promise<MailRecord> {
     return this.#turns.runExclusive(async () => {
-      await using file = await open(this.#path, 'r').catch(() => undefined)
+      await using file = await open(this.#path, 'r').catch(ignoreError)
       // The file may be missing: it is deleted after the election.
       if (file === undefined) [this.#record, this.#length] = [new MailRecord(), 0]
       else await this.#readNew(file)

@@ -8,7 +8,7 @@
 
 import { setTimeout as wait } from 'node:timers/promises'
 import { currentRecords, type ElectionGroup, splitTelephone } from '../../../client/index.ts'
-import { present } from '../../../core/base/index.ts'
+import { compact, present, setOf } from '../../../core/base/index.ts'
 import { companionOf, isUpcoming, statusOf } from '../../../core/ledger/index.ts'
 import { electionName } from '../acts/requests/requests.ts'
 import { type WordedView, wordView } from '../acts/view.ts'
@@ -20,7 +20,6 @@ import { Refusal } from '../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../base/error.ts'
 import { machineTimeZone } from '../base/format/local-time.ts'
-import { compact } from '../base/lists.ts'
 import { readLanguage } from '../documents/letters/language.ts'
 import type { NetworkConnection } from '../network/connection.ts'
 import { isPaperGroup } from '../network/queries/papers.ts'
@@ -199,7 +198,7 @@ function selectWork(recipients: readonly MailRecipient[], input: MailingInput, r
   const coded = mailing === 'codes' ? due : []
   const isMoved = (one: MailRecipient): boolean => moved.includes(one) || record.addresses.has(one.voter)
   return {
-    due: new Set(due.map((one) => one.voter)),
+    due: setOf(due, (one) => one.voter),
     entries: compact([
       round > current && ({ what: 'anew', mailing, round: current } as const),
       ...moved.map((one) => ({ what: 'address', voter: one.voter, address: one.address! }) as const),

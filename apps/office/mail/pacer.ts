@@ -1,5 +1,6 @@
 /** Spaces single e-mails evenly, because a server's limit for a minute also refuses a short burst. */
 import { setTimeout as wait } from 'node:timers/promises'
+import { ignoreError } from '../../../core/base/index.ts'
 import { CONNECTION_IDLE_MS, CONNECTION_MAILS_MAX } from './limits.ts'
 import { MailConnection, type MailServer } from './server.ts'
 import { AccessToken } from './token.ts'
@@ -26,7 +27,7 @@ export class MailPacer {
   async nextTurn(signal: AbortSignal): Promise<MailConnection | undefined> {
     const rest = this.#dueAt - performance.now()
     if (rest > CONNECTION_IDLE_MS) this.hangUp()
-    if (rest > 0) await wait(rest, undefined, { signal }).catch(() => undefined)
+    if (rest > 0) await wait(rest, undefined, { signal }).catch(ignoreError)
     if (signal.aborted) return undefined
 
     const isTokenOld = this.#server.oauth !== undefined && this.#token.current === undefined

@@ -5,7 +5,7 @@
  */
 
 import * as z from 'zod'
-import { addTo } from '../../../core/base/index.ts'
+import { addTo, countWhere } from '../../../core/base/index.ts'
 import { MAILINGS, type Mailing } from './text.ts'
 
 const mailing = z.enum(MAILINGS)
@@ -111,7 +111,7 @@ export class MailRecord {
    */
   progressOf(mailing: Mailing): { readonly settled: number; readonly voters: number } {
     const states = [...(this.#states.get(mailing)?.values() ?? [])]
-    const settled = states.filter(({ what }) => what !== 'waiting' && what !== 'sending').length
+    const settled = countWhere(states, ({ what }) => what !== 'waiting' && what !== 'sending')
     return { settled, voters: this.#begun.get(mailing) ?? 0 }
   }
 
@@ -128,7 +128,7 @@ export class MailRecord {
 
   /** The number of voters whom the clerk must reach by telephone or letter. */
   get unreached(): number {
-    return [...this.#failures.values()].filter(({ isReached }) => !isReached).length
+    return countWhere([...this.#failures.values()], ({ isReached }) => !isReached)
   }
 
   /** Addresses that the clerk has corrected, by voter. */

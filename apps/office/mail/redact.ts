@@ -1,4 +1,6 @@
 /** Removes secrets from a server's refusal, which can repeat the request, before it is shown or logged. */
+
+import { tabulate } from '../../../core/base/index.ts'
 import { REASON_LENGTH_MAX } from './limits.ts'
 
 /** How many characters of a secret identify it. A server can cut or wrap the text that it repeats. */
@@ -17,5 +19,5 @@ export function redact(text: string, secrets: readonly string[]): string {
 /** A shorter secret has no pieces, because it would match ordinary words. */
 function splitPieces(secret: string): readonly string[] {
   const length = secret.length - PIECE_LENGTH + 1
-  return Array.from({ length }, (_, start) => secret.slice(start, start + PIECE_LENGTH))
+  return tabulate(length, (start) => secret.slice(start, start + PIECE_LENGTH))
 }

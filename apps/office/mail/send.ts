@@ -5,6 +5,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
+import { ignoreError, sortBy } from '../../../core/base/index.ts'
 import { isFailure, OfficeError } from '../base/error.ts'
 import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS, LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
 import type { MailLog } from './mail-log.ts'
@@ -66,8 +67,8 @@ export async function sendMailing(job: MailingJob, { pause, stop }: StopSignals)
   const { mailing, book, recipients, server, password } = job
   const record = await book.read()
   // Addresses with the most failed attempts go last, because repeated failures can end the pass early.
-  const waiting = waitingAmong(recipients, mailing, record).toSorted(
-    (a, b) => record.triesOf(mailing, a.voter) - record.triesOf(mailing, b.voter),
+  const waiting = sortBy(waitingAmong(recipients, mailing, record), (item) =>
+    record.triesOf(mailing, item.voter),
   )
   if (job.isSingle !== true && waiting.length > 0)
     await book.note({ what: 'begun', mailing, voters: record.progressOf(mailing).settled + waiting.length })
@@ -113,7 +114,7 @@ export async function sendPatiently(
     const retry = new AbortController()
     onWait(retry)
     await wait(ms, undefined, { signal: AbortSignal.any([ends.pause, ends.stop, retry.signal]) }).catch(
-      () => {},
+      ignoreError,
     )
     onWait(undefined)
     if (ends.pause.aborted || ends.stop.aborted) throw busy

@@ -4,8 +4,7 @@
  * expanded.
  */
 
-import { present } from '../../../core/base/index.ts'
-import { without } from '../base/lists.ts'
+import { present, without } from '../../../core/base/index.ts'
 import { cleanName } from '../importing/voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
 

@@ -4,13 +4,12 @@
  */
 
 import { parsePageAddress } from '../../../client/index.ts'
-import { jsonOf } from '../../../core/base/index.ts'
+import { jsonOf, unique } from '../../../core/base/index.ts'
 import { isWebAddress, loadFailureExplainer } from '../../../network/index.ts'
 import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../node/web/index.ts'
 import { isFailure, OfficeError, orFail } from '../base/error.ts'
 import { readAtMost } from '../base/files/read-write.ts'
 import { GENESIS_BYTES_MAX, SITE_BYTES_MAX, SITE_TIMEOUT_MS } from '../base/limits.ts'
-import { unique } from '../base/lists.ts'
 import { fetchThroughProxy } from './proxy-fetch.ts'
 
 /** A site's description of its network. It must not be trusted until a person has checked the network id. */

@@ -1,6 +1,7 @@
 /** Loads the certificate authorities that all office programs trust. */
 import { readFileSync } from 'node:fs'
 import tls, { type SecureContext } from 'node:tls'
+import { indexBy } from '../../../core/base/index.ts'
 
 /** Where Debian, Red Hat, SUSE, and Alpine or macOS keep the machine's certificate authorities. */
 const SYSTEM_BUNDLES: readonly string[] = [
@@ -32,7 +33,7 @@ export function loadSecureContext(): SecureContext {
   ]
 
   // Parsing takes most of the time, and the lists overlap.
-  const distinct = new Map(certificates.map((pem) => [pem.replace(/\s/g, ''), pem]))
+  const distinct = indexBy(certificates, (pem) => pem.replace(/\s/g, ''))
   context = tls.createSecureContext({ ca: [...distinct.values()] })
   return context
 }

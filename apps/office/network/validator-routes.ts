@@ -5,7 +5,7 @@
 
 import { setMaxListeners } from 'node:events'
 import { listValidatorPageUrls } from '../../../client/index.ts'
-import { reasonOf } from '../../../core/base/index.ts'
+import { reasonOf, setOf, unique } from '../../../core/base/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import {
   isConnectionLost,
@@ -17,7 +17,6 @@ import {
   type Transport,
 } from '../../../network/index.ts'
 import { ADDRESS_HEAD_START_MS } from '../base/limits.ts'
-import { unique } from '../base/lists.ts'
 
 export type AddressedValidators = readonly Pick<GenesisValidator, 'addresses'>[]
 
@@ -51,7 +50,7 @@ export function addWebAddresses(
   peers: readonly string[],
   validators: AddressedValidators,
 ): readonly string[] {
-  const names = new Set(peers.map(peerNameOf))
+  const names = setOf(peers, peerNameOf)
   const missing = [...mapWebAddresses(validators)].filter(([id, page]) => names.has(id) && !names.has(page))
   return [...peers, ...missing.map(([, page]) => page)]
 }
@@ -75,7 +74,7 @@ export class ValidatorRoutes {
 
   /** Notes which peers are one validator, and returns the peers with only its first address. */
   group(peers: readonly string[], validators: AddressedValidators): readonly string[] {
-    const listed = new Set(peers.map(peerNameOf))
+    const listed = setOf(peers, peerNameOf)
     for (const [id, page] of mapWebAddresses(validators)) {
       if (!listed.has(id) || !listed.has(page) || this.#routes.has(page)) continue
       const route = this.#routes.get(id) ?? { id, addresses: [] }

@@ -8,7 +8,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { shell } from '../../../core/base/index.ts'
+import { shell, unique, without } from '../../../core/base/index.ts'
 import { fewestToBlock } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -31,7 +31,6 @@ import {
   hasTrusteePublishedInCeremony,
   type SecretHolder,
 } from '../../../node/trustee/index.ts'
-import { unique } from '../base/lists.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -119,7 +118,7 @@ export async function planForgetting(
 
   const isGivenUp = (uuid: string): boolean => !statuses.has(uuid) && wish.giveUp.includes(uuid)
   const needs = shares.map((share) => explainNeed(share, statuses, isGivenUp))
-  const missing = wish.recorded.filter((uuid) => !statuses.has(uuid))
+  const missing = without(wish.recorded, statuses)
   const unexplained = missing.filter((uuid) => !isGivenUp(uuid))
 
   const from = holder.months.month

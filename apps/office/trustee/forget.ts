@@ -10,7 +10,7 @@
  */
 import { open, stat, unlink } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
-import { assert, equalBytes, isoTime, toHex } from '../../../core/base/index.ts'
+import { assert, equalBytes, ignoreError, isoTime, toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import {
   dataPaths,
@@ -187,7 +187,7 @@ async function saveBackup(home: Home, months: MonthKey, target: BackupTarget): P
   const keys = { ...home.keys, trusteeMonths: months }
   const { file, card } = await backupTrustee({ ...home, keys }, protection)
 
-  const existing = await stat(out).catch(() => undefined)
+  const existing = await stat(out).catch(ignoreError)
   if (existing?.isFile() && (await holdsSecret(target, secret))) {
     await using handle = await open(out, 'r+')
     await handle.sync()

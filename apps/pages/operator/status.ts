@@ -1,6 +1,6 @@
 /** Draws a node's status: its main figures, the operator's tasks, the validators and the other peers. */
 
-import { durationText } from '../../../core/base/index.ts'
+import { countWhere, durationText } from '../../../core/base/index.ts'
 import {
   definition,
   div,
@@ -25,7 +25,7 @@ const SIGNS = { down: 'fail', 'not-voting': 'warn', unknown: 'unknown', up: 'ok'
 
 export function drawFacts(status: NodeStatus): HTMLElement {
   const { validators, quorum, height, now, blockTime, statuses, peers, clients } = status
-  const up = validators.filter(({ state }) => state === 'up').length
+  const up = countWhere(validators, ({ state }) => state === 'up')
   const others = Object.entries<number>(statuses)
     .filter(([name, count]) => name !== 'open' && count > 0)
     .map(([name, count]) => `${countText(count)} ${name}`)

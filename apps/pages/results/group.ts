@@ -4,6 +4,7 @@
  */
 import { hasTurnout } from '../../../client/changes/index.ts'
 import { type CertifiedGenesis, currentRecords, type GroupResult, votesIn } from '../../../client/index.ts'
+import { setOf } from '../../../core/base/index.ts'
 import { isRoster, statusOf } from '../../../core/ledger/index.ts'
 import {
   actionsLine,
@@ -56,7 +57,7 @@ export function drawGroup(
   const { contests, only, isOpen } = view
   const overview = [drawStanding(view), drawMainFigure(view)]
 
-  const [description, ...others] = new Set(contests.map(({ figures }) => figures.description))
+  const [description, ...others] = setOf(contests, ({ figures }) => figures.description)
   const votingId = group.kind === 'poll' ? undefined : (only?.draft.uuid ?? group.id)
   const body = [
     h1(drawName(group)),

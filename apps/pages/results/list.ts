@@ -2,7 +2,7 @@
  * Lists the elections on the network, grouped by their state. A poll or a series appears as one entry.
  */
 import { type ListedGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
-import { appendTo } from '../../../core/base/index.ts'
+import { appendTo, setOf } from '../../../core/base/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { closingOf, type ElectionStatus, type ElectionSummary, statusOf } from '../../../core/ledger/index.ts'
@@ -104,7 +104,7 @@ export function listEntries(listed: Listed): readonly ListedVote[] {
   const byId = new Map<string, ElectionSummary[]>()
   const uuids = elections.map(({ uuid }) => uuid)
   const exchanges = [...(listed.exchanges ?? exchangesAmong(uuids, administrators))]
-  const hidden = new Set(exchanges.map(([exchange]) => exchange))
+  const hidden = setOf(exchanges, ([exchange]) => exchange)
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
     // The prefix prevents a clash with an ordinary election whose uuid equals the id of a poll or series.
     const listedGroup = groups.get(election.uuid)

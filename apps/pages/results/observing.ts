@@ -12,6 +12,7 @@ import {
   readOriginals,
   unlessUnknown,
 } from '../../../client/index.ts'
+import { ignoreError, minOf } from '../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import {
@@ -54,7 +55,7 @@ interface Live {
 function describeLive(id: string, reads: readonly CertifiedElection[]): Live {
   return {
     subjects: [id, ...reads.map(({ record }) => record.draft.uuid)],
-    height: Math.min(...reads.map(({ height }) => height)),
+    height: minOf(reads, ({ height }) => height),
   }
 }
 
@@ -82,7 +83,7 @@ export async function observe(
       ? undefined
       : findLatest(listEntries({ ...listed, exchanges, series: knownSeries }), listed.time)
     // The list must not depend on one result. That vote's own page says why it cannot be read.
-    const latest = latestId && (await observe(network, latestId, locale).catch(() => undefined))
+    const latest = latestId && (await observe(network, latestId, locale).catch(ignoreError))
 
     const more = `#/${2 * Math.max(newest, listed.elections.length)}`
     const draw: DrawScreen = () => {

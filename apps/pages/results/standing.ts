@@ -25,7 +25,7 @@ import {
   ticketSteps,
   votesIn,
 } from '../../../client/index.ts'
-import { appendTo } from '../../../core/base/index.ts'
+import { appendTo, collect, maxOf, unique, without } from '../../../core/base/index.ts'
 import {
   allTrustees,
   awaitedPlaces,
@@ -58,9 +58,7 @@ function liveIn(group: ElectionGroup): readonly GroupMember[] {
 
 /** Names the state of a group. It has several if its members differ. */
 export function listStates({ texts, plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
-  const states = [
-    ...new Set(currentRecords({ members: liveIn(group) }).map((record) => stateText(record, plans))),
-  ]
+  const states = unique(currentRecords({ members: liveIn(group) }).map((record) => stateText(record, plans)))
   const [first] = currentRecords(group)
   if (first === undefined) return states
 
@@ -95,10 +93,10 @@ export function describeDates(locale: ObserverLocale, group: ElectionGroup): rea
 
   const records = currentRecords({ members })
   if (records.length === 0) return []
-  const declared = records.flatMap(({ ending }) => ending?.declaration?.time ?? [])
+  const declared = collect(records, ({ ending }) => ending?.declaration?.time)
   return declared.length === records.length
     ? [texts.finalSince(at(Math.max(...declared)))]
-    : [texts.votingEnded(at(Math.max(...records.map(closingOf))))]
+    : [texts.votingEnded(at(maxOf(records, closingOf)))]
 }
 
 /** Names each member that has too few ballots. */
@@ -153,7 +151,7 @@ function explainWait(
     deadline !== undefined
   )
     return [plans.changes.awaited.ballots, texts.failsAlone({ time: format.timeWithZone(deadline) })]
-  return waitLines(record, plans).filter((line) => line !== plans.changes.course.closed)
+  return without(waitLines(record, plans), [plans.changes.course.closed])
 }
 
 function describeOutcome({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly string[] {

@@ -6,7 +6,7 @@
  * preview that updates as the clerk types.
  */
 
-import { Mutex } from '../../../core/base/index.ts'
+import { ignoreError, Mutex } from '../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { PageError } from '../parts/errors.ts'
 import { createFrame } from '../parts/frame.ts'
@@ -20,7 +20,7 @@ import { createTrialVoter } from './voter.ts'
 
 const isPreview = window.parent !== window
 const readDrafts = async (): Promise<TrialFile> => {
-  const response = await fetch(`drafts.json${location.search}`).catch(() => undefined)
+  const response = await fetch(`drafts.json${location.search}`).catch(ignoreError)
   if (response?.ok !== true) throw new PageError('no-peer', 'the desk does not answer; start it again')
   return response.json()
 }
@@ -34,7 +34,7 @@ function leaveFocusToForm(): void {
 }
 if (isPreview) leaveFocusToForm()
 
-let file = await readDrafts().catch(() => undefined)
+let file = await readDrafts().catch(ignoreError)
 const drafts = (): TrialFile => file ?? { elections: [], code: '' }
 const translation = await openTranslation(TEXTS, loadTexts)
 const { language, texts } = translation
@@ -101,7 +101,7 @@ if (isPreview) {
   const updates = new Mutex()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
     // Ignore errors here, because the draft form already shows an error if the desk does not answer.
-    if (origin === location.origin) updates.runExclusive(() => update(data)).catch(() => undefined)
+    if (origin === location.origin) updates.runExclusive(() => update(data)).catch(ignoreError)
   })
   window.parent.postMessage('ready', location.origin)
 } else {

@@ -4,6 +4,7 @@
  * earlier screen is shown instead.
  */
 
+import { ignoreError } from '../../../core/base/index.ts'
 import { takesBallots } from '../../../core/ledger/record/status.ts'
 import { codeOf } from '../parts/errors.ts'
 import type { PageScreen } from '../parts/frame.ts'
@@ -208,7 +209,7 @@ async function load(session: VoterSession, wanted?: WantedElection, step: VoteSt
       : uuid !== undefined && (await findSent(session, voter, uuid)) && hasOwnArrived(session, uuid)
     const linked = session.memory.isFromLink && !guide && !hasArrived && takesBallots(election)
     const arrived = linked ? session.ownBallots.of(election!.uuid, session.owner)?.arrived : undefined
-    const own = arrived && (await fetchOwnAnswer(session, election!.uuid, arrived).catch(() => undefined))
+    const own = arrived && (await fetchOwnAnswer(session, election!.uuid, arrived).catch(ignoreError))
     const exchange = election?.uuid === uuid ? undefined : uuid
     const enrolment = election && !guide ? await session.enrolments?.open(election, exchange) : undefined
     if (session.step !== opening) return

@@ -1,6 +1,7 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
 
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
+import { collect, ignoreError, indexBy } from '../../../core/base/index.ts'
 import { isBeforeCount, isOpenOrAwaitingCount, takesBallots } from '../../../core/ledger/record/status.ts'
 import { codeOf } from '../parts/errors.ts'
 import { laterPart } from '../parts/load-site.ts'
@@ -100,12 +101,12 @@ export async function findOnlyElection(
   voter: VotersClient,
 ): Promise<string | undefined> {
   const listed = await voter.currentElections()
-  session.exchangeHints = listed.flatMap(({ exchangeFor }) => exchangeFor ?? [])
+  session.exchangeHints = collect(listed, ({ exchangeFor }) => exchangeFor)
 
   const elections = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
   const ready = elections.filter(({ status }) => status === 'frozen')
   // Treat an election as open while its exchange is open, although the election itself is still a draft.
-  const exchanged = new Set(listed.filter(takesBallots).flatMap(({ exchangeFor }) => exchangeFor ?? []))
+  const exchanged = new Set(collect(listed.filter(takesBallots), ({ exchangeFor }) => exchangeFor))
   // An election whose count waits stays on the list, because its voters must learn whether it reopens.
   const open = elections.filter((election) => isOpenOrAwaitingCount(election) || exchanged.has(election.uuid))
   // A meeting that waits for its next motion has no open election.
@@ -133,10 +134,10 @@ async function withSeriesJoined(
   voter: VotersClient,
   elections: readonly ListedElection[],
 ): Promise<readonly ListedElection[]> {
-  const entries = new Map(elections.map((election) => [election.seriesId ?? election.uuid, election]))
+  const entries = indexBy(elections, (election) => election.seriesId ?? election.uuid)
   const named = [...entries].map(async ([uuid, election]) => {
     // One incomplete series must not hide the other elections.
-    const first = uuid === election.uuid ? undefined : await voter.election(uuid).catch(() => undefined)
+    const first = uuid === election.uuid ? undefined : await voter.election(uuid).catch(ignoreError)
     return first?.series === undefined ? election : { ...election, uuid, name: first.series.name }
   })
   return (await Promise.all(named)).sort((a, b) => a.name.localeCompare(b.name))

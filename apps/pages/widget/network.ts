@@ -12,7 +12,7 @@ import {
   type TrustRoot,
 } from '../../../client/index.ts'
 import { CHECKPOINT_FILE } from '../../../client/site.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { collect, toHex, unique } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { createPageTransport } from '../../../network/browser.ts'
 import { normaliseWebAddress } from '../../../network/index.ts'
@@ -39,7 +39,7 @@ export function connectOnce(attribute: string): Promise<WidgetNetwork> {
 
 async function open(attribute: string): Promise<WidgetNetwork> {
   const [id = '', ...addresses] = attribute.split(/\s+/)
-  const peers = [...new Set(addresses.flatMap((address) => normaliseWebAddress(address) ?? []))]
+  const peers = unique(collect(addresses, normaliseWebAddress))
   if (!/^[0-9a-f]{64}$/.test(id) || peers.length === 0)
     throw new PsephosError(
       'wrong-network',

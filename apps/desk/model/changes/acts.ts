@@ -2,6 +2,7 @@
 
 import { isMeetingRoll } from '../../../../client/changes/index.ts'
 import type { ElectionGroup } from '../../../../client/index.ts'
+import { collect, maxOf, minOf } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   closingOf,
@@ -104,11 +105,11 @@ export function closingRange(
   records: readonly ElectionRecord[],
   now: number,
 ): { from: number; to: number } {
-  const ranges = records.flatMap((record) => provisionsOf(record).closing ?? [])
+  const ranges = collect(records, (record) => provisionsOf(record).closing)
   // A clerk types whole minutes.
   const nextMinute = (Math.floor(now / MINUTE_MS) + 1) * MINUTE_MS
-  const from = Math.max(nextMinute, ...ranges.map(({ earliest }) => earliest))
-  const to = Math.min(...ranges.map(({ latest }) => latest))
+  const from = maxOf(ranges, ({ earliest }) => earliest, nextMinute)
+  const to = minOf(ranges, ({ latest }) => latest)
   const closings = records.map(closingOf)
   if (act === 'shorten') return { from, to: Math.min(to, Math.max(...closings)) }
   return { from: Math.max(from, Math.min(...closings)), to }

@@ -1,4 +1,6 @@
 /** Finds the work that is left, or needless, once a corrected copy has taken its place. */
+
+import { ignoreError, includesAny, setOf } from '../../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -48,9 +50,9 @@ async function isUnnoticed(
 /** A code that is revoked between the making and the signing of a copy's roll stays valid in the copy. */
 async function findLagging(election: PublishedElection, now: number): Promise<readonly string[]> {
   // The page of the spare codes reports a damaged register.
-  const register = await loadChangedRegister(election).catch(() => undefined)
-  const asked = new Set(waitingRequests(recordsOf(election), now).map(({ request }) => requestId(request)))
+  const register = await loadChangedRegister(election).catch(ignoreError)
+  const asked = setOf(waitingRequests(recordsOf(election), now), ({ request }) => requestId(request))
   return (register?.changes ?? [])
-    .filter(({ state, requests }) => state === 'waiting' && !requests.some((id) => asked.has(id)))
+    .filter(({ state, requests }) => state === 'waiting' && !includesAny(asked, requests))
     .map(({ requests }) => requests[0]!)
 }

@@ -1,5 +1,6 @@
 /** Finds the corrected copies that hold no place yet: on the network, and among the drafts of this desk. */
 
+import { ignoreError, sortBy, sortDescending } from '../../../../core/base/index.ts'
 import {
   companionOf,
   draftedAt,
@@ -8,7 +9,6 @@ import {
   isDraft,
 } from '../../../../core/ledger/index.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
-import { sortBy } from '../../store/lists.ts'
 import type { Desk } from '../desk.ts'
 import { fetchPublishedPoll } from '../groups.ts'
 import { liveAmong } from '../members.ts'
@@ -35,7 +35,7 @@ export async function loadOwnCopies(
   for (const uuid of await electionsIn(desk)) {
     const folder = new ElectionFolder(desk, uuid)
     // Another election's damaged files must not hide this one. Its own page reports the fault.
-    const corrects = await correctedBy(folder).catch(() => undefined)
+    const corrects = await correctedBy(folder).catch(ignoreError)
     if (corrects === undefined || !ids.includes(corrects) || (await fetchPublishedPoll(folder, network!)))
       continue
     copies.push({ uuid, corrects, record: await network!.record(uuid) })
@@ -53,7 +53,8 @@ export async function fetchPendingCopies(
 
   const drafts = ((await network!.elections()).value ?? []).filter(isDraft)
   const records = await network!.records(drafts.map(({ uuid }) => uuid))
-  return liveAmong(records)
-    .filter((record) => companionOf(record).corrects === original.draft.uuid)
-    .sort((a, b) => draftedAt(b) - draftedAt(a))
+  return sortDescending(
+    liveAmong(records).filter((record) => companionOf(record).corrects === original.draft.uuid),
+    draftedAt,
+  )
 }

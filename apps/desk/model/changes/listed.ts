@@ -1,7 +1,7 @@
 /** Gives an election and its corrected copies one line in the network's list. */
 
 import { readOriginals } from '../../../../client/index.ts'
-import { groupBy, memoize } from '../../../../core/base/index.ts'
+import { groupBy, indexBy, mapAsync, memoize, sortDescending } from '../../../../core/base/index.ts'
 import {
   hasEnded,
   hasEndedWithoutResult,
@@ -10,7 +10,6 @@ import {
   seriesIdIn,
 } from '../../../../core/ledger/index.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
-import { indexBy } from '../../store/lists.ts'
 import type { ElectionListEntry, NetworkCache } from '../network-cache.ts'
 
 type FirstDraft = Pick<ElectionListEntry, 'uuid' | 'name'>
@@ -26,9 +25,10 @@ export async function withLatestCopies(
   const known = originsIn(network)
 
   // Only its record shows that an election without a place, or with an unlisted original, is a copy.
-  const unread = entries
-    .filter(({ uuid }) => !known.has(uuid) && !seriesIdIn(uuid) && !pollIdIn(uuid))
-    .sort((a, b) => Number(hasEnded(b)) - Number(hasEnded(a)))
+  const unread = sortDescending(
+    entries.filter(({ uuid }) => !known.has(uuid) && !seriesIdIn(uuid) && !pollIdIn(uuid)),
+    (entry) => Number(hasEnded(entry)),
+  )
   const read = async ({ uuid }: ElectionListEntry): Promise<void> => {
     const record = await network.record(uuid)
     if (record === undefined) return
@@ -37,7 +37,7 @@ export async function withLatestCopies(
     if (!isCorrectedElectionCopy(origin))
       known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
   }
-  await Promise.all(unread.slice(-REQUESTS_READ_MAX).map(read))
+  await mapAsync(unread.slice(-REQUESTS_READ_MAX), read)
 
   const originals = indexBy(entries, (entry) => entry.course?.successor)
   const originOf = (entry: ElectionListEntry): FirstDraft =>
@@ -50,7 +50,7 @@ export async function withLatestCopies(
   return Array.from(
     groupBy(entries, (entry) => originOf(entry).uuid),
     ([uuid, versions]) => {
-      const latest = versions.toSorted((a, b) => rank(b) - rank(a))[0]!
+      const latest = sortDescending(versions, rank)[0]!
       // The name of an electorate also names its poll.
       return { ...latest, uuid, name: (pollIdIn(uuid) ? originOf(latest) : latest).name }
     },

@@ -4,6 +4,7 @@
  * file from every registrar, the clerk must confirm that no file is missing.
  */
 
+import { maxOf, sortDescending } from '../../../../core/base/index.ts'
 import type { EnrolmentTerms } from '../../../enrolment/entries/terms.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { EnrolmentStatus } from '../../store/enrolment.ts'
@@ -38,7 +39,10 @@ export function evidenceStatus(
   // Each enrolment server has one client id (`audiences`) at the log-in provider, so the number of ids gives
   // the number of desks.
   const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
-  const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
+  const times = sortDescending(
+    agreeing.map(({ at }) => at),
+    Number,
+  )
   const at = times[Math.floor(desks / 2)]
 
   // A file exported before enrolment ended might be incomplete. A file whose `terms` differ from the
@@ -47,7 +51,7 @@ export function evidenceStatus(
   const isOver = times[0]! >= end
   // If one file gives a later closing time than most files do, enrolment might have been extended. But a
   // cheating enrolment server can also claim a later closing time, so the clerk decides.
-  const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
+  const lastEnd = maxOf(all, ({ head }) => head.terms.closesAt)
   const mayBeOutdated = ({ head }: ImportedEvidence): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd
   const settled = all.filter((file) => (file.at >= end || !isOver) && !mayBeOutdated(file))

@@ -7,7 +7,7 @@
 import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
-import { calendarTime, reasonOf, toHex } from '../../../../core/base/index.ts'
+import { calendarTime, mapAsync, reasonOf, sortBy, sortByText, toHex } from '../../../../core/base/index.ts'
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import { moveDurably } from '../../../../node/system/index.ts'
 import { selectAgreeingFiles } from '../../../enrolment/evidence/agreement.ts'
@@ -219,16 +219,17 @@ async function loadEvidence(
 ): Promise<readonly Stored[]> {
   const counted = await enrolmentFile(folder).read()
   const paths = (await listEvidence(folder)).filter((path) => !without.includes(path))
-  const files = await Promise.all(
-    paths.map(async (path) => {
-      const head = await readHead(path)
-      const { registrar } = head.key
-      const { mtimeMs } = await stat(path)
-      const broughtAt = counted.brought[registrar] ?? Math.min(counted.at, mtimeMs)
-      return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await computeFingerprint(path) }
-    }),
+  const files = await mapAsync(paths, async (path) => {
+    const head = await readHead(path)
+    const { registrar } = head.key
+    const { mtimeMs } = await stat(path)
+    const broughtAt = counted.brought[registrar] ?? Math.min(counted.at, mtimeMs)
+    return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await computeFingerprint(path) }
+  })
+  return sortBy(
+    files.filter(({ registrar }) => registrars.includes(registrar)),
+    ({ mtimeMs }) => mtimeMs,
   )
-  return files.filter(({ registrar }) => registrars.includes(registrar)).sort((a, b) => a.mtimeMs - b.mtimeMs)
 }
 
 /**
@@ -247,9 +248,7 @@ async function countAll(
   }
   const chosen = await chooseFiles(stored).catch(fail)
 
-  const sorted = stored.toSorted((a, b) =>
-    a.registrar + a.fingerprint < b.registrar + b.fingerprint ? -1 : 1,
-  )
+  const sorted = sortByText(stored, ({ registrar, fingerprint }) => registrar + fingerprint)
   const leftOut = chosen.leftOut.map(({ registrar }) => registrar)
   const others = sorted.filter((file) => !chosen.counting.includes(file))
   const choice = { counting: chosen.counting, others, leftOut }

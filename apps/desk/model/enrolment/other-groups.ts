@@ -5,10 +5,9 @@
  */
 
 import { existsSync } from 'node:fs'
-import { toHex } from '../../../../core/base/index.ts'
+import { setOf, toHex, unique } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { unique } from '../../../office/base/index.ts'
 import { nameKey } from '../../../office/importing/index.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/index.ts'
 import { storedRegisterPath } from '../../store/election.ts'
@@ -74,7 +73,7 @@ export async function findOverlap(
         // Skip the entries that are still in the other group according to the latest count of the evidence. A
         // count puts each person in only one group. So if such an entry matches a name on `roll`, it belongs
         // to a different person with the same name.
-        const unchanged = new Set((await countedOn(draft.uuid)).map(entryText))
+        const unchanged = setOf(await countedOn(draft.uuid), entryText)
         for (const entry of await readRegister(draft.uuid, path))
           if (!unchanged.has(entryText(entry))) elsewhere.add(nameKey(entry.name))
       } else {

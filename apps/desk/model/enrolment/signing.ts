@@ -2,6 +2,7 @@
 
 import { rm } from 'node:fs/promises'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
+import { mapAsync } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, findExchangeGaps, rollStatusOf } from '../../../office/acts/index.ts'
@@ -50,7 +51,7 @@ export async function signAll(
    * group's roll.
    */
   const sign = async (roll: MadeRoll): Promise<boolean> => {
-    const others = await Promise.all(otherGroups(election, roll).map(readAgain))
+    const others = await mapAsync(otherGroups(election, roll), readAgain)
     const { twice, isUnknown } = await findOverlap(election, counted, roll, others)
     if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
 

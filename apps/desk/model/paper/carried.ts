@@ -1,5 +1,6 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
 
+import { collect } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import {
   type CarryComparison,
@@ -45,7 +46,7 @@ async function compareWithOriginal(
 
   const find = finderOf((await loadPaperPeople(home)) ?? [])
   const lacking = await fetchUncarried(client, copy, carried.voters)
-  const people = lacking.flatMap(({ person }) => find(person) ?? [])
+  const people = collect(lacking, ({ person }) => find(person))
   return {
     found: carried.voters.length + carried.restored - lacking.length + people.length,
     uncarried: people,

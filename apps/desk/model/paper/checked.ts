@@ -8,12 +8,10 @@
  * can forge such a code for any of them.
  */
 
-import { memoize, toHex } from '../../../../core/base/index.ts'
+import { compact, includesAny, indexBy, memoize, setOf, toHex } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { compact } from '../../../office/base/index.ts'
 import { type ListedPerson, nameKey } from '../../../office/importing/index.ts'
 import { readPaperCode } from '../../../office/register/index.ts'
-import { indexBy } from '../../store/lists.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
 const indexByCredential = memoize((people: readonly KnownVoter[]) =>
@@ -60,7 +58,7 @@ export function checkLines(
   absent: readonly ListedPerson[] = [],
 ): { readonly voters: readonly KnownVoter[]; readonly contradicting: readonly string[] } {
   const byCredential = indexBy(people, (person) => person.credential)
-  const names = new Set(people.map(({ name }) => nameKey(name)))
+  const names = setOf(people, ({ name }) => nameKey(name))
   const marks = new Set([...people, ...absent].flatMap(marksOf))
 
   const voters: KnownVoter[] = []
@@ -108,5 +106,5 @@ function meansNamesake(
   marks: ReadonlySet<string>,
 ): boolean {
   const stated = about.split(', ').flatMap((id) => marksOf({ name, id }))
-  return stated.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => stated.includes(mark))
+  return includesAny(marks, stated) && !includesAny(stated, marksOf(holder))
 }

@@ -1,6 +1,7 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
 
 import { reconciliationOf } from '../../../../client/index.ts'
+import { objectFrom } from '../../../../core/base/index.ts'
 import {
   canStrikeVotersOff,
   type ElectionRecord,
@@ -8,7 +9,6 @@ import {
   isCorrectedElectionCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { objectFrom } from '../../store/lists.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { folderOf } from '../desk.ts'

@@ -1,5 +1,6 @@
 /** Reads how far this registrar is with the paper totals of each ballot paper of a vote. */
 
+import { flatMapAsync } from '../../../../core/base/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { planTotals } from '../../../office/acts/index.ts'
 import { type CountingSheet, sheetOf } from '../../../office/counting/index.ts'
@@ -7,7 +8,6 @@ import { lastTotals, totalsOutcome } from '../../../office/network/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'
-import { flatMapAsync } from '../../store/lists.ts'
 import { type TypedTotals, typedFile } from '../../store/totals.ts'
 import { singleMember } from '../members.ts'
 import { totalsTask } from '../tasks/after.ts'

@@ -9,6 +9,7 @@
  * when they come from a file. Each person's lines are kept, so a difference needs only a correction.
  */
 
+import { hasFields } from '../../../../core/base/index.ts'
 import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
 import {
@@ -112,7 +113,7 @@ export function areBlank(fields: TotalsFields = {}): boolean {
 
 /** Whether a person has finished a turn or brought a file since the last start. */
 export function hasEntries({ first, settled, piles, compared }: TypedTotals): boolean {
-  return first !== undefined || Object.keys({ ...settled, ...piles, ...compared }).length > 0
+  return first !== undefined || hasFields({ ...settled, ...piles, ...compared })
 }
 
 /** Returns the numbers of the open rows, from fields without mistakes. */
@@ -175,7 +176,7 @@ export function stepOf(
   const totals = totalsOf(sheet, typed)
   if (totals !== undefined) return stated !== undefined && areSameTotals(stated, totals) ? 'stated' : 'sign'
 
-  const isBegun = typed.first !== undefined || Object.keys(typed.settled).length > 0
+  const isBegun = typed.first !== undefined || hasFields(typed.settled)
   if (stated !== undefined && !typed.isAgain && !isBegun) return 'stated'
   return personOf(typed)
 }

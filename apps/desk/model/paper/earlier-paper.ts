@@ -1,6 +1,7 @@
 /** Carries the paper voters of a corrected election over to its copy. */
 
 import { readOriginals } from '../../../../client/index.ts'
+import { collect, without } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, coveredBy, planStrikes } from '../../../office/acts/index.ts'
 import { recordsIn } from '../../../office/network/index.ts'
@@ -38,7 +39,7 @@ export async function carryOver(
   const people = new Map<string, KnownVoter | undefined>()
   for (const voter of (await loadPaperPeople(election)) ?? [])
     people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
-  const matched = earlier.flatMap((voter) => people.get(labelOf(voter)) ?? [])
+  const matched = collect(earlier, (voter) => people.get(labelOf(voter)))
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
   const agreed: KnownVoter[] = []
   for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
@@ -82,7 +83,7 @@ export async function settleEarlierPaper(
 
   const paper = paperFileOf(home.folder)
   await paper.change((before) => {
-    const others = (before.copies ?? []).filter((id) => id !== uuid)
+    const others = without(before.copies ?? [], [uuid])
     const file = withCarried(
       { ...before, copies: stillCount ? others : [...others, uuid] },
       { [uuid]: namedIn(originals[0]!) },
@@ -104,7 +105,7 @@ export async function settleEarlierPaper(
       (record) => canStrikeVotersOff(record) && !isCorrectedElectionCopy(record),
     ),
   )
-  const ticks = carried.filter((tick) => !unapproved.has(tick))
+  const ticks = without(carried, unapproved)
   if (ticks.length === 0) return
 
   const boxes = await loadRegisterElections(home)

@@ -1,6 +1,6 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { fromHex, intersect, mapAsync, toHex } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/base/index.ts'
 import {
@@ -70,7 +70,7 @@ export async function fetchUnstruck(
 
   const client = await desk.network!.client()
   const boxes = (await loadRegisterElections(election)).filter(({ read }) => isChosen(read.record))
-  const struck = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
+  const struck = await mapAsync(boxes, ({ read }) => struckKeys(client, read.record.draft.uuid))
   return doubtful.filter((voter) =>
     boxes.some(
       (box, i) =>
@@ -111,7 +111,7 @@ export async function findDoubleVoters(
       return !credential || voter.copies?.[uuid] === 'no' ? [] : [{ ...voter, credential, voter }]
     })
     const doubles = new Set(await votedTwice(client, uuid, candidates, reporter))
-    for (const { voter } of candidates.filter((candidate) => doubles.has(candidate))) {
+    for (const { voter } of intersect(candidates, doubles)) {
       const { papers = [] } = twice.get(voter) ?? {}
       twice.set(voter, election.papers ? { ...voter, papers: [...papers, name] } : voter)
     }

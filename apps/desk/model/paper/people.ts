@@ -3,7 +3,7 @@
  * voters adds details that distinguish people with the same name.
  */
 
-import { present, toHex } from '../../../../core/base/index.ts'
+import { mapAsync, present, toHex } from '../../../../core/base/index.ts'
 import { createReadCache } from '../../../office/base/index.ts'
 import { type ListedVoter, personKey } from '../../../office/importing/index.ts'
 import {
@@ -97,7 +97,7 @@ async function loadElectorate(
   const paths = [...registers.values()]
   const register = await loadChangedRegister(election)
   const read = async (): Promise<DeskElectorate> => {
-    const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
+    const registered = await mapAsync([...registers], ([uuid, path]) => readRegister(uuid, path))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
     const list = await unlessFailed(loadAcceptedList(election.folder, election.progress))

@@ -3,8 +3,8 @@
  * says that. Each correction that ruled out earlier paper ballots begins a new period.
  */
 
+import { intersect, sortNumbers, unique } from '../../../../core/base/index.ts'
 import { draftedAt } from '../../../../core/ledger/index.ts'
-import { unique } from '../../../office/base/index.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { folderOf } from '../desk.ts'
@@ -47,7 +47,7 @@ export async function loadStartTimes(
  * several ballot papers, because its ballots still count for the other papers.
  */
 export function periodsOf({ papers }: DeskElection, starts: CopyStartTimes): readonly number[] {
-  const times = unique([0, ...Object.values(starts)]).sort((a, b) => a - b)
+  const times = sortNumbers(unique([0, ...Object.values(starts)]))
   return papers ? times : times.slice(-1)
 }
 
@@ -82,7 +82,7 @@ export function withList(
   const unclearOn = { ...file.unclearOn }
   for (const [uuid, answer] of answers) {
     // A settled name must not pass its answer on to the same name in a list from another period.
-    const stillOpen = (unclearOn[uuid] ?? []).filter((name) => open.has(name))
+    const stillOpen = intersect(unclearOn[uuid] ?? [], open)
     unclearOn[uuid] = unique([...stillOpen, ...(answer === 'yes' ? names : [])])
   }
 

@@ -1,5 +1,6 @@
 /** Brings a restored desk's ticks back from the network, so that it gives no voter a second paper ballot. */
 
+import { mapAsync } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
 import { recordsIn } from '../../../office/network/index.ts'
 import { struckKeys } from '../../../office/register/index.ts'
@@ -41,7 +42,7 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
 async function fetchStruckVoters({ network }: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const client = await network!.client()
   const boxes = await loadRegisterElections(election)
-  const keys = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
+  const keys = await mapAsync(boxes, ({ read }) => struckKeys(client, read.record.draft.uuid))
   return ((await loadPaperPeople(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {
     const voter = { name, about, credential, ...(isTicket && { isTicket }) }
     const isStruck = boxes.map((box, i) => isAmongIn(box, keys[i]!, voter))

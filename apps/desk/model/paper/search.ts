@@ -1,7 +1,6 @@
 /** Searches for voters by name, voter number or address. */
 
-import { memoize } from '../../../../core/base/index.ts'
-import { unique } from '../../../office/base/index.ts'
+import { collect, indexesWhere, memoize, unique } from '../../../../core/base/index.ts'
 import {
   ADDRESS_PARTS,
   headingsOf,
@@ -30,8 +29,8 @@ type Details = Pick<ListedVoter, 'id' | 'email' | 'others'>
 /** Returns the indexes, among a voter's other cells, of the home address, or else of the mailing address. */
 export function addressIndexes({ address, otherColumns }: VoterList): readonly number[] {
   const hasHome = STREET_PARTS.some((part) => address[part]?.length) || address.line?.length
-  const headings = hasHome ? ADDRESS_PARTS.flatMap((part) => address[part] ?? []) : headingsOf(address)
-  return otherColumns.flatMap((heading, i) => (headings.includes(heading) ? [i] : []))
+  const headings = hasHome ? collect(ADDRESS_PARTS, (part) => address[part]) : headingsOf(address)
+  return indexesWhere(otherColumns, (heading) => headings.includes(heading))
 }
 
 /** Returns the details that tell namesakes apart: the voter number, the whole address, and what else fits. */

@@ -4,7 +4,7 @@
  */
 
 import { reconciliationOf } from '../../../../client/index.ts'
-import { sumOf } from '../../../../core/base/index.ts'
+import { collect, countDistinct, countWhere, maxOf, sumOf } from '../../../../core/base/index.ts'
 import {
   canStrikeVotersOff,
   closingOf,
@@ -76,7 +76,7 @@ export async function loadPaperStatus(
     return { ...common, step: isSettled ? undefined : doubt, atRisk: 0, deadline: undefined }
 
   const isDismissed = file.dismissed === countersOf(records)
-  const undecided = isDismissed ? 0 : Math.max(...open.map(undecidedStrikes))
+  const undecided = isDismissed ? 0 : maxOf(open, undecidedStrikes)
   const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
   const gaps = open.map(
     (record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record) - (record.unstrikes?.length ?? 0),
@@ -84,7 +84,7 @@ export async function loadPaperStatus(
   const lacking = isDismissed ? 0 : Math.max(...gaps)
   const unlapsed = sumOf(unlapsedIn(records), ({ voters }) => voters)
   // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.
-  const recent = file.sent.filter((line) => !isOverdue(line, time)).length
+  const recent = countWhere(file.sent, (line) => !isOverdue(line, time))
   const lapsed = isDismissed ? 0 : lapsedAmong(records, sent, Math.min(unlapsed, recent))
 
   const counts: readonly (readonly [PaperStep, number])[] = [
@@ -115,9 +115,9 @@ export function needsOwnSignature(status: PaperStatus | undefined): boolean {
 
 /** Returns the groups of half-signed strikes that have not lapsed. */
 export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strikes'] {
-  return liveAmong(records)
-    .flatMap(({ requests }) => requests?.strikes ?? [])
-    .filter(({ lapsesAt }) => lapsesAt > 0)
+  return collect(liveAmong(records), ({ requests }) => requests?.strikes).filter(
+    ({ lapsesAt }) => lapsesAt > 0,
+  )
 }
 
 /**
@@ -149,7 +149,7 @@ export function mayLackStrikes(records: readonly ElectionRecord[], sent: number)
     live.some((record) => undecidedStrikes(record) > 0) ||
     live.some(mayHideLapses) ||
     lapsedAmong(records, sent, 0) > 0 ||
-    new Set(live.map(closingOf)).size > 1 ||
+    countDistinct(live, closingOf) > 1 ||
     (records.length > 1 && live.some(isCorrectedElectionCopy))
   )
 }

@@ -1,6 +1,6 @@
 /** Gives the act `STRIKE` the voters who wait in this desk's list, and notes there who is signed. */
 
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { fromHex, toHex, without } from '../../../../core/base/index.ts'
 import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import {
   type ApprovedPlan,
@@ -119,7 +119,7 @@ export async function removeUnchecked(election: DeskElection): Promise<void> {
   const people = await loadPaperPeople(election)
   await changePaperFile(election, (before) => {
     const gone = new Set(uncheckedAmong(before.waiting, people))
-    return { ...before, waiting: before.waiting.filter((line) => !gone.has(line)) }
+    return { ...before, waiting: without(before.waiting, gone) }
   })
 }
 

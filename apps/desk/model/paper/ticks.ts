@@ -3,10 +3,8 @@
  * off is a transaction on the network, and moves the voter from `waiting` to `sent`.
  */
 
-import { present } from '../../../../core/base/index.ts'
+import { indexBy, present, setOf, unique, without } from '../../../../core/base/index.ts'
 import { sha256Hex } from '../../../../core/crypto/index.ts'
-import { unique } from '../../../office/base/index.ts'
-import { indexBy } from '../../store/lists.ts'
 import { type KnownVoter, type PaperFile, ticksIn } from '../../store/paper.ts'
 
 /**
@@ -26,7 +24,7 @@ export function tickOf({ credential, code }: KnownVoter): string {
 export function tickedIn(file: PaperFile, uuids: readonly string[] = []): (voter: KnownVoter) => boolean {
   const isFull = ({ copies }: KnownVoter): boolean => uuids.every((id) => (copies?.[id] ?? 'yes') === 'yes')
   const ticks = ticksIn(file).filter(isFull)
-  const credentials = new Set(ticks.map(({ credential }) => credential))
+  const credentials = setOf(ticks, ({ credential }) => credential)
   const named = new Set(ticks.filter(({ code }) => code === undefined).map(({ credential }) => credential))
   return ({ credential, isTicket }) => (isTicket ? named : credentials).has(credential)
 }
@@ -101,7 +99,7 @@ export function ticked(
   const struck = indexBy(file.sent, keyOf)
   const added = voters.filter((voter) => !covers(struck.get(keyOf(voter)), voter)).map(stored)
   const waiting = joinLines([...file.waiting, ...added], (line) => `${tickOf(line)} ${line.source}`)
-  return { ...file, waiting, unclear: file.unclear.filter((name) => !settled.includes(name)) }
+  return { ...file, waiting, unclear: without(file.unclear, settled) }
 }
 
 /** Returns a copy of the voter with only the fields that `paper.json` stores. */
@@ -143,6 +141,6 @@ export function isOverdue({ lapsesAt = 0 }: KnownVoter, time: number): boolean {
 /** Forgets the retracted signatures for these voters. A line leaves `sent` in no other way. */
 export function unsigned(file: PaperFile, voters: readonly KnownVoter[]): PaperFile {
   const keyOf = voterKeyAmong(file.sent)
-  const gone = new Set(voters.map(keyOf))
+  const gone = setOf(voters, keyOf)
   return { ...file, sent: file.sent.filter((line) => !gone.has(keyOf(line))) }
 }

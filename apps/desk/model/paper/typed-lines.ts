@@ -11,6 +11,7 @@
  */
 
 import { gradeLabels, labelled } from '../../../../client/counting/index.ts'
+import { collect } from '../../../../core/base/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { type PaperPile, pilesOf } from '../../../../core/ledger/index.ts'
@@ -92,7 +93,7 @@ export function pilesIn(
   text: string,
   labels: readonly string[] = [],
 ): readonly PaperPile[] {
-  return pilesOf(linesIn(question, text, labels).flatMap(({ pile }) => pile ?? []))
+  return pilesOf(collect(linesIn(question, text, labels), ({ pile }) => pile))
 }
 
 /** Writes piles as the lines that are stored. */

@@ -1,7 +1,7 @@
 /** Takes back strikes that enough registrars have signed. */
 
 import type { Client } from '../../../../client/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { fromHex, indexBy, toHex } from '../../../../core/base/index.ts'
 import {
   type ElectionRecord,
   firstCredential,
@@ -12,7 +12,6 @@ import { type AnyPlan, type ApprovedPlan, signChange } from '../../../office/act
 import { isFailure, LockedError } from '../../../office/base/index.ts'
 import type { AnyRequested, SigningSession } from '../../../office/network/index.ts'
 import { credentialIn, takenBackKeys } from '../../../office/register/index.ts'
-import { indexBy } from '../../store/lists.ts'
 import { type KnownVoter, loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'

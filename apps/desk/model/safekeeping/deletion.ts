@@ -1,5 +1,6 @@
 /** Deletes private files in all folders of a vote. */
 
+import { ignoreError, without } from '../../../../core/base/index.ts'
 import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { codesIn, deletePrivate, holdsSpareLetters } from '../../../office/register/index.ts'
 import { type ElectionFolder, electionsIn } from '../../store/election.ts'
@@ -37,12 +38,12 @@ export async function findFoldersToClear(
 ): Promise<readonly ElectionFolder[]> {
   const editions = await loadEditions(desk, visited)
   const ids = editions.map(({ folder }) => folder.uuid)
-  const others = editions.filter((edition) => edition !== visited)
+  const others = without(editions, [visited])
 
   for (const uuid of await electionsIn(desk.folder)) {
     const folder = folderOf(desk, uuid)
     // Another election's damaged progress file must not keep the clerk from deleting these files.
-    const { codesFrom, needsLetters } = (await folder.progress.read().catch(() => undefined)) ?? {}
+    const { codesFrom, needsLetters } = (await folder.progress.read().catch(ignoreError)) ?? {}
     if (ids.includes(uuid) || (codesFrom ?? needsLetters) === undefined) continue
     const copy = await resolveElection(desk.network!, folder)
     if (copy.voteId === visited.voteId && copy.members.length > 0) others.push(copy)

@@ -1,5 +1,6 @@
 /** The deadlines of tasks. Those of signatures come from the model of requests. */
 
+import { compact } from '../../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -9,7 +10,6 @@ import {
   openingOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { compact } from '../../../office/base/index.ts'
 import { requestDeadline } from '../../../office/network/index.ts'
 import { liveAmong, recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'

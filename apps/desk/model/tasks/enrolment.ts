@@ -4,7 +4,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { compact, countWhere, fromHex, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn, isReserveOf } from '../../../../core/election/internal.ts'
 import {
   companionOf,
@@ -14,7 +14,6 @@ import {
   hasResult,
   isDraft,
 } from '../../../../core/ledger/index.ts'
-import { compact } from '../../../office/base/index.ts'
 import { requestsOf } from '../../../office/network/index.ts'
 import { recordsIn, recordsOf } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
@@ -145,7 +144,7 @@ const enrolment: TaskRule = (snapshot) => {
 
   // If registrars have signed different rolls, the clerks must compare their files.
   const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
-    roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
+    roll === undefined && countWhere(rolls, ({ signers }) => signers.length > 0) > 1
   if (enrolledIn(snapshot).some(isSplit)) return todo('enrolment')
 
   const held = heldExchanges(snapshot)

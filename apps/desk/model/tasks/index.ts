@@ -4,11 +4,10 @@
  * desk, even after an interruption.
  */
 
+import { collect, sortBy, unique } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult, isRoster } from '../../../../core/ledger/index.ts'
 import { awaitsAdministrator } from '../../../office/acts/index.ts'
-import { unique } from '../../../office/base/index.ts'
 import { isTooOld } from '../../../office/network/index.ts'
-import { sortBy } from '../../store/lists.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'
@@ -80,9 +79,7 @@ export function tasksOf(snapshot: ElectionSnapshot): readonly ClerkTask[] {
   } as const
   const isReadOnly = record && isTooOld(record)
   return (Object.entries(parts) as [ClerkTask['part'], readonly TaskRule[]][])
-    .flatMap(([part, rules]) =>
-      rules.flatMap((rule) => rule(snapshot) ?? []).map((task) => ({ part, ...task })),
-    )
+    .flatMap(([part, rules]) => collect(rules, (rule) => rule(snapshot)).map((task) => ({ part, ...task })))
     .filter(({ id }) => !isReadOnly || READ_ONLY.includes(id))
 }
 

@@ -1,5 +1,5 @@
 import type { ElectionGroup } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { compact, toHex } from '../../../../core/base/index.ts'
 import {
   type ElectionRecord,
   isVoterChange,
@@ -7,7 +7,6 @@ import {
   madeChanges,
 } from '../../../../core/ledger/index.ts'
 import { beginsCorrection, findHeldUpPapers } from '../../../office/acts/index.ts'
-import { compact } from '../../../office/base/index.ts'
 import { requestId, type SignatureRequest } from '../../../office/network/index.ts'
 import { recordsOf, uuidsOf } from '../members.ts'
 import {

@@ -1,7 +1,7 @@
 /** Joins the tasks of all papers and corrections of a vote into its one list. */
 
+import { unique, without } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { unique } from '../../../office/base/index.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancellationsOf, correctionStage, correctionTask, type PendingCorrection } from './correction.ts'
 import { dueTasks, tasksOf } from './index.ts'
@@ -69,7 +69,7 @@ function split(election: DeskElection, tasks: readonly ClerkTask[]): VoteTasks {
   const due = dueTasks(election.snapshot, tasks)
   return {
     due: due.map((task) => ({ ...task, election })),
-    others: tasks.filter((task) => !due.includes(task)).map((task) => ({ ...task, election })),
+    others: without(tasks, due).map((task) => ({ ...task, election })),
   }
 }
 

@@ -1,8 +1,7 @@
 /** Carries the list of voters over from an earlier election. */
 
-import { utf8 } from '../../../../core/base/index.ts'
+import { compact, utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
-import { compact } from '../../../office/base/index.ts'
 import { ownVotes, readVoterList, type VoterOptions } from '../../../office/importing/index.ts'
 import { allot, tableOf } from '../../../office/register/index.ts'
 import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { present, type Result } from '../../../../core/base/index.ts'
+import { indexBy, present, type Result } from '../../../../core/base/index.ts'
 import { sha256Hex } from '../../../../core/crypto/index.ts'
 import {
   ambiguousListError,
@@ -32,7 +32,7 @@ import {
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
 import { listFilesBelow } from '../../store/files.ts'
 import type { ListKind } from '../../store/known-columns.ts'
-import { indexBy, listNames } from '../../store/lists.ts'
+import { listNames } from '../../store/lists.ts'
 import { valueIn } from '../failures.ts'
 
 export interface ListView {

@@ -3,7 +3,7 @@
  * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
  */
 
-import { present } from '../../../../core/base/index.ts'
+import { present, without } from '../../../../core/base/index.ts'
 import {
   listHeadings,
   type RoleColumns,
@@ -48,7 +48,7 @@ export function withRows(
   const decided = new Set([...(options.keepRows ?? []), ...(mapping.skippedRows ?? [])])
   return {
     ...options,
-    skipRows: [...skipped].filter((line) => !doubtful.has(line)),
+    skipRows: without([...skipped], doubtful),
     keepRows: [...decided].filter((line) => !skipped.has(line) && !doubtful.has(line)),
   }
 }

@@ -2,13 +2,8 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import {
-  CREDENTIALS_BYTES_MAX,
-  changeFile,
-  csvChunks,
-  readBytesAs,
-  unique,
-} from '../../../office/base/index.ts'
+import { unique, without } from '../../../../core/base/index.ts'
+import { CREDENTIALS_BYTES_MAX, changeFile, csvChunks, readBytesAs } from '../../../office/base/index.ts'
 import { loadAddressColumns, saveAddress } from '../../../office/documents/index.ts'
 import {
   ADDRESS_ROLES,
@@ -122,9 +117,9 @@ async function readMerged(
   const keepsOld = keepsOldAddresses(before, after)
   // The parts of an incomplete address must not mix with the old one.
   const dropped = keepsOld ? [before, after].flatMap(headingsOf) : []
-  const newer = table.otherColumns.filter((column) => !dropped.includes(column))
+  const newer = without(table.otherColumns, dropped)
   const { address, sources } = mergeAddress(before, keepsOld ? {} : after, newer)
-  const others = unique([...newer, ...sources.keys()]).filter((column) => !unchanged.includes(column))
+  const others = without(unique([...newer, ...sources.keys()]), unchanged)
   const moved = new Set(sources.values())
   // A cell that moves to another heading must not be printed twice.
   const oldCell = (cells: CellsByHeading, heading: string): string | undefined =>

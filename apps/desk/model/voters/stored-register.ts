@@ -5,7 +5,7 @@
  */
 
 import { existsSync } from 'node:fs'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { fromHex, setOf, toHex } from '../../../../core/base/index.ts'
 import { changeFile, csvChunks, OfficeError } from '../../../office/base/index.ts'
 import type { ListedVoter } from '../../../office/importing/index.ts'
 import {
@@ -45,7 +45,7 @@ export async function storeRegister(
 
 async function requireSame(path: string, voters: readonly KeptLine[]): Promise<void> {
   const find = finderOf(voters)
-  const credentials = new Set(voters.map(({ credential }) => credential))
+  const credentials = setOf(voters, ({ credential }) => credential)
   const changed = (await readRegister('', path)).filter((entry) => {
     const credential = toHex(entry.credentialOf())
     const voter = find(entry)

@@ -1,7 +1,6 @@
 /** Finds the columns of a list of voters that can say who gets which ballot paper. */
-import { memoize } from '../../../../core/base/index.ts'
+import { memoize, unique } from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
-import { unique } from '../../../office/base/index.ts'
 import { groupValues, headingsOf, type VoterList } from '../../../office/importing/index.ts'
 
 /** Maximum number of values that a draft offers from a column that the mapping names for ballot papers. */

@@ -4,6 +4,7 @@
  */
 
 import { parse } from 'node:path'
+import { flatMapAsync } from '../../../../core/base/index.ts'
 import { nameKey } from '../../../office/importing/index.ts'
 import {
   answersOf,
@@ -16,7 +17,7 @@ import {
   withAnswers,
 } from '../../store/draft.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { flatMapAsync, listNames } from '../../store/lists.ts'
+import { listNames } from '../../store/lists.ts'
 import { numbersIn } from '../draft/order.ts'
 import type { SubmittedForm, UploadedFile } from '../forms.ts'
 import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'

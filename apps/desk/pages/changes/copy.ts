@@ -1,5 +1,6 @@
 /** Begins a correction with a draft at this desk, and offers the ways on from a cancelled election. */
 
+import { objectFrom } from '../../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -30,7 +31,6 @@ import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { type ElectionSnapshot, isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { type DraftContent, draftContent } from '../../store/draft.ts'
-import { objectFrom } from '../../store/lists.ts'
 import { drawDraftLinks } from '../draft/links.ts'
 import { type CopySource, findPollDraft, loadCopySource, recordToDraft } from '../draft/source.ts'
 import { stepLink } from '../draft/steps.ts'

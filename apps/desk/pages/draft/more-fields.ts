@@ -1,8 +1,8 @@
 /** The fields of a draft that most clerks leave unchanged: groups of voters, log-ins and the time zone. */
 
-import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
+import { unicodeJson, unique, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, machineTimeZone, unique } from '../../../office/base/index.ts'
+import { type Html, machineTimeZone } from '../../../office/base/index.ts'
 import {
   ACCESSES,
   accessOf,

@@ -3,13 +3,14 @@
  * changes the order in which these numbers are read, so all fields of a question or an answer stay together.
  */
 
+import { collect, without } from '../../../../core/base/index.ts'
 import { answersOf, type DraftContent, profileOf } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
 
 /** Returns the numbers of the form's fields that are named `prefix-1`, `prefix-2` and so on. */
 export function numbersIn({ names }: SubmittedForm, prefix: string): readonly number[] {
   const pattern = new RegExp(`^${prefix}-(\\d+)$`)
-  return names.flatMap((name) => pattern.exec(name)?.[1] ?? []).map(Number)
+  return collect(names, (name) => pattern.exec(name)?.[1]).map(Number)
 }
 
 /** The pressed button, such as `up-answer-1-3`: what it does, and to which of the items named `prefix`. */
@@ -43,7 +44,7 @@ export function orderAnswers(form: SubmittedForm, parent: string, language: stri
   }
 
   const { verb, item, step } = findPressedButton(form, prefix)
-  if (verb === 'remove') return rows.filter((row) => row !== item)
+  if (verb === 'remove') return without(rows, [item])
   return swapItems(rows, rows.indexOf(item), step) ?? rows
 }
 
@@ -66,9 +67,7 @@ export function orderQuestions(form: SubmittedForm): readonly PaperOrder[] {
 
   const { head, questions: before } = papers[at]!
   const questions =
-    verb === 'remove'
-      ? before.filter((number) => number !== item)
-      : swapItems(before, before.indexOf(item), step)
+    verb === 'remove' ? without(before, [item]) : swapItems(before, before.indexOf(item), step)
   if (questions !== undefined) return papers.with(at, { head, questions })
   return swapItems(papers, at, step) ?? papers
 }

@@ -2,7 +2,7 @@
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import { isVacancy } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { objectFrom, toHex } from '../../../../core/base/index.ts'
 import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { CONTACT_LENGTH_MAX, type Html } from '../../../office/base/index.ts'
@@ -19,7 +19,6 @@ import { fetchDraftContext } from '../../model/draft-context.ts'
 import { usualLimitsOf } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
 import { hasPublicKey, heldKey } from '../../store/keys.ts'
-import { objectFrom } from '../../store/lists.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { block, heading, list, type PageContent, paragraph, remark } from '../frame/components.ts'
 import {

@@ -1,9 +1,9 @@
 /** Draws the fields of one question of a draft, and reads them from the submitted form. */
 
-import { present, unicodeJson, utf8 } from '../../../../core/base/index.ts'
+import { present, unicodeJson, unique, utf8 } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, typed, unique } from '../../../office/base/index.ts'
+import { type Html, html, typed } from '../../../office/base/index.ts'
 import {
   answersOf,
   type BareQuestion,

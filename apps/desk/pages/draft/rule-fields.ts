@@ -3,7 +3,7 @@
  * the style sheet shows those of the chosen kind. The draft keeps only these.
  */
 
-import { present } from '../../../../core/base/index.ts'
+import { countWhere, present } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -291,7 +291,7 @@ function readRule(form: SubmittedForm, number: number, rows: readonly number[]):
   const answerAt = (row: number): string | number | null => {
     const k = rows.indexOf(row)
     // While answers have the same text, such as none, only the index tells them apart.
-    return answers.filter((answer) => answer === answers[k]).length > 1 ? k : (answers[k] ?? null)
+    return countWhere(answers, (answer) => answer === answers[k]) > 1 ? k : (answers[k] ?? null)
   }
   const ticked = rows.filter((row) => form.isYes(`cannotWin-${number}-${row}`))
   const cannotWin = ticked.length === 0 ? undefined : ticked.map(answerAt)

@@ -1,7 +1,7 @@
 /** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { present } from '../../../../core/base/index.ts'
+import { collect, present } from '../../../../core/base/index.ts'
 import { companionOf, type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import { zoneOfElection } from '../../../office/acts/index.ts'
 import { fieldTime } from '../../../office/base/index.ts'
@@ -66,7 +66,7 @@ async function findContent(
 function findPublishedSource(network: NetworkCache, group: ElectionGroup): CopySource | undefined {
   const { name, kind, members, missing } = group
   const records = currentRecords(group)
-  const drafts = records.flatMap((record) => recordToDraft(record) ?? [])
+  const drafts = collect(records, recordToDraft)
   if (drafts.length < records.length || missing.length > 0) return undefined
 
   const copyInto = async ({ path }: ElectionFolder): Promise<DraftContent> => {

@@ -3,6 +3,7 @@
  * clerk changes that text, its translations no longer fit.
  */
 
+import { hasFields } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import { userText } from '../../../office/base/index.ts'
@@ -62,5 +63,5 @@ export function takeTranslations(
   const pairs = [...new Map([...Object.entries(before ?? {}), ...typed])].filter(([, text]) => text !== '')
   const translations =
     pairs.length === 0 ? others : { ...draft.translations, [lang]: Object.fromEntries(pairs) }
-  return Object.keys(translations).length === 0 ? undefined : translations
+  return !hasFields(translations) ? undefined : translations
 }

@@ -1,9 +1,10 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
 
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import { closingOf, hasCountBegun, isBeforeClosing, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { compact, type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
 import { lineHtml } from '../../../office/documents/index.ts'
 import type { SignatureRequest } from '../../../office/network/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'

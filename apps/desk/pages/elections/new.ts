@@ -1,5 +1,6 @@
 /** The page that starts a new draft, from a template question or as a copy of any election. */
 
+import { objectFrom } from '../../../../core/base/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { machineTimeZone, userText } from '../../../office/base/index.ts'
@@ -9,7 +10,7 @@ import { hasList } from '../../model/voters/list.ts'
 import { createQuestion, type DraftContent, NO_DRAFT, TEMPLATES } from '../../store/draft.ts'
 import { carryOrganiser } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { objectFrom, oneOf } from '../../store/lists.ts'
+import { oneOf } from '../../store/lists.ts'
 import { loadOwnOrganiser } from '../../store/profile.ts'
 import { loadPrinters } from '../draft/provision-fields.ts'
 import { loadCopySource } from '../draft/source.ts'

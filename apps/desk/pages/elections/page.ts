@@ -1,6 +1,15 @@
 /** The page that lists the network's elections and this desk's drafts. */
 
-import { fromHex } from '../../../../core/base/index.ts'
+import {
+  compact,
+  countDistinct,
+  flatMapAsync,
+  fromHex,
+  ignoreError,
+  mapAsync,
+  sortBy,
+  without,
+} from '../../../../core/base/index.ts'
 import { checkedExchangesAmong } from '../../../../core/election/internal.ts'
 import {
   awaitsCount,
@@ -9,7 +18,7 @@ import {
   isUpcoming,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { compact, type Html, html, userText } from '../../../office/base/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import { nameOf, requestsOf } from '../../../office/network/index.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
@@ -25,7 +34,7 @@ import { loadVote } from '../../model/vote.ts'
 import { findDueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { isGroupFolder } from '../../store/groups.ts'
-import { flatMapAsync, oneOf, sortBy } from '../../store/lists.ts'
+import { oneOf } from '../../store/lists.ts'
 import {
   actions,
   details,
@@ -66,13 +75,13 @@ export const electionsPage: DeskPage = {
       ...entries.map(({ id }) => id),
     ])
 
-    const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
+    const local = without(await electionsIn(folder), known)
     const old = reading.omitted > 0 ? await findOldVotes(folder, network!, local, known) : []
     const unfinished = old.map(({ id, name }) =>
       name === undefined ? undefined : drawRow(id, name, t.tasks['put-away']),
     )
     const unsent = local.filter((uuid) => !old.some(({ id }) => id === uuid))
-    const drafts = await Promise.all(unsent.map((uuid) => drawDraftRow(request, uuid)))
+    const drafts = await mapAsync(unsent, (uuid) => drawDraftRow(request, uuid))
 
     const authors = await loadAuthors(network!, published)
     const zones = await loadZones(
@@ -181,7 +190,7 @@ async function loadBusyVotes(
     if (!loaded.has(id)) loaded.set(id, await loadVote(desk, id))
   }
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
-  for (const { draft } of busy) await load(draft.uuid).catch(() => undefined)
+  for (const { draft } of busy) await load(draft.uuid).catch(ignoreError)
   const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
     isRegistrar(snapshot) || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
   return compact([...loaded.values()]).filter(isConcerned)
@@ -209,7 +218,7 @@ async function loadAuthors(
   network: NetworkCache,
   elections: readonly ElectionListEntry[],
 ): Promise<ReadonlyMap<string, string>> {
-  if (new Set(elections.map(({ administrator }) => administrator)).size < 2) return new Map()
+  if (countDistinct(elections, ({ administrator }) => administrator) < 2) return new Map()
   const offices = await network.knownOffices()
   return new Map(
     elections.map((one) => [one.uuid, nameOf(offices, 'administrator', fromHex(one.administrator)!)]),

@@ -1,5 +1,6 @@
 /** Draws the ballot papers of a vote that differ from the others, and the one way to correct any paper. */
 
+import { mapAsync } from '../../../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasCountBegun,
@@ -54,7 +55,7 @@ export async function papersHtml(
     ]
   }
 
-  const rows = (await Promise.all(recordsOf(election).map(drawRow))).filter(Boolean)
+  const rows = (await mapAsync(recordsOf(election), drawRow)).filter(Boolean)
   return listBelow(heading(texts.papers.title), rows, 'rows')
 }
 

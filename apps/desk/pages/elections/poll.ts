@@ -1,6 +1,7 @@
 /** The page of a poll, which links to the tasks of each electorate, and the words for an election's status. */
 
 import type { ElectionGroup, GroupMember } from '../../../../client/index.ts'
+import { mapAsync } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   closingOf,
@@ -71,7 +72,7 @@ export async function drawPoll(request: DeskPageRequest, poll: ElectionGroup): P
       back: ['elections', texts.elections.title],
       body: [
         paragraph(texts.elections.pollStory({ count: members.length })),
-        list(await Promise.all(members.map(drawRow)), 'tasks'),
+        list(await mapAsync(members, drawRow), 'tasks'),
         listed.some(({ hasSafeguards }) => hasSafeguards) &&
           buttonLine('changes', firstId, texts.plans.title, 'secondary'),
         members.some(({ read }) => hasResult(read.record)) &&

@@ -1,6 +1,7 @@
 /** Collects the terms of a published election, for the office's views. */
 
 import { custodyOf } from '../../../../client/index.ts'
+import { mapAsync } from '../../../../core/base/index.ts'
 import { type RollSubject, viewSubject } from '../../../office/acts/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { originalsIn } from '../../model/members.ts'
@@ -17,14 +18,12 @@ export async function fetchSubject(
   { uuid, members, snapshot, lineage, group, papers }: DeskElection,
 ): Promise<RollSubject & { readonly isShownWhole: boolean }> {
   const offices = await network!.knownOffices()
-  const terms = await Promise.all(
-    members.map(async (member) => ({
-      ...(await fetchAppearance(network!, member.record)),
-      election: member.record,
-      custody: custodyOf(member, offices),
-      original: originalsIn({ lineage }, member.record)[0],
-    })),
-  )
+  const terms = await mapAsync(members, async (member) => ({
+    ...(await fetchAppearance(network!, member.record)),
+    election: member.record,
+    custody: custodyOf(member, offices),
+    original: originalsIn({ lineage }, member.record)[0],
+  }))
   const knowsOriginals = terms.every(({ original }) => hasOwnKey(snapshot, original?.roll?.signers))
   return {
     id: uuid,

@@ -1,6 +1,7 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { compact, countWhere, objectFrom } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { lacksRequiredPaperTotals, statusOf } from '../../../../core/ledger/index.ts'
 import {
@@ -11,7 +12,7 @@ import {
   planSignature,
   reasonError,
 } from '../../../office/acts/index.ts'
-import { compact, isFailure, type Problem } from '../../../office/base/index.ts'
+import { isFailure, type Problem } from '../../../office/base/index.ts'
 import { idOf, requestsOf } from '../../../office/network/index.ts'
 import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
@@ -19,7 +20,6 @@ import { castMailWarning } from '../../model/mail.ts'
 import { loadRecountStanding, wholeVoteOf } from '../../model/recount.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { holdsSeat } from '../../model/tasks/task.ts'
-import { objectFrom } from '../../store/lists.ts'
 import { actPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { lead, paragraph } from '../frame/components.ts'
@@ -108,7 +108,7 @@ async function askAcceptance(
   if (uncertain.length === 0) return askLots(request, election, group, drawn, form)
 
   const isAnswer = form?.names.includes('acceptance')
-  const canWait = uncertain.length < contests.filter(({ records }) => records.every(isReady)).length
+  const canWait = uncertain.length < countWhere(contests, ({ records }) => records.every(isReady))
   if (isAnswer && canWait && form!.does === 'later') {
     const later = uncertain.map((one) => one.election)
     return askLots(request, election, group, { ...drawn, later }, form)

@@ -2,8 +2,9 @@
 
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
+import { unique } from '../../../../core/base/index.ts'
 import type { DeclaredContest, DrawnLots } from '../../../office/acts/index.ts'
-import { html, listed, unique, userText } from '../../../office/base/index.ts'
+import { html, listed, userText } from '../../../office/base/index.ts'
 import { OPTIONAL_STRING, STRINGS, STRINGS_OR_NONE } from '../../store/json-file.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, type PageContent, paragraph } from '../frame/components.ts'

@@ -2,7 +2,7 @@
 
 import { waitLines } from '../../../../client/changes/index.ts'
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { groupBy } from '../../../../core/base/index.ts'
+import { groupBy, mapAsync } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -183,7 +183,7 @@ async function loadFacts(
   const all = currentRecords(group)
   const closed = all.filter(awaitsCount)
   const homes: DeskElection[] = []
-  for (const id of new Set(await Promise.all(closed.map((one) => fetchVotersHome(request, one))))) {
+  for (const id of new Set(await mapAsync(closed, (one) => fetchVotersHome(request, one)))) {
     const home = await loadElection(request, id)
     if (home === undefined || !isRegistrar(home.snapshot)) continue
     const obstacle = await strikesHtml(request, home, home.uuid === strikesIn)
@@ -226,7 +226,7 @@ async function showSigning(
   const lacksCopy = plan.problems.some(({ code }) => code === 'paper-cancelled')
   if ((doubtful.length > 0 || lacksCopy) && form?.text('despite') !== despite) {
     // Ballot papers share their pages for strikes and totals. Each electorate of a poll has its own.
-    const homes = await Promise.all(records.map((one) => fetchVotersHome(request, one)))
+    const homes = await mapAsync(records, (one) => fetchVotersHome(request, one))
     const body = [
       await showPart(texts, listChecks(records, all)),
       mergeProblems(plan.problems).map(({ code, message }) => drawMessage(texts, message, code)),

@@ -3,9 +3,9 @@
  * same evidence files.
  */
 
-import { toHex } from '../../../../core/base/index.ts'
+import { intersect, toHex, unique } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
-import { ENROLMENTS_BYTES_MAX, type Html, readInput, unique, userText } from '../../../office/base/index.ts'
+import { ENROLMENTS_BYTES_MAX, type Html, readInput, userText } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedRolls, awaitsRoll, enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
@@ -68,7 +68,7 @@ export async function compareRolls(
   const records = enrolledIn(snapshot)
   const open = records.filter(awaitsRoll)
   const lacking = records.filter((record) => !hasOwnKey(snapshot, signersIn(record, true)))
-  const unsigned = open.filter((record) => lacking.includes(record))
+  const unsigned = intersect(open, lacking)
   const otherSigners = open
     .flatMap((record) => signersIn(record, false))
     .filter((key) => !isOwnKey(snapshot, key))

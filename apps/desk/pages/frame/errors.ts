@@ -1,5 +1,6 @@
 /** Explains errors to the clerk. */
 
+import { unique } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import {
   type Html,
@@ -70,7 +71,7 @@ export function drawRemedies(
   remedies: readonly (Remedy | undefined)[],
   election?: string,
 ): PageContent {
-  return [...new Set(remedies)].map((remedy) => {
+  return unique(remedies).map((remedy) => {
     const page = remedy && REMEDIES[remedy]?.(texts)
     return page && election && linkLine(page[0], election, page[1])
   })

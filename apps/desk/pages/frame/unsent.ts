@@ -1,4 +1,6 @@
 /** Passes the edits of unsent forms between `keep-input.ts` in the browser and `model/unsent.ts`. */
+
+import { ignoreError } from '../../../../core/base/index.ts'
 import { html } from '../../../office/base/index.ts'
 import { type FormEdits, forgetEdits, keepEdits, loadEdits, takeTurn } from '../../model/unsent.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -28,7 +30,7 @@ export async function settleEdits(
 
   takeTurn(form.text('unsent-by'), Infinity)
   // The form has done its work, even if the disk is full now.
-  await forgetEdits(request, sent.split(' ')).catch(() => {})
+  await forgetEdits(request, sent.split(' ')).catch(ignoreError)
   return answer
 }
 
@@ -41,7 +43,8 @@ export async function withEdits(
   const body = stack(screen.body)
   const forms = body.text.match(/(?<= data-form=")[^"]+/g)
   // Pages must still be able to report a damaged key.
-  const { edits = {}, isLocked = false } = (forms && (await loadEdits(request, forms).catch(() => {}))) ?? {}
+  const { edits = {}, isLocked = false } =
+    (forms && (await loadEdits(request, forms).catch(ignoreError))) ?? {}
   const data = { id: 'unsent', hidden: true, 'data-edits': JSON.stringify(edits), 'data-sent': screen.sent }
   const t = request.texts.unsent
   const buttons = [t.bringBack, t.discard].map(

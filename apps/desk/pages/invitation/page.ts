@@ -1,9 +1,10 @@
 /** The page on which a clerk opens an invitation, and types the id that the operator reads aloud. */
 
 import { asResult, listValidatorPageUrls, type TrustRoot } from '../../../../client/index.ts'
+import { ignoreError, unique } from '../../../../core/base/index.ts'
 import { normaliseWebAddress } from '../../../../network/index.ts'
 import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
-import { SITE_TIMEOUT_MS, unique } from '../../../office/base/index.ts'
+import { SITE_TIMEOUT_MS } from '../../../office/base/index.ts'
 import {
   decodeInvitation,
   fetchDictatedTrust,
@@ -105,7 +106,7 @@ async function fetchSettings(
   const peers = genesisPeers(offices.value.next)
   if (named === undefined || !pages.includes(named)) return { peers }
 
-  const site = await readSite(named, quiet.signal()).catch(() => undefined)
+  const site = await readSite(named, quiet.signal()).catch(ignoreError)
   if (site === undefined) return { peers, page: [named] }
   const contact = Object.values(site.office ?? {}).join(', ')
   return { peers: unique([named, ...pages]), page: [named], contact }

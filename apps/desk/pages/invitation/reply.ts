@@ -4,6 +4,7 @@
  */
 
 import { hasVacancy } from '../../../../client/index.ts'
+import { mapAsync } from '../../../../core/base/index.ts'
 import { type Card, decodeCard, MAX_CARD_BYTES } from '../../../../node/home/index.ts'
 import { html, readBytesAs } from '../../../office/base/index.ts'
 import { cardFileOf, encodeReply, fingerprintOfCards } from '../../../office/founding/index.ts'
@@ -32,7 +33,7 @@ export const replyFilePage: DeskPage = {
 
 async function loadCards({ folder }: DeskPageRequest): Promise<readonly Card[]> {
   const paths = (await heldOffices(folder)).map(({ office }) => cardFileOf(keyPath(folder, office)))
-  return Promise.all(paths.map((path) => readBytesAs(path, MAX_CARD_BYTES, decodeCard)))
+  return mapAsync(paths, (path) => readBytesAs(path, MAX_CARD_BYTES, decodeCard))
 }
 
 async function show(request: DeskPageRequest): Promise<DeskScreen> {

@@ -3,6 +3,7 @@
  * generated on each request, so that no second copy of the codes is stored on the disk.
  */
 
+import { countFrom, without } from '../../../../core/base/index.ts'
 import { type Html, isFailure, LETTERS_IN_FILE_MAX, LockedError } from '../../../office/base/index.ts'
 import { streamLetters } from '../../../office/documents/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
@@ -136,7 +137,7 @@ async function drawLetters(
 
 function drawBatches({ texts }: DeskPageRequest, { uuid, progress }: DeskElection, count: number): Html {
   const t = texts.letters
-  const batches = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
+  const batches = countFrom(1, Math.ceil(count / LETTERS_IN_FILE_MAX))
   const next = batches.find((batch) => !progress.printed.includes(batch))
 
   return list(
@@ -169,7 +170,7 @@ async function markPrinted(
 ): FormOutcome {
   const batch = Number(form.text('batch'))
   await folder.progress.change((progress) => {
-    const others = progress.printed.filter((one) => one !== batch)
+    const others = without(progress.printed, [batch])
     return { ...progress, printed: form.does === 'undo' ? others : [...others, batch] }
   })
 

@@ -1,5 +1,6 @@
 /** The page on which the clerk edits the text of the letters, with a sample that has an invented code. */
 
+import { objectFrom } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { html, LETTER_TEXT_LENGTH_MAX } from '../../../office/base/index.ts'
 import {
@@ -18,7 +19,6 @@ import { OWN_COLUMNS } from '../../../office/importing/index.ts'
 import { TRIAL_CODE } from '../../../office/mail/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { objectFrom } from '../../store/lists.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
 import {

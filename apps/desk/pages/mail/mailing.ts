@@ -3,8 +3,9 @@
  * sees which of them failed. If the mailing is risky, the clerk must first accept a warning.
  */
 
+import { unique } from '../../../../core/base/index.ts'
 import { wordParts } from '../../../office/acts/index.ts'
-import { type Html, say, unique } from '../../../office/base/index.ts'
+import { type Html, say } from '../../../office/base/index.ts'
 import {
   loadMailText,
   type Mailing,

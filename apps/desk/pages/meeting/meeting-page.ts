@@ -1,6 +1,7 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
 import { followMeeting, type MeetingProceedings } from '../../../../client/index.ts'
+import { objectFrom, without } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
 import {
@@ -17,7 +18,6 @@ import { beginSigning } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { meetingKeys, readMeetingId, rosterIdOf } from '../../model/meeting.ts'
 import type { DeskOffice } from '../../store/keys.ts'
-import { objectFrom } from '../../store/lists.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts } from '../frame/components.ts'
@@ -153,7 +153,7 @@ async function previewConsequences<P extends ActPlan>(
   const taken = isSeen ? takeDisclosure(request, plan, form) : { errors: {} }
   if (!('errors' in taken)) return taken
 
-  const kept = form.names.filter((name) => name !== DISCLOSURE_FIELD)
+  const kept = without(form.names, [DISCLOSURE_FIELD])
   const fields = objectFrom(kept, form.exact)
   const viewer = { genesis: await request.network!.knownOffices(), publicKey: undefined, now: request.now }
   const title = wordView(act.view(plan, viewer), viewer, await loadViewLocale(request.texts)).action

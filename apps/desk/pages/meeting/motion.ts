@@ -1,6 +1,7 @@
 /** The page on which the chair words a motion or a choice of persons, or rewords the one on the floor. */
 
 import { isOnFloor, type MeetingProceedings } from '../../../../client/index.ts'
+import { countDistinct } from '../../../../core/base/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
@@ -139,7 +140,7 @@ function wordingFrom(form: SubmittedForm, request: DeskPageRequest): MotionWordi
 
 function findMistakes(wording: MotionWording, texts: Texts, { roster }: MeetingProceedings): FieldErrors {
   const { question, answers, seats = 1, quorum } = wording
-  const isShort = answers.length < seats || new Set(answers.map(nameKey)).size < answers.length
+  const isShort = answers.length < seats || countDistinct(answers, nameKey) < answers.length
   // With placeholders for what the chair types, the rules are checked even if the wording is wrong.
   const placeholders = { question: '?', ...(wording.seats !== undefined && { answers: ['1', '2'] }) }
   const ruled = readRuled({

@@ -3,6 +3,7 @@
  * brings the list of members, a draft keeps the list and the form's fields until the meeting is published.
  */
 
+import { without } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import {
   MAX_SERIES,
@@ -92,10 +93,7 @@ const USUAL = {
 const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_FIELD]
 
 function typedIn(form: SubmittedForm): Record<string, string> {
-  return pickFields(
-    form,
-    form.names.filter((name) => !UNKEPT.includes(name)),
-  )
+  return pickFields(form, without(form.names, UNKEPT))
 }
 
 const draftFolder = ({ folder }: DeskPageRequest, form: SubmittedForm): ElectionFolder =>

@@ -4,8 +4,9 @@
  */
 
 import { lastCheckpointChangeOf, parsePageAddress, presentId } from '../../../../client/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import { compact, type Html, html, idText } from '../../../office/base/index.ts'
+import { type Html, html, idText } from '../../../office/base/index.ts'
 import { fetchDictatedTrust, hasOtherValidators } from '../../../office/founding/index.ts'
 import { knownPeers, readSite } from '../../../office/network/index.ts'
 import { valueIn } from '../../model/failures.ts'

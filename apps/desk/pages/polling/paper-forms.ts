@@ -1,6 +1,7 @@
 /** The ballot papers to print, and with `sheet=yes` their counting sheets, which have the rows of the totals' form. */
 
 import { withdrawalLines } from '../../../../client/changes/index.ts'
+import { tabulate } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -64,7 +65,7 @@ function drawSheet({ paperTotals: t, tag }: Texts, record: ElectionRecord): Page
       .filter((row) => row.question === question)
       .map((row) => paragraph(listed(labelParts(sheet, row, ALL_TEXTS[tag])), { class: 'count' }))
   const lines = (answers: readonly string[]): readonly LabelledNumbers[] =>
-    Array.from({ length: RANKING_LINES }, () => ['x', ...answers.map(() => '')])
+    tabulate(RANKING_LINES, () => ['x', ...answers.map(() => '')])
 
   return [
     drawRows(),

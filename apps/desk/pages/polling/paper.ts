@@ -7,6 +7,7 @@
  * 3. The registrar signs that plan there. If the totals can follow at once, their page signs both.
  */
 
+import { mapAsync } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   canStrikeVotersOff,
@@ -208,9 +209,7 @@ async function askAboutCopy(
   const { texts } = request
   const t = texts.paper
   const { uuid } = election
-  const statuses = await Promise.all(
-    recordsOf(election).map((record) => loadPaperStatus(request, uuid, [record])),
-  )
+  const statuses = await mapAsync(recordsOf(election), (record) => loadPaperStatus(request, uuid, [record]))
   const copy =
     recordsOf(election).find((_, i) => statuses[i]!.step === 'uncopied') ?? pollingRecord(election)!
   const { ticks: voters } = await findUncopiedVoters(request, uuid, [copy])

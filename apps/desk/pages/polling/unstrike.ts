@@ -1,5 +1,6 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
+import { setOf } from '../../../../core/base/index.ts'
 import {
   type AnyPlan,
   planUnstrike,
@@ -105,7 +106,7 @@ async function findRequests(
   election: DeskElection,
   voters: readonly KnownVoter[],
 ): Promise<readonly AnyStatus[]> {
-  const ticks = new Set(voters.map(tickOf))
+  const ticks = setOf(voters, tickOf)
   const requests = new Map<string, AnyStatus>()
   for (const status of listOpenRequests(election))
     if ((await votersOfRequest(election, status))?.every((voter) => ticks.has(tickOf(voter))))

@@ -1,6 +1,7 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
 
 import { letterLink, summariseTurnout } from '../../../../client/index.ts'
+import { mapAsync } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -72,7 +73,7 @@ async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
   const records = liveAmong(await network!.records(await electionsIn(folder))).sort(
     (a, b) => b.draft.opensAt - a.draft.opensAt,
   )
-  const ownBallots = await Promise.all(records.map((record) => hasClerkVoted(request, record)))
+  const ownBallots = await mapAsync(records, (record) => hasClerkVoted(request, record))
   const version = [...records.map(statusOf), ...ownBallots].join()
 
   return {
@@ -81,7 +82,7 @@ async function drawOverview(request: DeskPageRequest): Promise<DeskScreen> {
       workReport(request, OVERVIEW),
       block(
         { id: 'elections', 'data-follows': OVERVIEW, 'data-version': version },
-        await Promise.all(records.map((record, i) => electionSection(request, record, ownBallots[i]))),
+        await mapAsync(records, (record, i) => electionSection(request, record, ownBallots[i])),
       ),
       heading(t.real),
       paragraph(t.realStory),

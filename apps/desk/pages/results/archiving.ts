@@ -4,7 +4,7 @@
  */
 
 import { isPastMeeting } from '../../../../client/changes/index.ts'
-import { isoTime } from '../../../../core/base/index.ts'
+import { flatMapAsync, isoTime } from '../../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -31,7 +31,7 @@ import {
 import type { ElectionFolder } from '../../store/election.ts'
 import { FILE_GROUP_IDS, FILE_GROUPS } from '../../store/file-groups.ts'
 import type { FileGroupId } from '../../store/files.ts'
-import { flatMapAsync, oneOf } from '../../store/lists.ts'
+import { oneOf } from '../../store/lists.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {

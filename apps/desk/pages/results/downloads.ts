@@ -7,7 +7,7 @@ import {
   type ElectionFigures,
   type ElectionGroup,
 } from '../../../../client/index.ts'
-import { utf8 } from '../../../../core/base/index.ts'
+import { maxOf, utf8, without } from '../../../../core/base/index.ts'
 import { closingOf, membershipOf } from '../../../../core/ledger/index.ts'
 import { streamZip } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -47,14 +47,17 @@ export const publicFilePage: DeskPage = electionPage({
     const files = await collectFiles(request, vote)
     if (query.file === 'all') {
       const { result, putAway } = texts.afterwards
-      const ended = timeText(texts, Math.max(...vote.counted.map(({ record }) => closingOf(record))))
+      const ended = timeText(
+        texts,
+        maxOf(vote.counted, ({ record }) => closingOf(record)),
+      )
       const saveAs = downloadName(vote, '.zip')
       const story = problem
         ? [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
         : putAway.readMe({ election: vote.name, ended, file: saveAs })
       const apart = oversizedFiles(files)
       const zipped = [fileOf('README.txt', utf8(story.replaceAll('\n', '\r\n'))), ...files]
-      return savedFile(saveAs, streamZip(zipped.filter((file) => !apart.includes(file))), 'zip')
+      return savedFile(saveAs, streamZip(without(zipped, apart)), 'zip')
     }
 
     const file = files.find(({ name }) => name === query.file)

@@ -1,6 +1,6 @@
 /** Lists what each party keeps and destroys after an election. The desk cannot see who has done it. */
 
-import { shell } from '../../../../core/base/index.ts'
+import { maxOf, shell } from '../../../../core/base/index.ts'
 import { formatMonth, timeToMonthNumber } from '../../../../node/home/index.ts'
 import type { Html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -17,7 +17,7 @@ export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection):
     const { name, keeps, destroys } = t[id]
     return [name, keeps, destroys]
   })
-  const closing = Math.max(...recordsOf(election).map(({ draft }) => draft.closesAt))
+  const closing = maxOf(recordsOf(election), ({ draft }) => draft.closesAt)
   const month = formatMonth(timeToMonthNumber(closing) + 1)
   const command = shell`psephos trustee forget --home DIR --before ${month} --out FILE`
   return stack([

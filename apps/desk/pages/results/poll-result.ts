@@ -1,6 +1,7 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
 import { asResult, countGroup, currentRecords, type GroupResult } from '../../../../client/index.ts'
+import { maxOf } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
 import { otherQuestionsMessage } from '../../../office/network/index.ts'
@@ -59,7 +60,7 @@ async function drawSum(request: DeskPageRequest, poll: GroupResult): Promise<Pag
   const notice = await noticeText(
     voterTexts,
     figures,
-    timeText(voterTexts, Math.max(...records.map(closingOf))),
+    timeText(voterTexts, maxOf(records, closingOf)),
     page[0],
   )
   const warnings = [

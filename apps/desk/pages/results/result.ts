@@ -9,6 +9,7 @@ import {
   factorProofsOf,
   lacksPaperTotals,
 } from '../../../../client/index.ts'
+import { compact, mapAsync } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
@@ -19,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { overviewPaper } from '../../../office/acts/index.ts'
-import { compact, type Html, html, userText } from '../../../office/base/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { folderOf, presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
@@ -74,8 +75,9 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   }
 
   const records = papers ? currentRecords(papers) : [record!]
-  const figures = await Promise.all(
-    records.map((paper) => paper.result && loadFigures(folderOf(request, paper.draft.uuid), paper)),
+  const figures = await mapAsync(
+    records,
+    (paper) => paper.result && loadFigures(folderOf(request, paper.draft.uuid), paper),
   )
   const voterTexts = await votersTexts(request, election.progress.letters)
   const { page } = await presentSettings(request)

@@ -20,11 +20,12 @@ import {
   turnoutShare,
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { drawDecision } from '../../../office/acts/index.ts'
-import { compact, encodeWorkbook, type Html, say } from '../../../office/base/index.ts'
+import { encodeWorkbook, type Html, say } from '../../../office/base/index.ts'
 import {
   drawingHtml,
   isolated,

@@ -5,6 +5,7 @@
  * The handlers take turns, because two windows can send the form at the same time.
  */
 
+import { hasFields, mapAsync, without } from '../../../../core/base/index.ts'
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
 import { inTurn } from '../../../office/base/index.ts'
 import { readPaperRankings } from '../../../office/counting/index.ts'
@@ -157,21 +158,19 @@ async function saveForm(
   open: readonly TotalsProgress[],
   form: SubmittedForm,
 ): Promise<FieldErrors> {
-  const parts = await Promise.all(
-    open.map(async (paper) => ({
-      ...paper,
-      fields: fieldsOf(paper, form),
-      ...(await takeFiles(request, paper, form)),
-    })),
-  )
-  const hasFiles = parts.some(({ files, refused }) => Object.keys({ ...files, ...refused }).length > 0)
+  const parts = await mapAsync(open, async (paper) => ({
+    ...paper,
+    fields: fieldsOf(paper, form),
+    ...(await takeFiles(request, paper, form)),
+  }))
+  const hasFiles = parts.some(({ files, refused }) => hasFields({ ...files, ...refused }))
   const isDone = form.does !== 'save' && !hasFiles
 
   // An empty paper is not counted yet, which differs from zeros. A form that changes nothing is a mistake.
   const empty = parts.filter(({ typed, fields }) => areBlank(fields) && !hasEntries(typed))
   const skipped = empty.length < parts.length || empty.some(({ typed }) => typed.isAgain) ? empty : []
   const errors: Record<string, string> = {}
-  for (const part of parts.filter((one) => !skipped.includes(one))) {
+  for (const part of without(parts, skipped)) {
     const { prefix, record, fields, refused } = part
     for (const [key, text] of Object.entries(isDone ? typingErrors(request.texts, part, fields) : refused))
       errors[key && prefix + key] ??= prefix === '' ? text : `${record.draft.name}: ${text}`
@@ -184,7 +183,7 @@ async function saveForm(
       const saved = withDraft(now, fields)
       if (endsTurn && skipped.includes(part)) return { ...saved, isAgain: false }
       if (endsTurn) return (isOnce ? takeOnce : takeFields)(sheet, now, fields)
-      if (Object.keys(files).length === 0) return saved
+      if (!hasFields(files)) return saved
       return { ...saved, piles: { ...now.piles, ...piles }, files: { ...now.files, ...files } }
     })
   }

@@ -6,6 +6,7 @@
  * an unwanted ballot removed. The count has no names and no times, because a complaint can reveal the vote.
  */
 
+import { minOf } from '../../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
@@ -45,7 +46,7 @@ async function show({ texts }: DeskPageRequest, election: DeskElection): Promise
   const t = texts.digits.calls
   const { calls = 0 } = await loadAfterwards(folder)
   const running = recordsOf(election).filter(isBeforeClosing)
-  const until = running.length > 0 && timeText(texts, Math.min(...running.map(closingOf)))
+  const until = running.length > 0 && timeText(texts, minOf(running, closingOf))
   const canTest = findTask(snapshot, 'return-key')?.state === 'done'
 
   return {

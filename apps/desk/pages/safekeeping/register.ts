@@ -1,6 +1,7 @@
 /** The page on which a registrar saves the vote's registers for another desk, or for the commands. */
 
-import { compact, type Html, html } from '../../../office/base/index.ts'
+import { compact, mapAsync } from '../../../../core/base/index.ts'
+import { type Html, html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { holdsCodes, loadEditions } from '../../model/safekeeping/editions.ts'
 import { plainZip } from '../../model/safekeeping/plain-files.ts'
@@ -105,7 +106,7 @@ function isDeleted({ snapshot }: DeskElection): boolean {
 
 async function holdsRegister(request: DeskPageRequest, election: DeskElection): Promise<boolean> {
   const editions = await loadEditions(request, election)
-  return (await Promise.all(editions.map(findMakersFiles))).some(({ size }) => size > 0)
+  return (await mapAsync(editions, findMakersFiles)).some(({ size }) => size > 0)
 }
 
 /** Answers a `handoverForm` with the roll and its registers. */

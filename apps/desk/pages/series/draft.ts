@@ -3,8 +3,9 @@
  * own, unless the clerk puts it on the paper before.
  */
 
+import { setOf, unique } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { FEW_VALUES_MAX, type Html, html, typed, unique, userText } from '../../../office/base/index.ts'
+import { FEW_VALUES_MAX, type Html, html, typed, userText } from '../../../office/base/index.ts'
 import { nameKey, valueKey } from '../../../office/importing/index.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
@@ -54,7 +55,7 @@ function wardFields(
   number: number,
   head: PaperHead,
 ): Html {
-  const chosen = new Set(head.values.map(valueKey))
+  const chosen = setOf(head.values, valueKey)
   const columns = withChosen(wards, head).map(({ heading, values }, c) => {
     const isOwn = head.column === '' || nameKey(heading) === nameKey(head.column)
     const isTicked = (value: string): boolean => isOwn && chosen.has(valueKey(value))
@@ -76,7 +77,7 @@ function wardFields(
 function withChosen(wards: readonly WardColumn[], { column, values }: PaperHead): readonly WardColumn[] {
   const wardColumn = wards.find(({ heading }) => nameKey(heading) === nameKey(column))
   const offered = (column === '' ? wards : wardColumn ? [wardColumn] : []).flatMap((one) => one.values)
-  const keys = new Set(offered.map(({ value }) => valueKey(value)))
+  const keys = setOf(offered, ({ value }) => valueKey(value))
   const missing = values
     .filter((one) => !keys.has(valueKey(one)))
     .map((value) => ({ value, voters: wardColumn && 0 }))

@@ -3,11 +3,10 @@
  * changes. Names come only from this desk's register or its clerk's typing, and travel in POST requests.
  */
 
-import { toHex } from '../../../../core/base/index.ts'
+import { compact, countWhere, toHex } from '../../../../core/base/index.ts'
 import { maxVoterRemovals } from '../../../../core/ledger/index.ts'
 import { entryText, unseenProblems } from '../../../office/acts/index.ts'
 import type { Html } from '../../../office/base/index.ts'
-import { compact } from '../../../office/base/index.ts'
 import { givesCodes, type VoterChangeRow, type VoterRegister } from '../../../office/register/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -88,7 +87,7 @@ async function drawChanges(
     return isJoinable(row) ? withLink(text, signing, t.review) : text
   })
   // The waiting changes and the latest made one stand first.
-  const current = register.changes.filter(({ state }) => state === 'waiting').length + 1
+  const current = countWhere(register.changes, ({ state }) => state === 'waiting') + 1
   const [latest, earlier] = [rows.slice(0, current), rows.slice(current)].map(compact)
 
   const hasSpares = recordsOf(election).some(givesCodes)

@@ -3,6 +3,7 @@
  * pages may embed it in a frame.
  */
 
+import { mapAsync } from '../../../../core/base/index.ts'
 import { findFile } from '../../../../core/election/files/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/base/index.ts'
@@ -72,7 +73,7 @@ export const trialDraftsPage: DeskPage = {
   show: async (request) => {
     const { folder, query } = request
     const uuids = query.election === undefined ? await electionsIn(folder) : [query.election]
-    const drafts = await Promise.all(uuids.map((uuid) => readDraft(request, uuid)))
+    const drafts = await mapAsync(uuids, (uuid) => readDraft(request, uuid))
     const { contact } = await folder.settings.read()
     const file: TrialFile = {
       elections: drafts.flat(),

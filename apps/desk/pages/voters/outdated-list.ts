@@ -3,7 +3,7 @@
  * and what to do.
  */
 
-import { addTo } from '../../../../core/base/index.ts'
+import { addTo, setOf } from '../../../../core/base/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
@@ -129,7 +129,7 @@ function compareSharedNames(
   newest: readonly ListedVoter[],
 ): { readonly changed: readonly string[]; readonly shared: readonly string[] } {
   const matches = matchByName(accepted, newest)
-  const newestNames = new Set(newest.map(({ name }) => nameKey(name)))
+  const newestNames = setOf(newest, ({ name }) => nameKey(name))
   const changed: string[] = []
   const shared = new Map<string, string>()
 

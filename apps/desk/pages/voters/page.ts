@@ -4,10 +4,10 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { sumBigInts } from '../../../../core/base/index.ts'
+import { collect, compact, objectFrom, sumBigInts, unique } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { compact, type Html, html, unique, userText } from '../../../office/base/index.ts'
+import { type Html, html, userText } from '../../../office/base/index.ts'
 import {
   checkPostalAddresses,
   findFinerScale,
@@ -35,7 +35,7 @@ import { rememberColumns } from '../../model/voters/mapping.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
-import { listNames, objectFrom } from '../../store/lists.ts'
+import { listNames } from '../../store/lists.ts'
 import { stepLink } from '../draft/steps.ts'
 import { electionPage, type FormAction, type FormOutcome } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -277,9 +277,7 @@ function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: Vot
     compact([...listWarnings(list), ...checkPostalAddresses(list, true), warning]),
   )
 
-  const exchanges = (snapshot.exchanges ?? []).flatMap(
-    ({ record }) => exchangeIn(record.draft.questions) ?? [],
-  )
+  const exchanges = collect(snapshot.exchanges ?? [], ({ record }) => exchangeIn(record.draft.questions))
   const unexchanged = votesWithoutExchange(exchanges, voters, slowest && statedScale(slowest.record))
   if (unexchanged.length > 0) doubts.push(texts.enrolment.noExchange({ votes: unexchanged.join(', ') }))
   return doubts

@@ -1,3 +1,4 @@
+import { hasFields } from '../../../../core/base/index.ts'
 import type { HandoverFiles } from '../../../office/acts/index.ts'
 import type { Html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
@@ -41,7 +42,7 @@ export async function collectPlainParts(
     else parts[name] = plain.bytes
   }
 
-  if (Object.keys(parts).length === 0) refuseForm({ file: request.texts.noFile })
+  if (!hasFields(parts)) refuseForm({ file: request.texts.noFile })
   checkForm(errors)
   return { parts }
 }

@@ -5,7 +5,7 @@
  * Reminders are left out too, because one of them goes only to people who have not voted.
  */
 
-import { addTo, memoize } from '../../../../core/base/index.ts'
+import { addTo, indexBy, memoize } from '../../../../core/base/index.ts'
 import { createReadCache, LETTERS_IN_FILE_MAX } from '../../../office/base/index.ts'
 import {
   type ListedVoter,
@@ -20,7 +20,6 @@ import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
-import { indexBy } from '../../store/lists.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { loadPaperFile } from '../../store/paper.ts'
 

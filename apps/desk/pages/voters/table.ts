@@ -4,7 +4,7 @@
  * that the clerk has not accepted yet.
  */
 
-import { present } from '../../../../core/base/index.ts'
+import { intersect, present } from '../../../../core/base/index.ts'
 import { hasCountBegun } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { takesVoterChanges } from '../../../office/acts/index.ts'
@@ -208,9 +208,10 @@ function drawLinks(texts: Texts, election: DeskElection): PageContent {
 function listFilters(texts: Texts, rows: readonly VoterRow[]): readonly { value: VoterMark; text: string }[] {
   const counts = countMarks(rows)
   const { marks } = texts.table
-  return (Object.keys(marks) as VoterMark[])
-    .filter((mark) => counts.has(mark))
-    .map((mark) => ({ value: mark, text: `${marks[mark]} (${formatOf(texts).number(counts.get(mark)!)})` }))
+  return intersect(Object.keys(marks) as VoterMark[], counts).map((mark) => ({
+    value: mark,
+    text: `${marks[mark]} (${formatOf(texts).number(counts.get(mark)!)})`,
+  }))
 }
 
 function drawTable({ table: t, voters }: Texts, rows: readonly VoterRow[], isWeighted: boolean): Html {

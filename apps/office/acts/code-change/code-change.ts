@@ -9,7 +9,7 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { collect, equalBytes, includesAll, unique } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   awaitsCount,
@@ -27,7 +27,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { includesBytes, unique } from '../../base/lists.ts'
+import { includesBytes } from '../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
 import { fetchPapersAround, memberOf, type PaperGroup } from '../../network/queries/papers.ts'
 import { draftNames, recordsIn, recordsRead } from '../../network/queries/records.ts'
@@ -223,7 +223,7 @@ function requireCompatible(
   const held = recordsRead([...papers, ...cancelled]).filter((record) =>
     madeChanges(record).some(addsPerson(register, person)),
   )
-  const numbers = [...held, ...recordsIn(chosen)].flatMap((record) => memberOf(group, record)?.number ?? [])
+  const numbers = collect([...held, ...recordsIn(chosen)], (record) => memberOf(group, record)?.number)
   const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
     throw new Refusal('change-invalid', say.spares.exclusive({ papers: names.join(', ') }))
@@ -248,7 +248,7 @@ function requireSamePapers(
     )
 
   const asked = unique(requests.map(({ codes }) => codes))
-  const coversAll = asked.every((codes) => chosen.includes(codes))
+  const coversAll = includesAll(chosen, asked)
   if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
   const papers = draftNames(recordsIn(asked)).map(oneLine).join(', ')
   throw new Refusal('change-invalid', say.spares.otherPapers({ name: labelOf(person), papers }))

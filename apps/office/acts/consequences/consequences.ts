@@ -16,7 +16,7 @@ import {
   leastToDecrypt,
   revealsVotes,
 } from '../../../../client/index.ts'
-import { groupBy, sumOf } from '../../../../core/base/index.ts'
+import { collect, groupBy, maxOf, sumOf, unique } from '../../../../core/base/index.ts'
 import { weightsEndangerVotes } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
@@ -40,7 +40,6 @@ import type { Texts } from '../../../locales/compiled/office.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
 import { revocationsSince } from '../../register/codes/changes/later-changes.ts'
@@ -122,13 +121,13 @@ function findAcceptingReason({ record, act, reason }: PlannedAct): string | unde
 function toProblem(code: Consequence['code'], consequences: readonly Consequence[]): Problem {
   const records = recordsIn(consequences)
   const names = unique(draftNames(records))
-  const voters = unique(consequences.flatMap((consequence) => consequence.voters ?? []).map(oneLine))
+  const voters = unique(collect(consequences, (consequence) => consequence.voters).map(oneLine))
 
   const message = say.consequences[code]({
     names,
     voters,
     count: sumOf(consequences, ({ ballots = 0 }) => ballots),
-    least: Math.max(...records.map(leastToDecrypt)),
+    least: maxOf(records, leastToDecrypt),
     isByWeight: consequences.some(({ isByWeight }) => isByWeight),
     hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
     isDecisive: consequences.some(({ isDecisive }) => isDecisive),

@@ -6,7 +6,7 @@ import {
   signatureIn,
   type WeightFacts,
 } from '../../../../client/index.ts'
-import { fromHex, groupBy, toHex } from '../../../../core/base/index.ts'
+import { collect, fromHex, groupBy, indexBy, tabulate, toHex } from '../../../../core/base/index.ts'
 import { choiceCount, type RollEntry } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
@@ -54,7 +54,7 @@ export async function fetchPaperHistory(client: Client, record: ElectionRecord):
   const fitted = earlier.map((statement) =>
     statement.totals.ballots === votersOnPaper(record) ? statement : { ...statement, isRearranged: true },
   )
-  const agreed = [record, ...originals].flatMap((election) => agreedTotals(election) ?? [])
+  const agreed = collect([record, ...originals], agreedTotals)
   return { ...history, earlier: fitted, agreed }
 }
 
@@ -77,7 +77,7 @@ async function fetchStatements(client: Client, uuid: string): Promise<Omit<Paper
     ...namedByEnough(read.record, { genesis, acts: acts.slice(0, index) }),
   ]
   const listStruckWeights = (index: number): PaperStatement['struck'] =>
-    roll && listStruckKeys(index).flatMap((key) => weights.get(key) ?? [])
+    roll && collect(listStruckKeys(index), (key) => weights.get(key))
 
   const earlier: EarlierStatement[] = []
   const requests = new Set<string | undefined>()
@@ -143,7 +143,7 @@ export async function fetchOnlineWeights(
   // Without the record's changes, each code is looked up for itself, and not for the spare that replaced it.
   const voters = await lookUpVoters(client, { draft: record.draft }, credentials, reporter)
   const known = voters.flatMap((voter) => (voter.isOnRoll && voter.tracker ? [Number(voter.weight)] : []))
-  return [...known, ...Array.from({ length: record.voted - known.length }, () => Number(commonest?.[0]))]
+  return [...known, ...tabulate(record.voted - known.length, () => Number(commonest?.[0]))]
 }
 
 /** Fetches the entries of the accepted roll; undefined if they all have one weight. */
@@ -159,7 +159,7 @@ async function fetchUnequalRoll(
 
   // A part that its registrar has sent again replaces the earlier one.
   const entries: RollEntry[] = []
-  for (const act of new Map(parts.map((part) => [part.roll?.index, part])).values()) {
+  for (const act of indexBy(parts, (part) => part.roll?.index).values()) {
     const chunk = await fetchTransaction(client, act)
     if (chunk.kind === 'rollChunk') entries.push(...chunk.entries)
   }

@@ -8,7 +8,7 @@
  * - A miscount that late ballots cover up is not noticed. An observer who knows of it can learn more.
  * - The observer knows no vote in advance. Voters who pool their own votes learn more.
  */
-import { addTo, sumOf } from '../../../../core/base/index.ts'
+import { addTo, sortBy, sumOf } from '../../../../core/base/index.ts'
 import { weightGroups, weightsEndangerVotes } from '../../../../core/election/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { MAX_FEW_BALLOTS, MAX_SUBSET_SUM_BITS, MAX_UNANIMOUS_BALLOTS } from './limits.ts'
@@ -53,7 +53,7 @@ export function differenceRevealsVotes(
   later: PaperStatement,
   isRearranged: boolean,
 ): boolean {
-  const [small, large] = [earlier, later].map(computeFigures).sort((a, b) => a.ballots - b.ballots)
+  const [small, large] = sortBy([earlier, later].map(computeFigures), ({ ballots }) => ballots)
   if (small === undefined || large === undefined || small.ballots === 0) return false
 
   const ballots = large.ballots - small.ballots

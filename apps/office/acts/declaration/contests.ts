@@ -15,6 +15,7 @@ import {
   openTies,
   withLot,
 } from '../../../../client/verdict/index.ts'
+import { includesAny, intersect } from '../../../../core/base/index.ts'
 import { type ElectionRecord, type Lot, statusOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
 import { requireSameQuestions } from '../../network/queries/other-questions.ts'
@@ -55,7 +56,7 @@ export function contestsOf(
 
     const election = first.draft.uuid
     const counted = group.kind === 'poll' ? addFigures(electorates.map(recordFigures))! : recordFigures(first)
-    const figures: ElectionFigures = records.some((record) => accepted.includes(record))
+    const figures: ElectionFigures = includesAny(accepted, records)
       ? { ...counted, isAccepted: true }
       : counted
 
@@ -82,7 +83,7 @@ function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
   for (const _ of order) {
     const tie = openTies(decide({ ...figures, lots: used })).find((open) => open.question === question)
     if (!tie?.answers.every((answer) => order.includes(answer))) break
-    used = withLot(used, { question, order: order.filter((answer) => tie.answers.includes(answer)) })
+    used = withLot(used, { question, order: intersect(order, tie.answers) })
   }
   return used[0]?.order.length === order.length
 }

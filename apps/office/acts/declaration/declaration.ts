@@ -2,6 +2,7 @@
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { uncertainLines } from '../../../../client/verdict/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
   canResultBeVoided,
@@ -19,7 +20,6 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
 import { type ChangePlan, changePlan, findLeftOut, withLeftOut } from '../requests/plan.ts'

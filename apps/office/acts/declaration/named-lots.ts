@@ -2,6 +2,7 @@
 
 import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
+import { itemsAt } from '../../../../core/base/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -39,7 +40,7 @@ function findOrder(
     return exact >= 0 ? exact : tied.map(nameKey).indexOf(nameKey(name))
   })
   const isWhole = new Set(indexes).size === tied.length && !indexes.includes(-1)
-  return isWhole ? indexes.map((index) => answers[index]!) : undefined
+  return isWhole ? itemsAt(answers, indexes) : undefined
 }
 
 /** Fails if a command that comes after the declaration names another lot than the declared one. */

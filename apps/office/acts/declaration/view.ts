@@ -10,10 +10,10 @@ import {
   tieCaveats,
   uncertainLines,
 } from '../../../../client/verdict/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { indent, oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { resultText } from '../../base/terminal/result-text.ts'
 import { drawPapers, overviewPaper } from '../requests/overview.ts'
 import { inZoneOf, type Part, type View, type ViewLocale } from '../view.ts'

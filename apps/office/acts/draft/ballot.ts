@@ -12,14 +12,13 @@ import {
   ruleLines,
 } from '../../../../client/rules/index.ts'
 import { countLocaleOf } from '../../../../client/verdict/index.ts'
-import { groupBy } from '../../../../core/base/index.ts'
+import { compact, groupBy, setOf } from '../../../../core/base/index.ts'
 import type { Booklet, Picture } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
 import type { Appearance, PaperSeries } from '../../../../core/election/rules/index.ts'
 import { companionOf, isRoster, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { rangeValues } from '../../../locales/index.ts'
-import { compact } from '../../base/lists.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 import type { Part, ViewLocale } from '../view.ts'
 import type { WordedBallot, WordedQuestion } from './worded-ballot.ts'
@@ -51,7 +50,7 @@ export function viewBallots(ballots: readonly ShownBallot[], series?: PaperSerie
     if (series === undefined)
       return { sheet: [{ ...headOf(first), ...wordQuestions(first, locale), translations: group(common) }] }
 
-    const known = ballots.map((ballot) => new Set(listTranslations(ballot).map((row) => JSON.stringify(row))))
+    const known = ballots.map((ballot) => setOf(listTranslations(ballot), (row) => JSON.stringify(row)))
     const isShared = (row: Translation): boolean => known.every((rows) => rows.has(JSON.stringify(row)))
     const isHeadShared = ballots.every((ballot) => isDeepStrictEqual(headOf(ballot, ''), headOf(first, '')))
     const papers = ballots.map((ballot, i) => {

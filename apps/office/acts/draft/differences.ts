@@ -2,6 +2,7 @@
 
 import { provisionLines } from '../../../../client/changes/index.ts'
 import { quorumLines } from '../../../../client/rules/index.ts'
+import { compact, without } from '../../../../core/base/index.ts'
 import {
   allTrustees,
   companionOf,
@@ -9,7 +10,6 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
-import { compact } from '../../base/lists.ts'
 import { compareWithOriginal, type DraftDifference, TIME_PATH } from '../../importing/drafts/differences.ts'
 import { draftNames } from '../../network/queries/records.ts'
 import type { Part, ViewLocale } from '../view.ts'
@@ -108,7 +108,7 @@ function listRows(
   }
 
   const only = (lines: readonly string[], others: readonly string[]): string =>
-    lines.filter((line) => !others.includes(line)).join(' ')
+    without(lines, others).join(' ')
   for (const [label, describe] of topics) {
     const [old = [], fresh = []] = [original, copy].map((election) => describe?.(election))
     rows.push({ label, before: only(old, fresh), after: only(fresh, old), isPlain: false })

@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { type Custody, custodyOf } from '../../../../client/index.ts'
 import {
   type CodedError,
+  compact,
   equalBytes,
   ok,
   type Result,
@@ -24,7 +25,6 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { listProblems, type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
-import { compact } from '../../base/lists.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
 import {
   defaultTermsOf,

@@ -9,6 +9,7 @@ import {
   quorumLines,
   ruleLines,
 } from '../../../../client/rules/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import {
   type AnyQuestion,
@@ -26,7 +27,6 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {

@@ -12,7 +12,7 @@
  */
 
 import { asResult, type CertifiedElection, readDescription, unlessUnknown } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { compact, equalBytes, setOf } from '../../../../core/base/index.ts'
 import { anyQuestionsJson, createUuid } from '../../../../core/election/index.ts'
 import {
   type ElectionDraft,
@@ -25,7 +25,6 @@ import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { count } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { saveTranslations } from '../../importing/drafts/translations.ts'
@@ -114,7 +113,7 @@ export async function storeTranslations(
 /** Returns the uuids that need not be sent again. */
 async function fetchKnownIds({ client }: SigningSession, { poll }: PublicationPlan): Promise<Set<string>> {
   const { elections, omitted } = await client.currentElections(1)
-  const known = new Set(elections.map(({ uuid }) => uuid))
+  const known = setOf(elections, ({ uuid }) => uuid)
   // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
   if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
   return known

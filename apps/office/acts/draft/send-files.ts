@@ -1,7 +1,7 @@
 /** Publishes the files of drafts that are final. Only missing pieces are sent, so a second run continues. */
 
 import { asResult, type CertifiedElection } from '../../../../client/index.ts'
-import { type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, includesAny, indexBy, type Result, refuse } from '../../../../core/base/index.ts'
 import { piecesOf } from '../../../../core/election/files/index.ts'
 import {
   type AccompaniedDraft,
@@ -28,7 +28,7 @@ export async function sendFiles(
   let read = await waitFor()
   if (missingPieces(read.record) === 0) return read
 
-  const contents = new Map(files.flatMap(piecesOf).map((content) => [pieceName(content), content]))
+  const contents = indexBy(files.flatMap(piecesOf), pieceName)
   const numbered = [...pieceNumbers(read.record)]
   const lackedBy = ({ pieces }: ElectionRecord): typeof numbered =>
     numbered.filter(([, index]) => !pieces?.ids[index])
@@ -49,7 +49,7 @@ export async function sendFiles(
       await send(session, [signAs(session, body)]).catch(ignoring('piece-exists'))
     }
 
-    read = await waitFor((record) => !lackedBy(record).some((piece) => batch.includes(piece)))
+    read = await waitFor((record) => !includesAny(batch, lackedBy(record)))
   }
   return read
 }

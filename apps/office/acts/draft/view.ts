@@ -1,10 +1,10 @@
 /** The act that publishes an election, a poll, several ballot papers or a meeting, and what its administrator sees. */
 
 import { votesText } from '../../../../client/format/index.ts'
+import { collect, compact, unique } from '../../../../core/base/index.ts'
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { compact, unique } from '../../base/lists.ts'
 import { bookletIn } from '../../importing/drafts/appearance/text.ts'
 import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
@@ -71,7 +71,7 @@ export function viewDrafts(plan: PublicationPlan): Part {
   const terms = listTerms(plan)
   const first = terms[0]!
   const { series } = companionOf(first.election)
-  const makers = unique(terms.flatMap(({ custody }) => custody.maker ?? []))
+  const makers = unique(collect(terms, ({ custody }) => custody.maker))
   // The electorates of a poll share their ballot, which has the poll's name.
   const name = poll && isFields(json) ? String(json.name) : first.election.draft.name
   const ballot = { ...first, election: { ...first.election, draft: { ...first.election.draft, name } } }

@@ -4,6 +4,7 @@
  */
 import { joinSentences } from '../../../../client/format/index.ts'
 import { isVacancy } from '../../../../client/index.ts'
+import { compact, countWhere } from '../../../../core/base/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -16,7 +17,6 @@ import { isKeyGapLong } from '../../base/diagnostics/key-gap.ts'
 import { say, someOf } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { clockAt, isMidnight, isUtc } from '../../base/format/local-time.ts'
-import { compact } from '../../base/lists.ts'
 import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import type { ExchangePlan } from '../../importing/drafts/exchange-plan.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
@@ -62,7 +62,7 @@ export function signerWarnings(
   genesis: Genesis,
 ): Problem[] {
   const names = electorates.filter((_, i) => drafts[i]?.registrarThreshold === 1)
-  if (names.length === 0 || genesis.registrars.filter((registrar) => !isVacancy(registrar)).length < 2)
+  if (names.length === 0 || countWhere(genesis.registrars, (registrar) => !isVacancy(registrar)) < 2)
     return []
   return [{ code: 'group-alone', message: (t) => t.draft['group-alone']({ name: someOf(t, names, String) }) }]
 }

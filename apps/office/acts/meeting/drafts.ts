@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import { type MeetingMotion, type MeetingProceedings, readDescription } from '../../../../client/index.ts'
-import { present } from '../../../../core/base/index.ts'
+import { clamp, compact, objectFrom, present } from '../../../../core/base/index.ts'
 import { isNumbers, type Question } from '../../../../core/election/index.ts'
 import {
   type Appearance,
@@ -29,7 +29,6 @@ import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { readDraft } from '../../importing/drafts/draft-file.ts'
 import { checkQuorum } from '../../importing/drafts/eligible.ts'
 import { readRuled } from '../../importing/drafts/rules.ts'
@@ -42,7 +41,7 @@ const FILE = z.strictObject({
   name: z.string(),
   motions: z.coerce.number().int().min(1).max(MAX_SERIES).default(USUAL_MOTIONS),
   leastVoters: z.coerce.number().int().min(MIN_EARLY_VOTERS).default(MIN_EARLY_VOTERS),
-  ...Object.fromEntries(MEETING_FIELDS.map((field) => [field, z.unknown().optional()])),
+  ...objectFrom(MEETING_FIELDS, () => z.unknown().optional()),
 })
 
 /** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
@@ -175,7 +174,7 @@ function motionProvisions(roster: ElectionRecord, wordedAt: number): Provisions 
   const { spares: _spares, maker: _maker, ...provisions } = provisionsOf(roster)
   const { closing } = provisions
   if (closing === undefined) return provisions
-  const earliest = Math.min(Math.max(closing.earliest, wordedAt), roster.draft.closesAt)
+  const earliest = clamp(wordedAt, closing.earliest, roster.draft.closesAt)
   return { ...provisions, closing: { ...closing, earliest } }
 }
 

@@ -4,6 +4,7 @@
  */
 
 import type { CertifiedGenesis } from '../../../../client/index.ts'
+import { countWhere } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
   applies,
@@ -111,7 +112,7 @@ function ticketsText(record: ElectionRecord): string {
 function countText(record: ElectionRecord, wording: Wording, time: number): string {
   const totals = agreedTotals(record)
   const fates = statedTotals(record, time).map((stated) => totalsOutcome(record, stated))
-  const count = (wanted: TotalsOutcome): number => fates.filter((fate) => fate === wanted).length
+  const count = (wanted: TotalsOutcome): number => countWhere(fates, (fate) => fate === wanted)
   const { registrarThreshold } = record.draft
   if (fates.length === 0) return 'The paper ballots are not counted yet.'
 

@@ -1,6 +1,7 @@
 /** Shows totals of the paper ballots: before their signature, in a request, and afterwards. */
 
 import { votesText } from '../../../../client/format/index.ts'
+import { sortDescending } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   areSameTotals,
@@ -51,7 +52,10 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
     ],
     // Below the button, so that the clerk does not take these totals for the ones to sign.
     details: parts.map((plan) => plan.agreed && headed(plan, listAgreed(plan))),
-    signatures: parts.map(({ signatures }) => signatures).sort((a, b) => b.missing - a.missing)[0],
+    signatures: sortDescending(
+      parts.map(({ signatures }) => signatures),
+      ({ missing }) => missing,
+    )[0],
     canBeUndone: true,
   }
 }

@@ -3,11 +3,10 @@
  * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
  */
 import type { ElectionGroup } from '../../../../client/index.ts'
-import { fromHex } from '../../../../core/base/index.ts'
+import { collect, fromHex, unique } from '../../../../core/base/index.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { hasStableCode } from '../../base/error.ts'
-import { unique } from '../../base/lists.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -30,7 +29,7 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
         const keys = await loadNote(session, 'carried', copy.draft.uuid)
         if (keys === undefined) return undefined
         if (keys.length === 0) return 'void'
-        const voters = keys.flatMap((key) => fromHex(key) ?? []).map((credential) => ({ credential }))
+        const voters = collect(keys, fromHex).map((credential) => ({ credential }))
         return { found: voters.length, uncarried: await fetchUncarried(client, copy, voters) }
       }),
   }

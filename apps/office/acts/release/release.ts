@@ -8,6 +8,7 @@ import {
   reconciliationOf,
   shortageOf,
 } from '../../../../client/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   companionOf,
@@ -29,7 +30,6 @@ import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { hasSigned, obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
 import {

@@ -8,6 +8,7 @@ import type { ChangeLocale } from '../../../../client/changes/index.ts'
 import { shortageText } from '../../../../client/changes/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import { currentRecords, type ElectionGroup, findShortMembers } from '../../../../client/index.ts'
+import { without } from '../../../../core/base/index.ts'
 import { awaitsCount, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { usageError } from '../../base/error.ts'
@@ -31,7 +32,7 @@ export interface HeldUpPapers {
 export function findHeldUpPapers(group: ElectionGroup | undefined): HeldUpPapers | undefined {
   const closed = group?.kind === 'papers' ? currentRecords(group).filter(awaitsCount) : []
   const short = closed.filter(hasTooFewBallots)
-  const others = closed.filter((record) => !short.includes(record))
+  const others = without(closed, short)
   return short.length > 0 && others.length > 0 ? { short, others } : undefined
 }
 
@@ -75,7 +76,7 @@ export function planCountOfOthers(
       title: say.release.others,
       action: (t, locale) => t.release.countOthers({ names: wordNames(papers.short, locale) }),
       parts: [
-        (_, locale) => [wordShortages(group, papers, locale)].filter((figures) => figures !== reason),
+        (_, locale) => without([wordShortages(group, papers, locale)], [reason]),
         (t, locale) => t.release.cancels({ names: wordNames(papers.short, locale) }),
         listChecks(papers.others),
         say.release.again,

@@ -5,6 +5,7 @@
 
 import { changeText, isMeetingRoll } from '../../../../client/changes/index.ts'
 import { recordFigures, turnoutOf } from '../../../../client/index.ts'
+import { maxOf, unique } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -16,7 +17,6 @@ import {
   membershipOf,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { unique } from '../../base/lists.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import {
   type AnyRequested,
@@ -124,7 +124,7 @@ function viewChange(plan: AnyPlan): Partial<View> {
 /** Names the elections of a plan if their vote has several, and says if the plan leaves some of those out. */
 export function listSubjects({ requests }: AnyPlan): Part {
   const records = recordsIn(requests)
-  const parts = Math.max(...records.map(countParts))
+  const parts = maxOf(records, countParts)
   return [
     (records.length > 1 || parts > 1 || records.some(isCorrectedElectionCopy)) && {
       facts: [[say.request.appliesTo, joinTexts(draftNames(records), ', ')]],

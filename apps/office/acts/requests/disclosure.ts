@@ -4,6 +4,7 @@
  */
 
 import { DISCLOSURE_ACCEPTED, isDisclosureReason } from '../../../../client/index.ts'
+import { without } from '../../../../core/base/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import type { ActPlan } from '../plan.ts'
 import type { AnyPlan } from './plan.ts'
@@ -38,7 +39,7 @@ export function acceptDisclosure<P extends ActPlan>(
   if (!hasRequests(plan)) return accepted
 
   const revealing = plan.requests.filter(({ request }) => request.change.kind === disclosure.act)
-  const others = plan.requests.filter((part) => !revealing.includes(part))
+  const others = without(plan.requests, revealing)
   return { ...accepted, requests: [...others, ...planRequests(revealing.map(toWish), reason, signer)] }
 }
 

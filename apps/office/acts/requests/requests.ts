@@ -1,6 +1,6 @@
 /** Chooses the requests that a registrar signs for an act, in one election or in several at once. */
 
-import { equalBytes, sumOf, utf8 } from '../../../../core/base/index.ts'
+import { equalBytes, sortByText, sumOf, utf8 } from '../../../../core/base/index.ts'
 import { isPlainLine } from '../../../../core/election/rules/index.ts'
 import {
   administratorOf,
@@ -176,9 +176,10 @@ export function electionName({ draft }: ElectionRecord): string {
 
 /** Returns the parts of a request, as the ledger takes them. */
 export function partsOf(wishes: readonly ProposedChange<WholeAct>[]): { uuid: string; act: WholeAct }[] {
-  return wishes
-    .map(({ record, change }) => ({ uuid: record.draft.uuid, act: change }))
-    .sort((a, b) => (a.uuid < b.uuid ? -1 : 1))
+  return sortByText(
+    wishes.map(({ record, change }) => ({ uuid: record.draft.uuid, act: change })),
+    ({ uuid }) => uuid,
+  )
 }
 
 export function toWish({ record, request }: AnyRequested): ProposedChange<WholeAct> {

@@ -4,6 +4,7 @@
  * A call can be repeated after an interruption, because it sends only the signatures that are missing.
  */
 
+import { clamp, includesAny } from '../../../../core/base/index.ts'
 import {
   type Act,
   type ElectionRecord,
@@ -41,7 +42,7 @@ const CLOCK_AHEAD_MS = 12 * 3_600_000
 
 /** Returns the present time, given that of the last block. A network that rests has no recent block. */
 export function timeAfter(blockTime: number): number {
-  return Math.min(Math.max(blockTime, Date.now()), blockTime + CLOCK_AHEAD_MS)
+  return clamp(Date.now(), blockTime, blockTime + CLOCK_AHEAD_MS)
 }
 
 function signRequest(author: Author, request: Request, isRetraction: boolean): Transaction {
@@ -79,7 +80,7 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
 
   const open = signings.filter((signing) => !isDone(signing, session, isRetraction))
   const transactions = groupByRequest(signings)
-    .filter((parts) => parts.some((part) => open.includes(part)))
+    .filter((parts) => includesAny(open, parts))
     .map((parts) => signRequest(session, joinParts(parts), isRetraction))
   if (transactions.length > 0)
     await send(session, transactions).catch((error) => rethrowPartial(error, transactions.length))

@@ -3,7 +3,7 @@
  * A roll has no names, so only the fingerprint that a named maker has signed shows that none were swapped.
  */
 
-import { equalBytes } from '../../../../core/base/index.ts'
+import { equalBytes, setOf } from '../../../../core/base/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
 import { personKey } from '../../importing/voters/directory.ts'
@@ -49,7 +49,7 @@ export async function checkJointRegister(
 ): Promise<Omit<AcceptedRegister, 'proof'>> {
   const roll = await readRoll(files.roll)
   const lines = linesIn(await loadRollRegister(id, roll, files.register))
-  const people = new Set(lines.map(personKey))
+  const people = setOf(lines, personKey)
   const hasAll = papers.every((paper) => paper.lines.every((line) => people.has(personKey(line))))
   if (!hasAll || people.size < lines.length) throw unsignedError(id)
   return { roll, lines }

@@ -1,6 +1,7 @@
 /** Finds what a registrar must know of an election's exchanges before signing a roll that is made at the signature. */
 
 import { votesText } from '../../../../client/format/index.ts'
+import { sortNumbers, unique } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { companionOf, type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -8,7 +9,6 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { listProblems } from '../../base/diagnostics/problem.ts'
 import { briefTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
-import { unique } from '../../base/lists.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
 import { canHaveResult } from '../../network/queries/records.ts'
@@ -44,7 +44,7 @@ export function findExchangeGaps(
   const small = exchanges.flatMap(({ voters = EXCHANGE_VOTERS_MIN }) =>
     voters < EXCHANGE_VOTERS_MIN ? [voters] : [],
   )
-  const sizes = unique(small).sort((a, b) => a - b)
+  const sizes = sortNumbers(unique(small))
 
   const t = say.roll.problems
   return listProblems({

@@ -5,7 +5,7 @@
  */
 
 import type { Client } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, setOf, toHex } from '../../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
@@ -65,7 +65,7 @@ function isSealedFor(register: RegisterFile, roll: RollFile, uuid: string): bool
 
 /** Whether a register has exactly one line for each entry of a roll. */
 export function hasOneLineEach(lines: readonly RegisterEntry[], roll: RollFile): boolean {
-  const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
+  const listed = setOf(lines, (line) => toHex(line.credentialOf()))
   return (
     lines.length === roll.voters && rollEntries(roll).every(({ credential }) => listed.has(toHex(credential)))
   )

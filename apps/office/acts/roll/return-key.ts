@@ -5,7 +5,7 @@
  */
 
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { equalBytes, mapAsync } from '../../../../core/base/index.ts'
 import {
   buildDraftWithCurrentOfficers,
   type ElectionRecord,
@@ -128,16 +128,12 @@ export async function planReturnKeys(client: Client, directory: string): Promise
       `${directory} has no secret of return codes; name the directory in which you made the codes`,
     )
 
-  const secrets = await Promise.all(
-    stored.map(async (returnSecret) => ({
-      ...returnSecret,
-      read: await client.election(returnSecret.election),
-    })),
-  )
+  const secrets = await mapAsync(stored, async (returnSecret) => ({
+    ...returnSecret,
+    read: await client.election(returnSecret.election),
+  }))
   requireCurrent(recordsRead(secrets))
-  const content = await Promise.all(
-    secrets.map((returnSecret) => fetchKeyState(returnSecret.read, returnSecret)),
-  )
+  const content = await mapAsync(secrets, (returnSecret) => fetchKeyState(returnSecret.read, returnSecret))
   const elections = stored.map(({ election }) => election)
   return { act: 'return-key', office: 'registrar', elections, content, problems: [], secrets }
 }
@@ -176,7 +172,7 @@ export async function sendDueReturnKeys(
   // The approval of a roll covers its return key, without which the election cannot open.
   const plan = await planReturnKeys(client, directory)
   await signReturnKeys(coveredBy(session.approved, plan), session)
-  return Promise.all(signed.map(async ({ draft }) => (await client.election(draft.uuid)).record))
+  return mapAsync(signed, async ({ draft }) => (await client.election(draft.uuid)).record)
 }
 
 async function fetchKeyState(

@@ -1,7 +1,7 @@
 /** Compares a roll with a registrar's own list of voters and with the roll's registers. */
 
 import type { Client } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { countWhere, toHex } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
@@ -308,6 +308,6 @@ function noteGaps({ withoutTicket, omitted, aliased }: ComparedPeople, collector
 
 /** Whether a sealed register covers only a part of a roll, and the rest does not come from voters' own entries. */
 function isPartlySealed(proofs: readonly (Partial<SealedFor> | undefined)[]): boolean {
-  const sealed = proofs.filter((proof) => proof?.roll !== undefined).length
-  return sealed > 0 && sealed + proofs.filter((proof) => proof === undefined).length > 1
+  const sealed = countWhere(proofs, (proof) => proof?.roll !== undefined)
+  return sealed > 0 && sealed + countWhere(proofs, (proof) => proof === undefined) > 1
 }

@@ -1,6 +1,6 @@
 /** Sends the transactions that publish and sign a roll, and waits until they are final. */
 
-import { equalBytes, sumOf } from '../../../../core/base/index.ts'
+import { equalBytes, sumOf, tabulate } from '../../../../core/base/index.ts'
 import { createSigner } from '../../../../core/crypto/index.ts'
 import {
   chunkCount,
@@ -86,7 +86,7 @@ export async function publishRoll(
     if (length > 0)
       await sendChunks(
         sender,
-        Array.from({ length }, (_, i) => signChunk(sent + i)),
+        tabulate(length, (i) => signChunk(sent + i)),
       )
     sent += length
 

@@ -1,6 +1,6 @@
 /** Compares the rolls of several ballot papers with each other, and with the list of voters. */
 
-import { toHex } from '../../../../core/base/index.ts'
+import { itemsAt, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -49,7 +49,7 @@ export async function comparePapers<Roll extends PaperRoll>(
       const { record } = read
       const paths = files.get(record.draft.uuid)
       if (paths === undefined || hasEndedWithoutResult(record)) continue
-      const part = list && { ...list, voters: indexes![number]!.map((index) => list.voters[index]!) }
+      const part = list && { ...list, voters: itemsAt(list.voters, indexes![number]!) }
       const paper = await check(record.draft.uuid, paths, inputOf(paths, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)

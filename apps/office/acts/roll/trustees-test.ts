@@ -6,6 +6,7 @@
 
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedElection, Client, TrustRoot } from '../../../../client/index.ts'
+import { mapAsync } from '../../../../core/base/index.ts'
 import { allTrustees } from '../../../../core/ledger/index.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
@@ -73,14 +74,12 @@ async function fetchSilent(
   client: Client,
   elections: readonly CertifiedElection[],
 ): Promise<readonly Silent[]> {
-  const silences = await Promise.all(
-    elections.map(async ({ record: { draft }, ceremony }) => {
-      const { answering, threshold } = await client.returnMembers(draft.uuid)
-      const silent = ceremony.members.filter((_, i) => !answering.includes(i + 1))
-      const names = oneLine(silent.map(({ place }) => allTrustees(draft)[place]!.name).join(', '))
-      return silent.length === 0 ? [] : [{ names, threshold }]
-    }),
-  )
+  const silences = await mapAsync(elections, async ({ record: { draft }, ceremony }) => {
+    const { answering, threshold } = await client.returnMembers(draft.uuid)
+    const silent = ceremony.members.filter((_, i) => !answering.includes(i + 1))
+    const names = oneLine(silent.map(({ place }) => allTrustees(draft)[place]!.name).join(', '))
+    return silent.length === 0 ? [] : [{ names, threshold }]
+  })
   return silences.flat()
 }
 

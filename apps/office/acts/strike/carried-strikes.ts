@@ -2,11 +2,11 @@
 
 import { dirname, join } from 'node:path'
 import { allRecords, type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
+import { indexBy, unique } from '../../../../core/base/index.ts'
 import { draftedAt, type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { ignoring, OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { fetchPapersAround } from '../../network/queries/papers.ts'
 import { recordsIn } from '../../network/queries/records.ts'
@@ -66,7 +66,7 @@ async function fetchRestoredPeople(
   const others = papers ? allRecords(papers) : recordsIn(await readOriginals(client, copy))
 
   const people = new Set<ListedPerson | undefined>()
-  for (const [uuid, record] of new Map([...others, copy].map((one) => [one.draft.uuid, one]))) {
+  for (const [uuid, record] of indexBy([...others, copy], (one) => one.draft.uuid)) {
     const later = record.unstrikes?.filter(({ time }) => time >= since) ?? []
     if (later.length === 0 || uuid === ended.draft.uuid) continue
 

@@ -2,10 +2,9 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { countWhere, mapAsync, setOf, toHex, unique } from '../../../../core/base/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import type { SigningSession } from '../../network/session.ts'
@@ -95,9 +94,7 @@ export async function findListedVoters(
     return withGroupRegisters(group, options.register ?? [], async (files, registered) => {
       const register = await loadVoterRegister(files)
       const elections = register.boxes()
-      const doubts = await Promise.all(
-        elections.map((election) => checkSigned(election.read, [election.register])),
-      )
+      const doubts = await mapAsync(elections, (election) => checkSigned(election.read, [election.register]))
 
       const corrected = group.members.flatMap((member) => member.corrected)
       const papers = corrected.filter(({ record }) => record.paper).map(registered)
@@ -112,7 +109,7 @@ export async function findListedVoters(
   const { read } = group.members[0]!
   const registers = await withoutUnusedRegisters(client, id, options.register ?? [], reporter)
   const load = (path: string) => loadVoterRegister(singleRegister(read.record, path), id)
-  const loaded = hasAdditions(read.record) ? await Promise.all(registers.map(load)) : []
+  const loaded = hasAdditions(read.record) ? await mapAsync(registers, load) : []
   const added = loaded.find((register) => register.added.length > 0)?.added ?? []
 
   const doubts = await checkSigned(read, registers)
@@ -129,7 +126,7 @@ async function markEarlier(
   for (const election of originals) {
     const { read, acts } = await client.records(election.read.record.draft.uuid)
     const keys = acts.flatMap(({ struck = [] }) => struck)
-    const named = new Set(keys.map((key) => firstKey(read.record, key)))
+    const named = setOf(keys, (key) => firstKey(read.record, key))
     const isEarlier = ({ credential }: PaperVoter) =>
       named.has(toHex(credentialIn(election, credential) ?? credential))
     voters = voters.map((voter) => (isEarlier(voter) ? { copies: {}, ...voter } : voter))
@@ -188,7 +185,7 @@ async function fetchCodeWarnings(
 /** Warns of voters without a name or on several lines, and of voters whose paper ballot may be older than a corrected paper. */
 function findListWarnings({ file: { path }, elections, voters }: ListedVoters): readonly Problem[] {
   const warnings: Problem[] = []
-  const nameless = voters.filter(({ isNameless }) => isNameless).length
+  const nameless = countWhere(voters, ({ isNameless }) => isNameless)
   if (nameless > 0)
     warnings.push(
       toProblem(

@@ -1,7 +1,7 @@
 /** Packs strikes into signed lists of voters, sends them, and waits until they are final. */
 
 import { asResult, type CertifiedElection } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { setOf, toHex, without } from '../../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
 import {
   chunkVotersIntoStrikeActs,
@@ -75,7 +75,7 @@ async function strikeOff(
   const countLists = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
-  const valid = credentials.filter((strike) => !removed.includes(strike))
+  const valid = without(credentials, removed)
   const lists = [
     ...chunkVotersIntoStrikeActs(before, publicKey, 'strike', distinctKeys(valid)),
     ...chunkVotersIntoStrikeActs(before, publicKey, 'ticketStrike', distinctKeys(tickets)),
@@ -105,7 +105,7 @@ async function strikeOff(
     pending.push(...taken)
 
     const code = list.kind === 'strike' ? 'unknown-credential' : 'unknown-ticket'
-    const missed = new Set(unknown.map(toHex))
+    const missed = setOf(unknown, toHex)
     for (const strike of list.kind === 'strike' ? credentials : tickets)
       if (missed.has(toHex(strike.key))) leftOut.push({ ...strike, code })
 

@@ -18,7 +18,7 @@
  */
 
 import { type Client, reconciliationOf } from '../../../../client/index.ts'
-import { sumOf, toHex } from '../../../../core/base/index.ts'
+import { mapAsync, sumOf, toHex, unique } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   canStrikeVotersOff,
@@ -37,7 +37,6 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
 import { table } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
 import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
 import { requestDeadline } from '../../network/queries/requests.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
@@ -136,7 +135,7 @@ export async function planStrikeRetraction(
     act: 'strike-retraction',
     office: 'registrar',
     elections: uuidsOf(records),
-    content: await Promise.all(open.map((election) => lookUpKeys(client, election, voters, reporter))),
+    content: await mapAsync(open, (election) => lookUpKeys(client, election, voters, reporter)),
     problems,
     records,
     voters,

@@ -1,7 +1,7 @@
 /** Plans to take back strikes that enough registrars have signed. */
 
 import { reconciliationOf } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { toHex, without } from '../../../../core/base/index.ts'
 import {
   canStrikeVotersOff,
   type ElectionRecord,
@@ -59,7 +59,7 @@ export async function planUnstrike(
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
   }
 
-  const names = voters.filter((voter) => !struckVoters.has(voter)).map(({ name }) => name)
+  const names = without(voters, struckVoters).map(({ name }) => name)
   if (names.length > 0) throw new Refusal('change-invalid', say.ending.notStruck({ names }))
   const requests = wishes.flatMap((wish) => planRequests([wish], reason, signer, now))
   return { ...unstrikePlan(requests, voters), problems }

@@ -1,5 +1,6 @@
 /** Messages as data, which any language can word. In a terminal, they are printed in English. */
 
+import { mapValues } from '../../../../core/base/index.ts'
 import { TEXTS, type Texts } from '../../../locales/compiled/office.ts'
 import { oneLine } from '../format/text.ts'
 import { NAMED_IN_WARNING_MAX } from '../limits.ts'
@@ -43,10 +44,6 @@ function wordValue(value: unknown, texts: Texts): unknown {
   if (Array.isArray(value)) return someOf(texts, value, (name) => texts.list.quoted({ text: oneLine(name) }))
   if (typeof value === 'function') return value(texts)
   return typeof value === 'string' ? oneLine(value) : value
-}
-
-function mapValues(group: object, map: (value: unknown, key: string) => unknown): object {
-  return Object.fromEntries(Object.entries(group).map(([key, value]) => [key, map(value, key)]))
 }
 
 /** Words a message in English. Only the desk loads the other languages. */

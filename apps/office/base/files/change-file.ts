@@ -20,7 +20,7 @@ import { randomInt, randomUUID } from 'node:crypto'
 import { open, readdir, unlink } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { sha256Hex } from '../../../../core/base/index.ts'
+import { ignoreError, sha256Hex } from '../../../../core/base/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import {
   createSequentialFileWriter,
@@ -113,8 +113,8 @@ async function tryChange(
     await syncDirectory(dirname(path)).catch(failed)
     return 'done'
   } finally {
-    await file.close().catch(() => {})
-    await unlink(claim).catch(() => {})
+    await file.close().catch(ignoreError)
+    await unlink(claim).catch(ignoreError)
   }
 }
 
@@ -130,7 +130,7 @@ async function waitForClaims(path: string, deadline: number): Promise<void> {
     const now = performance.now()
     for (const name of claims) {
       const since = firstSeen.getOrInsert(name, now)
-      if (now - since > leaseOf(name)) await unlink(join(dirname(path), name)).catch(() => {})
+      if (now - since > leaseOf(name)) await unlink(join(dirname(path), name)).catch(ignoreError)
     }
   }
   throw new Refusal('busy', say.register.fileBusy({ path }))

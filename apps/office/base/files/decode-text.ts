@@ -7,15 +7,17 @@ import iconv from 'iconv-lite'
 import { chardet, detectAll } from 'jschardet'
 import {
   type CodedError,
+  countWhere,
+  includesAll,
   ok,
   type Result,
   refuse,
   unicodeText,
+  unique,
   withPlainLineEnds,
 } from '../../../../core/base/index.ts'
 import { say, type TranslatableMessage } from '../diagnostics/message.ts'
 import { refusal } from '../diagnostics/refusal.ts'
-import { unique } from '../lists.ts'
 import { ambiguousListError } from './ambiguous-list.ts'
 
 export interface DecodedText {
@@ -113,7 +115,7 @@ export function listSpellings(bytes: Uint8Array): readonly Spelling[] {
     if (!decoded.ok) continue
     const cells = decoded.value.text.split(/[\n,;\t"|]/).filter(isAffected)
     const place = likeliest.indexOf(encoding)
-    const same = readings.find((earlier) => cells.every((cell) => earlier.cells.has(cell)))
+    const same = readings.find((earlier) => includesAll(earlier.cells, cells))
     if (same === undefined) readings.push({ encoding, cells: new Set(cells), place })
     else same.place = Math.min(same.place, place)
   }
@@ -122,7 +124,7 @@ export function listSpellings(bytes: Uint8Array): readonly Spelling[] {
   return readings.map(({ encoding, cells }) => {
     const shared = [...cells].map((cell) => ({
       cell,
-      by: readings.filter((one) => one.cells.has(cell)).length,
+      by: countWhere(readings, (one) => one.cells.has(cell)),
     }))
     const telling = shared.sort((a, b) => a.by - b.by).slice(0, EXAMPLES_MAX)
     return { encoding, cells: telling.map(({ cell }) => cell.trim().slice(0, EXAMPLE_LENGTH_MAX)) }

@@ -13,7 +13,7 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import { open } from 'node:fs/promises'
 import { relative, resolve, sep } from 'node:path'
-import { assert, equalBytes, utf8 } from '../../../../core/base/index.ts'
+import { assert, equalBytes, ignoreError, utf8 } from '../../../../core/base/index.ts'
 import { deriveBytes } from '../../../../core/crypto/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { Refusal } from '../diagnostics/refusal.ts'
@@ -135,7 +135,7 @@ export async function requireUnlocked(path: string): Promise<void> {
 
 /** Returns the kind that a file is stored as; undefined if it is plain or missing. */
 export async function loadKind(path: string): Promise<SecretKind | undefined> {
-  await using file = await open(path, 'r').catch(() => undefined)
+  await using file = await open(path, 'r').catch(ignoreError)
   if (file === undefined) return undefined
   const head = new Uint8Array(firstLineOf('register').length)
   await file.read(head, 0, head.length, 0)

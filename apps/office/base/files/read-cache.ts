@@ -3,6 +3,7 @@
  * the same result repeatedly.
  */
 import { stat } from 'node:fs/promises'
+import { ignoreError, mapAsync } from '../../../../core/base/index.ts'
 import { requireUnlocked } from './encryption.ts'
 
 export interface ReadCache<T> {
@@ -27,7 +28,7 @@ export function createReadCache<T>(): ReadCache<T> {
     read: async (files, work, options) => {
       for (const file of files) await requireUnlocked(file)
 
-      const stats = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))
+      const stats = await mapAsync(files, (file) => stat(file).catch(ignoreError))
       const states = stats.map((about) => about && [about.ino, about.size, about.mtimeMs])
       const version = JSON.stringify([files, states, options])
 

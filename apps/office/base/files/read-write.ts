@@ -6,7 +6,14 @@
 
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
-import { type CodedError, concatAll, type Result, utf8 } from '../../../../core/base/index.ts'
+import {
+  type CodedError,
+  concatAll,
+  ignoreError,
+  type Result,
+  tabulate,
+  utf8,
+} from '../../../../core/base/index.ts'
 import { pathExists, runAsRootIfPathNamed } from '../../../../node/home/index.ts'
 import { type PendingFile, writeAtomically, writeNewFileInPlace } from '../../../../node/system/index.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
@@ -134,7 +141,7 @@ export async function replaceFileBy<T>(path: string, write: (draft: PendingFile)
 
 /** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */
 export async function requireFree(path: string): Promise<void> {
-  if (await runAsRootIfPathNamed(path, () => stat(path)).catch(() => undefined)) throw fileExists(path)
+  if (await runAsRootIfPathNamed(path, () => stat(path)).catch(ignoreError)) throw fileExists(path)
 }
 
 export async function writeNewFile(path: string, content: Uint8Array | string, mode: number): Promise<void> {
@@ -160,7 +167,7 @@ export async function writeStacks(
   const count = Math.max(1, Math.ceil(pages / most))
   const { dir, name, ext } = parse(out)
   const numbered = (i: number): string => join(dir, `${name}-${String(i + 1).padStart(3, '0')}${ext}`)
-  const files = count === 1 ? [out] : Array.from({ length: count }, (_, i) => numbered(i))
+  const files = count === 1 ? [out] : tabulate(count, (i) => numbered(i))
   for (const file of files) await requireFree(file)
 
   const written: string[] = []

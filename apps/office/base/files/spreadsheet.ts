@@ -4,9 +4,8 @@
  */
 
 import type { Row } from 'write-excel-file/universal-single-thread'
-import { csvLine } from '../../../../core/base/index.ts'
+import { compact, csvLine } from '../../../../core/base/index.ts'
 import { measureWidths } from '../format/text.ts'
-import { compact } from '../lists.ts'
 import { writeNewFileOf } from './read-write.ts'
 import { tableFormatOf } from './table-format.ts'
 

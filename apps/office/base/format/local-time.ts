@@ -5,7 +5,7 @@
  */
 
 import { createFormat, type LocaleFormat } from '../../../../client/format/index.ts'
-import { calendarTime, isoTime } from '../../../../core/base/index.ts'
+import { calendarTime, isoTime, setOf } from '../../../../core/base/index.ts'
 import { computeIntlZoneOffset, loadTimeZoneDataOnce } from '../../../../node/system/index.ts'
 
 const DAY_MS = 86_400_000
@@ -87,7 +87,7 @@ export function clockTime(ms: number, timeZone: string = machineTimeZone()): str
  * two moments if the change back repeats it.
  */
 export function findMoments(clock: number, timeZone: string): readonly number[] {
-  const offsets = new Set([clock - DAY_MS, clock + DAY_MS].map((ms) => offsetAt(ms, timeZone)))
+  const offsets = setOf([clock - DAY_MS, clock + DAY_MS], (ms) => offsetAt(ms, timeZone))
   return [...offsets]
     .map((offset) => clock - offset)
     .filter((ms) => ms + offsetAt(ms, timeZone) === clock)

@@ -1,7 +1,7 @@
 /** Writes the explanation of a result as plain text. */
 
 import type { CountPart, PicturePart } from '../../../../client/counting/index.ts'
-import { sumOf } from '../../../../core/base/index.ts'
+import { maxOf, sumOf, tabulate } from '../../../../core/base/index.ts'
 import { oneLine } from '../format/text.ts'
 import { divideTable, figuresTable } from './figures.ts'
 import { shortenNames } from './short-names.ts'
@@ -37,7 +37,7 @@ const HALF = 20
  */
 function pictureText({ labels, rows }: PicturePart): string {
   const names = shortenNames(rows.map(({ answer }) => answer))
-  const width = Math.max(...labels.map(({ length }) => length))
+  const width = maxOf(labels, ({ length }) => length)
   const gap = width > 1 ? ' ' : ''
   const samples = Math.ceil(HALF / (width + gap.length))
   const sign = (grade: number): string => (labels[grade] ?? '-').padStart(width)
@@ -52,9 +52,9 @@ function pictureText({ labels, rows }: PicturePart): string {
       })
     }
     const side = (from: number): string =>
-      Array.from({ length: samples }, (_, i) =>
-        sign(gradeAt(Math.floor(((from + i + 0.5) * ballots) / (2 * samples)))),
-      ).join(gap)
+      tabulate(samples, (i) => sign(gradeAt(Math.floor(((from + i + 0.5) * ballots) / (2 * samples))))).join(
+        gap,
+      )
     return [names[line]!, [side(0), `[${sign(middle - 1)}]`, side(samples)].join(gap)]
   })
   return figuresTable([['answer', 'grades'], ...pictures], 2)

@@ -8,6 +8,7 @@ import {
   type VerdictLocale,
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
+import { maxOf, sortBy } from '../../../../core/base/index.ts'
 import { count, indent, oneLine, pairs, table } from '../format/text.ts'
 import { partsText } from './parts-text.ts'
 
@@ -54,10 +55,10 @@ function seatsText(groups: readonly SeatGroup[]): string {
 }
 
 function tableText({ heading, columns, rows, lines, notes }: VotesTable, gap: string): string {
-  const widths = columns.map((name, i) => Math.max(name.length, ...rows.map(({ cells }) => cells[i]!.length)))
+  const widths = columns.map((name, i) => maxOf(rows, ({ cells }) => cells[i]!.length, name.length))
   const aligned = (cells: readonly string[]): readonly string[] =>
     cells.map((cell, i) => cell.padStart(widths[i]!))
-  const sorted = [...lines].sort((a, b) => a.percent - b.percent)
+  const sorted = sortBy(lines, ({ percent }) => percent)
   const percents = sorted.map(({ percent }) => percent)
 
   const body = rows.map(({ kind, name, cells, bar, mark = '' }) => [

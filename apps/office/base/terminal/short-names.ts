@@ -1,5 +1,4 @@
-import { addTo } from '../../../../core/base/index.ts'
-import { unique } from '../lists.ts'
+import { addTo, setOf, unique } from '../../../../core/base/index.ts'
 
 /** Shortens the names in a column of a table, so that the table fits in a terminal. */
 
@@ -17,7 +16,7 @@ export function shortenNames(names: readonly string[]): readonly string[] {
   const different = unique(names)
   const forms = different.map((name) => [shorten(name, NAME_WIDTH), shorten(name, NAME_WIDTH, START_WIDTH)])
   const uses = new Map<string, number>()
-  for (const nameForms of forms) for (const key of new Set(nameForms.map(keyOf))) addTo(uses, key)
+  for (const nameForms of forms) for (const key of setOf(nameForms, keyOf)) addTo(uses, key)
 
   const chosen = new Map(
     different.map((name, i) => [name, forms[i]!.find((form) => uses.get(keyOf(form)) === 1)]),

@@ -3,7 +3,7 @@
  * them; `psephos audit` does.
  */
 
-import { fromUtf8, jsonOf, type Result, toHex } from '../../../../core/base/index.ts'
+import { compact, fromUtf8, jsonOf, type Result, toHex } from '../../../../core/base/index.ts'
 import {
   type ArchiveFile,
   archiveDirectory,
@@ -21,7 +21,6 @@ import {
 } from '../../../../core/election/internal.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { KINDS } from './kinds.ts'
 import { asBallots } from './plain-lists.ts'
 import type { FileRankings, RankingsRejection } from './rankings.ts'

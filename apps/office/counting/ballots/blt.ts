@@ -11,8 +11,8 @@
  *     "Ann"            the names of the answers, then the title
  */
 
+import { compact } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import {
   checkSize,

@@ -3,6 +3,7 @@
  * ballot.
  */
 
+import { maxOf } from '../../../../core/base/index.ts'
 import { isAmong, memoizeCells } from './cells.ts'
 import { type BallotTable, type CountColumns, columnText, countCopies } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
@@ -43,7 +44,7 @@ export function readByRank(
 /** Divides a cell at a separator, but not within the name of a known answer. */
 function splitNames(cell: string, separator: string, answers: readonly string[] = []): readonly string[] {
   const parts = cell.split(separator)
-  const max = Math.max(1, ...answers.map((name) => name.split(separator).length))
+  const max = maxOf(answers, (name) => name.split(separator).length, 1)
 
   const names: string[] = []
   for (let at = 0; at < parts.length;) {

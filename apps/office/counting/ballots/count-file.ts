@@ -2,6 +2,7 @@
 
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
 import { cutAtTie, withoutWinners } from '../../../../client/verdict/index.ts'
+import { collect, compact, maxOf, tabulate } from '../../../../core/base/index.ts'
 import {
   countBallots,
   findDecisiveTie,
@@ -10,7 +11,6 @@ import {
 import { electorateUuid, pollIdIn } from '../../../../core/ledger/index.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { ofFile, orFail, usageError } from '../../base/error.ts'
-import { compact } from '../../base/lists.ts'
 import { numberIn } from './cells.ts'
 import type { CountNote } from './count-note.ts'
 import { KINDS } from './kinds.ts'
@@ -118,9 +118,9 @@ function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
   const polls = Map.groupBy(files.filter(isPartOfPoll), (file) => pollIdIn(file.electorate ?? ''))
 
   return [...polls].some(([id, parts]) => {
-    const length = Math.max(stated, ...parts.map(({ pollSize = 0 }) => pollSize))
+    const length = maxOf(parts, ({ pollSize = 0 }) => pollSize, stated)
     if (length !== parts.flatMap(({ elections = [] }) => elections).length) return true
-    const uuids = id === undefined ? [] : Array.from({ length }, (_, number) => electorateUuid(id, number))
+    const uuids = id === undefined ? [] : tabulate(length, (number) => electorateUuid(id, number))
     return uuids.some((uuid) => !parts.some(({ electorate }) => electorate === uuid))
   })
 }
@@ -179,7 +179,7 @@ function refuseOtherMarks(
   marks: readonly string[],
   grades?: readonly string[],
 ): void {
-  const numbers = new Set(marks.flatMap((mark) => numberIn(mark, grades) ?? []))
+  const numbers = new Set(collect(marks, (mark) => numberIn(mark, grades)))
   const isOther = (number: number): boolean => number !== 1 && numbers.has(number)
   if (!numbers.has(1) || files.some(({ ballots }) => ballots.some((ballot) => ballot.some(isOther))))
     throw usageError(

@@ -1,6 +1,7 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
 import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
+import { compact, sortBy } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
   CountSettings,
@@ -8,7 +9,7 @@ import type {
 } from '../../../../core/election/counting/index.ts'
 import { count, oneLine } from '../../base/format/text.ts'
 import type { Optional } from '../../base/lists.ts'
-import { compact, joinLines } from '../../base/lists.ts'
+import { joinLines } from '../../base/lists.ts'
 import { partsText } from '../../base/terminal/parts-text.ts'
 import { memoizeCells } from './cells.ts'
 import { countFileBallots, type FileCount } from './count-file.ts'
@@ -96,7 +97,7 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
       if (invalid.has(index++) && lines !== undefined) reasons.set(lines[i]!, reason(ballot))
     if (lines === undefined) return []
     const where = files.length === 1 ? 'line' : `${file}, line`
-    return [...reasons].sort(([a], [b]) => a - b).map(([line, why]) => `${where} ${line}: ${why}`)
+    return sortBy(reasons, ([key]) => key).map(([line, why]) => `${where} ${line}: ${why}`)
   })
   const more = faults.length - LISTED_MAX
   return (

@@ -1,4 +1,6 @@
 /** Recognises the headings of columns that describe a ballot, rather than what it chooses. */
+
+import { includesAll, without } from '../../../../core/base/index.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { wordKey } from './cells.ts'
 
@@ -20,9 +22,9 @@ export function classifyHeading(heading: string): 'id' | 'remark' | undefined {
   if (kindOf(heading) === 'id' || kindOf(heading) === 'person') return 'id'
 
   const spaced = heading.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
-  const words = splitWords(wordKey(spaced)).filter((word) => !FILLERS.includes(word))
+  const words = without(splitWords(wordKey(spaced)), FILLERS)
   if (words.length === 0) return undefined
-  if (words.every((word) => IDS.includes(word))) return 'id'
+  if (includesAll(IDS, words)) return 'id'
   return words.every((word) => IDS.includes(word) || REMARKS.includes(word)) ? 'remark' : undefined
 }
 

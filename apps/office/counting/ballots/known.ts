@@ -1,11 +1,18 @@
 /** Prepares the ballots of a file for a count whose answers and method are known. */
 
-import { isSameValue, present, type Result } from '../../../../core/base/index.ts'
+import {
+  compact,
+  countWhere,
+  isSameValue,
+  itemsAt,
+  present,
+  type Result,
+} from '../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { hasCodePage, listSpellings, readTextBytes } from '../../base/files/decode-text.ts'
-import { compact, findRepeat } from '../../base/lists.ts'
+import { findRepeat } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { memoizeCells, wordKey } from './cells.ts'
 import { type FitOptions, fitToMethod } from './fit.ts'
@@ -37,7 +44,7 @@ export function readKnownBallots(
     const read = orReject(readRankings(bytes, { ...options, ...present({ encoding }) }))
     const { answers, withdrawn = [], isUnnamed } = read
     if (isUnnamed) rejectFile(`it does not name its answers; they are ${listText(options.answers)}`)
-    const names = withdrawn.map((answer) => answers[answer]!)
+    const names = itemsAt(answers, withdrawn)
     if (names.length > 0)
       rejectFile(
         `it says that ${listText(names)} withdrew; delete that line`,
@@ -52,7 +59,7 @@ function chooseSpelling(bytes: Uint8Array, names: readonly string[]): string | u
   const spellings = (hasCodePage(bytes) ? listSpellings(bytes) : []).map(({ encoding }) => {
     const read = readTextBytes(bytes, encoding)
     const text = read.ok ? read.value.text.toLowerCase() : ''
-    return { encoding, found: names.filter((name) => text.includes(name.toLowerCase())).length }
+    return { encoding, found: countWhere(names, (name) => text.includes(name.toLowerCase())) }
   })
   return spellings.sort((a, b) => b.found - a.found)[0]?.encoding
 }
@@ -62,7 +69,7 @@ export function prepareKnownBallots(read: FileRankings, options: KnownOptions): 
   const { answers } = options
   const sources = matchAnswers(read.answers, answers)
   const missing = answers.filter((_, answer) => sources[answer] === -1)
-  const fileOptions = { ...options, withdrawn: (options.withdrawn ?? []).map((answer) => sources[answer]!) }
+  const fileOptions = { ...options, withdrawn: itemsAt(sources, options.withdrawn ?? []) }
 
   const {
     ballots,

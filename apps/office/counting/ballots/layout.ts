@@ -1,6 +1,6 @@
 /** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
 
-import { unique } from '../../base/lists.ts'
+import { unique } from '../../../../core/base/index.ts'
 import {
   findMappedColumns,
   findTypedColumn,

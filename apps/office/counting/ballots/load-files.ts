@@ -4,7 +4,16 @@ import { realpath } from 'node:fs/promises'
 import { archivedElectorate, missingVotes } from '../../../../client/archive/index.ts'
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
-import { present, shell } from '../../../../core/base/index.ts'
+import {
+  compact,
+  countWhere,
+  includesAny,
+  present,
+  setOf,
+  shell,
+  sortDescending,
+  without,
+} from '../../../../core/base/index.ts'
 import type { MistakeRule } from '../../../../core/election/counting/index.ts'
 import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { loadArchiveStatus } from '../../audit/archive-status.ts'
@@ -15,7 +24,6 @@ import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { OfficeError, ofFile, usageError } from '../../base/error.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
-import { compact } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isZip } from '../../importing/tables/workbook.ts'
 import { findArchivedElection, isArchive } from './archive.ts'
@@ -68,9 +76,7 @@ export async function loadFiles(
     opened.push({ file, path, bytes })
   }
 
-  const inputs = (await dropCorrected(opened)).toSorted(
-    (a, b) => Number(isArchive(b.bytes)) - Number(isArchive(a.bytes)),
-  )
+  const inputs = sortDescending(await dropCorrected(opened), (item) => Number(isArchive(item.bytes)))
 
   const loaded: LoadedFile[] = []
   const hasOnlyArchives = inputs.every(({ bytes }) => isArchive(bytes))
@@ -106,7 +112,10 @@ export async function loadFiles(
     known = { answers, ...present({ method, grades }), ...known }
   }
 
-  checkSheetOptions(loaded.filter(({ table }) => table).length, options)
+  checkSheetOptions(
+    countWhere(loaded, ({ table }) => table),
+    options,
+  )
   for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, loaded)
   return loaded
 }
@@ -160,10 +169,9 @@ async function dropCorrected(inputs: readonly Input[]): Promise<readonly Input[]
     return chain.slice(1).toReversed()
   }
 
-  const corrected = new Set(archives.flatMap(findOriginals).map(({ input }) => input))
-  const current = inputs.filter((input) => !corrected.has(input))
-  if (!current.some((input) => archives.includes(input)))
-    throw usageError('the archives correct each other; export them again')
+  const corrected = setOf(archives.flatMap(findOriginals), ({ input }) => input)
+  const current = without(inputs, corrected)
+  if (!includesAny(archives, current)) throw usageError('the archives correct each other; export them again')
 
   return current.map((input) => ({
     ...input,

@@ -1,9 +1,8 @@
 /** Reads ballots that name their answers, from the first place to the last. */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { setOf, sumOf, unique } from '../../../../core/base/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { count } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isDitto } from '../../importing/tables/table.ts'
 import { optionText } from './advice.ts'
@@ -136,7 +135,7 @@ function describeRemedy(seen: readonly Pick<SeenName, 'name'>[]): string {
 /** Refuses a cell such as "Ann | Green". A bar divides names only if one of them also stands alone. */
 function refuseBars(entries: readonly NamedEntry[]): void {
   const texts = unique(entries.flatMap(({ cells }) => cells)).filter((text) => !isNoName(text))
-  const alone = new Set(texts.map(wordKey))
+  const alone = setOf(texts, wordKey)
   const barred = texts.find((text) => !text.split('|').some((part) => alone.has(wordKey(part))))
   if (barred !== undefined)
     rejectFile(

@@ -1,6 +1,6 @@
 /** Lists the single figures of paper totals, so that commands and desk show and compare the same ones. */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { collect, sortDescending, sumOf } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -63,7 +63,7 @@ export function listTotalsRows(
   for (const [question, asked] of questions.entries()) {
     for (let choice = 0; choice < choiceCount(asked); choice++)
       rows.push({ key: `votes-${question + 1}-${choice + 1}`, kind: 'votes', question, choice })
-    for (const { numbers } of (piles[question] ?? []).toSorted((a, b) => b.count - a.count))
+    for (const { numbers } of sortDescending(piles[question] ?? [], ({ count }) => count))
       rows.push({ key: pileKey(question, numbers), kind: 'pile', question, numbers })
     if (hasDetails) rows.push({ key: `invalid-${question + 1}`, kind: 'invalid', question })
   }
@@ -94,8 +94,8 @@ export function comparePaperTotals(
   own: PaperTotals,
   other: PaperTotals,
 ): readonly FigureDifference[] {
-  const details = [own, other].flatMap((totals) => totals.details ?? [])
-  const piles = sheet.questions.map((_, i) => pilesOf(details.flatMap(({ numbers }) => numbers[i] ?? [])))
+  const details = collect([own, other], (totals) => totals.details)
+  const piles = sheet.questions.map((_, i) => pilesOf(collect(details, ({ numbers }) => numbers[i])))
   const ownAt = indexTotals(own)
   const otherAt = indexTotals(other)
   return listTotalsRows({ ...sheet, hasDetails: details.length > 0 }, piles)

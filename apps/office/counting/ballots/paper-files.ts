@@ -8,7 +8,7 @@
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { type CodedError, ok, type Result, refuse, sumBigInts } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, sumBigInts, without } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -35,7 +35,6 @@ import { OfficeError } from '../../base/error.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { count, oneLine } from '../../base/format/text.ts'
 import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
-import { without } from '../../base/lists.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { readStructured } from '../../importing/tables/yaml-or-json.ts'
 import { totalIn } from '../../importing/voters/weights.ts'

@@ -9,8 +9,7 @@
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
 
-import { sumOf } from '../../../../core/base/index.ts'
-import { compact } from '../../base/lists.ts'
+import { compact, sumOf } from '../../../../core/base/index.ts'
 import {
   expandBallots,
   type FileRankings,

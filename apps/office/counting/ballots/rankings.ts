@@ -1,6 +1,6 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { countWhere, sumOf, tabulate } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
   CountSettings,
@@ -136,7 +136,7 @@ export function expandBallots(
   const irregular = new Map<NumbersBallot, readonly RankGroup[]>()
   for (const entry of entries) {
     const ballot = 'ballot' in entry ? entry.ballot : placesToBallot(entry.places, answers.length)
-    if ('places' in entry && entry.places.flat().length !== ballot.filter(Boolean).length)
+    if ('places' in entry && entry.places.flat().length !== countWhere(ballot, Boolean))
       irregular.set(ballot, entry.places)
     for (let copy = 0; copy < entry.count; copy++) {
       ballots.push(ballot)
@@ -163,7 +163,7 @@ export function placesToBallot(places: readonly RankGroup[], answers: number): N
 
 /** Returns default names for answers: "answer 1", "answer 2" and so on. */
 export function numberAnswers(answers: number): readonly string[] {
-  return Array.from({ length: answers }, (_, i) => `answer ${i + 1}`)
+  return tabulate(answers, (i) => `answer ${i + 1}`)
 }
 
 export interface NumberedLine {

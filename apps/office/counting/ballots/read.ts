@@ -4,7 +4,7 @@
  * the file.
  */
 
-import type { Result } from '../../../../core/base/index.ts'
+import { countWhere, type Result } from '../../../../core/base/index.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { describeEncoding, readTextBytes } from '../../base/files/decode-text.ts'
 import { SEPARATORS, type Separator } from '../../importing/tables/delimited.ts'
@@ -77,6 +77,6 @@ function guessSeparator(text: string): Separator {
     .slice(0, SAMPLE_LENGTH_MAX)
     .replace(/"[^"]*"/g, '')
     .split('\n')
-  const linesWith = (sign: string): number => lines.filter((line) => line.includes(sign)).length
+  const linesWith = (sign: string): number => countWhere(lines, (line) => line.includes(sign))
   return SEPARATORS.reduce((best, sign) => (linesWith(sign) > linesWith(best) ? sign : best))
 }

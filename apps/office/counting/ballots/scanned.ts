@@ -6,9 +6,10 @@
  */
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
+import { compact, countWhere, sortNumbers, unique, without } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule, NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { count } from '../../base/format/text.ts'
-import { compact, hasRepeats, unique, without } from '../../base/lists.ts'
+import { hasRepeats } from '../../base/lists.ts'
 import { type FileRankings, placesToBallot, type RankGroup } from './rankings.ts'
 
 export interface IrregularMarkOptions {
@@ -104,10 +105,10 @@ function firstAfterGap(
   max: number,
   withdrawn: readonly number[] = [],
 ): number | undefined {
-  const sorted = marked.filter((_, at) => !withdrawn.includes(at)).sort((a, b) => a - b)
+  const sorted = sortNumbers(marked.filter((_, at) => !withdrawn.includes(at)))
   const vacated = unique(withdrawn.map((answer) => marked[answer] ?? 0))
   return sorted.find((place, i) => {
     const before = sorted[i - 1] ?? 0
-    return place - before - 1 - vacated.filter((empty) => empty > before && empty < place).length > max
+    return place - before - 1 - countWhere(vacated, (empty) => empty > before && empty < place) > max
   })
 }

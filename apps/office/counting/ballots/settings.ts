@@ -6,10 +6,10 @@
  */
 
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
-import { present } from '../../../../core/base/index.ts'
+import { compact, present, unique, without } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { usageError } from '../../base/error.ts'
-import { findRepeat, unique, without } from '../../base/lists.ts'
+import { findRepeat } from '../../base/lists.ts'
 import { wordKey } from './cells.ts'
 import { KINDS } from './kinds.ts'
 import type { BallotLoadOptions, LoadedFile } from './load-files.ts'
@@ -119,7 +119,7 @@ function requireAgreement<T>(
   option: string,
   stated: (file: LoadedFile) => T | undefined,
 ): T | undefined {
-  const values = unique(files.map(stated)).filter((value) => value !== undefined)
+  const values = compact(unique(files.map(stated)))
   if (values.length > 1) throw usageError(`the files state ${values.join(' and ')}; choose with ${option}`)
   return values[0]
 }

@@ -1,10 +1,9 @@
 /** Reads a spreadsheet or CSV file: `proposal/` completes its mapping, and `table.ts` reads by that alone. */
 
 import { hash } from 'node:crypto'
-import { present } from '../../../../core/base/index.ts'
+import { compact, present, unique } from '../../../../core/base/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
-import { compact, unique } from '../../base/lists.ts'
 import type { Separator } from '../../importing/tables/delimited.ts'
 import { asciiDigits } from '../../importing/tables/numbers.ts'
 import type { TableFile } from '../../importing/tables/read.ts'

@@ -6,10 +6,9 @@
  * All other columns and lines are named as left out.
  */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { compact, countWhere, setOf, sumOf } from '../../../../core/base/index.ts'
 import { count } from '../../base/format/text.ts'
 import type { Optional } from '../../base/lists.ts'
-import { compact } from '../../base/lists.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { takeEndRows } from '../../importing/tables/mapping.ts'
 import {
@@ -49,7 +48,7 @@ export function readMappedBallots(
   const parts = findCountColumns(table, mapping)
   const { role, used, copies } = parts
 
-  const counted = new Set([...used, copies].map((column) => column?.at))
+  const counted = setOf([...used, copies], (column) => column?.at)
   const skipped = new Set(mapping.skippedRows)
   const top = headingRow?.number ?? 0
   const lost = sheet.unclear?.find(
@@ -63,7 +62,7 @@ export function readMappedBallots(
   const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
 
   const cast = rows.filter((row) => countCopies(row, parts, table) > 0)
-  const hidden = rows.filter(({ isHidden }) => isHidden).length
+  const hidden = countWhere(rows, ({ isHidden }) => isHidden)
   const remarks = compact([
     hidden > 0 && `also counted: ${count(hidden, 'hidden row')}`,
     copies !== undefined && `each row counts as often as "${copies.name}" says`,
@@ -124,7 +123,7 @@ export function warnOfEmptyEnd(text: string): Optional<string> {
   let end = text.length
   while (/[\s,;|"]/.test(text[end - 1] ?? '')) end--
   const [, ...lines] = text.slice(end).split('\n')
-  const empty = lines.filter((line) => /^ *(?:[\t,;|]|"")/.test(line)).length
+  const empty = countWhere(lines, (line) => /^ *(?:[\t,;|]|"")/.test(line))
   return empty > 0 && `not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`
 }
 

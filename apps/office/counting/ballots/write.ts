@@ -1,9 +1,9 @@
 /** Writes ballots as BLT or CSV, so that other programs can count them again. */
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
-import { addTo, csvLine } from '../../../../core/base/index.ts'
+import { addTo, csvLine, itemsAt, sortNumbers, unique } from '../../../../core/base/index.ts'
 import { listPreferences, type NumbersBallot } from '../../../../core/election/counting/index.ts'
-import { joinLines, unique } from '../../base/lists.ts'
+import { joinLines } from '../../base/lists.ts'
 import { type CountNote, formatNote, OWN_HEADING } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 
@@ -64,7 +64,7 @@ function listCountingPlaces(
   const rule = mistakesOf(method, mistakes)
   if (rule !== undefined && ranked.length > 0)
     return listPreferences(ballot, rule, withdrawn)?.map((answer) => [answer])
-  const places = unique(ranked.map((answer) => ballot[answer]!)).sort((a, b) => a - b)
+  const places = sortNumbers(unique(itemsAt(ballot, ranked)))
   return places.map((place) => ranked.filter((answer) => ballot[answer] === place))
 }
 

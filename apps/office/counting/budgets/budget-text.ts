@@ -1,9 +1,9 @@
 /** Shows the count of a budget file, as text for a terminal and as JSON. */
 
+import { compact, sortDescending } from '../../../../core/base/index.ts'
 import { decimalText } from '../../../../core/election/counting/index.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { count, oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { figuresTable } from '../../base/terminal/figures.ts'
 import { shortenNames } from '../../base/terminal/short-names.ts'
 import { listSome } from '../ballots/rankings.ts'
@@ -161,7 +161,7 @@ function compareWithFile({ budget: { ids, selected }, verdict }: BudgetCount): r
 }
 
 function sortByVotes({ budget: { totals } }: BudgetCount): readonly number[] {
-  return [...totals.keys()].sort((a, b) => totals[b]! - totals[a]!)
+  return sortDescending(totals.keys(), (item) => totals[item]!)
 }
 
 function idsText({ budget }: BudgetCount, projects: readonly number[]): string {

@@ -1,6 +1,6 @@
 /** Decides which projects of a budget file are funded, by votes or by Equal Shares. */
 
-import { shell, sumOf } from '../../../../core/base/index.ts'
+import { intersect, shell, sumOf, unique, without } from '../../../../core/base/index.ts'
 import {
   countEqualShares,
   countPreferring,
@@ -13,7 +13,7 @@ import { OfficeError, ofFile, usageError } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { hasRepeats, unique, without } from '../../base/lists.ts'
+import { hasRepeats } from '../../base/lists.ts'
 import { hasPoints } from './ballots.ts'
 import { FUNDINGS, type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { BUDGET_BYTES_MAX, SHARES_STEPS_MAX } from './limits.ts'
@@ -201,7 +201,7 @@ function findComment(
   if (text === undefined) return undefined
 
   const listed = text.slice(COMMENTS[kind].length, -1).split(', ')
-  return { text, ids: listed.filter((id) => budget.ids.includes(id)) }
+  return { text, ids: intersect(listed, budget.ids) }
 }
 
 function findProjects({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {

@@ -10,10 +10,9 @@
  * Amounts can have two decimal places.
  */
 
-import type { CodedError, Result } from '../../../../core/base/index.ts'
+import { type CodedError, compact, type Result, without } from '../../../../core/base/index.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import type { Optional } from '../../base/lists.ts'
-import { compact, without } from '../../base/lists.ts'
 import {
   type BallotForm,
   type BudgetBallot,

@@ -3,7 +3,7 @@
  * VOTES. Each is a table with a heading row, and with semicolons between its cells.
  */
 
-import { csvLine, refuse } from '../../../../core/base/index.ts'
+import { csvLine, includesAll, refuse } from '../../../../core/base/index.ts'
 import { orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { hasRepeats } from '../../base/lists.ts'
 import { readDelimited } from '../../importing/tables/delimited.ts'
@@ -68,7 +68,7 @@ function checkBallotLines(rows: readonly TableRow[], text: string): void {
 
 function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
   const columns = head?.cells.map((cell) => cell.toLowerCase()) ?? []
-  if (!REQUIRED[name].every((column) => columns.includes(column)))
+  if (!includesAll(columns, REQUIRED[name]))
     rejectBudget(
       `the file needs a section ${name} with the headings ${REQUIRED[name].join(';')}`,
       head?.number,

@@ -4,10 +4,10 @@
  * The file of an election has no ballots, place or dates, which Pabulib's checker reports as errors.
  */
 
+import { compact, without } from '../../../../core/base/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { type BudgetVerdict, compareVotes } from '../../../../core/election/verdict/index.ts'
 import type { Optional } from '../../base/lists.ts'
-import { compact, without } from '../../base/lists.ts'
 import type { BudgetCount } from './count-budget.ts'
 import { type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { COMMENTS, MINIMUM_KEY } from './read.ts'

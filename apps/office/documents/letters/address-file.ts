@@ -1,5 +1,6 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
+import { includesAll } from '../../../../core/base/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { changeFile } from '../../base/files/change-file.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
@@ -13,9 +14,7 @@ export async function loadAddressColumns(
   columns: readonly string[],
 ): Promise<AddressColumns> {
   const stored = await loadAddress(directory)
-  return stored && headingsOf(stored).every((heading) => columns.includes(heading))
-    ? stored
-    : proposeAddress(columns)
+  return stored && includesAll(columns, headingsOf(stored)) ? stored : proposeAddress(columns)
 }
 
 /** Replaces the stored roles, and keeps the rest of the mapping. */

@@ -4,14 +4,13 @@
  * pages. So if the file is printed on both sides, no sheet of paper has parts of two letters.
  */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { compact, sumOf } from '../../../../core/base/index.ts'
 import type { Question } from '../../../../core/election/index.ts'
 import { linesOf, type ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
 import type { Translations } from '../../../../core/election/rules/index.ts'
 import { MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import { printable } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { boldParagraph, paragraph } from '../report/markup.ts'
 import { widthOf } from './letterhead.ts'
 import { PAGE_MM, paginate, type UnbreakableBlock } from './pagination.ts'

@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { fromHex, present, toHex } from '../../../../core/base/index.ts'
+import { fromHex, present, setOf, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, placeOnRoll, publicCredential } from '../../../../core/election/index.ts'
 import { computeDigits, returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import {
@@ -83,7 +83,7 @@ export async function verifySheets(
 ): Promise<readonly CertifiedElection[]> {
   const secrets = await loadReturnSecrets(directory)
   const reads: CertifiedElection[] = []
-  for (const uuid of new Set([...sheets.papers, ...secrets].map(({ election }) => election)))
+  for (const uuid of setOf([...sheets.papers, ...secrets], ({ election }) => election))
     reads.push(await client.election(uuid))
 
   const records = recordsIn(reads)

@@ -6,7 +6,7 @@
  *
  * There is no other markup, so a template cannot load or run anything.
  */
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, compact, ok, type Result, refuse, without } from '../../../../core/base/index.ts'
 import { headingKey } from '../../importing/tables/headings.ts'
 import { FIELDS, LATER_FIELDS, type LetterField } from './fields.ts'
 import { phrasesIn } from './texts.ts'
@@ -34,7 +34,7 @@ export function readTemplate(
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const isHeading = /^#\s/.test(line)
     const parts = splitLine((isHeading ? line.slice(2) : line).trim(), columns, yielding)
-    const fault = parts.map((part) => findFault(part, columns)).find((detail) => detail !== undefined)
+    const fault = compact(parts.map((part) => findFault(part, columns)))[0]
     if (fault !== undefined) return refuse('template-invalid', `line ${i + 1}: ${fault}`)
     if (isHeading) blocks.push({ kind: 'heading', lines: [parts] })
     if (isHeading || parts.length === 0) paragraph = []
@@ -111,19 +111,16 @@ function splitLine(
   columns: readonly string[],
   yielding: readonly LetterField[],
 ): readonly TemplatePart[] {
-  return line
-    .split(/(\{[^{}]+\})/)
-    .filter((text) => text !== '')
-    .map((text) => {
-      if (!text.startsWith('{')) return { text }
-      const name = text.slice(1, -1).trim()
-      const column =
-        columns.find((heading) => heading === name) ??
-        columns.find((heading) => headingKey(heading) === headingKey(name))
-      const isColumn = column !== undefined && yielding.some((field) => field === name)
-      if (Object.hasOwn(FIELDS, name) && !isColumn) return { field: name as LetterField }
-      return column === undefined ? { text } : { column }
-    })
+  return without(line.split(/(\{[^{}]+\})/), ['']).map((text) => {
+    if (!text.startsWith('{')) return { text }
+    const name = text.slice(1, -1).trim()
+    const column =
+      columns.find((heading) => heading === name) ??
+      columns.find((heading) => headingKey(heading) === headingKey(name))
+    const isColumn = column !== undefined && yielding.some((field) => field === name)
+    if (Object.hasOwn(FIELDS, name) && !isColumn) return { field: name as LetterField }
+    return column === undefined ? { text } : { column }
+  })
 }
 
 function findFault(part: TemplatePart, columns: readonly string[]): string | undefined {

@@ -1,6 +1,8 @@
 /**
  * Provides the default letters. They come in the same languages as the voters' page, and use the same terms.
  */
+
+import { mapValues, objectFrom } from '../../../../core/base/index.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/letters.ts'
 import { FIELDS, type LetterField } from './fields.ts'
 
@@ -20,10 +22,7 @@ export interface LetterTexts {
  * Maps each field to its own placeholder, such as `voter` to `{voter}`. Filling in a translated message with
  * these values leaves the placeholders in the text, which turns the message into a template.
  */
-const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `{${field}}`])) as Record<
-  LetterField,
-  string
->
+const UNFILLED = objectFrom(Object.keys(FIELDS), (field) => `{${field}}`) as Record<LetterField, string>
 
 /** The provisions of an election that change the words of its letters. */
 export interface LetterRules {
@@ -38,12 +37,11 @@ export function buildTemplates({
   returnCodes = false,
 }: LetterRules): Readonly<Record<string, LetterTexts>> {
   const fields = { ...UNFILLED, isOneBallot: oneBallot || returnCodes, hasReturnCodes: returnCodes }
-  return Object.fromEntries(
-    Object.entries(ALL_TEXTS).map(([language, { plain, withPage, exchange }]) => [
-      language,
-      { plain: plain(fields), withPage: withPage(fields), exchange: exchange(fields) },
-    ]),
-  )
+  return mapValues(ALL_TEXTS, ({ plain, withPage, exchange }) => ({
+    plain: plain(fields),
+    withPage: withPage(fields),
+    exchange: exchange(fields),
+  }))
 }
 
 /** Returns the phrases that fill a letter's fields; in English if psephos lacks the language. */

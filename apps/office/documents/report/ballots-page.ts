@@ -5,11 +5,10 @@
  */
 
 import { COUNT_TEXTS, mistakesOf } from '../../../../client/counting/index.ts'
-import { groupBy, optionArgs, shell } from '../../../../core/base/index.ts'
+import { compact, groupBy, optionArgs, shell, sortBy } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { type Html, html, listed, pageHead, userText } from '../../base/format/html.ts'
 import { count } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import type { FileRankings } from '../../counting/ballots/rankings.ts'
 import { ENGLISH } from './locale.ts'
 import { bold } from './markup.ts'
@@ -148,7 +147,10 @@ function arrangeMarks({ answers, method, grades = [] }: BallotsContent, ballot: 
     return { rows: marked.length === 0 ? [] : rows, rest: [], isByAnswer: true }
   }
 
-  const places = [...groupBy(marked, ({ number }) => number)].sort(([a], [b]) => a - b)
+  const places = sortBy(
+    groupBy(marked, ({ number }) => number),
+    ([key]) => key,
+  )
   return {
     isByAnswer: false,
     rows: places.map(([place, equals]) => [String(place), equals.map(({ name }) => name)]),

@@ -7,9 +7,9 @@ import {
   provisionLines,
 } from '../../../../client/changes/index.ts'
 import type { ElectionRecords } from '../../../../client/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import { applies, closingOf, longestRestMs, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { type Html, html, listed } from '../../base/format/html.ts'
-import { compact } from '../../base/lists.ts'
 import { lineHtml } from './custody.ts'
 import type { ReportLocale } from './locale.ts'
 import { listItems, paragraph } from './markup.ts'

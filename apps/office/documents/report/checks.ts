@@ -1,4 +1,6 @@
 /** Describes each check of the audit, and its outcome, for people who know no cryptography. */
+
+import { countDistinct } from '../../../../core/base/index.ts'
 import {
   type AuditCheck,
   type AuditReport,
@@ -19,7 +21,7 @@ ${headedTable('checks', t.caption, [t.number, what, outcome], rows)}`
 
 export function outcomeText({ checks, ok, result, unproven }: AuditReport, locale: ReportLocale): string {
   const t = locale.texts.checks
-  const numberOf = (subset: readonly AuditCheck[]): number => new Set(subset.map(({ id }) => id)).size
+  const numberOf = (subset: readonly AuditCheck[]): number => countDistinct(subset, ({ id }) => id)
   const all = numberOf(checks)
   if (!ok) return t.someFailed({ failed: numberOf(checks.filter((check) => !check.ok)), all })
   const passed = result === undefined ? t.passedSoFar : t.allPassed({ all })

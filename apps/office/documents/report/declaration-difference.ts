@@ -7,6 +7,8 @@
  *   former rules, and a verifier that lacks the new rules refuses a genuine time.
  * - A forger can replace a very new character of Unicode with U+FFFD, as an older Node.js did.
  */
+
+import { countFrom, tabulate } from '../../../../core/base/index.ts'
 import { clockAt, fieldTime, findMoments } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
 
@@ -75,14 +77,12 @@ const WEEK_MS = 7 * 86_400_000
 function findFormerOffsets(ms: number, timeZone: string): readonly number[] {
   // The usual rules for summer time change the clocks before the 15th or after the 21st of a month.
   const listOffsets = (year: number): readonly number[] =>
-    Array.from({ length: 12 }, (_, month) => Date.UTC(year, month, 18)).map(
-      (day) => clockAt(day, timeZone) - day,
-    )
+    tabulate(12, (month) => Date.UTC(year, month, 18)).map((day) => clockAt(day, timeZone) - day)
 
   const year = new Date(ms).getUTCFullYear()
   const present = listOffsets(year).join()
   // The year of a change has the former rules only in part, so the year before it counts, too.
-  return Array.from({ length: year - KNOWN_YEAR }, (_, i) => KNOWN_YEAR + i)
+  return countFrom(KNOWN_YEAR, year - KNOWN_YEAR)
     .filter((former) => listOffsets(former).join() !== present)
     .flatMap((former) => [former - 1, former].map((earlier) => new Date(ms).setUTCFullYear(earlier)))
     .flatMap((day) => [day - WEEK_MS, day + WEEK_MS])

@@ -21,7 +21,7 @@ import {
   type TrustRoot,
   verifyDeclarationProof,
 } from '../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, indexBy, toHex } from '../../../../core/base/index.ts'
 import {
   decodeJson,
   hashShape,
@@ -220,7 +220,7 @@ function findResults(
   elections: readonly ProvedElection[],
   trust: TrustRoot,
 ): readonly DeclaredResult[] {
-  const byUuid = new Map(elections.map((election) => [election.record.draft.uuid, election]))
+  const byUuid = indexBy(elections, (election) => election.record.draft.uuid)
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
   if (!byUuid.has(id) && !isSeriesId(id)) return findPollResults(id, byUuid, find, trust)
 

@@ -2,6 +2,7 @@
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createBoardCheck } from '../../../../client/index.ts'
+import { flatMapAsync } from '../../../../core/base/index.ts'
 import { archiveParts, type ByteSource } from '../../../../core/election/index.ts'
 import { archiveTimestamp, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type NamedArchive, openArchives, sourceOfShared } from '../../audit/file-source.ts'
@@ -24,7 +25,7 @@ export async function openArchivesAt(path: string): Promise<readonly NamedArchiv
   const names = readdirSync(path, { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.bel'),
   )
-  return (await Promise.all(names.sort().map((name) => openArchives(join(path, name))))).flat()
+  return await flatMapAsync(names.sort(), (name) => openArchives(join(path, name)))
 }
 
 /** Returns the uuid of an archive's election; undefined if that cannot be read. */

@@ -5,11 +5,10 @@
 
 import { type ElectionRecords, hasPaperBallots, recordFigures } from '../../../../client/index.ts'
 import { decodeCertificate } from '../../../../consensus/index.ts'
-import { shell, toHex } from '../../../../core/base/index.ts'
+import { compact, shell, toHex } from '../../../../core/base/index.ts'
 import { type Html, html, listed, userText } from '../../base/format/html.ts'
 import { clockTime } from '../../base/format/local-time.ts'
 import type { HtmlPart } from '../../base/index.ts'
-import { compact } from '../../base/lists.ts'
 import { officeText } from './course.ts'
 import { type ReportContent, recordOf } from './figures.ts'
 import { type ReportLocale, zoneOf } from './locale.ts'

@@ -5,7 +5,7 @@
 
 import { addFigures, type ElectionFigures, type GroupResult, gapInSum } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
-import { assert, shell } from '../../../../core/base/index.ts'
+import { assert, setOf, shell } from '../../../../core/base/index.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
 import { overviewPaper } from '../../acts/requests/overview.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
@@ -147,7 +147,7 @@ function drawSeriesParts(group: ReportedGroup, members: readonly Member[], local
     ...current.map((member, i) => overviewPaper(votes[i]!, locale.changes, figuresOf(member, locale))),
     ...missing.map((name) => ({ name, state: locale.results.series.missing })),
   ]
-  const descriptions = new Set(current.map((member) => figuresOf(member, locale).description))
+  const descriptions = setOf(current, (member) => figuresOf(member, locale).description)
   const [description = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
   const statements = sharedStatements(current.map((member) => listStatements(member, locale)))
   const sectionOf = (member: Member): Html => memberSection(member, { description, statements }, locale)

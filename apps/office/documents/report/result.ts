@@ -13,13 +13,13 @@ import {
   type QuestionView,
   resultView,
 } from '../../../../client/verdict/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { ruleText } from '../../acts/draft/preview.ts'
 import { type Html, html, userText } from '../../base/format/html.ts'
 import type { HtmlPart } from '../../base/index.ts'
-import { compact } from '../../base/lists.ts'
 import { drawingHtml } from './drawing.ts'
 import type { BallotExceptions } from './figures.ts'
 import { ENGLISH, type ReportLocale } from './locale.ts'

@@ -13,6 +13,7 @@ import {
   thresholdText,
 } from '../../../../client/index.ts'
 import { finalityLines } from '../../../../client/verdict/index.ts'
+import { hasFields } from '../../../../core/base/index.ts'
 import type { TrusteeKind } from '../../../../core/election/index.ts'
 import {
   closingOf,
@@ -35,7 +36,7 @@ import { code, pairsTable, paragraph, row } from './markup.ts'
 
 export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, locale: ReportLocale): Html {
   const { chain, board } = content
-  const hasProvisions = Object.keys(provisionsIn(content)).length > 0
+  const hasProvisions = hasFields(provisionsIn(content))
   const t = locale.texts.rules
   const rows = chain === undefined ? archiveRows(board?.facts ?? {}, locale) : chainRows(chain, locale)
   return html`<p>${hasProvisions ? locale.texts.changes.story : t.story}</p>

@@ -1,7 +1,7 @@
 /** Describes for `psephos election list`, `show` and `result` how an election differs from its draft. */
 
 import { courseLines, outageLines, withdrawalLines } from '../../../../client/changes/index.ts'
-import { isoTime, present } from '../../../../core/base/index.ts'
+import { compact, isoTime, present } from '../../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -13,7 +13,6 @@ import {
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 
 export function openingText(record: ElectionRecord): string {
   return record.course?.awaitsOpening ? 'when the registrars open it' : localTime(openingOf(record))

@@ -28,7 +28,7 @@ import {
   finalityLines,
   turnoutShare,
 } from '../../../../client/verdict/index.ts'
-import { isoTime, present, shell, toHex } from '../../../../core/base/index.ts'
+import { compact, isoTime, present, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { splitDescription } from '../../../../core/election/rules/index.ts'
 import {
@@ -64,7 +64,7 @@ import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { briefTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../base/format/wording.ts'
-import { compact, joinLines } from '../../base/lists.ts'
+import { joinLines } from '../../base/lists.ts'
 import { resultFields, verdictLines } from '../../base/terminal/result-text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { namesOf } from '../../network/party-names.ts'

@@ -18,6 +18,7 @@ import {
   waitingText,
 } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
+import { compact, setOf, unique } from '../../../../core/base/index.ts'
 import { addCounts, type Counts } from '../../../../core/election/index.ts'
 import {
   closingOf,
@@ -36,7 +37,6 @@ import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { clockTime, localTime, machineTimeZone } from '../../base/format/local-time.ts'
 import { count, oneLine, pairs, table, toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
-import { compact } from '../../base/lists.ts'
 import { resultFields, resultText } from '../../base/terminal/result-text.ts'
 import { requireAddable } from '../../network/queries/other-questions.ts'
 import { descriptionMessages } from '../../network/queries/polls.ts'
@@ -58,7 +58,7 @@ function descriptionWarnings(poll: GroupResult): readonly string[] {
 export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPerson }: Wording): string {
   const first = poll.members[0]!.read.record
   const { uuid } = first.draft
-  const closings = new Set(poll.members.map(({ read }) => localTime(closingOf(read.record))))
+  const closings = setOf(poll.members, ({ read }) => localTime(closingOf(read.record)))
   const termsOf = ({ record }: CertifiedElection): readonly string[] =>
     provisionsPreview(record, machineTimeZone())
   // A corrected copy has times and terms of its own.
@@ -138,7 +138,7 @@ function byElectorate(
   linesOf: (read: CertifiedElection) => readonly string[],
 ): readonly string[] {
   const electorates = members.map(({ name, read }) => ({ name, lines: linesOf(read) }))
-  return [...new Set(electorates.flatMap(({ lines }) => lines))].map((line) => {
+  return unique(electorates.flatMap(({ lines }) => lines)).map((line) => {
     const names = electorates.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
     return names.length === electorates.length ? line : `${oneLine(names.join(', '))}: ${line}`
   })

@@ -1,7 +1,7 @@
 /** Describes an election's requests for `psephos election show`. */
 import { changeText } from '../../../../client/changes/index.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
-import { isoTime, present } from '../../../../core/base/index.ts'
+import { isoTime, present, unique } from '../../../../core/base/index.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { count, oneLine } from '../../base/format/text.ts'
@@ -26,7 +26,7 @@ export function requestsText(
   { record, time }: CertifiedElection,
   genesis: CertifiedGenesis,
 ): readonly string[] {
-  return [...new Set(requestsOf([record], time).map((request) => requestText(request, genesis)))]
+  return unique(requestsOf([record], time).map((request) => requestText(request, genesis)))
 }
 
 export function requestText(request: SignatureRequest, genesis: CertifiedGenesis): string {

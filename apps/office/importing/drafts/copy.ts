@@ -6,7 +6,7 @@
  */
 
 import { readDescription, splitTelephone, withoutTelephone } from '../../../../client/index.ts'
-import { equalBytes, isoTime, present, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, isoTime, objectFrom, present, toHex } from '../../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
 import type {
@@ -160,7 +160,7 @@ export function contentFields(record: ElectionRecord): Fields {
     opensAt: isoTime(draft.opensAt),
     ...closingFields(record),
     spares,
-    ...Object.fromEntries(SWITCH_NAMES.map((name) => [name, provisions[name]])),
+    ...objectFrom(SWITCH_NAMES, (name) => provisions[name]),
     returnCodes,
     votingOnPaper: spares === undefined && paper === undefined ? returnCodes : undefined,
     paper,
@@ -270,7 +270,7 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
     case 'budget': {
       const { amount, currency, tooCostly } = rule
       const minimumVotes = rule.minimumVotes && writtenVotes(rule.minimumVotes, scale)
-      const costs = Object.fromEntries(names.map((name, k) => [name, rule.costs[k]]))
+      const costs = objectFrom(names, (_, k) => rule.costs[k])
       return { budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder, cannotWin }
     }
   }

@@ -6,7 +6,7 @@
  */
 
 import { isVacancy } from '../../../../client/index.ts'
-import { isoTime } from '../../../../core/base/index.ts'
+import { collect, isoTime } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
@@ -87,7 +87,7 @@ export function defaultTermsOf(file: Fields, genesis: Pick<Genesis, 'registrars'
 /** Returns the terms of a published election, which are the defaults of its copies. */
 export function keptTermsOf(original: ElectionRecord): DefaultTerms {
   const { leastBallots = 1, paper, reconcile, closing, spares = 0, maker } = provisionsOf(original)
-  const methods = original.draft.questions.filter(isNumbers).flatMap((asked) => statedMethod(asked) ?? [])
+  const methods = collect(original.draft.questions.filter(isNumbers), statedMethod)
   return {
     leastBallots,
     paper,

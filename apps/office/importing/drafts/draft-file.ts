@@ -6,7 +6,15 @@
 
 import * as z from 'zod'
 import { isVacancy } from '../../../../client/index.ts'
-import { type CodedError, present, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import {
+  type CodedError,
+  hasFields,
+  present,
+  type Result,
+  refuse,
+  toHex,
+  without,
+} from '../../../../core/base/index.ts'
 import type { ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
@@ -19,7 +27,6 @@ import {
 import { textOf } from '../../base/diagnostics/message.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
 import { canShowTimesIn } from '../../base/format/local-time.ts'
-import { hasFields } from '../../base/lists.ts'
 import { readTime } from '../tables/times.ts'
 import { commonMultiple } from '../voters/weights.ts'
 import type { DraftFiles } from './appearance/load.ts'
@@ -183,7 +190,7 @@ function findRegistrars(
     rejectDraft(`"${field}": "${name}" is not a registrar of this election; name one of them`)
   if (findParty(file.printer ?? name, parties)?.publicKey !== first)
     rejectDraft('"printer": the maker of the codes also prints the letters; leave out "printer"')
-  return [first, ...keys.filter((key) => key !== first)]
+  return [first, ...without(keys, [first])]
 }
 
 /** Parses a time in a draft file (see `apps/office/importing/tables/times.ts`). An error names the field. */

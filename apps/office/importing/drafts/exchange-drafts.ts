@@ -1,7 +1,7 @@
 /** Builds the drafts of an election's exchanges, and the preview and warnings for the administrator. */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { bigEndian, toHex } from '../../../../core/base/index.ts'
+import { bigEndian, compact, sortByText, toHex } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { anyQuestionsJson, base58Digits } from '../../../../core/election/index.ts'
 import { type ExchangeTerms, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
@@ -11,7 +11,6 @@ import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { fieldTime } from '../../base/format/local-time.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../base/limits.ts'
-import { compact } from '../../base/lists.ts'
 import { ownVotes, scaleOf } from '../voters/scale.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import type { ExchangePlan, PlannedExchangeSize } from './exchange-plan.ts'
@@ -51,7 +50,7 @@ export function serialiseDraft({
   files: _files,
   ...draft
 }: AccompaniedDraft): string {
-  const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
+  const fields = sortByText(Object.entries(draft), ([key]) => key)
   const json = JSON.stringify(fields, (_, value: unknown) =>
     value instanceof Uint8Array ? toHex(value) : value,
   )

@@ -4,7 +4,7 @@
  */
 
 import type { Result } from '../../../../core/base/index.ts'
-import { sumOf } from '../../../../core/base/index.ts'
+import { maxOf, sumOf } from '../../../../core/base/index.ts'
 import { MAX_TICKETS } from '../../../../core/election/index.ts'
 import {
   type ElectionDraft,
@@ -332,7 +332,7 @@ function safeRoomMs(
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
   // A trustee's turn to shuffle takes longer with more ballots.
-  const largest = Math.max(...sizes.map(({ voters = ASSUMED_VOTERS }) => voters))
+  const largest = maxOf(sizes, ({ voters = ASSUMED_VOTERS }) => voters)
   const turnMs = mixingTurnMs(1, largest, parameters)
   // Allow for the missed turns, and for one more turn to decrypt.
   const ms = mixingTimes(election, sizes, parameters).mostMs + (missed + 1) * turnMs + EXCHANGE_SIGNING_MS

@@ -4,12 +4,12 @@
  */
 
 import type { Translations } from '../../../../client/index.ts'
+import { unique, without } from '../../../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine, printable } from '../../base/format/text.ts'
-import { unique } from '../../base/lists.ts'
 import { nameKey } from '../voters/names.ts'
 
 /** Texts that a voter must tell apart. */
@@ -42,7 +42,7 @@ export function labelProblems(lists: readonly Labels[], translations: Translatio
     const repeats = listRepeats(list.texts)
     const translated = Object.entries(translations).flatMap(([language, pairs]) => {
       const texts = list.texts.map((text) => (Object.hasOwn(pairs, text) ? pairs[text]! : text))
-      const added = listRepeats(texts).filter((i) => !repeats.includes(i))
+      const added = without(listRepeats(texts), repeats)
       return problemsAt(added, { ...list, texts }, language)
     })
     return [...problemsAt(repeats, list), ...translated]

@@ -5,7 +5,13 @@
  */
 
 import * as z from 'zod'
-import { type CodedError, isObject, type Result } from '../../../../core/base/index.ts'
+import {
+  type CodedError,
+  countDistinct,
+  isObject,
+  objectFrom,
+  type Result,
+} from '../../../../core/base/index.ts'
 import {
   type AccompaniedDraft,
   checkDraft,
@@ -23,7 +29,7 @@ import { OFFICES } from './schema.ts'
 /** `readDraft` checks an electorate's own fields, so that an error can name the electorate. */
 const ELECTORATE = z.strictObject({
   name: z.string(),
-  ...Object.fromEntries(OFFICES.map((name) => [name, z.unknown().optional()])),
+  ...objectFrom(OFFICES, () => z.unknown().optional()),
 })
 const POLL = z.looseObject({
   name: z.string(),
@@ -73,7 +79,7 @@ export function readPollDraft(
     )
 
     // The poll's id covers the provisions, so they cannot differ.
-    if (new Set(drafts.map((draft) => provisionsOf({ ...draft, draft }).maker)).size > 1)
+    if (countDistinct(drafts, (draft) => provisionsOf({ ...draft, draft }).maker) > 1)
       rejectDraft('"maker": name one for each electorate, or for none')
     return { names, drafts }
   })

@@ -1,6 +1,6 @@
 /** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
 
-import { type CodedError, ok, present, type Result } from '../../../../core/base/index.ts'
+import { type CodedError, objectFrom, ok, present, type Result } from '../../../../core/base/index.ts'
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import {
   type ClosingRange,
@@ -40,7 +40,10 @@ export function writtenProvisions(
   return {
     ...(closing && { closing }),
     ...(spares && { spares }),
-    ...Object.fromEntries(SWITCH_NAMES.filter((name) => isSet(file, name)).map((name) => [name, true])),
+    ...objectFrom(
+      SWITCH_NAMES.filter((name) => isSet(file, name)),
+      () => true,
+    ),
     ...parseReturnCodes(file, spares, draft),
     ...parseEnding(file, draft),
     ...(!isNo(file.maker ?? false) && { maker: true as const }),

@@ -5,7 +5,7 @@
  */
 
 import type { Result } from '../../../../core/base/index.ts'
-import { isObject } from '../../../../core/base/index.ts'
+import { hasFields, isObject, setOf, without } from '../../../../core/base/index.ts'
 import { object, oneOf, throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import {
@@ -23,7 +23,6 @@ import {
   type QuestionRule,
   requireCurrency,
 } from '../../../../core/election/rules/index.ts'
-import { hasFields, without } from '../../base/lists.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { checkQuestions, checkTieOrder } from './questions.ts'
 import { RULE } from './schema.ts'
@@ -246,9 +245,7 @@ function checkParts(
 }
 
 function parseCannotWin(fields: Fields, field: DraftField, names: readonly string[]): Asked['cannotWin'] {
-  const answers = new Set(
-    [fields.cannotWin ?? []].flat().map((name) => requireAnswer(name, field.where, names)),
-  )
+  const answers = setOf([fields.cannotWin ?? []].flat(), (name) => requireAnswer(name, field.where, names))
   if (answers.size === names.length) return field.note('winners-none')
   return answers.size === 0 ? undefined : [...answers]
 }

@@ -8,6 +8,7 @@
  * with exchanges are hashes of parsed fields.
  */
 import * as z from 'zod'
+import { objectFrom } from '../../../../core/base/index.ts'
 import { METHODS, MISTAKES } from '../../../../core/election/counting/index.ts'
 import { APPORTIONMENTS, MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
@@ -443,7 +444,7 @@ export const ELECTION = z.strictObject({
 function electionFields<Name extends keyof typeof ELECTION.shape>(
   names: readonly Name[],
 ): Pick<typeof ELECTION.shape, Name> {
-  return Object.fromEntries(names.map((name) => [name, ELECTION.shape[name]])) as never
+  return objectFrom(names, (name) => ELECTION.shape[name]) as never
 }
 
 /** The fields of an election that an electorate may set for itself. */

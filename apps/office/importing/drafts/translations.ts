@@ -14,7 +14,16 @@ import {
   type Translations,
   withTelephone,
 } from '../../../../client/index.ts'
-import { type CodedError, isObject, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
+import {
+  type CodedError,
+  collect,
+  hasFields,
+  isObject,
+  ok,
+  present,
+  type Result,
+  refuse,
+} from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import {
   type Appearance,
@@ -30,7 +39,6 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { replaceFileAtomically } from '../../../../node/system/index.ts'
 import { catchRejection, orReject } from '../../base/diagnostics/rejection.ts'
-import { hasFields } from '../../base/lists.ts'
 import type { DraftField } from './draft-field.ts'
 import { rejectDraft } from './draft-field.ts'
 import { ELECTION } from './schema.ts'
@@ -183,7 +191,7 @@ export function shortTexts(
     name,
     description,
     ...questions.flatMap(({ question, answers }) => [question, ...answers.flat()]),
-    ...named.flatMap((part) => part?.name ?? []),
+    ...collect(named, (part) => part?.name),
   ]
 }
 

@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod'
-import { ok, type Result } from '../../../../core/base/index.ts'
+import { indexesWhere, maxOf, ok, type Result, tabulate } from '../../../../core/base/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../base/limits.ts'
@@ -55,8 +55,8 @@ export function mappingSchema(roles: readonly string[]): z.ZodObject {
 
 /** Returns the heading of every column; it is empty for a column that has none. */
 export function listHeadings(heading: TableRow | undefined, rows: readonly TableRow[]): readonly string[] {
-  const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), heading?.cells.length ?? 0)
-  return Array.from({ length: width }, (_, i) => heading?.cells[i] ?? '')
+  const width = maxOf(rows, ({ cells }) => cells.length, heading?.cells.length ?? 0)
+  return tabulate(width, (i) => heading?.cells[i] ?? '')
 }
 
 /** Names each column by its heading if that is unique, so that the mapping also fits another order. */
@@ -91,8 +91,9 @@ export function findMappedColumns(
   const columns: number[] = []
   for (const name of names) {
     const matching = (keyOf: (text: string) => string): readonly number[] =>
-      headings.flatMap((heading, i) =>
-        name === i + 1 || (typeof name === 'string' && keyOf(heading) === keyOf(name)) ? [i] : [],
+      indexesWhere(
+        headings,
+        (heading, i) => name === i + 1 || (typeof name === 'string' && keyOf(heading) === keyOf(name)),
       )
     const exact = matching(String)
     const matches = exact.length > 0 ? exact : matching((text) => text.normalize('NFC').toLowerCase())

@@ -1,7 +1,6 @@
 /** Converts the numeric cells of a workbook to text, and reads whole numbers as people write them. */
 
-import { normalised } from '../../../../core/base/index.ts'
-import { compact } from '../../base/lists.ts'
+import { compact, normalised } from '../../../../core/base/index.ts'
 import type { TableCell } from './table.ts'
 
 const DAY_MS = 86_400_000

@@ -1,5 +1,6 @@
 /** The words that a typed time can have. The names of months, weekdays and zones come from `Intl`. */
 
+import { without } from '../../../../core/base/index.ts'
 import { zoneForIntl } from '../../base/format/local-time.ts'
 
 const LANGUAGES = 'en en-GB de fr es it pt nl pl cs ru uk tr el sv da fi hu ro ar he fa ja zh ko'.split(' ')
@@ -16,7 +17,7 @@ const JOINING: ReadonlySet<string> = new Set(
 /** Splits a text into words, numbers and signs, and drops punctuation and joining words. */
 export function tokenizeTime(text: string): readonly string[] {
   const words = text.toLowerCase().match(/\p{L}[\p{L}\p{M}'׳]*|\d+|[^\s.,;،、()[\]/@|·_–—-]/gu) ?? []
-  return words.filter((word) => !JOINING.has(word))
+  return without(words, JOINING)
 }
 
 /** A part of the day: a pattern for its names, and its first and last hour. */

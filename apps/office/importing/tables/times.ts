@@ -3,7 +3,7 @@
  * "2027年5月2日 8時". Each step takes its part out of the text, and a text with a word left over is refused. A
  * text that can be read in two ways is refused, too, and the error shows both readings.
  */
-import { type CodedError, normalised, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, compact, normalised, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { findMoments, isTimeZone, localDateText } from '../../base/format/local-time.ts'
 import { TIME_LENGTH_MAX } from '../../base/limits.ts'
 import { asciiDigits } from './numbers.ts'
@@ -182,9 +182,7 @@ const CLOCK = new RegExp(
 function takeClock(take: Take): Reading {
   // In "20 Uhr am 5. Mai", the German "am" means "on".
   take(/(?<=uhr) am\b/i)
-  const [, written, minutes = '0', seconds = '0', fraction = ''] = take(CLOCK, '|').filter(
-    (group) => group !== undefined,
-  )
+  const [, written, minutes = '0', seconds = '0', fraction = ''] = compact(take(CLOCK, '|'))
   if (written === undefined) return 'has no time of day; add it, for example 08:00'
 
   const isTaken = (pattern: string): boolean => take(new RegExp(pattern, 'iu'), '|').length > 0

@@ -1,5 +1,5 @@
 /** Turns the roles of a mapping into the columns from which a voter is read. */
-import { present } from '../../../../core/base/index.ts'
+import { present, without } from '../../../../core/base/index.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../tables/headings.ts'
 import type { RoleColumns } from '../tables/mapping.ts'
 import type { VoterRole } from './mapping.ts'
@@ -24,11 +24,7 @@ export function toVoterColumns(
   houseNumber?: number,
 ): VoterColumns {
   const { name = [], id: [id] = [], email: [email] = [], weight: [weight] = [], ...printed } = roles
-  const needed = new Set(
-    Object.values(printed)
-      .flat()
-      .filter((i) => i !== houseNumber),
-  )
+  const needed = new Set(without(Object.values(printed).flat(), [houseNumber]))
 
   const others = new Map<string, number>()
   for (const [i, heading] of headings.entries()) {

@@ -2,6 +2,8 @@
  * Finds people on a list by their name, voter number or e-mail address. Ignores case, spacing and similar
  * differences (see `nameKey`).
  */
+
+import { setOf } from '../../../../core/base/index.ts'
 import { nameKey } from './names.ts'
 
 /** A person on a list. */
@@ -16,7 +18,7 @@ export class PersonDirectory<T extends ListedPerson> {
 
   constructor(people: Iterable<T>) {
     for (const person of people)
-      for (const key of new Set([person.name, person.id ?? '', person.email ?? ''].map(nameKey)))
+      for (const key of setOf([person.name, person.id ?? '', person.email ?? ''], nameKey))
         if (key !== '') this.#people.set(key, this.#people.has(key) ? 'several' : person)
   }
 

@@ -3,11 +3,10 @@
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise warnings.
  */
 
-import { present } from '../../../../core/base/index.ts'
+import { collect, objectFrom, present, unique } from '../../../../core/base/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
 import { reject } from '../../base/diagnostics/rejection.ts'
-import { unique } from '../../base/lists.ts'
 import {
   findMappedColumns,
   findTypedColumns,
@@ -305,15 +304,12 @@ function proposeAddressRoles(
   others: VoterColumns['others'],
   stated: RoleColumns<VoterRole>,
 ): RoleColumns<VoterRole> {
-  const taken = new Set(ADDRESS_ROLES.flatMap((role) => stated[role] ?? []))
+  const taken = new Set(collect(ADDRESS_ROLES, (role) => stated[role]))
   const proposed = proposeAddress([...others.keys()].filter((heading) => !taken.has(others.get(heading)!)))
   const isOpen = (role: VoterRole): boolean =>
     stated.line === undefined || (stated.line.length > 0 && PLACE_ROLES.includes(role))
-  return Object.fromEntries(
-    ADDRESS_ROLES.filter(isOpen).map((role) => [
-      role,
-      (proposed[role] ?? []).map((heading) => others.get(heading)!),
-    ]),
+  return objectFrom(ADDRESS_ROLES.filter(isOpen), (role) =>
+    (proposed[role] ?? []).map((heading) => others.get(heading)!),
   )
 }
 
@@ -328,7 +324,7 @@ export function otherHeadingsOf(
 
 export function addressOf(layout: VoterListLayout): AddressColumns {
   const used = ADDRESS_ROLES.filter((role) => layout.roles[role]?.length)
-  return Object.fromEntries(used.map((role) => [role, otherHeadingsOf(layout, role)]))
+  return objectFrom(used, (role) => otherHeadingsOf(layout, role))
 }
 
 /** A row that the user left out of one file must not come back unseen in the next. */

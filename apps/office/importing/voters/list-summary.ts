@@ -3,11 +3,10 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { sumBigInts } from '../../../../core/base/index.ts'
+import { compact, sumBigInts } from '../../../../core/base/index.ts'
 import { textOf } from '../../base/diagnostics/message.ts'
 import { describeEncoding } from '../../base/files/decode-text.ts'
 import { count } from '../../base/format/text.ts'
-import { compact } from '../../base/lists.ts'
 import { drawMappingTable } from '../tables/mapping-table.ts'
 import type { VoterListLayout } from './layout.ts'
 import { ownVotes } from './scale.ts'

@@ -9,6 +9,7 @@
  * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
  */
 
+import { collect } from '../../../../core/base/index.ts'
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../base/limits.ts'
 import { isMost } from '../../base/lists.ts'
 import { optionValue } from '../tables/mapping.ts'
@@ -174,7 +175,7 @@ export function toRowSelection(
 ): RowSelection | undefined {
   const [first] = chosen
   if (first === undefined || chosen.some(({ column }) => column !== first.column)) return undefined
-  const values = chosen.flatMap(({ value }) => value ?? [])
+  const values = collect(chosen, ({ value }) => value)
   if (values.length === chosen.length) return { column: first.column + 1, values }
   const filled = new Set(chosen.find(({ value }) => value === undefined)!.places)
   return chosen.every(({ places }) => filled.has(places[0]!)) ? { column: first.column + 1 } : undefined
@@ -197,7 +198,7 @@ export function openColumnWarning(
       values: { column: name },
     }
 
-  const values = choices.flatMap(({ value }) => value ?? [])
+  const values = collect(choices, ({ value }) => value)
   const isForFilled = values.length < choices.length
   return {
     code: 'values-unused',

@@ -5,6 +5,7 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
+import { unique } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   companionOf,
@@ -15,7 +16,6 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
-import { unique } from '../../base/lists.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'
 import { commonMultiple } from './weights.ts'
 

@@ -3,7 +3,7 @@
  * "Voted on paper: yes" or "Status: Deceased".
  */
 
-import { ok } from '../../../../core/base/index.ts'
+import { indexBy, ok } from '../../../../core/base/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 import { FEW_VALUES_MAX } from '../../base/limits.ts'
 import { findMappedColumns, findTypedColumn, nameColumns } from '../tables/mapping.ts'
@@ -94,7 +94,7 @@ function splitValues({
 }: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
   const groups = groupValues(columnCells(among, column))
   const values = only.values ?? [...groups.values()].map(({ value }) => value).filter(filledTest(placeholder))
-  const wanted = new Map(values.map((value) => [valueKey(value), value]))
+  const wanted = indexBy(values, valueKey)
   return {
     taken: [...wanted].map(([key, value]) => groups.get(key) ?? { value, places: [] }),
     left: [...groups].flatMap(([key, group]) => (wanted.has(key) ? [] : [group])),

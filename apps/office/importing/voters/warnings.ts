@@ -1,8 +1,7 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
 
-import { memoize } from '../../../../core/base/index.ts'
+import { hasFields, memoize, objectFrom } from '../../../../core/base/index.ts'
 import { someOf, type TranslatableMessage } from '../../base/diagnostics/message.ts'
-import { hasFields } from '../../base/lists.ts'
 import { type ColumnKind, headingKey, kindOf } from '../tables/headings.ts'
 import { asciiDigits } from '../tables/numbers.ts'
 import { cellName, countExtraCells, findCommentedRows, type TableRow } from '../tables/table.ts'
@@ -43,7 +42,7 @@ export function cellsByHeading(
   otherColumns: readonly string[],
   { others = [] }: ListedVoter,
 ): Record<string, string> {
-  return Object.fromEntries(otherColumns.map((heading, i) => [heading, others[i] ?? '']))
+  return objectFrom(otherColumns, (_, i) => others[i] ?? '')
 }
 
 /** Returns warnings about repeated numbers, repeated or broken e-mail addresses, and odd lines. */

@@ -2,7 +2,7 @@
  * Reads a column of weights. Belenios counts whole votes, so decimals and fractions are all multiplied by one
  * number. Nothing is rounded. The whole column decides whether 1.250 has decimals or a thousands separator.
  */
-import { ok, type Result } from '../../../../core/base/index.ts'
+import { countDistinct, maxOf, ok, type Result } from '../../../../core/base/index.ts'
 import { expandExponent, listWholeReadings, normaliseSigns, wholeNumberIn } from '../tables/numbers.ts'
 
 export type DecimalSign = '.' | ','
@@ -29,7 +29,7 @@ const NUMBER_MAX = 10n ** 15n
 export function readWeights(cells: readonly string[], sign?: DecimalSign): Result<WeightColumn, WeightFault> {
   if (cells.every((cell) => /^\d{1,9}$/.test(cell))) return ok({ weights: cells.map(BigInt), scale: 1n })
 
-  const hasOneUnit = new Set(cells.map((cell) => UNIT.exec(cell)?.[0].trim())).size === 1
+  const hasOneUnit = countDistinct(cells, (cell) => UNIT.exec(cell)?.[0].trim()) === 1
   const texts = cells.map(
     (cell) => expandExponent(normaliseSigns(hasOneUnit ? withoutUnit(cell) : cell)) ?? cell,
   )
@@ -51,7 +51,7 @@ export function readWeights(cells: readonly string[], sign?: DecimalSign): Resul
     (fractions): fractions is Fraction[] => !fractions.includes(undefined),
   )
   if (first === undefined) {
-    const index = Math.max(...readings.map((fractions) => fractions.indexOf(undefined)))
+    const index = maxOf(readings, (fractions) => fractions.indexOf(undefined))
     return fault(index, explainFault(cells[index]!))
   }
 

@@ -15,7 +15,7 @@
  * - Strikes have no time in the record, so they outdate nothing here. The plan of totals compares with them.
  */
 import { type ChangeLocale, changeTime, madeText } from '../../../../client/changes/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { equalBytes, unique } from '../../../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasResult,
@@ -25,7 +25,6 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../../base/limits.ts'
-import { unique } from '../../base/lists.ts'
 
 type Kind = WholeAct['kind']
 

@@ -10,7 +10,7 @@ import {
   type GroupMember,
   readOriginals,
 } from '../../../../client/index.ts'
-import { isoTime, toHex } from '../../../../core/base/index.ts'
+import { isoTime, maxOf, minOf, toHex } from '../../../../core/base/index.ts'
 import { checkedJson } from '../../../../core/base/json/index.ts'
 import {
   MAX_SPARES,
@@ -114,7 +114,7 @@ export async function fetchPapersAround(
 
 /** Returns the terms under which one set of codes is made for all papers. */
 export function papersPlan(group: PaperGroup): PapersPlan {
-  const spares = Math.min(...currentRecords(group).map((record) => provisionsOf(record).spares ?? 0))
+  const spares = minOf(currentRecords(group), (record) => provisionsOf(record).spares ?? 0)
   // A corrected copy can differ from the other papers, but has codes of its own then.
   const returnCodes = group.members.some((member) => provisionsOf(versionsOf(member)[0]!.record).returnCodes)
   return { id: group.id, series: group.series, spares, returnCodes }
@@ -172,8 +172,8 @@ export function papersJson(group: PaperGroup): object {
     election: id,
     name: series.name,
     description: splitDescription(timed[0]!.draft.description).text,
-    opensAt: isoTime(Math.max(...timed.map(openingOf))),
-    closesAt: isoTime(Math.min(...timed.map(closingOf))),
+    opensAt: isoTime(maxOf(timed, openingOf)),
+    closesAt: isoTime(minOf(timed, closingOf)),
     timeZone: companionOf(records[0]!).timeZone,
     series,
     spares,

@@ -3,6 +3,7 @@
  * records alone, so all desks and commands agree on them.
  */
 
+import { compact, sortDescending } from '../../../../core/base/index.ts'
 import {
   buildDraftWithCurrentOfficers,
   type ChangeRequest,
@@ -35,7 +36,7 @@ import {
   undecidedStrikes,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { compact, includesBytes } from '../../base/lists.ts'
+import { includesBytes } from '../../base/lists.ts'
 import { isTooOld } from '../require-version.ts'
 import {
   type AnyStatus,
@@ -133,8 +134,7 @@ function findRollRequest(record: ElectionRecord): SignatureRequest | undefined {
   const { draft, rolls } = record
   if (record.roll === undefined && !isDraft(record)) return undefined
 
-  const { signers = [] } =
-    record.roll ?? rolls.toSorted((a, b) => b.signers.length - a.signers.length)[0] ?? {}
+  const { signers = [] } = record.roll ?? sortDescending(rolls, ({ signers }) => signers.length)[0] ?? {}
   const indexes = signers.map((signer) => currentOrFormerRegistrarSeatOf(record, signer))
   return {
     kind: isMeetingMotion(record) ? 'motion' : 'roll',

@@ -1,6 +1,6 @@
 /** Says who has signed an act of several registrars, and who must still sign it. */
 
-import { toHex } from '../../../../core/base/index.ts'
+import { maxOf, minOf, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
 import { uniqueBytes } from '../../base/lists.ts'
 import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from './request-status.ts'
@@ -47,7 +47,7 @@ export function signaturesUnder(parts: readonly AnyRequested[], now: number): Si
   return {
     signed: uniqueBytes(progresses.flatMap(({ signed }) => signed)),
     awaited: uniqueBytes(progresses.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
-    missing: Math.max(0, ...progresses.map(({ missing }) => missing)),
-    deadline: Math.min(...parts.map(lapsesAt)),
+    missing: maxOf(progresses, ({ missing }) => missing, 0),
+    deadline: minOf(parts, lapsesAt),
   }
 }

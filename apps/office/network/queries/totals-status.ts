@@ -1,6 +1,6 @@
 /** Tracks the registrars' agreement on the totals of the paper ballots, and checks totals for mistakes. */
 
-import { sumBigInts } from '../../../../core/base/index.ts'
+import { countWhere, sumBigInts } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   choiceCount,
@@ -156,5 +156,5 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
 
 /** Counts the voters on paper who had also cast an electronic ballot with their current code. */
 export function withdrawnOnPaper(record: ElectionRecord): number {
-  return (record.paper?.withdrawn ?? 0) - madeChanges(record).filter(({ hadBallot }) => hadBallot).length
+  return (record.paper?.withdrawn ?? 0) - countWhere(madeChanges(record), ({ hadBallot }) => hadBallot)
 }

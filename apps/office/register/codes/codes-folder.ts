@@ -2,6 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { mapAsync } from '../../../../core/base/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { requireFree } from '../../base/files/read-write.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
@@ -29,7 +30,7 @@ export async function codesFolder(
 ): Promise<{ readonly folder: string; readonly hasCodes: boolean }> {
   for (let number = 1; ; number++) {
     const folder = number === 1 ? usual : `${usual}-${number}`
-    const existence = await Promise.all((await listCodeFiles(folder)).map(pathExists))
+    const existence = await mapAsync(await listCodeFiles(folder), pathExists)
     if (!existence.includes(true)) return { folder, hasCodes: false }
     const head = await text(createReadStream(await registerIn(folder), { end: HEAD_BYTES })).catch(() => '')
     if (head.includes(`seal:${id}:`)) return { folder, hasCodes: true }

@@ -7,14 +7,13 @@
  * them.
  */
 
-import { addTo, toHex } from '../../../../core/base/index.ts'
+import { addTo, compact, indexBy, intersect, toHex, without } from '../../../../core/base/index.ts'
 import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
 import type { ExchangeTerms } from '../../../../core/election/internal.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
-import { compact } from '../../base/lists.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
@@ -132,12 +131,12 @@ export function comparePeople(
       aliases.some((mark) => listed.has(nameKey(person[mark]!))) || hasMarkOfAnother(person, voter, marks)
     if (isBorrowed) borrowers.push(labelOf(voter))
     for (const mark of aliases) if (lacking.includes(mark)) unlisted.add(mark)
-    const differing = aliases.filter((mark) => !lacking.includes(mark)).map((mark) => person[mark])
+    const differing = without(aliases, lacking).map((mark) => person[mark])
     if (differing.length > 0) aliased.push(`${labelOf(voter)}: ${differing.join(', ')}`)
     if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
   }
 
-  const absent = list.filter((voter) => !credentialByVoter.has(voter))
+  const absent = without(list, credentialByVoter)
   const omitted = exchange ? [] : absent.map(labelOf)
   const missing = mayOmit ? [] : omitted
   if (strangers.length + missing.length + reweighted.length > 0)
@@ -195,7 +194,7 @@ function hasMarkOfAnother(
 
 /** Fails unless the register contains each credential on the roll exactly once, and no other credentials. */
 function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, bigint>): void {
-  const named = new Set(credentials.filter((credential) => roll.has(credential))).size
+  const named = new Set(intersect(credentials, roll)).size
   if (named === roll.size && named === credentials.length) return
   throw new OfficeError(
     'register-unfit',
@@ -214,7 +213,7 @@ export function finderOf<T extends ListedPerson>(
   list: readonly T[],
   known?: PersonDirectory<T>,
 ): (person: ListedPerson) => T | undefined {
-  const exact = new Map(list.map((person) => [personKey(person), person]))
+  const exact = indexBy(list, personKey)
   let directory = known
   return (person) => {
     const same = exact.get(personKey(person))

@@ -6,7 +6,7 @@
  */
 
 import { basename, dirname, join } from 'node:path'
-import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, mapAsync, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { isCredential } from '../../../../core/election/index.ts'
 import { seriesIdIn } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
@@ -186,8 +186,6 @@ export async function loadAllCodes(folder: string): Promise<readonly string[]> {
   const directory = isShared ? dirname(folder) : folder
   const spares = join(directory, SPARE_CODES_FILE)
   const paths = [await credentialsIn(directory), ...((await pathExists(spares)) ? [spares] : [])]
-  const lists = await Promise.all(
-    paths.map((path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)),
-  )
+  const lists = await mapAsync(paths, (path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials))
   return lists.flat().map(({ credential }) => credential)
 }

@@ -15,7 +15,7 @@
 
 import { join } from 'node:path'
 import { letterLink } from '../../../../client/index.ts'
-import { present, sumBigInts, toHex } from '../../../../core/base/index.ts'
+import { compact, countWhere, indexesWhere, present, sumBigInts, toHex } from '../../../../core/base/index.ts'
 import {
   compareCredentials,
   isUuid,
@@ -33,7 +33,6 @@ import { fileName, makePrivateDirectory, writeNewFile } from '../../base/files/r
 import { writeTable } from '../../base/files/spreadsheet.ts'
 import type { TableFormat } from '../../base/files/table-format.ts'
 import { LETTERS_MAX } from '../../base/limits.ts'
-import { compact } from '../../base/lists.ts'
 import { kindOf } from '../../importing/tables/headings.ts'
 import { saveMapping } from '../../importing/tables/mapping-file.ts'
 import { MAPPING_FILE, type VoterMapping } from '../../importing/voters/mapping.ts'
@@ -169,7 +168,7 @@ export function sparesFor(
   const spares = newSpares(voters, wanted === 'usual' ? countUsualSpares(voters, isMeeting) : wanted)
 
   const weights = new Set(weightsOf(spares))
-  const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length
+  const count = spares.length === 0 ? 0 : countWhere(voters, ({ weight }) => !weights.has(weight))
   if (count > 0) warn(reporter, say.spares.uncovered({ count }))
   return spares
 }
@@ -192,13 +191,13 @@ export async function writeCodeSet(
   if (returnCodes && !options.isJoint) await writeReturnSecret(directory, election, encryptsWith)
 
   const entries = entriesOf(table.voters, made)
-  const first = table.voters.filter(isPerson).length
+  const first = countWhere(table.voters, isPerson)
   const spares = new Set(entries.slice(first))
   const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
   if (spares.size > 0 && !options.omitsCodes)
     await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
   const sorted = spares.size > 0 ? entries.toSorted(byCredential) : []
-  const indexes = sorted.flatMap((entry, index) => (spares.has(entry) ? [index] : []))
+  const indexes = indexesWhere(sorted, (entry) => spares.has(entry))
   return {
     ...files,
     roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters), indexes),

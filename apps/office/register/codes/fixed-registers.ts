@@ -11,7 +11,7 @@
 import { createHmac } from 'node:crypto'
 import { access, constants, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { sumOf, toHex } from '../../../../core/base/index.ts'
+import { includesAll, setOf, sumOf, toHex } from '../../../../core/base/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, hasResult, isUpcoming, type WithStatus } from '../../../../core/ledger/index.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
@@ -84,7 +84,7 @@ export async function fixRegisters(
   const withAdded = async (): Promise<string | undefined> => {
     const notes = await loadNotes(key)
     const first = new Set(notes.filter((note) => note.startsWith(roll)))
-    if (added.every((note) => first.has(note))) return undefined
+    if (includesAll(first, added)) return undefined
     if (first.size > 0) throw new Refusal('register-differs', say.register.firstStays)
     return `${[...notes, ...added].join('\n')}\n`
   }
@@ -114,7 +114,7 @@ export async function loadFixedRegisters(
 ): Promise<ReadonlySet<string>> {
   const rolls = records.flatMap(({ draft, roll }) => (roll ? [`${draft.uuid} ${toHex(roll.hash)} `] : []))
   const notes = (await loadNotes(key)).filter((note) => rolls.some((roll) => note.startsWith(roll)))
-  return new Set(notes.map((note) => note.split(' ')[2] ?? ''))
+  return setOf(notes, (note) => note.split(' ')[2] ?? '')
 }
 
 /**

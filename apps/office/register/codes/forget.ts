@@ -7,6 +7,15 @@
 import type { Dirent } from 'node:fs'
 import { open, readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
+import {
+  compact,
+  flatMapAsync,
+  ignoreError,
+  includesAny,
+  mapAsync,
+  setOf,
+  without,
+} from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
@@ -14,7 +23,7 @@ import { OfficeError } from '../../base/error.ts'
 import { clearReadCaches } from '../../base/files/read-cache.ts'
 import { unreadable } from '../../base/files/read-write.ts'
 import { indent } from '../../base/format/text.ts'
-import { compact, joinLines } from '../../base/lists.ts'
+import { joinLines } from '../../base/lists.ts'
 import { MAPPING_FILE } from '../../importing/voters/mapping.ts'
 import { ADDED_FILE } from './changes/added.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
@@ -75,7 +84,7 @@ export function registerFilesIn(directory: string): Promise<readonly string[]> {
 /** Returns the paths of those of the named files that a directory has. */
 export async function findExisting(directory: string, names: readonly string[]): Promise<readonly string[]> {
   const paths = names.map((name) => join(directory, name))
-  const existence = await Promise.all(paths.map(pathExists))
+  const existence = await mapAsync(paths, pathExists)
   return paths.filter((_, i) => existence[i])
 }
 
@@ -91,17 +100,15 @@ interface Forgetting {
 /** Finds the files to delete. Call `requireKeysSent` first, and `requireRegisterUnneeded` or `requireMotionsFile`. */
 export async function planForgetting(directory: string, keepRegister: boolean): Promise<Forgetting> {
   const folders = await codeDirectories(directory)
-  const folderFiles = await Promise.all(
-    folders.map(async (folder) => {
-      const { lists, single } = await findPrivateFiles(folder, keepRegister)
-      const spares = keepRegister ? await findSpareFiles(folder, lists) : []
-      return { lists: lists.filter((path) => !spares.includes(path)), single }
-    }),
-  )
+  const folderFiles = await mapAsync(folders, async (folder) => {
+    const { lists, single } = await findPrivateFiles(folder, keepRegister)
+    const spares = keepRegister ? await findSpareFiles(folder, lists) : []
+    return { lists: without(lists, spares), single }
+  })
   // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
   // the remaining files.
   const files = [...folderFiles.flatMap(({ single }) => single), ...folderFiles.flatMap(({ lists }) => lists)]
-  const registers = keepRegister ? (await Promise.all(folders.map(registersIn))).flat() : []
+  const registers = keepRegister ? await flatMapAsync(folders, registersIn) : []
   const remedy = registers.length === 0 ? undefined : 'forget-register'
   if (files.length === 0)
     throw new Refusal('nothing-to-forget', `there are no private credentials in ${directory}`, remedy, {
@@ -134,11 +141,11 @@ async function findSpareFiles(folder: string, paths: readonly string[]): Promise
   const list = join(folder, SPARE_CODES_FILE)
   if (!paths.includes(list)) return []
 
-  const codes = new Set((await readSpareCodes(folder)).map(({ credential }) => credential))
+  const codes = setOf(await readSpareCodes(folder), ({ credential }) => credential)
   const letters: string[] = []
   for (const path of paths.filter((name) => name.endsWith('.html'))) {
     const words = (await readFile(path, 'latin1')).match(CODE_FORM) ?? []
-    if (words.some((word) => codes.has(word))) letters.push(path)
+    if (includesAny(codes, words)) letters.push(path)
   }
 
   if (letters.length > 0 || !paths.includes(join(folder, RETURN_SECRET_FILE))) return [list, ...letters]
@@ -153,7 +160,7 @@ async function findSpareFiles(folder: string, paths: readonly string[]): Promise
 export async function forgetCredentials({ places: folders, files }: Forgetting): Promise<void> {
   await deletePrivate(files)
   // `voters/` stays if it contains other files.
-  for (const folder of folders) await rmdir(join(folder, 'voters')).catch(() => {})
+  for (const folder of folders) await rmdir(join(folder, 'voters')).catch(ignoreError)
 }
 
 /** Returns `directory` and its subdirectories for exchanges or ballot papers. */

@@ -1,7 +1,7 @@
 /** Generates private credentials in parallel on all CPU cores. */
 
 import type { Worker } from 'node:worker_threads'
-import { toHex } from '../../../../core/base/index.ts'
+import { tabulate, toHex } from '../../../../core/base/index.ts'
 import type { Random } from '../../../../core/crypto/index.ts'
 import { createCredential, credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
 import { groupOf } from '../../../../core/election/internal.ts'
@@ -60,7 +60,7 @@ export function issueHere({ uuid, count, among }: IssueTask): NewCredentials {
   const random = inAdvance(systemRandom, RANDOM_BYTES)
   const drawn = pointsFor(
     uuid,
-    Array.from({ length: count }, () => createCredential(random)),
+    tabulate(count, () => createCredential(random)),
   )
   if (among === undefined) return drawn
 

@@ -10,11 +10,13 @@ import { join } from 'node:path'
 import { setImmediate as pause } from 'node:timers/promises'
 import * as z from 'zod'
 import {
+  collect,
   concatAll,
   equalBytes,
   fromBase64,
   fromHex,
   jsonOf,
+  tabulate,
   toBase64,
   toHex,
 } from '../../../../core/base/index.ts'
@@ -58,7 +60,7 @@ export async function motionsText(record: ElectionRecord, directory: string): Pr
 
   const codeOf = codesByCredential(uuid, codes)
   const entries = rollEntries(roll)
-  const sorted = entries.flatMap(({ credential }) => codeOf.get(toHex(credential)) ?? [])
+  const sorted = collect(entries, ({ credential }) => codeOf.get(toHex(credential)))
   if (!equalBytes(roll.hash, hash) || sorted.length < entries.length)
     throw new OfficeError(
       'motions-unfit',
@@ -138,9 +140,7 @@ export function acceptedRoll({ roll, draft }: ElectionRecord): NonNullable<Elect
 
 function motionUuids(roster: ElectionRecord): readonly string[] {
   const { id, series } = membershipOf(roster)!
-  return Array.from({ length: series.kind === 'meeting' ? series.motions : 0 }, (_, i) =>
-    memberUuid(id, i + 1),
-  )
+  return tabulate(series.kind === 'meeting' ? series.motions : 0, (i) => memberUuid(id, i + 1))
 }
 
 function buildRoll(entries: readonly RollEntry[], isWeighted: boolean): RollFile {

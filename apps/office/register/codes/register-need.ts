@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { allRecords, type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { equalBytes, mapAsync } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   canElectionBeCopied,
@@ -28,7 +28,7 @@ import { asAccepted, readRoll } from './roll.ts'
 export async function requireMotionsFile(directory: string): Promise<void> {
   const register = await registerIn(directory)
   const files = [register, await credentialsIn(directory), join(directory, MOTIONS_FILE)]
-  const [hasRegister, hasCodes, hasMotions] = await Promise.all(files.map(pathExists))
+  const [hasRegister, hasCodes, hasMotions] = await mapAsync(files, pathExists)
   if (!hasRegister || !hasCodes || hasMotions) return
 
   // The first ballot paper of a series has the same number as a roster, but its register lies in a subdirectory.

@@ -24,7 +24,7 @@ import {
   randomScalar,
 } from '../../../../core/crypto/index.ts'
 import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/index.ts'
-import { pathExists } from '../../../../node/home/index.ts'
+import { hexSchema, pathExists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -57,8 +57,6 @@ const TAG_BYTES = 16
 const NONCE = new Uint8Array(12)
 const DAMAGED = 'it is damaged; restore it from a backup'
 
-const hex = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
-
 const FILE = z.object({
   election: z.string(),
   secret: z.union([
@@ -67,7 +65,11 @@ const FILE = z.object({
       .regex(/^[1-9]\d*$/)
       .transform(BigInt)
       .refine((secret) => secret < ORDER),
-    z.object({ registrar: hex(32), commitment: hex(32), ciphertext: hex(SECRET_BYTES + TAG_BYTES) }),
+    z.object({
+      registrar: hexSchema(32),
+      commitment: hexSchema(32),
+      ciphertext: hexSchema(SECRET_BYTES + TAG_BYTES),
+    }),
   ]),
 })
 

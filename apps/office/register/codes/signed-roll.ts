@@ -3,7 +3,7 @@
  * could not vote.
  */
 
-import { toHex } from '../../../../core/base/index.ts'
+import { countDistinct, indexesWhere, toHex } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
@@ -34,8 +34,8 @@ export function compareSpares(roll: RollFile, registers: readonly RegisterFile[]
     .map(({ credential, weight }) => `${toHex(credential)} ${weight}`)
   const listed = spareLines.map(({ credential, weight }) => `${credential} ${weight}`)
 
-  const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
-  const hasOneSecret = new Set(lines.map(({ secret }) => secret)).size <= 1
+  const isNumbered = countDistinct(lines, ({ number }) => number) === lines.length
+  const hasOneSecret = countDistinct(lines, ({ secret }) => secret) <= 1
   const hasScale = lines.every(({ weightScale = 1n }) => weightScale === (roll.weightScale ?? 1n))
   if (isNumbered && hasOneSecret && hasScale && marked.sort().join() === listed.sort().join())
     return spareLines
@@ -71,8 +71,9 @@ function acceptedSpares(roll: RollFile, record: ElectionRecord): readonly number
       'spare' in change ? [toHex(change.spare)] : [],
     ),
   )
-  return rollEntries(roll).flatMap(({ credential }, index) =>
-    unused.has(index) || issued.has(toHex(credential)) ? [index] : [],
+  return indexesWhere(
+    rollEntries(roll),
+    ({ credential }, index) => unused.has(index) || issued.has(toHex(credential)),
   )
 }
 

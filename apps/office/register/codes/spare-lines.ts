@@ -2,7 +2,7 @@
  * Writes and recognises the lines of spare codes in a register. In place of a name, such a line has the
  * number of the spare's letter, its weight and the register's secret, so the seal covers all three.
  */
-import { addTo, sumBigInts, toHex } from '../../../../core/base/index.ts'
+import { addTo, sortDescending, sumBigInts, tabulate, toHex } from '../../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
@@ -77,10 +77,10 @@ export function newSpares(voters: readonly ListedVoter[], count = 0): readonly L
 
   const sizes = new Map<bigint, number>()
   for (const { weight } of voters) addTo(sizes, weight)
-  const kinds = [...sizes].sort((a, b) => b[1] - a[1]).slice(0, count)
+  const kinds = sortDescending(sizes, ([, amount]) => amount).slice(0, count)
   const weights = kinds.flatMap(([weight, size]) => Array<bigint>(size).fill(weight))
   const length = count - kinds.length
-  const rest = Array.from({ length }, (_, i) => weights[Math.floor(((i + 0.5) * weights.length) / length)]!)
+  const rest = tabulate(length, (i) => weights[Math.floor(((i + 0.5) * weights.length) / length)]!)
 
   const secret = toHex(systemRandom(16))
   const weightScale = scaleOf(voters)

@@ -1,4 +1,6 @@
 /** Checks that no voter was missed when a register or a file of entries was parsed. */
+
+import { collect, setOf } from '../../../../core/base/index.ts'
 import { findUnreadLine, splitRawLines } from '../../importing/tables/raw-lines.ts'
 
 /** The credential and proof that the parser found in one entry or row, in hexadecimal. */
@@ -33,11 +35,11 @@ export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): 
     // it is enough that the parser found one of them.
     const candidates = credentialsOf(line)
     if (candidates.length <= 1) return candidates
-    known ??= new Set(credentials.map((credential) => credential.toLowerCase()))
+    known ??= setOf(credentials, (credential) => credential.toLowerCase())
     return [candidates.find((candidate) => known?.has(candidate.toLowerCase())) ?? candidates[0]!]
   }
 
-  const proofs = read.flatMap(({ proof }) => proof ?? [])
+  const proofs = collect(read, ({ proof }) => proof)
   const line = findUnreadLine(lines, proofsOf, proofs) ?? findUnreadLine(lines, credentialIn, credentials)
   return line === undefined ? undefined : unreadText(line)
 }

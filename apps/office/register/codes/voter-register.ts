@@ -1,7 +1,7 @@
 /** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
 
 import type { CertifiedElection } from '../../../../client/index.ts'
-import { equalBytes, fromHex, memoize, present, toHex } from '../../../../core/base/index.ts'
+import { countWhere, equalBytes, fromHex, memoize, present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import {
   currentCredential,
@@ -159,7 +159,7 @@ export async function loadVoterRegister<P extends PaperRegister>(
     tagOf: (person) => tagOf(joint.spares, person),
     elections,
     changes,
-    unseenAdditions: changes.filter(({ kind, person }) => kind === 'add' && person === undefined).length,
+    unseenAdditions: countWhere(changes, ({ kind, person }) => kind === 'add' && person === undefined),
     boxes: () =>
       matchPeople(everybody, elections).map((paperPeople, i) => ({
         ...registers.papers[i]!,

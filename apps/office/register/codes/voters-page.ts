@@ -5,9 +5,9 @@
 
 import { domainToUnicode } from 'node:url'
 import { parsePageAddress } from '../../../../client/index.ts'
+import { unique } from '../../../../core/base/index.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../base/limits.ts'
-import { unique } from '../../base/lists.ts'
 
 export interface VotersPages {
   /** The first address, from which {@link letterLink} builds links and QR codes. */

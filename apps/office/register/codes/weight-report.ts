@@ -5,6 +5,7 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { guardsSecrecy } from '../../../../client/index.ts'
+import { sortDescending } from '../../../../core/base/index.ts'
 import {
   coarserWeights,
   isTooReadable,
@@ -60,8 +61,7 @@ export function weightReport(weights: ArrayLike<bigint | number>): WeightReport 
   const groups = weightGroups(weights)
   const readable = readableVotes(groups)
   const coarser = coarserWeights(groups, readable)
-  const changes = (coarser?.changes ?? [])
-    .toSorted((a, b) => Math.abs(b.roundedShare - b.share) - Math.abs(a.roundedShare - a.share))
+  const changes = sortDescending(coarser?.changes ?? [], (item) => Math.abs(item.roundedShare - item.share))
     .slice(0, CHANGES_NAMED)
     .map(({ weight, voters, rounded, share, roundedShare }) => ({
       weight,

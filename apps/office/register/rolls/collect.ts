@@ -6,7 +6,7 @@
  * A single run reports every refused entry, with its file, its line and how to fix it. A voter without an
  * entry is also reported, unless the `missing` option says how to treat such voters.
  */
-import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, shell, toHex, without } from '../../../../core/base/index.ts'
 import type { Enrolment, RollEntry } from '../../../../core/election/index.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -79,7 +79,7 @@ export async function collectRoll(
   )
   if (faults.length + silent.length > 0) return { faults: [...faults, ...silent] }
 
-  const missing = voters.filter((voter) => !accepted.has(voter))
+  const missing = without(voters, accepted)
   const enrolled = voters.flatMap((voter): readonly RollEntry[] => {
     const entry = accepted.get(voter)
     return entry ? [{ credential: entry.enrolment.credential, weight: voter.weight }] : []

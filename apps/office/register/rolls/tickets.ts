@@ -14,7 +14,7 @@ import { randomInt } from 'node:crypto'
 import { join } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { jsonOf, listText } from '../../../../core/base/index.ts'
+import { countDistinct, jsonOf, listText } from '../../../../core/base/index.ts'
 import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
 import { Refusal, wrongSetting } from '../../base/diagnostics/refusal.ts'
@@ -207,7 +207,7 @@ function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
 function requireAllGroups(exchanges: readonly Listed[]): void {
   for (const { weight, groups } of exchanges) {
     const alike = exchanges.filter((candidate) => candidate.weight === weight && candidate.groups === groups)
-    const held = new Set(alike.map(({ group }) => group)).size
+    const held = countDistinct(alike, ({ group }) => group)
     if (held < groups)
       throw new OfficeError(
         'voters-invalid',

@@ -5,11 +5,11 @@
  */
 
 import type { Client } from '../../../../client/index.ts'
+import { compact, countWhere } from '../../../../core/base/index.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { requireFree } from '../../base/files/read-write.ts'
 import { encodeWorkbook, writeTable } from '../../base/files/spreadsheet.ts'
 import { tableFormatOf } from '../../base/files/table-format.ts'
-import { compact } from '../../base/lists.ts'
 import { type Participant, readParticipation } from './participation.ts'
 
 export interface AttendanceOptions {
@@ -60,7 +60,7 @@ export async function writeAttendance(
   const { heading, rows } = attendanceTable(voters, ENGLISH)
   await writeTable(out, heading, rows, 0o600)
 
-  const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length
+  const count = (wanted: Participant['way']): number => countWhere(voters, ({ way }) => way === wanted)
   return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
 }
 

@@ -3,7 +3,7 @@
  * matches identifies voters. Any other column may say who came, whatever its heading
  * (`importing/voters/open-columns.ts`).
  */
-import { fromHex } from '../../../../core/base/index.ts'
+import { fromHex, indexBy } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { ADDRESS_ROLES } from '../../importing/voters/addresses/address-roles.ts'
 import type { ColumnMatch, VoterListLayout } from '../../importing/voters/layout.ts'
@@ -41,7 +41,7 @@ export function matchColumns(
   const { headings, roles, rows, mapping } = layout
   if (isDeskFile(layout)) return { ...layout, matches: headings.map(() => 'identifies') }
 
-  const rowsAt = new Map(rows.map((row) => [row.number, row]))
+  const rowsAt = indexBy(rows, (row) => row.number)
   const matched = matchPaperList(list, electorate, options).flatMap((row) =>
     'voter' in row ? [{ cells: rowsAt.get(row.line)!.cells, voter: row.voter }] : [],
   )

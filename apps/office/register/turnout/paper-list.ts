@@ -7,8 +7,16 @@
  * their rows, so a number never overrules a name unless the clerk has named its column.
  */
 
-import { fromHex, memoize } from '../../../../core/base/index.ts'
-import { unique } from '../../base/lists.ts'
+import {
+  countWhere,
+  fromHex,
+  includesAny,
+  memoize,
+  setOf,
+  sortBy,
+  unique,
+  without,
+} from '../../../../core/base/index.ts'
 import { mayNumberRows } from '../../importing/tables/headings.ts'
 import type { TableRow } from '../../importing/tables/table.ts'
 import { joinName } from '../../importing/voters/columns.ts'
@@ -44,8 +52,8 @@ export function electorateOf<T extends ListedPerson>(
     const listed = find(person)
     return listed ? { ...person, listed } : person
   })
-  const matchedVoters = new Set(people.map(({ listed }) => listed))
-  return { people, absent: list.filter((voter) => !matchedVoters.has(voter)) }
+  const matchedVoters = setOf(people, ({ listed }) => listed)
+  return { people, absent: without(list, matchedVoters) }
 }
 
 /**
@@ -71,7 +79,7 @@ export function electorateWithMissing<T extends ListedPerson>(
     const voter = find(person)
     if (voter && marksOf(person) === marksOf(voter)) matchedVoters.add(voter)
   }
-  return { people: registered, absent: missing.filter((voter) => !matchedVoters.has(voter)) }
+  return { people: registered, absent: without(missing, matchedVoters) }
 }
 
 /**
@@ -165,7 +173,7 @@ export function matchPaperList<T extends RegisteredPerson>(
       const name = findVoterText(row, list, index, isLost)
       return name === undefined ? [] : [{ line: row.number, written: { name }, doubt: 'note' }]
     })
-  return [...rows, ...notes].sort((a, b) => a.line - b.line)
+  return sortBy([...rows, ...notes], ({ line }) => line)
 }
 
 /** Whether another voter has this voter's name. */
@@ -208,7 +216,7 @@ function withoutRowNumbers<T>(
       return candidate && !namesake ? [[...candidate.ids, ...candidate.cells].includes(cells[i]!)] : []
     })
     if (fits.length === 0) return Number(cells[0]) === 1 && mostlyCountUp(cells)
-    return fits.filter((fit) => !fit).length >= (isRunning ? 1 : fits.length / 2)
+    return countWhere(fits, (fit) => !fit) >= (isRunning ? 1 : fits.length / 2)
   }
 
   const isId = !stated.includes('id') && numbersRows(({ id }) => id)
@@ -381,7 +389,7 @@ function matchRow<T>(
   const owners = [index.byAny(id), index.byAny(email)].filter((group) => group.length > 0)
   const group = named ?? owners.find(({ length }) => length === 1) ?? owners[0]
   if (group === undefined) return { doubt: 'unknown' }
-  const [fewest, ...larger] = [group, ...owners].sort((a, b) => a.length - b.length)
+  const [fewest, ...larger] = sortBy([group, ...owners], ({ length }) => length)
   if (!mayLook(fewest!.length)) return { doubt: 'several' }
 
   const [idKey, emailKey] = [id, email].map((text) => (text === '' ? undefined : nameKey(text)))
@@ -405,16 +413,16 @@ function matchRow<T>(
   const rowKeys = new Set(keysOf([id, email, ...others]))
   const isInRow = ({ ids, emails, cells }: Candidate<T>): boolean =>
     ids.some((key) => (stated.includes('id') ? key === idKey : rowKeys.has(key))) ||
-    [emails, cells].some((keys) => keys.some((key) => rowKeys.has(key)))
+    [emails, cells].some((keys) => includesAny(rowKeys, keys))
   const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
   const [only, second] = isClear ? possible : possible.filter(isInRow)
   if (only === undefined || second !== undefined) return { doubt: 'several' }
 
   // Voter numbers may have changed since the register was made. So report a doubt if another cell of the row
   // points to a different voter with the same name.
-  const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
+  const foreignCells = new Set(without(keysOf(others), only.cells))
   if (group.length > 1 && foreignCells.size > 0) {
-    const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
+    const isMeant = ({ cells }: Candidate<T>): boolean => includesAny(foreignCells, cells)
     if (!mayLook(group.length) || group.some(isMeant)) return { doubt: 'several' }
   }
 

@@ -13,7 +13,7 @@
  * strikes a voter off a corrected paper only if it says that the paper ballot counts there.
  */
 
-import { fromHex, groupBy, toHex } from '../../../../core/base/index.ts'
+import { fromHex, groupBy, includesAll, includesAny, indexBy, toHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -180,7 +180,7 @@ export function findPaperVoters(
   const faults: string[] = []
   const voters: [number, PaperVoter][] = []
   const codeFaults: string[] = []
-  const isOfDesk = ['about', 'credential'].every((heading) => list.otherColumns.includes(heading))
+  const isOfDesk = includesAll(list.otherColumns, ['about', 'credential'])
   const copiesAt = list.otherColumns.indexOf('copies')
   const cells = new Map(list.voters.map(({ others }, i) => [list.lines[i], others?.[copiesAt]]))
   const citing = new Set(list.lines.filter((_, i) => citesCode(list.voters[i]!)))
@@ -322,7 +322,7 @@ function toPaperVoter(
 /** Whether a voter's row has one of a line's marks, or else the name of a line without marks. */
 function isInRow(listed: ListedVoter, name: string, marks: readonly string[]): boolean {
   const cells = cellsOf(listed)
-  if (marks.length > 0) return marks.some((key) => cells.includes(key))
+  if (marks.length > 0) return includesAny(cells, marks)
   return cells.includes(nameKey(name)) || unorderedKey(name) === unorderedKey(listed.name)
 }
 
@@ -340,10 +340,9 @@ function holdersAmong(
 ): (credential: Uint8Array) => ListedPerson | undefined {
   let holders: ReadonlyMap<string, ListedPerson> | undefined
   return (credential) => {
-    holders ??= new Map(
-      people
-        .flatMap((person) => [person, ...(person.others ?? [])])
-        .map((line) => [toHex(line.credentialOf()), line]),
+    holders ??= indexBy(
+      people.flatMap((person) => [person, ...(person.others ?? [])]),
+      (line) => toHex(line.credentialOf()),
     )
     return holders.get(toHex(credential))
   }

@@ -1,12 +1,11 @@
 /** Reads a list whose people are to be found in registers that exist already. */
 import { dirname, join } from 'node:path'
-import type { Result } from '../../../../core/base/index.ts'
+import { compact, countWhere, mapAsync, type Result } from '../../../../core/base/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
 import { ignoring, ofFile } from '../../base/error.ts'
 import { optionOf } from '../../base/files/ambiguous-list.ts'
 import { readInput } from '../../base/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../base/limits.ts'
-import { compact } from '../../base/lists.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { MAPPING_FILE, VOTER_MAPPING } from '../../importing/voters/mapping.ts'
 import { nameKey } from '../../importing/voters/names.ts'
@@ -40,14 +39,14 @@ export async function readForRegisters(
   if (!byWords.ok || byWords.value.lines.join() !== read.value.lines.join()) return read
 
   // The caller reads the registers too, and reports their faults.
-  const people = await Promise.all(registers.map((file) => readRegister('', file).catch(ignoring())))
+  const people = await mapAsync(registers, (file) => readRegister('', file).catch(ignoring()))
   const names = new Set(
     compact(people)
       .flat()
       .map(({ name }) => nameKey(name)),
   )
   const countKnown = ({ voters }: VoterList): number =>
-    voters.filter(({ name }) => names.has(nameKey(name))).length
+    countWhere(voters, ({ name }) => names.has(nameKey(name)))
   return countKnown(byWords.value) > countKnown(read.value) ? byWords : read
 }
 

@@ -1,6 +1,6 @@
 /** Reduces verified blocks to what the page shows. Of a ballot, nothing is kept but that it is one. */
 import { type CertifiedGenesis, type LightBlock, PsephosError, proposerOf } from '../../../../client/index.ts'
-import { addTo, equalBytes, unwrap } from '../../../../core/base/index.ts'
+import { addTo, equalBytes, setOf, unwrap } from '../../../../core/base/index.ts'
 import {
   decodeTransaction,
   isEncodedBallot,
@@ -67,7 +67,7 @@ export function nameSigners({ header, id, certificate }: LightBlock, offices: Ce
     throw new PsephosError('untrusted-answer', `block ${height} has other validators than the certified ones`)
 
   const members = validators.map(({ name }) => name)
-  const signed = new Set(certificate.signatures.map(({ validator }) => validator))
+  const signed = setOf(certificate.signatures, ({ validator }) => validator)
   return {
     height,
     time,

@@ -10,6 +10,7 @@
  * - If all servers that answer are behind, or the device's clock is fast, a network can look stopped.
  */
 import type { CertifiedGovernance } from '../../../../client/index.ts'
+import { minOf } from '../../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionSummary,
@@ -84,7 +85,7 @@ export function latestRestEnd({ time, version }: Pace, workload: Workload): numb
     .filter(isBeforeCount)
     .map((election) => (opensByClock(election) ? election.opensAt : closingOf(election)))
     .filter((turn) => turn > time)
-  const end = Math.min(time + restMs, ...turns.map((turn) => turn - restMs))
+  const end = minOf(turns, (turn) => turn - restMs, time + restMs)
   return end > time ? end : undefined
 }
 

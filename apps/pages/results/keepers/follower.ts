@@ -10,6 +10,7 @@ import {
   orThrow,
   seriesAmong,
 } from '../../../../client/index.ts'
+import { collect, countWhere, mapAsync, tabulate, unique, without } from '../../../../core/base/index.ts'
 import { companionOf, type Genesis, hasEnded, statusOf } from '../../../../core/ledger/index.ts'
 import { codeOf } from '../../parts/errors.ts'
 import { countSubjects, nameSigners, type SignedBlock } from './blocks.ts'
@@ -71,12 +72,12 @@ export class NetworkFollower {
     const head = await this.#readHeader(offices.height, offices)
     const receivedAt = this.#clock()
 
-    const heights = Array.from({ length: Math.min(GRID_BLOCKS, head.height) }, (_, i) => head.height - i)
+    const heights = tabulate(Math.min(GRID_BLOCKS, head.height), (i) => head.height - i)
     const linked = linkedHeight !== undefined && linkedHeight <= head.height ? [linkedHeight] : []
-    await this.#readHeaders([...new Set([...heights, ...linked])], offices)
+    await this.#readHeaders(unique([...heights, ...linked]), offices)
     for (const height of linked) await this.#readTransactions(height)
     await this.#readListed(heights.slice(0, LISTED_BLOCKS), now)
-    const blocks = heights.flatMap((height) => this.#blocks.get(height) ?? [])
+    const blocks = collect(heights, (height) => this.#blocks.get(height))
 
     const pace = { time: head.time, version: head.version, parameters: offices.next.parameters }
     const newest = this.#noteNewest(head.height, pace, now)
@@ -106,7 +107,7 @@ export class NetworkFollower {
     const { head, peers } = orThrow(await this.#client.light.sync())
     const newest = head.height > governance.height ? await this.#client.governance() : governance
     // A server that is behind says nothing about the blocks after the newest one.
-    return { governance: newest, servers: peers.filter(({ height }) => height >= newest.height).length }
+    return { governance: newest, servers: countWhere(peers, ({ height }) => height >= newest.height) }
   }
 
   #noteNewest(height: number, pace: Pace, now: number): Newest {
@@ -129,10 +130,10 @@ export class NetworkFollower {
   async #readHeaders(heights: readonly number[], offices: CertifiedGenesis): Promise<void> {
     for (const height of this.#blocks.keys()) if (!heights.includes(height)) this.#blocks.delete(height)
 
-    const missing = heights.filter((height) => !this.#blocks.has(height))
+    const missing = without(heights, this.#blocks)
     while (missing.length > 0) {
       const batch = missing.splice(0, MAX_READS_AT_ONCE)
-      await Promise.all(batch.map((height) => unlessUnanswered(this.#readHeader(height, offices))))
+      await mapAsync(batch, (height) => unlessUnanswered(this.#readHeader(height, offices)))
     }
   }
 
@@ -160,7 +161,7 @@ export class NetworkFollower {
   ): Promise<number | undefined> {
     const { elections } = await this.#client.currentElections()
     const live = elections.filter((election) => !hasEnded(election) && statusOf(election) !== 'decrypting')
-    const uuids = seriesAmong({ elections: live }).flatMap(({ members }) => members[0] ?? [])
+    const uuids = collect(seriesAmong({ elections: live }), ({ members }) => members[0])
     const reads = uuids.slice(-MAX_SERIES_READ).map((uuid) => this.#client.electionWithoutVotes(uuid))
     const series = (await Promise.all(reads)).map(({ record }) => companionOf(record).series)
 

@@ -2,7 +2,7 @@
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
-import { equalBytes, quorum } from '../../../../core/base/index.ts'
+import { equalBytes, quorum, unique } from '../../../../core/base/index.ts'
 import type { OfficeChange } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/keepers.ts'
 import {
@@ -120,7 +120,7 @@ export function drawLinked(
 export function drawGrid({ keepers, format }: KeepersLocale, { blocks, offices }: NetworkView): ElementChild {
   const current = offices.next.validators.map(({ name }) => name)
   const oldestFirst = [...blocks].reverse()
-  const rows = [...new Set([...current, ...blocks.flatMap(({ members }) => members)])].map((name) => {
+  const rows = unique([...current, ...blocks.flatMap(({ members }) => members)]).map((name) => {
     const marks = oldestFirst.map((block) =>
       element('i', {
         class: markOf(block, name),

@@ -3,6 +3,7 @@
  */
 
 import { custodyOf, statusFileOf } from '../../../../client/index.ts'
+import { ignoreError } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -148,7 +149,7 @@ export function openRecount(page: RecountPage): () => void {
   const fetchRecord = (election: string): Promise<ElectionRecord | undefined> =>
     network()
       .then(async ({ client }) => (await client.election(election)).record)
-      .catch(() => undefined)
+      .catch(ignoreError)
 
   start()
   return leave
@@ -173,7 +174,7 @@ function createLoneWarning({
     shown = uuid
     frame.setWarning(undefined)
     // A recount also works without the network.
-    if (uuid !== undefined) warn(uuid).catch(() => undefined)
+    if (uuid !== undefined) warn(uuid).catch(ignoreError)
   }
 }
 

@@ -5,7 +5,7 @@
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import { ballotsOnBoard } from '../../../../client/index.ts'
-import { sumOf } from '../../../../core/base/index.ts'
+import { countWhere, sumOf } from '../../../../core/base/index.ts'
 import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { actionsLine, button, element, fieldLabel, panel, paragraph, SECONDARY } from '../../parts/element.ts'
@@ -94,7 +94,7 @@ export function drawStart(
 function estimateArchiveBytes({ draft, ballots }: ElectionRecord): number {
   const choices = sumOf(draft.questions, choiceCount)
   // For rankings and grades, each trustee's shuffle and decryption also add data for every ballot.
-  const ranked = draft.questions.filter(isNumbers).length
+  const ranked = countWhere(draft.questions, isNumbers)
   const trustees = draft.mandatoryTrustees.length + draft.trusteeThreshold
   return 20_000 + ballots * (2400 + 564 * choices + (300 + 760 * trustees) * ranked)
 }

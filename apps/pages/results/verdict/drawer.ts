@@ -20,7 +20,7 @@ import {
   resultView,
   type VerdictLocale,
 } from '../../../../client/verdict/index.ts'
-import { memoize } from '../../../../core/base/index.ts'
+import { collect, memoize, setOf } from '../../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
@@ -111,7 +111,7 @@ export function drawPapers(
   texts: ObserverLocale['texts'],
 ): DomNodes {
   const t = locale.verdict
-  const finalities = papers.flatMap(({ figures }) => figures?.finality ?? [])
+  const finalities = collect(papers, ({ figures }) => figures?.finality)
   const provisional = finalities.some(({ status }) => status === 'declared')
     ? t.overview.provisional
     : undefined
@@ -133,7 +133,7 @@ export function drawPapers(
   const table = drawOverview(turnout ? rows.map((row) => ({ ...row, turnout: undefined })) : rows, t)
 
   // If the remarks differ, only the papers' own sections can say which is theirs.
-  const [remark, ...others] = new Set(finalities.map((finality) => finalityLines({ finality }, locale)[1]))
+  const [remark, ...others] = setOf(finalities, (finality) => finalityLines({ finality }, locale)[1])
   return present([
     turnout && element('p', { class: 'when' }, turnout),
     ...createNodes(table),

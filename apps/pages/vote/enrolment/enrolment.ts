@@ -10,6 +10,7 @@
  */
 
 import type { Election } from '../../../../client/pages.ts'
+import { ignoreError, mapAsync, without } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult, isDraft, isUpcoming } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import { sleep } from '../../parts/sleep.ts'
@@ -142,7 +143,7 @@ export async function findUnconfirmed(state: EnrolmentState): Promise<void> {
   if (isEnrolled(key) && earlier.length === 0) return
 
   const isOnRoll = async (candidate: VoterKey): Promise<boolean | undefined> =>
-    (await fetchKeyStatus(state, candidate).catch(() => undefined))?.isOnRoll
+    (await fetchKeyStatus(state, candidate).catch(ignoreError))?.isOnRoll
   const isLatestOnRoll = key.isSpent === false ? false : await isOnRoll(key)
   if (isLatestOnRoll === undefined) return
 
@@ -193,8 +194,11 @@ async function lookUp(state: EnrolmentState, key: VoterKey): Promise<void> {
  */
 async function isEntryVoid({ session, election }: EnrolmentState, entry: string): Promise<boolean> {
   const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
-  const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)
+  const exchanges = without(
+    tickets.map((ticket) => ticket.election),
+    [election.uuid],
+  )
   const client = await loadClient(session)
-  const elections = await Promise.all(exchanges.map((uuid) => client.election(uuid)))
+  const elections = await mapAsync(exchanges, (uuid) => client.election(uuid))
   return elections.length > 0 && elections.every(hasEndedWithoutResult)
 }

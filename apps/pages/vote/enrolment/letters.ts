@@ -4,6 +4,7 @@
  * exchange. As a result, even the office that printed the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
+import { sortBy, sortDescending, without } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/errors.ts'
 import { requestPersistence, type VoterKey } from './keys.ts'
@@ -38,7 +39,7 @@ type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
 export function summariseExchanges(exchanges: readonly Exchange[], named?: string): LettersState | undefined {
   if (exchanges.length === 0) return undefined
 
-  const byOpening = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
+  const byOpening = sortBy(exchanges, ({ opensAt }) => opensAt)
   const firsts = byOpening.filter(({ opensAt }) => opensAt === byOpening[0]!.opensAt)
   // Reserve exchanges open later, and accept the letters of an abandoned exchange.
   const possible = firsts.some(hasEndedWithoutResult) ? byOpening : firsts
@@ -49,7 +50,10 @@ export function summariseExchanges(exchanges: readonly Exchange[], named?: strin
     held[0]
   if (current === undefined) return { kind: 'void' }
 
-  const uuids = firsts.map(({ uuid }) => uuid).sort((a, b) => Number(b === named) - Number(a === named))
+  const uuids = sortDescending(
+    firsts.map(({ uuid }) => uuid),
+    (item) => Number(item === named),
+  )
   return { kind: kindOf(current), opensAt: current.opensAt, closesAt: current.closesAt, exchanges: uuids }
 }
 
@@ -105,10 +109,7 @@ export async function exchangeLetter(
   const { exchange, closesAt, credential: code } = prepared
   const wasExchanged = prepared.wasExchanged || replaces !== undefined
   const stored = keyOf(state)
-  const earlier =
-    stored?.letter === undefined
-      ? []
-      : [stored.code, ...stored.letter.earlier].filter((other) => other !== code)
+  const earlier = stored?.letter === undefined ? [] : without([stored.code, ...stored.letter.earlier], [code])
   const letter = { exchange, closesAt, wasExchanged, earlier }
 
   const key: VoterKey = {

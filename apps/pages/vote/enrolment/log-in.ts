@@ -13,7 +13,7 @@
 
 import { TOKEN_SECOND_MS, warningsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn } from '../../../../client/pages.ts'
-import { reasonOf } from '../../../../core/base/index.ts'
+import { ignoreError, mapAsync, reasonOf, sortBy, unique, without } from '../../../../core/base/index.ts'
 import { pageAddress } from '../screens/parts.ts'
 import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {
@@ -37,12 +37,10 @@ export async function queryServers(state: EnrolmentState): Promise<void> {
   state.failure = undefined
 
   const client = await loadClient(session)
-  const answers = await Promise.all(
-    addresses.map(async (address) => ({
-      address,
-      notice: await client.readDesk(address).catch(() => undefined),
-    })),
-  )
+  const answers = await mapAsync(addresses, async (address) => ({
+    address,
+    notice: await client.readDesk(address).catch(ignoreError),
+  }))
 
   const chosen = chooseServer(
     answers.filter(({ notice }) => notice === undefined || notice.election === election.uuid),
@@ -93,9 +91,10 @@ export function chooseServer(
   const open = answering.filter(({ notice }) => isOpen(notice))
   const untried = open.filter(({ address }) => !tried.includes(address))
   const [oldest] = open.sort((a, b) => tried.indexOf(a.address) - tried.indexOf(b.address))
-  const [soonest] = answering
-    .filter(({ notice }) => opensLater(notice))
-    .sort((a, b) => a.notice.opensAt - b.notice.opensAt)
+  const [soonest] = sortBy(
+    answering.filter(({ notice }) => opensLater(notice)),
+    ({ notice }) => notice.opensAt,
+  )
   const over = answering.filter(({ notice }) => !opensLater(notice))
   // If most servers have closed, ignore a server that announces a later opening.
   const waiting = 2 * over.length > answering.length ? over[0] : soonest
@@ -167,7 +166,7 @@ export function listSentKeys(key: VoterKey): NonNullable<VoterKey['unconfirmed']
   const keys = [{ code, nonce, entry, receipts }, ...unconfirmed]
   // If there are too many keys, prefer to drop the oldest one without a receipt.
   const dropped = keys.findLast((sent) => sent.receipts.length === 0 && sent !== keys[0]) ?? keys.at(-1)
-  return keys.length > UNCONFIRMED_MAX ? keys.filter((sent) => sent !== dropped) : keys
+  return keys.length > UNCONFIRMED_MAX ? without(keys, [dropped]) : keys
 }
 
 /**
@@ -354,7 +353,7 @@ function updateFailedKey(key: VoterKey, handed: HandedIn, doubting: readonly str
   // If most servers refuse, the log-in itself was bad, so do not mark the refusing servers as suspect.
   if (!hasMajority) return updated
 
-  const hosts = [...new Set([...(contested?.hosts ?? []), ...doubting])]
+  const hosts = unique([...(contested?.hosts ?? []), ...doubting])
   const tried = listTried(key, [...refusals.map((refusal) => refusal.desk), desk])
   return { ...updated, contested: { desk, hosts }, tried }
 }

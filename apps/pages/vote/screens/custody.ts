@@ -5,6 +5,7 @@
 import type { CustodyLines } from '../../../../client/custody/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election } from '../../../../client/pages.ts'
+import { mapAsync, unique } from '../../../../core/base/index.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import { type ElementChild, element, paragraph, paragraphs } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'
@@ -78,10 +79,9 @@ export function drawRules(
 
 /** Returns the lines of all papers, each line once. */
 async function fetchAllLines(papers: readonly VoterSession[]): Promise<CustodyLines> {
-  const linesByPaper = await Promise.all(papers.map(fetchLines))
-  const once = (kind: keyof CustodyLines): readonly string[] => [
-    ...new Set(linesByPaper.flatMap((lines) => lines[kind])),
-  ]
+  const linesByPaper = await mapAsync(papers, fetchLines)
+  const once = (kind: keyof CustodyLines): readonly string[] =>
+    unique(linesByPaper.flatMap((lines) => lines[kind]))
   return { dangers: once('dangers'), facts: once('facts') }
 }
 

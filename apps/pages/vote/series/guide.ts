@@ -4,6 +4,7 @@
  * for a series.
  */
 import type { Election, OwnPaper } from '../../../../client/pages.ts'
+import { ignoreError } from '../../../../core/base/index.ts'
 import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -86,7 +87,7 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
     restart: async () => {
       const { step } = session
       const code = context.progress?.code
-      if (code !== undefined) await admit(context, code, () => session.step !== step).catch(() => undefined)
+      if (code !== undefined) await admit(context, code, () => session.step !== step).catch(ignoreError)
       if (session.step === step) await session.begin(id)
     },
     stop: () => stop(context),

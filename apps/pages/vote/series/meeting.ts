@@ -1,5 +1,6 @@
 /** Makes the page follow a meeting: to each motion when it opens, and to the verdict when it is counted. */
 import type { OwnPaper } from '../../../../client/pages.ts'
+import { ignoreError } from '../../../../core/base/index.ts'
 import { hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, errorText } from '../../parts/errors.ts'
 import { notice } from '../../parts/notices.ts'
@@ -21,7 +22,7 @@ export async function follow(
 ): Promise<void> {
   const { signal } = progress.ending
   const verdicts = context.voter.verdicts(context.session)
-  verdicts.catch(() => undefined)
+  verdicts.catch(ignoreError)
 
   const onTrouble = (error: unknown): void => {
     const isNew = progress.trouble === undefined

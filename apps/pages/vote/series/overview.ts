@@ -1,6 +1,7 @@
 /** The overview of a voter's ballot papers or motions, with the one receipt for all of them. */
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { OwnPaper } from '../../../../client/pages.ts'
+import { collect, countWhere, minOf, sortDescending } from '../../../../core/base/index.ts'
 import {
   hasEndedWithoutResult,
   hasResult,
@@ -101,7 +102,7 @@ function drawReceiptActions(
   isMain: boolean,
 ): HTMLElement {
   const { saveReceipt, receiptFile, print } = context.session.texts()
-  const receipts = papers.flatMap(({ election }) => storedBallot(context, election)?.arrived?.receipt ?? [])
+  const receipts = collect(papers, ({ election }) => storedBallot(context, election)?.arrived?.receipt)
   const save = (): void =>
     saveFile(fileName(context.name, `-${receiptFile}.json`), context.voter.joinReceipts(receipts))
   return actions(
@@ -122,7 +123,7 @@ function drawMeetingState(
 function drawPapersState(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
   const texts = context.texts()
   const { papers = [] } = progress
-  const count = papers.filter(isDue).length
+  const count = countWhere(papers, isDue)
   const hasRest = papers.some((paper) => mayArrive(context, paper))
   const buttons = [
     hasRest && button(texts.sendRest, context.session.restart, { id: 'send-rest' }),
@@ -170,7 +171,7 @@ function drawPapers(
   return [
     element('div', { class: 'papers' }, sections),
     shared,
-    drawAsOf(context.session, { time: Math.min(...papers.map(({ status }) => status.time)) }),
+    drawAsOf(context.session, { time: minOf(papers, ({ status }) => status.time) }),
     papers.some(canChange) &&
       paragraph(button(texts.change, () => vote(context, progress, canChange), { id: 'change', ...PLAIN })),
     papers.some(({ election }) => hasResult(election)) && drawResultLink(context, context.id),
@@ -180,7 +181,7 @@ function drawPapers(
 /** Puts the motion that was opened last at the top, and those that were never opened at the end. */
 function drawMotions(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
   const opening = ({ election }: OwnPaper): number => (election.awaitsOpening ? 0 : election.opensAt)
-  const motions = [...(progress.papers ?? [])].sort((a, b) => opening(b) - opening(a))
+  const motions = sortDescending(progress.papers ?? [], opening)
   return motions.map((motion) => {
     const { election } = motion
     const label = isDue(motion) ? context.session.texts().voteNow : context.session.texts().change

@@ -1,5 +1,6 @@
 /** The form in which a clerk says what each column of a list means, and which lines are no voters. */
 import { isDeepStrictEqual } from 'node:util'
+import { collect, includesAll, setOf, without } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../../office/base/index.ts'
 import {
@@ -66,7 +67,7 @@ export function drawMeanings(texts: Texts, layout: VoterListLayout, wards: reado
 }
 
 function findSkippedLines(form: SubmittedForm): readonly number[] {
-  return form.names.flatMap((name) => /^skip-(\d+)$/.exec(name)?.slice(1).map(Number) ?? [])
+  return collect(form.names, (name) => /^skip-(\d+)$/.exec(name)?.slice(1).map(Number))
 }
 
 /** Draws the fields. The table also has the `named` lines. `form` has answers that are not saved yet. */
@@ -120,7 +121,7 @@ export function drawColumnFields(
           name: 'lines',
           label: t.otherLines,
           hint: t.otherLinesHint,
-          value: form?.text('lines') ?? skipped.filter((line) => !shown.has(line)).join(', '),
+          value: form?.text('lines') ?? without(skipped, shown).join(', '),
         },
         errors,
       ),
@@ -159,7 +160,7 @@ function drawRows(
   shown: ReadonlySet<number>,
   skipped: ReadonlySet<number>,
 ): Html {
-  const rows = sheet.rows.filter((row) => row !== heading)
+  const rows = without(sheet.rows, [heading])
   const drawWideCell = (text: string): Html => html`<td colspan="${headings.length}">${userText(text)}</td>`
 
   return stack(
@@ -198,7 +199,7 @@ export function takeColumns(
 ): Answer {
   const t = texts.columns
   const headingRow = Number.parseInt(form.text('headingRow'), 10)
-  const lines = new Set(layout.sheet.rows.map(({ number }) => number))
+  const lines = setOf(layout.sheet.rows, ({ number }) => number)
   if (headingRow !== 0 && !lines.has(headingRow))
     return { errors: { headingRow: t.sentence({ text: t.chooseHeading }) } }
 
@@ -242,6 +243,6 @@ export function takeColumns(
   const known = new Set(layout.mapping.skippedRows)
   return {
     options: withRoles(options, { ...roles, weight }),
-    isSeen: isSameHeading && typed.every((line) => known.has(line)),
+    isSeen: isSameHeading && includesAll(known, typed),
   }
 }

@@ -1,8 +1,8 @@
 /** The questions on how a file becomes cells: its sheet, spelling, separator and hidden rows. */
 
-import { present } from '../../../../../core/base/index.ts'
+import { compact, countWhere, present } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { compact, listed, userText } from '../../../../office/base/index.ts'
+import { listed, userText } from '../../../../office/base/index.ts'
 import { SEPARATORS, takeEndRows, type VoterOptions } from '../../../../office/importing/index.ts'
 import type { FileChoices, ListView } from '../../../model/voters/list.ts'
 import { fileOptionsOf } from '../../../model/voters/mapping.ts'
@@ -61,7 +61,7 @@ function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
 
   const lines = takeEndRows(layout.rows).map(({ cells }) => cells.join(''))
   const isFrequent = (sign: string): boolean =>
-    2 * lines.filter((line) => line.includes(sign)).length > lines.length
+    2 * countWhere(lines, (line) => line.includes(sign)) > lines.length
   return layout.sheet.name === undefined && SEPARATORS.some(isFrequent)
 }
 

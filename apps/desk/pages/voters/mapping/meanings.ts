@@ -1,7 +1,7 @@
 /** The meanings that a clerk can choose above a column. A meaning is a role, or a place within a role. */
 
+import { intersect, unique } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { unique } from '../../../../office/base/index.ts'
 import { ADDRESS_PARTS, type RoleColumns, type VoterRole } from '../../../../office/importing/index.ts'
 
 type Label = keyof Texts['columns']['meanings']
@@ -61,7 +61,7 @@ export function assignRoles(
   const roles: Partial<Record<VoterRole, readonly number[]>> = {}
   for (const { value, role } of MEANINGS) {
     const chosen = [...meanings.keys()].filter((column) => meanings[column]!.includes(value))
-    const earlier = (before[role] ?? []).filter((column) => chosen.includes(column))
+    const earlier = intersect(before[role] ?? [], chosen)
     if (chosen.length > 0)
       roles[role] = unique([...(roles[role] ?? []), ...(earlier.length === chosen.length ? earlier : chosen)])
   }

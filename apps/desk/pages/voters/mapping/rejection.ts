@@ -1,4 +1,6 @@
 /** Explains why a list cannot be read. */
+
+import { collect } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../../office/base/index.ts'
 import {
@@ -32,7 +34,7 @@ export function findNamesakeColumn(view: ListView): number | undefined {
   const rows = selectRefusedRows(view)
   const isDistinct = (column: number): boolean =>
     new Set(rows.map(({ cells }) => nameKey(cells[column] ?? '')).filter(Boolean)).size === rows.length
-  return ADDRESS_PARTS.flatMap((part) => roles[part] ?? []).find(isDistinct)
+  return collect(ADDRESS_PARTS, (part) => roles[part]).find(isDistinct)
 }
 
 /** Draws both lines of a name that is listed twice, with all their cells. */

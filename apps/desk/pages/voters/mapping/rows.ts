@@ -1,7 +1,8 @@
 /** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
 
+import { compact } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { compact, userText } from '../../../../office/base/index.ts'
+import { userText } from '../../../../office/base/index.ts'
 import {
   columnsText,
   findValueColumns,

@@ -8,8 +8,16 @@
  * Every other sheet is refused, with the options for each way to read it.
  */
 
+import {
+  countDistinct,
+  countWhere,
+  includesAny,
+  sortBy,
+  unique,
+  without,
+} from '../../../../../core/base/index.ts'
 import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
-import { hasRepeats, isMost, unique, without } from '../../../base/lists.ts'
+import { hasRepeats, isMost } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import {
@@ -132,7 +140,7 @@ function findPlaceHeadings(
 ): readonly BallotColumn[] {
   const headed = columns.filter(({ heading }) => rankIn(heading) !== undefined)
   const places = headed.map(({ heading }) => rankIn(heading)!)
-  if (new Set(places.map(({ place }) => place)).size > 1) return headed
+  if (countDistinct(places, ({ place }) => place) > 1) return headed
   const votes = columns.filter(({ heading, texts }) => !isLabel(heading) && texts.some(number))
   return votes.length > 1 || places.some(({ rest }) => rest !== '') ? [] : headed
 }
@@ -279,7 +287,7 @@ function refuseTurned(
       /^(?:[ck]andidat|option|answer|project)\w*$/i.test(heading) ||
       (cells.length === answers?.length && answers.every((name) => isAmong(name, cells))),
   )
-  if (side !== undefined && numbers.filter(({ texts }) => !texts.every(isStamp)).length > 1)
+  if (side !== undefined && countWhere(numbers, ({ texts }) => !texts.every(isStamp)) > 1)
     rejectFile(
       `${TURNED}. If the other columns are answers, give ${columnsOption('--leave-out', side)}. ` +
         suggestPlaces([side]),
@@ -318,7 +326,7 @@ function refuseContests(columns: readonly BallotColumn[]): void {
   const isGroup = ({ heading }: BallotColumn, i: number): boolean =>
     contests[i] !== undefined &&
     (contests.indexOf(contests[i]) < i || /^\S\S/.test(splitContest(heading)!.sign))
-  if (new Set(columns.filter(isGroup).map(contestOf)).size > 1)
+  if (countDistinct(columns.filter(isGroup), contestOf) > 1)
     refuseQuestions(columns, contestOf, `. ${suggestAnswers(columns)}`)
 }
 
@@ -397,9 +405,10 @@ function sortUnheadedPlaces(
 }
 
 function sortByPlace(columns: readonly BallotColumn[], read: typeof rankIn): readonly BallotColumn[] {
-  const sorted = columns
-    .map((column) => ({ column, place: 0, rest: '', ...read(column.heading) }))
-    .sort((a, b) => a.place - b.place)
+  const sorted = sortBy(
+    columns.map((column) => ({ column, place: 0, rest: '', ...read(column.heading) })),
+    ({ place }) => place,
+  )
   if (sorted.some(({ place, rest }, i) => place !== i + 1 || rest !== sorted[0]!.rest))
     rejectFile(
       `the headings are not the places 1, 2 and so on of one ranking. ${suggestPlaces(columns)} ` +
@@ -409,12 +418,12 @@ function sortByPlace(columns: readonly BallotColumn[], read: typeof rankIn): rea
 }
 
 function hasMostlyRankings({ cells }: BallotColumn): boolean {
-  return 2 * cells.filter((cell) => cell.includes('>')).length >= cells.length
+  return 2 * countWhere(cells, (cell) => cell.includes('>')) >= cells.length
 }
 
 /** Whether a column repeats a text or has lists of names, as ballots do and voters' names do not. */
 function hasBallots({ cells, texts }: BallotColumn): boolean {
-  return texts.length < cells.filter(Boolean).length || texts.some((text) => /[>;]/.test(text))
+  return texts.length < countWhere(cells, Boolean) || texts.some((text) => /[>;]/.test(text))
 }
 
 function hasRankings({ texts }: BallotColumn): boolean {
@@ -434,14 +443,14 @@ function sharesName(column: BallotColumn, columns: readonly BallotColumn[]): boo
   const keysOf = ({ texts }: BallotColumn): readonly string[] =>
     texts.flatMap((text) => (isEmptyRank(text) ? [] : text.split('=').map(wordKey)))
   const keys = new Set(keysOf(column))
-  return columns.some((other) => other !== column && keysOf(other).some((key) => keys.has(key)))
+  return columns.some((other) => other !== column && includesAny(keys, keysOf(other)))
 }
 
 /** Refuses words that many rows repeat. A ranking names each answer only once, so they can be grades. */
 function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): void {
   const isWord = memoizeCells((cell: string) => !isEmptyRank(cell))
   const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
-  if (words.filter(hasRepeats).length <= rows.length / 4) return
+  if (countWhere(words, hasRepeats) <= rows.length / 4) return
 
   const grades = unique(words.flat()).slice(0, LISTED_MAX)
   rejectFile(

@@ -1,6 +1,6 @@
 /** Finds the column that says how many equal ballots each row stands for. */
 
-import { sumOf } from '../../../../../core/base/index.ts'
+import { countWhere, sortNumbers, sumOf } from '../../../../../core/base/index.ts'
 import { headingKey } from '../../../importing/tables/headings.ts'
 import { isAmong, isEmptyRank, isStamp, isWholeNumber, memoizeCells, numberIn } from '../cells.ts'
 import { isCopiesHeading, isLabel } from '../headings.ts'
@@ -29,7 +29,7 @@ export function countsMarks(
   used: readonly BallotColumn[],
   { number }: BallotTable,
 ): boolean {
-  const countMarks = (row: number): number => used.filter((column) => number(column.cells[row]!) !== 0).length
+  const countMarks = (row: number): number => countWhere(used, (column) => number(column.cells[row]!) !== 0)
   const isMarks = cells.every((cell, row) => number(cell) === countMarks(row))
   return isMarks && !/ballots|papers|voters|weight/i.test(heading) && cells.some((cell) => number(cell) !== 1)
 }
@@ -72,7 +72,7 @@ function hasWholeNumbers({ texts }: BallotColumn): boolean {
 
 /** Whether numbers are consecutive once sorted. A few can be so by chance, so they must begin with 0 or 1. */
 function areRowNumbers(numbers: readonly number[]): boolean {
-  const sorted = numbers.toSorted((a, b) => a - b)
+  const sorted = sortNumbers(numbers)
   const first = sorted[0]!
   return (
     (first <= 1 || sorted.length >= NUMBERED_ROWS_MIN) && sorted.every((number, i) => number === first + i)

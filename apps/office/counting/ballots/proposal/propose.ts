@@ -3,8 +3,9 @@
  * do not settle needs a mapping, not one more rule, because the next sheet has other headings.
  */
 
+import { collect, compact, unique, without } from '../../../../../core/base/index.ts'
 import { catchRejection } from '../../../base/diagnostics/rejection.ts'
-import { compact, findRepeat, unique, without } from '../../../base/lists.ts'
+import { findRepeat } from '../../../base/lists.ts'
 import { listText } from '../../../base/terminal/figures.ts'
 import { nameColumns } from '../../../importing/tables/mapping.ts'
 import { appendSentence, columnsOption, optionText } from '../advice.ts'
@@ -117,7 +118,7 @@ function findOptionColumns(
   options: RankingOptions,
 ): readonly BallotColumn[] {
   const find = options.hasOtherFiles === true ? findColumn : requireColumn
-  return (names ?? []).flatMap((name) => find(table, name) ?? [])
+  return collect(names ?? [], (name) => find(table, name))
 }
 
 /** Matches headings that can stand for the number of a ballot, or for a number of ballots. */

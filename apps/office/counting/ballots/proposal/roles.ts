@@ -3,8 +3,8 @@
  * answer, or is left out, only if its heading and its cells agree. Every other column is unclear.
  */
 
-import { sumOf } from '../../../../../core/base/index.ts'
-import { isMost, without } from '../../../base/lists.ts'
+import { countDistinct, countWhere, sumOf, without } from '../../../../../core/base/index.ts'
+import { isMost } from '../../../base/lists.ts'
 import {
   canBeRank,
   isAmong,
@@ -119,7 +119,7 @@ export function splitContest(heading: string): Record<'contest' | 'sign' | 'answ
 
 /** Whether headings such as "1, 2" or "Priority 1, Priority 2" can be places above the numbers of answers. */
 export function canBeRanks(headings: readonly string[], options: RankingOptions): boolean {
-  const hasOrder = new Set(headings.map((heading) => splitHeadingNumber(heading)?.place)).size > 1
+  const hasOrder = countDistinct(headings, (heading) => splitHeadingNumber(heading)?.place) > 1
   const arePlaces = headings.every(
     (heading, i) => heading.replace(/^#|\.$/, '') === `${i + 1}` || canBeRank(heading),
   )
@@ -152,7 +152,7 @@ export function measureRankedShare(
 ): number {
   const ballots = rows.map(({ cells }) => columns.map(({ at }) => number(cells[at] ?? '') ?? 0))
   const cast = ballots.filter((ballot) => ballot.some(Boolean))
-  return cast.filter(isStrictRanking).length / Math.max(1, rows.length)
+  return countWhere(cast, isStrictRanking) / Math.max(1, rows.length)
 }
 
 /** Whether a column of numbers is no answer: it numbers the rows, or it has a label and no possible votes. */
@@ -188,7 +188,7 @@ function isSum({ cells }: BallotColumn, votes: readonly BallotColumn[], { number
   return (
     cells.length > 1 &&
     cells.every((cell, row) => sumOf(numbersIn(row)) === 2 * number(cell)!) &&
-    cells.some((_, row) => numbersIn(row).filter(Boolean).length > 2)
+    cells.some((_, row) => countWhere(numbersIn(row), Boolean) > 2)
   )
 }
 
@@ -205,14 +205,14 @@ function isText(
     (text: string) => !CODE.test(text) && !isStamp(text) && (number(text) ?? Number(SHORT.test(text))) > 0,
   )
   const written = cells.filter((cell) => number(cell) !== 0)
-  const votes = written.filter(isLikeVote).length
-  const hasTokens = 2 * texts.filter((text) => TOKEN.test(text)).length > written.length
+  const votes = countWhere(written, isLikeVote)
+  const hasTokens = 2 * countWhere(texts, (text) => TOKEN.test(text)) > written.length
   if (written.every(isStamp) || isOnlyId(heading) || (hasTokens && written.length > 1)) return true
 
   // One letter can be a mark, but several different ones are codes.
   const hasLetters =
-    new Set(texts.map(wordKey)).size > 1 && texts.every((text) => /^\p{L}/u.test(text) && !number(text))
-  const hasCodes = hasLetters || written.filter((cell) => CODE.test(cell)).length >= votes
+    countDistinct(texts, wordKey) > 1 && texts.every((text) => /^\p{L}/u.test(text) && !number(text))
+  const hasCodes = hasLetters || countWhere(written, (cell) => CODE.test(cell)) >= votes
   if (isLabel(heading)) return fit !== 'open' || hasCodes || 2 * votes < written.length
   const namesVoters =
     at === 0 && texts.length === cells.length && texts.length > Math.max(2, grades?.length ?? 0)
@@ -257,7 +257,7 @@ export function hasNames({ cells, texts }: BallotColumn, { number }: BallotTable
   if (texts.every((text) => number(text) !== undefined || isStamp(text))) return false
   const written = cells.filter(memoizeCells((cell) => !isEmptyRank(cell)))
   const isName = memoizeCells((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
-  return written.filter(isName).length * 2 >= written.length
+  return countWhere(written, isName) * 2 >= written.length
 }
 
 function sortNumbers({ texts }: BallotColumn, { number }: BallotTable): readonly number[] {

@@ -1,7 +1,8 @@
 /** Proposes the heading row and the rows that are left out, unless an option or a mapping states them. */
 
+import { includesAny, unique } from '../../../../../core/base/index.ts'
 import { COLUMNS_MAX } from '../../../base/limits.ts'
-import { isMost, unique } from '../../../base/lists.ts'
+import { isMost } from '../../../base/lists.ts'
 import type { TableRow } from '../../../importing/tables/table.ts'
 import { columnCells, rowNumbers } from '../../../importing/tables/table.ts'
 import { optionText } from '../advice.ts'
@@ -200,6 +201,6 @@ function isBallotOfNames(
 function namesAgain({ cells }: TableRow, below: readonly TableRow[]): boolean {
   const splitNames = (cell: string): readonly string[] => dropEmpty(cell.split(/[>=;]/).map(wordKey))
   const names = new Set(cells.flatMap(splitNames))
-  const isAgain = memoizeCells((cell: string) => splitNames(cell).some((name) => names.has(name)))
+  const isAgain = memoizeCells((cell: string) => includesAny(names, splitNames(cell)))
   return below.some((row) => row.cells.some(isAgain))
 }

@@ -2,10 +2,9 @@
 
 import { join } from 'node:path'
 import type { Client } from '../../../../../client/index.ts'
-import { present } from '../../../../../core/base/index.ts'
+import { hasFields, objectFrom, present } from '../../../../../core/base/index.ts'
 import type { Translations } from '../../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../../core/ledger/index.ts'
-import { hasFields } from '../../../base/lists.ts'
 import { documentName, fetchPublished, logoName, pictureName, savePublished } from './published.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -76,5 +75,5 @@ function mergeTranslations(
 ): Translations | undefined {
   const languages = Object.keys({ ...texts, ...statements })
   if (languages.length === 0) return undefined
-  return Object.fromEntries(languages.map((tag) => [tag, { ...statements[tag], ...texts[tag] }]))
+  return objectFrom(languages, (tag) => ({ ...statements[tag], ...texts[tag] }))
 }

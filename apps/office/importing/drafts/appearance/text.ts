@@ -1,6 +1,7 @@
 /** Describes an election's appearance at a terminal. */
 
 import { plainProse } from '../../../../../client/drawing/index.ts'
+import { compact } from '../../../../../core/base/index.ts'
 import {
   type Booklet,
   decodeBooklet,
@@ -11,7 +12,6 @@ import type { QuestionAppearance } from '../../../../../core/election/rules/inde
 import { type AccompaniedDraft, companionOf } from '../../../../../core/ledger/index.ts'
 import { orFail } from '../../../base/error.ts'
 import { oneLine } from '../../../base/format/text.ts'
-import { compact } from '../../../base/lists.ts'
 
 /** Returns the booklet among the files of a draft that is not sent yet. */
 export function bookletIn(draft: AccompaniedDraft): Booklet | undefined {

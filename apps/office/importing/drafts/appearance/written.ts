@@ -1,7 +1,7 @@
 /** Separates the appearance from the rest of a draft file, and makes the booklet. */
 
 import { win32 } from 'node:path'
-import { type CodedError, present, type Result } from '../../../../../core/base/index.ts'
+import { type CodedError, collect, hasFields, present, type Result } from '../../../../../core/base/index.ts'
 import { checkedJson, object, text, throwJsonError } from '../../../../../core/base/json/index.ts'
 import {
   decodePicture,
@@ -18,7 +18,6 @@ import {
   type QuestionAppearance,
   type Translations,
 } from '../../../../../core/election/rules/index.ts'
-import { hasFields } from '../../../base/lists.ts'
 import { isFields } from '../rules.ts'
 import { DOCUMENT, ORGANISER, PROFILE } from '../schema.ts'
 import { selectTranslations } from '../translations.ts'
@@ -67,7 +66,7 @@ export function splitAppearance(
   return checkedJson('draft-invalid', () => {
     const parts = written.questions.map((question, i) => splitQuestion(question, `question ${i + 1}`, files))
     const profiles = parts.map((part) => part.profiles)
-    const statements = profiles.flat().flatMap(({ statement }) => statement ?? [])
+    const statements = collect(profiles.flat(), ({ statement }) => statement)
     const translations = selectTranslations(new Set(statements), written.translations)
 
     const appearance = present({

@@ -1,5 +1,6 @@
 /** Defines the roles that columns can have in a postal address, and proposes them from the headings. */
 
+import { collect } from '../../../../../core/base/index.ts'
 import { isMost } from '../../../base/lists.ts'
 import { HOUSE_NUMBER_MARK, headingKey, indexHeadings, kindOf } from '../../tables/headings.ts'
 import type { TableRow } from '../../tables/table.ts'
@@ -116,8 +117,7 @@ export function findHouseNumbers(headings: readonly string[], rows: readonly Tab
 
 /** Proposes the roles of a list's columns. Of two columns for one part, it takes the plainer heading. */
 export function proposeAddress(headings: readonly string[]): AddressColumns {
-  const columns = headings
-    .flatMap((heading) => classifyHeading(heading) ?? [])
+  const columns = collect(headings, classifyHeading)
     .sort((a, b) => a.line - b.line || rankOf(a.heading) - rankOf(b.heading))
     .filter(
       (column, i, sorted) =>

@@ -1,4 +1,6 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
+
+import { includesAny } from '../../../../../core/base/index.ts'
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../../tables/headings.ts'
 import { isDitto } from '../../tables/table.ts'
@@ -66,7 +68,7 @@ function unmark(heading: string): string {
 
 /** Whether a template that prints the columns `placed` lays out the address itself. */
 export function laysOutAddress(address: AddressColumns, placed: readonly string[]): boolean {
-  return headingsOf(address).some((heading) => placed.includes(heading))
+  return includesAny(placed, headingsOf(address))
 }
 
 /** Returns the fault of a voter's postal address; undefined if it has none, or if the list has no addresses. */

@@ -1,4 +1,6 @@
 /** Builds a voter's postal address from the roles of the list's columns. It never interprets a heading. */
+
+import { collect, intersect, objectFrom } from '../../../../../core/base/index.ts'
 import { type AddressTexts, orderAddress } from './address-country.ts'
 import { ADDRESS_PARTS, type AddressColumns, type AddressPart, STREET_PARTS } from './address-roles.ts'
 
@@ -41,7 +43,7 @@ export function chooseAddressColumns(address: AddressColumns, cells: CellsByHead
 
   const hasHome = joinCells(cells, address.line) + joinCells(cells, address.street) !== ''
   const isFilled = STREET_PARTS.some((part) => joinCells(cells, address[`mailing-${part}`]) !== '')
-  const headings = isFilled ? ADDRESS_PARTS.flatMap((part) => address[`mailing-${part}`] ?? []) : []
+  const headings = isFilled ? collect(ADDRESS_PARTS, (part) => address[`mailing-${part}`]) : []
   const mailing = joinCells(cells, headings)
   const hasMailing = isFilled && (!hasHome || isPostal(mailing))
   const keepsPlace = hasMailing && !/[,\n]/.test(mailing) && sharesPlace(address, headings, cells)
@@ -65,7 +67,7 @@ function isPostal(text: string): boolean {
 function sharesPlace(address: AddressColumns, mailing: readonly string[], cells: CellsByHeading): boolean {
   if (address['mailing-city']?.length || address['mailing-postcode']?.length) return false
   const used = headingsOf(address)
-  const ordered = Object.keys(cells).filter((heading) => used.includes(heading))
+  const ordered = intersect(Object.keys(cells), used)
   const first = ordered.findIndex(
     (heading) => address.city?.includes(heading) || address.postcode?.includes(heading),
   )
@@ -85,7 +87,7 @@ export function formatAddressLines(
     const text = joinCells(cells, columns[part], separator).replaceAll('\r', '')
     return part === 'apartment' || part === 'box' ? addLabel(text, columns[part]?.[0]) : text
   }
-  const texts = Object.fromEntries(ADDRESS_PARTS.map((part) => [part, textOf(part)])) as AddressTexts
+  const texts = objectFrom(ADDRESS_PARTS, (part) => textOf(part)) as AddressTexts
   return orderAddress(name, texts, language)
 }
 

@@ -1,6 +1,7 @@
 /** Proposes the columns with names, voter numbers, e-mail addresses and weights. */
 
-import { hasRepeats, without } from '../../../base/lists.ts'
+import { without } from '../../../../../core/base/index.ts'
+import { hasRepeats } from '../../../base/lists.ts'
 import { type ColumnKind, kindOf } from '../../tables/headings.ts'
 import type { RoleColumns } from '../../tables/mapping.ts'
 import type { TableRow } from '../../tables/table.ts'

@@ -1,5 +1,6 @@
 /** Proposes the row with the headings. */
 
+import { countWhere } from '../../../../../core/base/index.ts'
 import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
 import { guessCompoundKind } from './compound-headings.ts'
@@ -42,11 +43,12 @@ export function proposeHeading(
   const below = sampleRows(rows.slice(rows.indexOf(first) + 1))
   const shapes = first.cells.map((cell, i) => [shapeOf(cell), profileColumn(below, i).shape] as const)
   if (shapes.some(([top]) => top === 'email')) return { heading: undefined, doubts: [] }
-  const alike = shapes.filter(([top, others]) => top === others && top !== 'words' && top !== 'empty').length
-  const unlike = shapes.filter(
+  const alike = countWhere(shapes, ([top, others]) => top === others && top !== 'words' && top !== 'empty')
+  const unlike = countWhere(
+    shapes,
     ([top, others]) =>
       usual > 1 && (top === 'words' || top === 'code') && others !== top && others !== 'empty',
-  ).length
+  )
 
   const isKnown = first.cells.some((cell) => guessCompoundKind(cell) !== undefined)
   const isProposed = isKnown ? unlike > 0 || alike === 0 : unlike > alike
@@ -63,7 +65,7 @@ export function findWordedHeading(rows: readonly TableRow[], named: readonly str
   let max = 0
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
     const score =
-      row.cells.filter((cell) => kindOf(cell) !== undefined).length + (isNamed(row, named) ? 100 : 0)
+      countWhere(row.cells, (cell) => kindOf(cell) !== undefined) + (isNamed(row, named) ? 100 : 0)
     // Prefer a later row only if it has more filled cells, because a voter's name can look like a heading.
     const isWider = best === undefined || countFilled(row) > countFilled(best)
     if ((isNamed(row, named) || (isWider && isHeading(row.cells))) && score > max) {
@@ -99,7 +101,7 @@ function findVoterAmong(
 
   const isNarrow = ({ cells }: TableRow): boolean => cells.length === 1
   const below = rows.slice(titles.length + 1)
-  const isOneColumn = 2 * below.filter(isNarrow).length >= below.length
+  const isOneColumn = 2 * countWhere(below, isNarrow) >= below.length
   const isListOfNames = titles.length > 1 && isHeading(titles[0]!.cells) && isOneColumn
   return isListOfNames && !isNarrow(heading) ? titles[1] : addressed[1] && addressed[0]
 }

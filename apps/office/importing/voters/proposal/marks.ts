@@ -3,10 +3,10 @@
  * `open-columns.ts` also doubts the columns that have none of these.
  */
 
-import { sumOf } from '../../../../../core/base/index.ts'
+import { includesAny, setOf, sumOf } from '../../../../../core/base/index.ts'
 import { type ValueGroup, valueKey } from '../values.ts'
 
-const keysOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/).map(valueKey))
+const keysOf = (words: string): ReadonlySet<string> => setOf(words.split(/\s+/), valueKey)
 
 const YES =
   keysOf(`yes y true 1 x [x] × ✓ ✔ ✔️ ✅ ☑ ☒ ✗ ✘ √ + * ○ 〇 ◯ ● ok voted present ja wahr oui vrai sí si sì
@@ -54,5 +54,5 @@ export function areMarks(groups: readonly ValueGroup[]): boolean {
   const countRows = (counted: readonly ValueGroup[]): number => sumOf(counted, (group) => group.places.length)
   const marks = filled.filter((_, i) => [YES, NO, SHORT_NO].some((words) => words.has(keys[i]!)))
   if (2 * countRows(marks) <= countRows(filled)) return false
-  return keys.some((key) => NO.has(key)) || (groups.length > 1 && keys.some(isTick))
+  return includesAny(NO, keys) || (groups.length > 1 && keys.some(isTick))
 }

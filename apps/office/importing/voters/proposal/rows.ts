@@ -1,5 +1,6 @@
 /** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
 
+import { countWhere, includesAny } from '../../../../../core/base/index.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { rowNumbers } from '../../tables/table.ts'
 import { joinName, type VoterColumns } from '../columns.ts'
@@ -85,7 +86,7 @@ function endsOf(rows: readonly TableRow[]): readonly TableRow[] {
 function findOddRows(rows: readonly TableRow[], columns: VoterColumns): readonly TableRow[] {
   const bare = usualFilling(rows) > 2 ? rows.filter((row) => countFilled(row) === 1) : []
   const hasDigit = ({ cells }: TableRow): boolean => columns.name.some((i) => /\d/.test(cells[i] ?? ''))
-  const isDigitOdd = rows.length > 2 && rows.filter(hasDigit).length === 1
+  const isDigitOdd = rows.length > 2 && countWhere(rows, hasDigit) === 1
   const isOdd = (row: TableRow): boolean =>
     bare.includes(row) || isLabelled(row, columns) || (isDigitOdd && hasDigit(row) && !hasEmail(row))
   const labelled = columns.weight === undefined ? [] : rows.filter((row) => isLabelled(row, columns))
@@ -110,7 +111,7 @@ function findSumRows(
     const isWanted = column === columns.weight || (isAmount && suspects.some(({ cells }) => cells[column]))
     const sums = isWanted ? findSums(rows, column, hasLabel) : []
     // Among many columns of small numbers, some always add up by chance.
-    return column === columns.weight || sums.some((row) => suspects.includes(row)) ? sums : []
+    return column === columns.weight || includesAny(suspects, sums) ? sums : []
   })
 }
 

@@ -1,6 +1,6 @@
 /** Describes the cells of a column by their form alone, without knowing any word. */
 
-import { addTo } from '../../../../../core/base/index.ts'
+import { addTo, countWhere, sortDescending, sortNumbers } from '../../../../../core/base/index.ts'
 import { isMost } from '../../../base/lists.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { isWeight } from '../weights.ts'
@@ -42,7 +42,7 @@ export function profileColumn(rows: readonly TableRow[], column: number): Column
   const counts = new Map<CellShape, number>([['empty', 0]])
   for (const shape of values.map(shapeOf)) addTo(counts, shape)
   return {
-    shape: [...counts].sort((a, b) => b[1] - a[1])[0]![0],
+    shape: sortDescending(counts, ([, amount]) => amount)[0]![0],
     isFilled: 2 * filled.length > rows.length,
     isVaried: 2 * new Set(values).size > values.length,
     hasSpaces: isMost(values, (value) => /\s/.test(value)),
@@ -50,13 +50,11 @@ export function profileColumn(rows: readonly TableRow[], column: number): Column
 }
 
 export function countFilled({ cells }: TableRow): number {
-  return cells.filter(Boolean).length
+  return countWhere(cells, Boolean)
 }
 
 /** Returns the median number of filled cells in a row. */
 export function usualFilling(rows: readonly TableRow[]): number {
-  const counts = sampleRows(rows)
-    .map(countFilled)
-    .sort((a, b) => a - b)
+  const counts = sortNumbers(sampleRows(rows).map(countFilled))
   return counts[counts.length >> 1] ?? 0
 }

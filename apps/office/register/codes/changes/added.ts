@@ -6,7 +6,7 @@
 import { createHmac } from 'node:crypto'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
-import { toHex, unicodeJson } from '../../../../../core/base/index.ts'
+import { countWhere, indexBy, toHex, unicodeJson } from '../../../../../core/base/index.ts'
 import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../../node/home/index.ts'
 import { say, warn } from '../../../base/diagnostics/message.ts'
@@ -90,9 +90,7 @@ export async function loadNotedPeople(
 ): Promise<ReadonlyMap<string, ListedPerson>> {
   const directory = dirname(origin)
   const ofSeries = seriesIdIn(basename(directory)) === undefined ? [] : await loadNotes(dirname(directory))
-  return new Map(
-    [...ofSeries, ...(await loadNotes(directory))].map((person) => [toHex(tagOf(spares, person)), person]),
-  )
+  return indexBy([...ofSeries, ...(await loadNotes(directory))], (person) => toHex(tagOf(spares, person)))
 }
 
 export async function notePerson(
@@ -112,7 +110,7 @@ export async function notePerson(
 export async function mergeNotes(directory: string, copy: Uint8Array): Promise<void> {
   await changeFile(join(directory, ADDED_FILE), async () => {
     const people = [...(NOTES.safeParse(unicodeJson(copy)).data ?? []), ...(await loadNotes(directory))]
-    const text = JSON.stringify([...new Map(people.map((person) => [personKey(person), person])).values()])
+    const text = JSON.stringify([...indexBy(people, personKey).values()])
     return Buffer.byteLength(text) <= VOTERS_BYTES_MAX ? text : undefined
   })
 }
@@ -177,6 +175,6 @@ export async function loadAddedVoters(
 
 /** Warns if this registrar has not typed some of the added voters. */
 export function warnOfUnseen(added: readonly AddedVoter[], reporter: Reporter): void {
-  const count = added.filter(({ isSeen }) => !isSeen).length
+  const count = countWhere(added, ({ isSeen }) => !isSeen)
   if (count > 0) warn(reporter, say.spares.unseen({ count }))
 }

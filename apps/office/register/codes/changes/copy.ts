@@ -8,7 +8,7 @@
  */
 
 import { type Client, readOriginals } from '../../../../../client/index.ts'
-import { toHex } from '../../../../../core/base/index.ts'
+import { toHex, unique, without } from '../../../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -19,7 +19,6 @@ import { say, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
-import { unique } from '../../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { requiredScale, rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
@@ -138,7 +137,7 @@ export function correctList(
   )
   const isUnlisted = (person: ListedPerson) => former.currentCode(person) && !listed.has(person)
   const added = former.added.filter(isUnlisted)
-  const newcomers = remaining.filter((voter) => !before.has(voter))
+  const newcomers = without(remaining, before)
   requireOnce(added, newcomers)
 
   const lost = former.people.slice(0, former.people.length - former.added.length).filter(isUnlisted)

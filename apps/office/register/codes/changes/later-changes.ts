@@ -5,7 +5,7 @@
 
 import { dirname, join } from 'node:path'
 import { allRecords, type Client } from '../../../../../client/index.ts'
-import { toHex } from '../../../../../core/base/index.ts'
+import { toHex, without } from '../../../../../core/base/index.ts'
 import {
   awaitsCount,
   closingOf,
@@ -76,7 +76,7 @@ async function fetchLaterRevocations(
 
   const endedMember = memberOf(group, ended)
   const revocations: Revocation[] = []
-  for (const record of allRecords({ members: group.members.filter((member) => member !== endedMember) })) {
+  for (const record of allRecords({ members: without(group.members, [endedMember]) })) {
     const later = revocationsSince(record, ended.course?.cancelledAt ?? draftedAt(ended))
     if (later.length === 0) continue
 

@@ -1,5 +1,6 @@
 /** Chooses the spare letter that a person gets. All of the person's ballot papers give out the same one. */
 import type { Client } from '../../../../../client/index.ts'
+import { collect } from '../../../../../core/base/index.ts'
 import type { VoterChange } from '../../../../../core/ledger/index.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import { hasSigned, waitingRequests } from '../../../network/queries/request-status.ts'
@@ -34,9 +35,10 @@ export function progressOf(
   { kind, person }: PersonChange,
   targets: readonly ElectionCodes[],
 ): Progress {
-  const numbers = register.elections
-    .filter((codes) => isLive(codes, kind))
-    .flatMap((codes) => numberOn(codes, register.currentCode(person, codes)) ?? [])
+  const numbers = collect(
+    register.elections.filter((codes) => isLive(codes, kind)),
+    (codes) => numberOn(codes, register.currentCode(person, codes)),
+  )
   const begun =
     kind === 'remove'
       ? undefined

@@ -7,7 +7,7 @@
  */
 
 import type { Client } from '../../../../../client/index.ts'
-import { durationText, equalBytes, toHex } from '../../../../../core/base/index.ts'
+import { durationText, equalBytes, setOf, toHex } from '../../../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
 import {
@@ -57,8 +57,8 @@ export async function requireExchanged(
 
   const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
     `${toHex(credential)},${weight}`
-  const known = new Set(expected.entries.map(textOf))
-  const offered = new Set(rollEntries(roll).map(textOf))
+  const known = setOf(expected.entries, textOf)
+  const offered = setOf(rollEntries(roll), textOf)
   const added = offered.difference(known).size
   const missing = known.difference(offered).size
   throw new Refusal(

@@ -5,7 +5,7 @@
  */
 
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
-import { equalBytes, sumBigInts, sumOf } from '../../../../../core/base/index.ts'
+import { compact, equalBytes, sumBigInts, sumOf } from '../../../../../core/base/index.ts'
 import { payloadHash, publicCredentialsJson, type RollEntry } from '../../../../../core/election/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
@@ -15,7 +15,6 @@ import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { localTime } from '../../../base/format/local-time.ts'
 import { count, toInteger } from '../../../base/format/text.ts'
-import { compact } from '../../../base/lists.ts'
 import { canHaveResult } from '../../../network/queries/records.ts'
 import { byCredential } from '../../codes/credentials.ts'
 import { weightsOf } from '../../codes/weight-report.ts'

@@ -17,7 +17,7 @@
 import { createHmac } from 'node:crypto'
 import { join } from 'node:path'
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
-import { equalBytes, toHex } from '../../../../../core/base/index.ts'
+import { collect, countDistinct, equalBytes, indexBy, toHex, unique } from '../../../../../core/base/index.ts'
 import { compareCredentials, type RollEntry } from '../../../../../core/election/index.ts'
 import {
   type ExchangeTerms,
@@ -38,7 +38,7 @@ import {
   replaceFile,
 } from '../../../base/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../base/limits.ts'
-import { includesBytes, unique } from '../../../base/lists.ts'
+import { includesBytes } from '../../../base/lists.ts'
 import { type ListedPerson, personKey } from '../../../importing/voters/directory.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 import { fetchExchanges } from '../../../network/queries/records.ts'
@@ -227,9 +227,9 @@ async function loadNotedHolders(
       const path = notePath(signer, uuid, hash)
       if (!(await pathExists(path))) continue
 
-      voters ??= new Map(list.map((voter) => [computeMark(signer, exchange, voter), voter]))
+      voters ??= indexBy(list, (voter) => computeMark(signer, exchange, voter))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
-      const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
+      const people = collect(marks, (mark) => voters?.get(mark))
       const lost = new Set((await loadLines(`${path}.names`)).filter((_, i) => !voters?.has(marks[i]!)))
       const changed = own.filter(
         ({ name }) => lost.size > 0 && lost.has(computeMark(signer, exchange, { name })),
@@ -309,7 +309,7 @@ export async function warnOfUncomparedGroups(
 ): Promise<void> {
   const exchanges = await fetchExchanges(client, uuid)
   const held = exchanges.filter(({ read }) => hasResult(read.record))
-  if (new Set(held.map(groupKey)).size < 2) return
+  if (countDistinct(held, groupKey) < 2) return
 
   const lines = await loadLines(comparedPath(key))
   if (lines.some((line) => held.every((exchange) => isAmong(exchange, line.split(' '))))) return

@@ -5,11 +5,11 @@
 
 import { storedCause, storedCauseText } from '../../../../../client/causes/index.ts'
 import type { CertifiedExchange } from '../../../../../client/index.ts'
+import { collect, compact, countWhere } from '../../../../../core/base/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { ALL_TEXTS as CAUSES } from '../../../../locales/compiled/causes-eager.ts'
 import type { Texts } from '../../../../locales/compiled/office.ts'
 import type { TranslatableMessage } from '../../../base/diagnostics/message.ts'
-import { compact } from '../../../base/lists.ts'
 import { canHaveResult } from '../../../network/queries/records.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
@@ -29,7 +29,7 @@ export function abandonedMessages(
 
     const { draft } = first.read.record
     const cause = storedCause(first.read.record)
-    const tickets = records.flatMap(({ roll }) => roll?.voters ?? [])
+    const tickets = collect(records, ({ roll }) => roll?.voters)
     return (t) =>
       t.abandoned({
         exchange: draft.uuid,
@@ -70,5 +70,5 @@ export function uncountedMessages(
 }
 
 function peopleOf(weight: bigint, listed: ListedPeople | undefined, t: Texts): string {
-  return listed ? t.listed({ people: listed.filter((person) => person.weight === weight).length }) : ''
+  return listed ? t.listed({ people: countWhere(listed, (person) => person.weight === weight) }) : ''
 }

@@ -1,7 +1,7 @@
 /** Writes the roll that an election's exchanges produce. */
 
 import type { Client } from '../../../../../client/index.ts'
-import { groupBy, sumOf } from '../../../../../core/base/index.ts'
+import { countWhere, groupBy, sumOf } from '../../../../../core/base/index.ts'
 import { say } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
@@ -72,7 +72,7 @@ function findExcess(
     return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
   for (const [weight, alike] of groupBy(exchanges, (exchange) => exchange.weight)) {
     const tickets = ticketsIn(alike)
-    const people = voters.filter((voter) => voter.weight === BigInt(weight)).length
+    const people = countWhere(voters, (voter) => voter.weight === BigInt(weight))
     if (tickets > people)
       return { tickets: `${tickets} tickets of weight ${weight}`, people: `${people} people of this weight` }
   }

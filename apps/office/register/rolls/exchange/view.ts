@@ -1,7 +1,7 @@
 /** Describes exchanges (`core/election/exchange/exchange.ts`) for the terminal and for scripts. */
 
 import type { CertifiedExchange } from '../../../../../client/index.ts'
-import { isoTime } from '../../../../../core/base/index.ts'
+import { compact, isoTime } from '../../../../../core/base/index.ts'
 import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../../../../core/election/internal.ts'
 import {
   type ElectionDraft,
@@ -11,7 +11,6 @@ import {
 } from '../../../../../core/ledger/index.ts'
 import { clockTime } from '../../../base/format/local-time.ts'
 import { table, toInteger } from '../../../base/format/text.ts'
-import { compact } from '../../../base/lists.ts'
 
 /** An exchange in the output of `--json`. */
 export interface ExchangeView {

@@ -1,6 +1,7 @@
 /** Finds the weights and groups of voters for which an election has no exchange. */
 
 import { votesText } from '../../../../../client/format/index.ts'
+import { countWhere } from '../../../../../core/base/index.ts'
 import type { ExchangeTerms } from '../../../../../core/election/internal.ts'
 import { rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
@@ -40,7 +41,7 @@ export function groupsWithoutExchange(
   return [...new Map(exchanges.map((exchange) => [exchange.weight, exchange.groups]))].flatMap(
     ([weight, groups]) => {
       const missing =
-        groups - exchanges.filter((exchange) => exchange.weight === weight && !exchange.isReserve).length
+        groups - countWhere(exchanges, (exchange) => exchange.weight === weight && !exchange.isReserve)
       return missing > 0 ? [{ weight, groups, missing }] : []
     },
   )

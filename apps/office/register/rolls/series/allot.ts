@@ -4,11 +4,11 @@
  * A voter has one value in each column, so a list cannot put a voter in two wards.
  */
 
+import { collect, compact, setOf, sortBy, sortNumbers, unique } from '../../../../../core/base/index.ts'
 import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../../base/format/text.ts'
-import { compact, unique } from '../../../base/lists.ts'
 import { nameKey } from '../../../importing/voters/names.ts'
 import { groupValues, valueKey, valuesMessage } from '../../../importing/voters/values.ts'
 import type { ListedVoter, VoterList } from '../../../importing/voters/voter-list.ts'
@@ -47,7 +47,7 @@ export function audienceText(audience: PaperAudience | undefined): string {
 
 /** Returns those of `papers` that are limited by one column, but share no value in it. */
 export function exclusivePapers(series: PaperSeries, papers: readonly number[]): readonly string[] {
-  const audiences = papers.flatMap((paper) => audienceOf(series, paper) ?? [])
+  const audiences = collect(papers, (paper) => audienceOf(series, paper))
   const isMet = ({ column, values }: PaperAudience): boolean => {
     const rivals = audiences.filter((rival) => nameKey(rival.column) === nameKey(column))
     return values.some((value) =>
@@ -66,7 +66,7 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
   const limited = compact(audiences)
 
   // If the mapping has one column that the draft does not name, it stands for the draft's remaining one.
-  const named = new Set(limited.map(({ column }) => nameKey(column)))
+  const named = setOf(limited, ({ column }) => nameKey(column))
   const mapped = paperColumns.map(nameKey)
   const open = [...named].filter((key) => !mapped.includes(key))
   const spare = mapped.filter((key) => !named.has(key))
@@ -82,7 +82,7 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
     groups.get(columnOf(audience))!.get(valueKey(value))?.places ?? []
   const indexes = audiences.map((audience) => {
     const voterIndexes = audience?.values.flatMap((value) => placesOf(audience, value)) ?? voters.keys()
-    return unique(voterIndexes).sort((a, b) => a - b)
+    return sortNumbers(unique(voterIndexes))
   })
 
   const served = new Set(indexes.flat())
@@ -111,10 +111,11 @@ function findDoubts(
   named: readonly string[],
   valueGroups: Groups,
 ): readonly TranslatableMessage[] {
-  const keys = new Set(named.map(valueKey))
-  const unused = [...valueGroups.values()]
-    .filter(({ value }) => !keys.has(valueKey(value)))
-    .sort((a, b) => a.places.length - b.places.length)
+  const keys = setOf(named, valueKey)
+  const unused = sortBy(
+    [...valueGroups.values()].filter(({ value }) => !keys.has(valueKey(value))),
+    ({ places }) => places.length,
+  )
   const unmet = unique(named).filter((value) => !valueGroups.has(valueKey(value)))
 
   const doubts: TranslatableMessage[] = []

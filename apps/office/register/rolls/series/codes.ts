@@ -5,7 +5,7 @@
  */
 
 import { join } from 'node:path'
-import { sumBigInts } from '../../../../../core/base/index.ts'
+import { itemsAt, sumBigInts } from '../../../../../core/base/index.ts'
 import { memberUuids } from '../../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
@@ -63,8 +63,8 @@ export async function generatePapers(
   const files = new Map<string, RollPaths>([[id, { roll, register: issued.register }]])
   const papers = []
   for (const [i, election] of memberUuids(id, series).entries()) {
-    const voters = indexes[i]!.map((index) => table.voters[index]!)
-    const codes = indexes[i]!.map((index) => made.credentials[index]!)
+    const voters = itemsAt(table.voters, indexes[i]!)
+    const codes = itemsAt(made.credentials, indexes[i]!)
     const paperCodes = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
     const paper = { ...table, voters: [...voters, ...spares] }
     const { roll, register } = await writeCodeSet(join(out, election), paper, paperCodes, {

@@ -106,8 +106,8 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'apps/enrolment/entries/entry.ts',
-        find: '?.groups}`)).size > 1)',
-        replace: '?.groups}`)).size > 2)',
+        find: '?.groups}`) > 1)',
+        replace: '?.groups}`) > 2)',
       },
     ],
     convictedBy: ['result'],

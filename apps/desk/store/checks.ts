@@ -3,7 +3,6 @@
  * the trial must be repeated.
  */
 
-import { compact } from '../../../core/base/index.ts'
 import type { DraftContent } from './draft.ts'
 import type { ElectionFolder } from './election.ts'
 import { electionFile, fileSchema, STRING_OR_EMPTY, versionOf } from './json-file.ts'
@@ -18,7 +17,7 @@ const checksFile = electionFile('checks.json', CHECKS)
 
 /** Returns the version of a draft's texts. Dates are left out, so they can change without a new trial. */
 function hashTexts({ name, description, questions, quorum }: DraftContent): string {
-  return versionOf([name, description, questions, ...compact([quorum])])
+  return versionOf([name, description, questions, ...(quorum === undefined ? [] : [quorum])])
 }
 
 /** Whether people have tried the draft as it is now. */

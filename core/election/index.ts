@@ -74,12 +74,11 @@ export {
 export { type BallotReplacement, signReplacement, verifyReplacement } from './ballots/replacement.ts'
 export { ballotId, ballotIdOf, isEncoded, tracker } from './ballots/tracker.ts'
 export { verifyAnyBallots, verifyBallot, verifyBallots } from './ballots/verify-ballot.ts'
-export { accelerateBallot, acceleratorBytes } from './batch-verification/accelerator.ts'
+export { accelerateBallot } from './batch-verification/accelerator.ts'
 export {
   type BallotOutcome,
   type BatchTools,
   type SentBallot,
-  verifyAccelerated,
   verifySentBallots,
 } from './batch-verification/verify-accelerated.ts'
 export {

@@ -9,6 +9,7 @@ export {
   type PlainAnswer,
   signAnyBallot,
 } from './ballots/create-ballot.ts'
+export { formatPlace } from './ballots/rejection.ts'
 export { listBallotFaults } from './ballots/verify-ballot.ts'
 export { createExchangeBallot } from './exchange/ballot.ts'
 export {
@@ -22,7 +23,6 @@ export {
   exchangeUuidsWhile,
   groupOf,
   isReserveOf,
-  MAX_EXCHANGE_GROUPS,
 } from './exchange/exchange.ts'
 export { anyBallotJson, parseAnyBallot } from './formats/ballot-json.ts'
 export { createAnyElection, parseAnyElection } from './formats/election-json.ts'
@@ -41,10 +41,10 @@ export {
   encodeShuffle,
   shuffleBytes,
 } from './mixnet/bytes.ts'
-export { createShuffle, makeShuffle } from './mixnet/create-shuffle.ts'
+export { makeShuffle } from './mixnet/create-shuffle.ts'
 export { adoptGenerators, knownGenerators } from './mixnet/generators.ts'
 export { shuffledRows } from './mixnet/layout.ts'
-export { computeFlatResult, decryptRows, type FlatDecryption, type FlatResult } from './mixnet/plaintexts.ts'
+export { computeFlatResult, type FlatDecryption, type FlatResult } from './mixnet/plaintexts.ts'
 export {
   compactDecryption,
   factorsOfChunk,
@@ -61,11 +61,11 @@ export {
   sliceOf,
   wholeOf,
 } from './mixnet/record-list.ts'
-export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
+export { type FlatTally, flatRow, flatTally, sortRow, splitRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'
 export { findQuestionShuffleError, findShuffleError } from './mixnet/verify-shuffle.ts'
 export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'
-export { collectNumbersRows, decodeRow, encodeRow, replaceNumbersRows, sortedRow } from './numbers/tally.ts'
+export { decodeRow, replaceNumbersRows } from './numbers/tally.ts'
 export * from './question-types.ts'
-export { combineDecryptions, computeAnyResult, decryptTally } from './tally/result.ts'
+export { combineDecryptions, decryptTally } from './tally/result.ts'

@@ -16,9 +16,8 @@ import {
   toHex,
   utf8,
 } from '../base/index.ts'
-import { checkedJson, list, object, throwJsonError } from '../base/json/index.ts'
+import { checkedJson, list, object, throwJsonError, wholeNumber } from '../base/json/index.ts'
 import { PUBLIC_KEY_BYTES, sha256 } from '../crypto/index.ts'
-import { isIntegerIn } from './checks.ts'
 import * as limits from './limits.ts'
 import { PARAMETER_NAMES } from './parameters.ts'
 import { NEWEST_VERSION, OLDEST_VERSION } from './protocol-version.ts'
@@ -65,12 +64,6 @@ export function isMultiaddrWithPeerId(text: string): boolean {
   return isMultiaddr(text) && text.includes('/p2p/')
 }
 
-function parseWholeNumber(value: unknown, where: string, [min, max]: readonly [number, number]): number {
-  if (typeof value !== 'number' || !isIntegerIn(value, min, max))
-    throwJsonError(where, `must be a whole number from ${min} to ${max}`)
-  return value
-}
-
 export function parseParty(item: unknown, where: string): Party {
   const fields = object(item, where, ['name', 'publicKey'])
   return {
@@ -108,7 +101,7 @@ function parseParameters(value: unknown): Parameters {
   const parameters: { -readonly [K in keyof Parameters]: number } = { ...DEFAULT_PARAMETERS }
   for (const name of PARAMETER_NAMES)
     if (given[name] !== undefined)
-      parameters[name] = parseWholeNumber(given[name], `parameters.${name}`, PARAMETER_RANGES[name])
+      parameters[name] = wholeNumber(given[name], `parameters.${name}`, PARAMETER_RANGES[name])
 
   if (parameters.heartbeatMs < parameters.blockIntervalMs)
     throwJsonError('parameters.heartbeatMs', 'must not be below blockIntervalMs')
@@ -128,7 +121,7 @@ export function parametersFault(given: Parameters): string | undefined {
 /** Version 1 is expressed by omitting the field, so that older releases can still read the file. */
 function parseProtocolVersion(value: unknown): number {
   const range = [OLDEST_VERSION + 1, limits.MAX_PROTOCOL_VERSION] as const
-  const version = parseWholeNumber(value, 'protocolVersion', range)
+  const version = wholeNumber(value, 'protocolVersion', range)
   if (version > NEWEST_VERSION)
     throwJsonError(
       'protocolVersion',
@@ -155,7 +148,7 @@ function parseGenesisFields(json: unknown): Genesis {
   return present({
     network: parseName(fields.network, 'network'),
     practice: practice as true | undefined,
-    time: parseWholeNumber(fields.time, 'time', [0, Number.MAX_SAFE_INTEGER]),
+    time: wholeNumber(fields.time, 'time', [0, Number.MAX_SAFE_INTEGER]),
     validators: requireDistinctParties(
       list(fields.validators, 'validators', [1, limits.MAX_VALIDATORS], parseValidator),
       'validators',

@@ -7,7 +7,6 @@ import {
   compactDecryption,
   computeFlatResult,
   decryptionText,
-  encodeRow,
   findDecryptionError,
   flatRow,
   makeDecryption,
@@ -16,6 +15,7 @@ import {
   shuffledRows,
   shuffleText,
 } from '../../core/election/internal.ts'
+import { encodeRow } from '../../core/election/numbers/tally.ts'
 import { aTalliedBoardOfAnyType } from '../support/election/any-election.ts'
 import { seeded } from '../support/election/builders.ts'
 import { inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'

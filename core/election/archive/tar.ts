@@ -43,9 +43,7 @@ export interface TarFile {
 
 /** Writes a tar archive. `time` is the modification time of every file, in seconds since 1970. */
 export function encodeTar(files: Iterable<TarFile>, time: number): Uint8Array {
-  const parts: Uint8Array[] = []
-  for (const file of files) parts.push(...encodeTarFile(file, time))
-  return concatAll(parts)
+  return concatAll([...files].flatMap((file) => encodeTarFile(file, time)))
 }
 
 /** Writes one file of a tar: header, content, padding. A whole tar is just a concatenation of these parts. */
@@ -141,9 +139,8 @@ export function* tarFiles(
 /** Reads a tar that arrives in chunks of any size. Holds little more than one file in memory. */
 export async function* arrivingTarFiles(
   chunks: AsyncIterable<Uint8Array>,
-  limits: TarLimits = ARCHIVE_LIMITS,
 ): AsyncGenerator<Result<DatedTarFile, Refused>, void> {
-  const readFile = createReader(limits)
+  const readFile = createReader(ARCHIVE_LIMITS)
   let buffer = new Uint8Array()
   /**
    * `start` is the offset of the buffered bytes in the tar, and `length` is how many there are. `needed` is
@@ -165,12 +162,12 @@ export async function* arrivingTarFiles(
 
     const bytes = buffer.subarray(0, length)
     let at = 0
-    for (needed = neededBytes(bytes, limits); at + needed <= length;) {
+    for (needed = neededBytes(bytes); at + needed <= length;) {
       const file = readFile(sourceOf(bytes), at, start)
       yield file
       if (!file.ok) return
       at = endOf(file.value) - start
-      needed = neededBytes(bytes.subarray(at), limits)
+      needed = neededBytes(bytes.subarray(at))
     }
 
     buffer = buffer.subarray(at)
@@ -196,9 +193,9 @@ const EMPTY: Result<never, Refused> = refuse('archive-malformed', 'empty')
  * Returns how many bytes must be buffered to read or refuse the first file in `bytes`. If the header is
  * invalid, the header alone is enough.
  */
-function neededBytes(bytes: Uint8Array, limits: TarLimits): number {
+function neededBytes(bytes: Uint8Array): number {
   const size = (bytes.length < BLOCK ? undefined : readHeader(bytes.subarray(0, BLOCK)))?.size ?? 0
-  return size > limits.fileBytes ? BLOCK : BLOCK + size + countPadding(size)
+  return size > MAX_ARCHIVE_FILE_BYTES ? BLOCK : BLOCK + size + countPadding(size)
 }
 
 function endOf({ at, content }: DatedTarFile): number {
@@ -242,20 +239,10 @@ function readHeader(
   block: Uint8Array,
 ): { readonly name: string; readonly size: number; readonly time: number } | undefined {
   const name = fromUtf8(block.subarray(0, Math.min(block.indexOf(0), NAME_BYTES)))
-  const size = parseOctal(block, SIZE_AT)
-  const time = parseOctal(block, TIME_AT)
-  if (name === undefined || !NAME.test(name) || size === undefined || time === undefined) return undefined
+  const size = parseOctal(block, SIZE_AT, SIZE_AT + 11)
+  const time = parseOctal(block, TIME_AT, TIME_AT + 11)
+  if (name === undefined || !NAME.test(name) || size < 0 || time < 0) return undefined
   return equalBytes(writeHeader(EXPECTED, name, size, time), block) ? { name, size, time } : undefined
-}
-
-function parseOctal(block: Uint8Array, at: number): number | undefined {
-  let value = 0
-  for (let i = at; i < at + 11; i++) {
-    const digit = block[i]! - 0x30
-    if (digit < 0 || digit > 7) return undefined
-    value = 8 * value + digit
-  }
-  return value
 }
 
 /** A header without the fields that differ between files: name, size, time and checksum. */
@@ -299,3 +286,14 @@ function formatOctal(value: number): string {
 }
 
 const countPadding = (size: number): number => (BLOCK - (size % BLOCK)) % BLOCK
+
+/** Reads the octal digits from `from` up to `to`. Returns -1 if a byte is no such digit. */
+export function parseOctal(block: Uint8Array, from: number, to: number): number {
+  let value = 0
+  for (let i = from; i < to; i++) {
+    const digit = block[i]! - 0x30
+    if (digit < 0 || digit > 7) return -1
+    value = 8 * value + digit
+  }
+  return value
+}

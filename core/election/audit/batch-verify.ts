@@ -21,6 +21,7 @@ import type { ByteSource } from '../archive/tar.ts'
 import { type BallotPlan, concatBallotValues, planBallots } from '../batch-verification/batch-plan.ts'
 import { findInvalid } from '../batch-verification/bisection.ts'
 import { MAX_SEARCH_PASSES } from '../limits.ts'
+import { range } from '../range.ts'
 import type { Election } from '../types.ts'
 import { areHintsOf, HINTS_HEAD_BYTES } from './hints.ts'
 import { BALLOTS_AT_ONCE, type BallotWork, ballotWeight } from './work.ts'
@@ -95,9 +96,7 @@ function groupUnproven(
   let size = max
   while (size > 0 && batchPoints(plan, size) > MAX_BATCH_POINTS) size--
 
-  const unproven = Array.from({ length: to - from }, (_, i) => from + i).filter(
-    (index) => isProven[index - from] === 0,
-  )
+  const unproven = range(from, to).filter((index) => isProven[index - from] === 0)
   return size > 0 ? batchesOf(unproven, size) : []
 }
 

@@ -226,7 +226,7 @@ function createOrderCheck(checklist: AuditChecklist): Order {
   return {
     next: ({ event, place }) => {
       const { type, payload } = event
-      const fail = (problem: string): void => checklist.fail('A05', `${place}: ${problem}`)
+      const fail = checklist.failAt('A05', { place })
       if (last === undefined && type !== 'Setup') checklist.fail('A05', NOT_SETUP)
       last ??= 'Setup'
       if (RANKS[type] < RANKS[last]) fail(`comes after ${last}`)

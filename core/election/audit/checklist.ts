@@ -3,7 +3,7 @@
  * of a check number never changes.
  */
 
-import { getOrInsert } from '../../base/index.ts'
+import { getOrInsert, listText, type Result } from '../../base/index.ts'
 import { MAX_AUDIT_FAILURES } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
 
@@ -42,6 +42,8 @@ export const CHECK_IDS: readonly AuditCheckId[] = (Object.keys(AUDIT_CHECKS) as 
 
 export interface AuditChecklist {
   fail(id: AuditCheckId, detail: string): void
+  /** Returns a function that fails the check with a problem of this event. */
+  failAt(id: AuditCheckId, event: { readonly place: string }): (problem: string) => void
   unchecked(id: AuditCheckId, why: string): void
   /** Adds a note to a check. The report shows the note only if the check passes. */
   note(id: AuditCheckId, detail: string): void
@@ -77,6 +79,10 @@ export function createChecklist(): AuditChecklist {
 
   return {
     fail,
+    failAt:
+      (id, { place }) =>
+      (problem) =>
+        fail(id, `${place}: ${problem}`),
     unchecked: (id, why) => fail(id, `not checked: ${why}`),
     note: (id, detail) => notes.set(id, [...(notes.get(id) ?? []), detail]),
     withShuffles: () => {
@@ -84,4 +90,19 @@ export function createChecklist(): AuditChecklist {
     },
     checks: () => ids.flatMap(listChecks),
   }
+}
+
+/** Names trustees by their numbers, for the detail of a check. */
+export function nameTrustees(owners: readonly number[]): string {
+  return `${owners.length === 1 ? 'trustee' : 'trustees'} ${listText(owners.map(String))}`
+}
+
+/** Returns the value of a result. Reports a refusal to `fail`, and returns undefined then. */
+export function valueOrFail<T>(
+  result: Result<T, { readonly code: string; readonly detail: string }>,
+  fail: (problem: string) => void,
+): T | undefined {
+  if (result.ok) return result.value
+  fail(result.error.detail)
+  return undefined
 }

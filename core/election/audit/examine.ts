@@ -8,6 +8,7 @@ import { listBallotFaults, verifyBallots } from '../ballots/verify-ballot.ts'
 import { parseAnyBallot, parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } from '../question-types.ts'
+import { range } from '../range.ts'
 import { addBallots, assembleTally, emptyTally, tallyPoints } from '../tally/encrypted-tally.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
 import { type AuditHints, createBatchVerifier } from './batch-verify.ts'
@@ -50,7 +51,7 @@ export function createExaminer(
   const parse = selectBallotParser(election?.questions)
 
   return (from, to) => {
-    const ballots = Array.from({ length: to - from }, (_, i) => readBallot(work, from + i))
+    const ballots = range(from, to).map((index) => readBallot(work, index))
     const misnamed = ballots.flatMap((ballot) => ballot.misnamed)
     const proven = prove?.(
       from,

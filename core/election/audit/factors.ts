@@ -3,7 +3,7 @@
  * (`proofs/factor-proof.ts`). This is part of check A16. An archive alone cannot prove the factors correct,
  * so the proofs come in a separate file. The report gets a note about any decryption that has no such proof.
  */
-import { equalBytes, listText, ok, type Result, refuse } from '../../base/index.ts'
+import { equalBytes, ok, type Result, refuse } from '../../base/index.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { exchangeIn } from '../exchange/exchange.ts'
 import type { FlatDecryption } from '../mixnet/plaintexts.ts'
@@ -12,6 +12,7 @@ import { countOf, type FlatTally } from '../mixnet/rows.ts'
 import { hashFactorStatement, verifyStatement } from '../proofs/factor-proof.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { AuditChecklist } from './checklist.ts'
+import { nameTrustees } from './checklist.ts'
 import { auditIrregular } from './irregular.ts'
 import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'
@@ -100,7 +101,7 @@ function describeUnproven(
   owners: readonly number[],
   hasFile: boolean,
 ): string {
-  const subject = `${owners.length === 1 ? 'trustee' : 'trustees'} ${listText(owners.map(String))}`
+  const subject = nameTrustees(owners)
   const missing = hasFile
     ? 'the file of proofs has none for them'
     : 'no file of proofs (.proofs) came with it'

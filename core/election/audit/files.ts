@@ -211,10 +211,7 @@ function createTable(): GrowingTable {
     kinds[count] = number
     count += 1
     if (slots[slot] === 0) slots[slot] = count
-    else {
-      const text = toHex(name)
-      appendTo(more, text, count - 1)
-    }
+    else appendTo(more, toHex(name), count - 1)
     return 'new'
   }
 

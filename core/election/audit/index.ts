@@ -4,9 +4,6 @@
  */
 
 export { type ByteSource, createReadAhead, sourceOf } from '../archive/tar.ts'
-export { isLists } from '../question-types.ts'
-export { choiceNames } from '../setup/questions.ts'
-export { addCounts } from '../tally/result.ts'
 export { type AuditProgress, auditArchive, type OpenAudit, openAudit } from './audit.ts'
 export type { AuditHints } from './batch-verify.ts'
 export { createExaminer, type ExaminedBallots } from './examine.ts'

@@ -42,6 +42,7 @@ import type { EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
 import { type AuditedBoard, type LocatedEvent, takePayload } from './board.ts'
 import type { AuditChecklist } from './checklist.ts'
+import { valueOrFail } from './checklist.ts'
 import { auditFactors } from './factors.ts'
 import { selectParsers } from './forms.ts'
 import { type AuditReport, NOT_YET } from './report.ts'
@@ -107,17 +108,12 @@ function auditTally(
   counted: CountedBallots | undefined,
   checklist: AuditChecklist,
 ): FlatTally | undefined {
-  const fail = (problem: string): void => checklist.fail('A15', `${by.place}: ${problem}`)
-  const sized = parseSizedTally(takePayload(board, by) ?? '')
-  if (!sized.ok) {
-    fail(sized.error.detail)
-    return undefined
-  }
+  const fail = checklist.failAt('A15', by)
+  const sized = valueOrFail(parseSizedTally(takePayload(board, by) ?? ''), fail)
+  if (sized === undefined) return undefined
 
-  const { num_tallied: numTallied, total_weight: totalWeight, encrypted_tally: hash } = sized.value
-  const parsed = selectParsers(election).tally(board.takeLongText(hash, by, 'the tally'))
-  const tally = parsed.ok ? parsed.value : undefined
-  if (!parsed.ok) fail(parsed.error.detail)
+  const { num_tallied: numTallied, total_weight: totalWeight, encrypted_tally: hash } = sized
+  const tally = valueOrFail(selectParsers(election).tally(board.takeLongText(hash, by, 'the tally')), fail)
   if (counted === undefined) {
     checklist.unchecked('A15', 'the ballots cannot be counted')
     return tally
@@ -190,14 +186,11 @@ function auditDecryptions(
   const keys = trustees === undefined ? undefined : verificationKeys(trustees)
 
   for (const by of events) {
-    const fail = (problem: string): void => checklist.fail('A16', `${by.place}: ${problem}`)
-    const owned = parseOwned(takePayload(board, by) ?? '')
-    if (!owned.ok) {
-      fail(owned.error.detail)
-      continue
-    }
+    const fail = checklist.failAt('A16', by)
+    const owned = valueOrFail(parseOwned(takePayload(board, by) ?? ''), fail)
+    if (owned === undefined) continue
 
-    const { owner, payload: hash } = owned.value
+    const { owner, payload: hash } = owned
     const decryption = selectParsers(election).decryption(board.takeLongText(hash, by, 'the decryption'))
     if (!decryption.ok) fail(decryption.error.detail)
 
@@ -258,14 +251,10 @@ function auditResult(
   points: readonly Uint8Array[] | undefined,
   checklist: AuditChecklist,
 ): AuditedOutcome {
-  const fail = (problem: string): void => checklist.fail('A18', `${by.place}: ${problem}`)
-  const result = selectParsers(election).result(takePayload(board, by) ?? '')
-  if (!result.ok) {
-    fail(result.error.detail)
-    return {}
-  }
+  const fail = checklist.failAt('A18', by)
+  const counts = valueOrFail(selectParsers(election).result(takePayload(board, by) ?? ''), fail)
+  if (counts === undefined) return {}
 
-  const counts = result.value
   if (points === undefined) {
     checklist.unchecked('A18', 'the trustees, the tally or enough good decryptions are missing')
     return { result: counts }

@@ -6,7 +6,7 @@
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive/archive.ts'
 import { archiveHeaderJson } from '../archive/events.ts'
-import { type ByteSource, frameTarFile, TAR_BLOCK_BYTES } from '../archive/tar.ts'
+import { type ByteSource, frameTarFile, parseOctal, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 
 /**
@@ -134,15 +134,4 @@ function readName(block: Uint8Array, hash: Uint8Array): number {
     sum += first + second - 2 * ZERO
   }
   return sum
-}
-
-/** Parses octal digits; returns -1 if a byte is not an octal digit. */
-function parseOctal(block: Uint8Array, from: number, to: number): number {
-  let value = 0
-  for (let i = from; i < to; i++) {
-    const digit = block[i]! - ZERO
-    if (digit < 0 || digit > 7) return -1
-    value = 8 * value + digit
-  }
-  return value
 }

@@ -18,6 +18,7 @@ import {
   toHex,
   utf8,
 } from '../../base/index.ts'
+import { isIntegerIn } from '../formats/json.ts'
 import { FACTOR_PROOF_BYTES, MAX_TRUSTEES } from '../limits.ts'
 import { isUuid } from '../setup/election.ts'
 
@@ -108,8 +109,8 @@ function parseProofList(list: unknown): readonly OwnedFactorProof[] | undefined 
   const proofs: OwnedFactorProof[] = []
   for (const { owner, proof: text } of list.map(fieldsOf)) {
     const proof = parseHex(text, FACTOR_PROOF_BYTES)
-    if (proof === undefined || typeof owner !== 'number' || !Number.isInteger(owner)) return undefined
-    if (owner <= (proofs.at(-1)?.owner ?? 0) || owner > MAX_TRUSTEES) return undefined
+    const previous = proofs.at(-1)?.owner ?? 0
+    if (proof === undefined || !isIntegerIn(owner, previous + 1, MAX_TRUSTEES)) return undefined
     proofs.push({ owner, proof })
   }
   return proofs

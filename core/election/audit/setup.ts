@@ -9,7 +9,7 @@ import { parseAnyElection } from '../formats/election-json.ts'
 import type { AnyElection } from '../question-types.ts'
 import type { TrusteeKind } from '../types.ts'
 import type { RollRejection } from '../voters/roll-stream.ts'
-import { type AuditedBoard, type LocatedEvent, takeFileText } from './board.ts'
+import { type AuditedBoard, type LocatedEvent, takeFileText, takePayload } from './board.ts'
 import type { AuditCheckId, AuditChecklist } from './checklist.ts'
 import { loadFile } from './files.ts'
 import { type ArchivedRoll, readRoll } from './roll.ts'
@@ -23,10 +23,7 @@ export interface SetupParts {
 
 export function auditSetup(board: AuditedBoard, checklist: AuditChecklist): SetupParts {
   const setupEvent = board.events.find(({ event }) => event.type === 'Setup')
-  const json =
-    setupEvent?.event.payload === undefined
-      ? undefined
-      : board.takeText(setupEvent.event.payload, setupEvent, 'payload')
+  const json = setupEvent && takePayload(board, setupEvent)
   const setup = parseSetup(json ?? '')
   if (setupEvent === undefined || !setup.ok) {
     checklist.fail('A07', `the setup: ${setup.ok || json === undefined ? 'missing' : setup.error.detail}`)

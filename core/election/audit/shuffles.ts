@@ -12,7 +12,6 @@
  * that shuffle are often too few to decrypt. The result is still correct in that case, so the audit only adds
  * a note.
  */
-import { listText } from '../../base/index.ts'
 import { parseOwned } from '../archive/events.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { compactRows, type ListedShuffle, parseLongShuffle } from '../mixnet/read-texts.ts'
@@ -24,6 +23,7 @@ import { listMissingDecryptions } from '../tally/result.ts'
 import type { TrusteeKind } from '../types.ts'
 import { type AuditedBoard, type LocatedEvent, takePayload } from './board.ts'
 import type { AuditChecklist } from './checklist.ts'
+import { nameTrustees, valueOrFail } from './checklist.ts'
 import { NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
 
@@ -92,23 +92,18 @@ function readShuffle(
   owners: Map<number, string>,
   checklist: AuditChecklist,
 ): ListedShuffle | undefined {
-  const fail = (problem: string): void => checklist.fail('A19', `${by.place}: ${problem}`)
-  const owned = parseOwned(takePayload(board, by) ?? '')
-  if (!owned.ok) {
-    fail(owned.error.detail)
-    return undefined
-  }
+  const fail = checklist.failAt('A19', by)
+  const owned = valueOrFail(parseOwned(takePayload(board, by) ?? ''), fail)
+  if (owned === undefined) return undefined
 
-  const { owner, payload } = owned.value
+  const { owner, payload } = owned
   const first = owners.get(owner)
   if (first !== undefined) fail(`trustee ${owner} shuffled in ${first} already`)
   else owners.set(owner, by.place)
   if (trustees !== undefined && verificationKeys(trustees)[owner - 1] === undefined)
     fail(`there is no trustee ${owner}`)
 
-  const shuffle = parseLongShuffle(board.takeLongText(payload, by, 'the shuffle'))
-  if (!shuffle.ok) fail(shuffle.error.detail)
-  return shuffle.ok ? shuffle.value : undefined
+  return valueOrFail(parseLongShuffle(board.takeLongText(payload, by, 'the shuffle')), fail)
 }
 
 function findShuffleFaults(election: AnyElection, before: Rows, shuffle: ListedShuffle): readonly string[] {
@@ -130,8 +125,7 @@ function checkShufflers(
   else if (owners.size === 0) checklist.fail('A20', 'nobody shuffled the ballots')
   else if (trustees === undefined) checklist.unchecked('A20', 'the trustees cannot be used')
   else if (listMissingDecryptions(trustees, owners).length > 0) {
-    const numbers = [...owners].sort((a, b) => a - b).map(String)
-    const subject = numbers.length === 1 ? `trustee ${numbers[0]}` : `trustees ${listText(numbers)}`
+    const subject = nameTrustees([...owners].sort((a, b) => a - b))
     checklist.note(
       'A20',
       `only ${subject} shuffled, and could find out who voted what; to decrypt, more trustees are needed`,

@@ -28,11 +28,11 @@ type Checked = Result<void, BallotRefusal>
  */
 export function checkShape({ uuid, hash, questions }: AnyElection, ballot: AnyBallot): Checked {
   if (ballot.uuid !== uuid || !equalBytes(ballot.electionHash, hash))
-    return refuseBallot('wrong-election', 'made for another election', {})
+    return refuseBallot('wrong-election', 'made for another election')
 
   const { answers } = ballot
   if (answers.length !== questions.length)
-    return refuseBallot('wrong-shape', `${answers.length} answers to ${questions.length} questions`, {})
+    return refuseBallot('wrong-shape', `${answers.length} answers to ${questions.length} questions`)
 
   for (const [index, question] of questions.entries()) {
     const shape = checkAnswer(question, answers[index]!, index)

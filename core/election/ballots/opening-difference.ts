@@ -11,7 +11,6 @@ import {
   ciphertextsOf,
   isListsAnswer,
   isNumbersAnswer,
-  type NumbersAnswer,
 } from '../question-types.ts'
 import type { EncodedCiphertext, Proof } from '../types.ts'
 
@@ -42,7 +41,7 @@ function compareAnswers(
   plain: readonly number[],
 ): string | undefined {
   if (isNumbersAnswer(answer) && isNumbersAnswer(recomputed)) {
-    const difference = compareNumbers(answer, recomputed, plain)
+    const difference = compareCiphertexts(answer.choices, recomputed.choices, plain)
     if (difference !== undefined) return difference
   }
 
@@ -63,27 +62,23 @@ function compareAnswers(
   return wrong && `${wrong[0]} is another one than the randomness gives`
 }
 
-const OTHER_RANDOMNESS = 'the ciphertext was made with other randomness'
-
-function compareCiphertexts(actual: EncodedCiphertext, expected: EncodedCiphertext): string | undefined {
-  if (!equalBytes(actual.alpha, expected.alpha)) return OTHER_RANDOMNESS
+/** Compares the ciphertexts of a choice, or of a ranking or grading with the given `numbers`. */
+function compareCiphertexts(
+  actual: EncodedCiphertext,
+  expected: EncodedCiphertext,
+  numbers?: readonly number[],
+): string | undefined {
+  if (!equalBytes(actual.alpha, expected.alpha)) return 'the ciphertext was made with other randomness'
   if (equalBytes(actual.beta, expected.beta)) return undefined
 
   const shift = subtractPlaintexts(actual, expected)
+  if (numbers !== undefined) return describeNumbers(shift, numbers)
   if (shift?.equals(GENERATOR)) return 'the ciphertext encrypts 1, the answer is 0'
   if (shift?.negate().equals(GENERATOR)) return 'the ciphertext encrypts 0, the answer is 1'
   return 'the ciphertext encrypts something else than the answer'
 }
 
-function compareNumbers(
-  { choices: actual }: NumbersAnswer,
-  { choices: expected }: NumbersAnswer,
-  plain: readonly number[],
-): string | undefined {
-  if (!equalBytes(actual.alpha, expected.alpha)) return OTHER_RANDOMNESS
-  if (equalBytes(actual.beta, expected.beta)) return undefined
-
-  const shift = subtractPlaintexts(actual, expected)
+function describeNumbers(shift: Point | undefined, plain: readonly number[]): string {
   const encrypted = shift && decodeNumbers(encodePoint(shift.add(encodeNumbers(plain))), plain.length)
   if (encrypted === undefined) return 'the ciphertext encrypts no numbers'
   return String(encrypted) === String(plain)

@@ -57,7 +57,7 @@ export const DRAW_BYTES = 64
  * Returns the number of random bytes needed to encrypt a ballot. The number does not depend on the answers.
  */
 export function encryptionBytes(questions: readonly AnyQuestion[]): number {
-  return DRAW_BYTES * sumOf(questions, (question) => countDraws(question))
+  return DRAW_BYTES * sumOf(questions, countDraws)
 }
 
 /**

@@ -1,5 +1,4 @@
 /** Builds the errors that say why a ballot is refused. */
-import { refuse } from '../../base/index.ts'
 import { MALFORMED_POINT, type PointValidity } from '../../crypto/index.ts'
 import type { BallotRefusal, BallotRefusalCode, Place } from '../types.ts'
 
@@ -7,16 +6,24 @@ import type { BallotRefusal, BallotRefusalCode, Place } from '../types.ts'
 export function refuseBallot(
   code: BallotRefusalCode,
   detail: string,
-  place: Place,
+  place: Place = {},
 ): { readonly ok: false; readonly error: BallotRefusal } {
-  const location = [
-    ...(place.question === undefined ? [] : [`question ${place.question + 1}`]),
-    ...(place.choice === undefined ? [] : [`choice ${place.choice + 1}`]),
-    ...(place.proof === undefined ? [] : [place.proof]),
-  ].join(', ')
+  const location = formatPlace(place)
+  return { ok: false, error: { code, detail: location === '' ? detail : `${location}: ${detail}`, place } }
+}
 
-  const { error } = refuse(code, location === '' ? detail : `${location}: ${detail}`)
-  return { ok: false, error: { ...error, place } }
+/** Names a place in a ballot, such as "question 1, choice 2, individual". */
+export function formatPlace({
+  question,
+  choice,
+  proof,
+}: Omit<Place, 'proof'> & { readonly proof?: string | undefined }): string {
+  const words = [
+    question !== undefined && `question ${question + 1}`,
+    choice !== undefined && `choice ${choice + 1}`,
+    proof,
+  ]
+  return words.filter(Boolean).join(', ')
 }
 
 /**

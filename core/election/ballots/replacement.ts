@@ -55,5 +55,5 @@ export function verifyReplacement(
   const isSigned =
     key.ok && proof !== undefined && verifyKnowledge(key.value, proof, signedPrefix(ballot, replaced))
   const detail = 'the voter has not signed that this ballot replaces the other one'
-  return isSigned ? ok(undefined) : refuseBallot('bad-signature', detail, {})
+  return isSigned ? ok(undefined) : refuseBallot('bad-signature', detail)
 }

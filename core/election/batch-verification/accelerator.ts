@@ -98,7 +98,7 @@ export function accelerateBallot(
     ...answers.flatMap((answer) => answer.verdicts),
   ]
   const fault = verdicts.find((validity) => validity !== GOOD_POINT)
-  if (fault !== undefined) return refuseBallot(pointCode(fault), 'it has an invalid point', {})
+  if (fault !== undefined) return refuseBallot(pointCode(fault), 'it has an invalid point')
 
   const commitments = [
     ...signature.map(({ commitment }) => commitment),

@@ -3,6 +3,7 @@
  * only needs to know how often each ballot occurs.
  */
 import { assert } from '../../base/index.ts'
+import { range } from '../range.ts'
 import type { CountOutcome, MethodSettings, NumbersBallot } from './types.ts'
 
 /**
@@ -54,9 +55,7 @@ export function sortBallots<T>(
 
 /** Lists the answers that are not withdrawn. */
 export function remainingAnswers({ answers, withdrawn = [] }: MethodSettings): readonly number[] {
-  return Array.from({ length: answers }, (_, answer) => answer).filter(
-    (answer) => !withdrawn.includes(answer),
-  )
+  return range(0, answers).filter((answer) => !withdrawn.includes(answer))
 }
 
 /** Returns each answer's rank on a ballot. Unranked answers share a rank after all others. */

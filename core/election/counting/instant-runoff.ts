@@ -6,30 +6,24 @@
  * The winner is the same as by STV with one seat. But STV goes on until an answer has more than half of all
  * ballots, so its last round can include the votes of the runner-up.
  */
-import { sortBallots } from './ballots.ts'
-import { listPreferences } from './preferences.ts'
+
+import { sumBigInts } from '../../base/index.ts'
 import type { StvSettings } from './stv.ts'
-import { tieOrderOf } from './ties.ts'
-import { BallotPiles, type CountRound, pickAnswer, type RoundsOutcome } from './transfers.ts'
+import { type CountRound, pickAnswer, prepareRounds, type RoundsOutcome } from './transfers.ts'
 import type { BrokenTie, NumbersBallot } from './types.ts'
 
 /** Counts rankings by instant runoff, for one seat. */
 export function countInstantRunoff(ballots: readonly NumbersBallot[], settings: StvSettings): RoundsOutcome {
-  const { answers, looksBack = false, mistakes = 'invalid', withdrawn } = settings
-  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    listPreferences(ballot, mistakes, withdrawn),
-  )
+  const { looksBack = false } = settings
+  const { sorted, papers, ranked: open, tieOrder } = prepareRounds(ballots, settings, 'invalid', 1n)
 
-  const tieOrder = tieOrderOf(settings)
-  const papers = new BallotPiles(groups, 1n)
-  const open = new Set(groups.flatMap(({ content }) => content).sort((a, b) => a - b))
   const rounds: CountRound[] = []
   const ties: BrokenTie[] = []
 
   while (open.size > 0) {
-    const totals = papers.votes(answers)
+    const totals = papers.votes()
     const votes = totals.map((total, answer) => (open.has(answer) ? papers.fraction(total) : undefined))
-    const counting = Number(totals.reduce((sum, total) => sum + total))
+    const counting = Number(sumBigInts(totals))
     const majority = { needed: majorityOf(counting), of: counting }
     const elected = [...open].filter((answer) => totals[answer]! >= majority.needed)
     const round = { votes, majority, elected, remaining: [] }
@@ -47,8 +41,7 @@ export function countInstantRunoff(ballots: readonly NumbersBallot[], settings: 
       break
     }
 
-    const moved = papers.move(excluded, (answer) => open.has(answer), answers)
-    rounds.push({ ...round, excluded, transfer: { ...moved, value: { numerator: 1n, denominator: 1n } } })
+    rounds.push({ ...round, excluded, transfer: papers.move(excluded, open) })
   }
 
   const winners = rounds.flatMap(({ elected, remaining }) => [...elected, ...remaining])

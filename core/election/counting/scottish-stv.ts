@@ -11,10 +11,8 @@
  * This code differs from the rules in one point: an answer that no ballot ranks takes no part in the count,
  * so it cannot win a seat that is left over.
  */
-import { sortBallots } from './ballots.ts'
-import { listPreferences, type RoundsSettings } from './preferences.ts'
-import { tieOrderOf } from './ties.ts'
-import { BallotPiles, type CountRound, pickAnswer, type RoundsOutcome } from './transfers.ts'
+import type { RoundsSettings } from './preferences.ts'
+import { type CountRound, pickAnswer, prepareRounds, type RoundsOutcome } from './transfers.ts'
 import type { BrokenTie, NumbersBallot } from './types.ts'
 
 /** The weight of a whole vote. Transferred votes have five decimal places, by rule 48 (3). */
@@ -22,16 +20,12 @@ const UNIT = 100_000n
 
 /** Counts rankings by Scottish STV. Blank ballots do not raise the quota. */
 export function countScottishStv(ballots: readonly NumbersBallot[], settings: RoundsSettings): RoundsOutcome {
-  const { answers, seats = 1, mistakes = 'count-until', withdrawn } = settings
-  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    listPreferences(ballot, mistakes, withdrawn),
-  )
+  const { seats = 1 } = settings
+  const { sorted, papers, ranked, tieOrder } = prepareRounds(ballots, settings, 'count-until', UNIT)
 
   const quota = Math.floor(sorted.valid / (seats + 1)) + 1
   const needed = BigInt(quota) * UNIT
-  const tieOrder = tieOrderOf(settings)
-  const papers = new BallotPiles(groups, UNIT)
-  const ranked = new Set(groups.flatMap(({ content }) => content))
+
   const open = new Set(tieOrder.filter((answer) => ranked.has(answer)))
 
   /** Elected answers whose surplus has not been transferred yet. */
@@ -46,7 +40,7 @@ export function countScottishStv(ballots: readonly NumbersBallot[], settings: Ro
   }
 
   while (winners.length < seats && open.size > 0) {
-    const totals = papers.votes(answers)
+    const totals = papers.votes()
     const votes = totals.map((total, answer) =>
       open.has(answer) || waiting.has(answer) ? papers.fraction(total) : undefined,
     )
@@ -75,9 +69,7 @@ export function countScottishStv(ballots: readonly NumbersBallot[], settings: Ro
       waiting.delete(answer)
       const total = totals[answer]!
       const value = { numerator: total - needed, denominator: total }
-      const weigh = (weight: bigint): bigint => (weight * value.numerator) / value.denominator
-      const moved = papers.move(answer, (next) => open.has(next), answers, weigh)
-      rounds.push({ votes, elected, remaining, transfer: { ...moved, value } })
+      rounds.push({ votes, elected, remaining, transfer: papers.move(answer, open, value) })
       continue
     }
 
@@ -85,11 +77,7 @@ export function countScottishStv(ballots: readonly NumbersBallot[], settings: Ro
     // Rule 52 (2): if the last seats can be filled now, no more votes move.
     const last = electRemaining()
     const act = { votes, elected, remaining: last, excluded: answer }
-    if (last.length > 0) rounds.push(act)
-    else {
-      const moved = papers.move(answer, (next) => open.has(next), answers)
-      rounds.push({ ...act, transfer: { ...moved, value: { numerator: 1n, denominator: 1n } } })
-    }
+    rounds.push(last.length > 0 ? act : { ...act, transfer: papers.move(answer, open) })
   }
 
   return { seats, ...sorted, quota, rounds, winners, ties }

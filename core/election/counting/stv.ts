@@ -11,11 +11,15 @@
  * the quota. This code differs: it keeps the weights exact for about the first eight surplus transfers, and
  * then rounds them down to 1,024 binary places.
  */
-import { sortBallots } from './ballots.ts'
 import { lowestTerms } from './fraction.ts'
-import { listPreferences, type RoundsSettings } from './preferences.ts'
-import { tieOrderOf } from './ties.ts'
-import { BallotPiles, type CountRound, pickAnswer, type RoundsOutcome } from './transfers.ts'
+import type { RoundsSettings } from './preferences.ts'
+import {
+  type BallotPiles,
+  type CountRound,
+  pickAnswer,
+  prepareRounds,
+  type RoundsOutcome,
+} from './transfers.ts'
 import type { BrokenTie, NumbersBallot } from './types.ts'
 
 export interface StvSettings extends RoundsSettings {
@@ -28,22 +32,19 @@ export interface StvSettings extends RoundsSettings {
 
 /** Counts rankings by Belenios' STV. Blank ballots raise the quota. */
 export function countStv(ballots: readonly NumbersBallot[], settings: StvSettings): RoundsOutcome {
-  const { answers, seats = 1, looksBack = false, mistakes = 'invalid', withdrawn } = settings
-  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    listPreferences(ballot, mistakes, withdrawn),
-  )
+  const { seats = 1, looksBack = false } = settings
+  const { sorted, papers, ranked: open, tieOrder } = prepareRounds(ballots, settings, 'invalid', 1n)
 
   const quota = Math.floor((sorted.valid + sorted.blank) / (seats + 1)) + 1
-  const tieOrder = tieOrderOf(settings)
-  const papers = new BallotPiles(groups, 1n)
+
   // An answer that no ballot ranks takes no part in the count.
-  const open = new Set(groups.flatMap(({ content }) => content).sort((a, b) => a - b))
+
   const rounds: CountRound[] = []
   const winners: number[] = []
   const ties: BrokenTie[] = []
 
   while (winners.length < seats && open.size > 0) {
-    const totals = papers.votes(answers)
+    const totals = papers.votes()
     const votes = totals.map((total, answer) => (open.has(answer) ? papers.fraction(total) : undefined))
     if (open.size <= seats - winners.length) {
       rounds.push({ votes, elected: [], remaining: [...open] })
@@ -64,11 +65,8 @@ export function countStv(ballots: readonly NumbersBallot[], settings: StvSetting
     if (winners.length === seats) rounds.push({ votes, remaining: [], ...act })
     else {
       const transfer = isElected
-        ? moveSurplus(papers, answer, totals[answer]!, quota, open, answers)
-        : {
-            ...papers.move(answer, (next) => open.has(next), answers),
-            value: { numerator: 1n, denominator: 1n },
-          }
+        ? moveSurplus(papers, answer, totals[answer]!, quota, open)
+        : papers.move(answer, open)
       rounds.push({ votes, remaining: [], ...act, transfer })
     }
   }
@@ -82,11 +80,9 @@ function moveSurplus(
   total: bigint,
   quota: number,
   open: ReadonlySet<number>,
-  answers: number,
 ): NonNullable<CountRound['transfer']> {
   const surplus = total - BigInt(quota) * papers.unit
   const value = lowestTerms(surplus, total)
   papers.scale(value.denominator)
-  const weigh = (weight: bigint): bigint => (weight * value.numerator) / value.denominator
-  return { ...papers.move(from, (answer) => open.has(answer), answers, weigh), value }
+  return papers.move(from, open, value)
 }

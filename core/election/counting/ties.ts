@@ -3,11 +3,12 @@
  * of the answers.
  */
 import { assert } from '../../base/index.ts'
+import { range } from '../range.ts'
 import type { BrokenTie, MethodSettings, RankedOutcome } from './types.ts'
 
 /** Returns the order in which answers win ties. */
 export function tieOrderOf({ answers, tieOrder }: MethodSettings): readonly number[] {
-  const questionOrder = Array.from({ length: answers }, (_, answer) => answer)
+  const questionOrder = range(0, answers)
   assert(
     tieOrder === undefined || questionOrder.every((answer) => tieOrder.includes(answer)),
     'the order for ties has every answer',

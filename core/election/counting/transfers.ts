@@ -1,6 +1,9 @@
 /** Moves ballot papers between answers, for the methods that count in rounds. */
-import type { BallotGroup } from './ballots.ts'
-import type { BrokenTie, CountOutcome, Fraction } from './types.ts'
+
+import { type BallotGroup, type SortedBallots, sortBallots } from './ballots.ts'
+import { listPreferences, type MistakeRule } from './preferences.ts'
+import { tieOrderOf } from './ties.ts'
+import type { BrokenTie, CountOutcome, Fraction, MethodSettings, NumbersBallot } from './types.ts'
 
 /** A transfer of votes from an answer that was elected or excluded. */
 export interface VoteTransfer {
@@ -62,10 +65,12 @@ const KEPT_BITS = 1024n
 
 export class BallotPiles {
   readonly #piles: readonly Pile[]
+  readonly #answers: number
   /** The weight of a whole vote. */
   unit: bigint
 
-  constructor(rankings: readonly BallotGroup<readonly number[]>[], unit: bigint) {
+  constructor(rankings: readonly BallotGroup<readonly number[]>[], answers: number, unit: bigint) {
+    this.#answers = answers
     this.unit = unit
     this.#piles = rankings.map(({ content, count }) => {
       return { ranking: content, count: BigInt(count), at: 0, weight: unit }
@@ -73,8 +78,8 @@ export class BallotPiles {
   }
 
   /** Adds up the weights for each answer. */
-  votes(answers: number): readonly bigint[] {
-    const votes = Array.from({ length: answers }, () => 0n)
+  votes(): readonly bigint[] {
+    const votes = new Array<bigint>(this.#answers).fill(0n)
     for (const { ranking, at, count, weight } of this.#piles) {
       const answer = ranking[at]
       if (answer !== undefined) votes[answer]! += count * weight
@@ -84,25 +89,24 @@ export class BallotPiles {
 
   /**
    * Transfers each ballot that counts for the answer `from` to the ballot's next preference. Skips
-   * preferences for which `isOpen` is false. `weigh` computes a ballot's new weight from its old weight.
+   * preferences that are not `open`. Each ballot's weight is multiplied by `value`, and rounded down.
    */
   move(
     from: number,
-    isOpen: (answer: number) => boolean,
-    answers: number,
-    weigh: (weight: bigint) => bigint = (weight) => weight,
-  ): Pick<VoteTransfer, 'from' | 'votes' | 'ended'> {
-    const votes = Array.from({ length: answers }, () => 0n)
+    open: ReadonlySet<number>,
+    value: Fraction = { numerator: 1n, denominator: 1n },
+  ): VoteTransfer {
+    const votes = new Array<bigint>(this.#answers).fill(0n)
     let ended = 0n
     for (const pile of this.#piles) {
       if (pile.ranking[pile.at] !== from) continue
-      while (pile.at < pile.ranking.length && !isOpen(pile.ranking[pile.at]!)) pile.at++
-      pile.weight = weigh(pile.weight)
+      while (pile.at < pile.ranking.length && !open.has(pile.ranking[pile.at]!)) pile.at++
+      pile.weight = (pile.weight * value.numerator) / value.denominator
       const answer = pile.ranking[pile.at]
       if (answer === undefined) ended += pile.count * pile.weight
       else votes[answer]! += pile.count * pile.weight
     }
-    return { from, votes: votes.map((vote) => this.fraction(vote)), ended: this.fraction(ended) }
+    return { from, votes: votes.map((vote) => this.fraction(vote)), ended: this.fraction(ended), value }
   }
 
   /** Multiplies the unit and all weights by `factor`, so that a later division by `factor` is exact. */
@@ -128,7 +132,7 @@ export function pickAnswer(
   among: Iterable<number>,
   votes: readonly bigint[],
   tieOrder: readonly number[],
-  earlier: readonly CountRound[] = [],
+  earlier: readonly CountRound[],
 ): { readonly answer: number; readonly tie?: Omit<BrokenTie, 'about'> } {
   const equal = selectExtremes(which, [...among], (answer) => votes[answer]!)
   if (equal.length === 1) return { answer: equal[0]! }
@@ -153,4 +157,32 @@ function selectExtremes(
   const isBetter = (a: bigint, b: bigint): boolean => (which === 'most' ? a > b : a < b)
   const best = answers.map(votesOf).reduce((a, b) => (isBetter(b, a) ? b : a))
   return answers.filter((answer) => votesOf(answer) === best)
+}
+
+/** What a count in rounds starts from. */
+interface FirstRound {
+  readonly sorted: Omit<SortedBallots<unknown>, 'groups'>
+  readonly papers: BallotPiles
+  /** The answers that some valid ballot ranks, in ascending order. */
+  readonly ranked: Set<number>
+  readonly tieOrder: readonly number[]
+}
+
+/** Sorts rankings into piles. `usualRule` applies if the settings have no rule for mistakes. */
+export function prepareRounds(
+  ballots: readonly NumbersBallot[],
+  settings: MethodSettings & { readonly mistakes?: MistakeRule },
+  usualRule: MistakeRule,
+  unit: bigint,
+): FirstRound {
+  const { answers, mistakes = usualRule, withdrawn } = settings
+  const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
+    listPreferences(ballot, mistakes, withdrawn),
+  )
+  return {
+    sorted,
+    papers: new BallotPiles(groups, answers, unit),
+    ranked: new Set(groups.flatMap(({ content }) => content).sort((a, b) => a - b)),
+    tieOrder: tieOrderOf(settings),
+  }
 }

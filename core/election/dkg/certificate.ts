@@ -13,6 +13,7 @@
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
 import { type CompactDecode, type CompactEncode, compactForm } from '../formats/compact.ts'
+import { isIntegerIn } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
 import { base58Digits } from '../voters/credentials.ts'
@@ -68,14 +69,11 @@ export function createCertificate(
  */
 function isCeremonyContext({ size, threshold }: CeremonyContext): boolean {
   return (
-    isIntegerUpTo(size, MAX_TRUSTEES) &&
-    isIntegerUpTo(threshold, size) &&
+    isIntegerIn(size, 1, MAX_TRUSTEES) &&
+    isIntegerIn(threshold, 1, size) &&
     size * threshold <= MAX_THRESHOLD_COEFFICIENTS
   )
 }
-
-const isIntegerUpTo = (value: number, max: number): boolean =>
-  Number.isSafeInteger(value) && value >= 1 && value <= max
 
 /**
  * Verifies that the context and index are in range, that neither key is the neutral element, and that the
@@ -87,7 +85,7 @@ export function verifyCertificate(
   certificate: TrusteeCertificate,
 ): boolean {
   const { verification, encryption, signature } = certificate
-  if (!isCeremonyContext(context) || !isIntegerUpTo(index, context.size)) return false
+  if (!isCeremonyContext(context) || !isIntegerIn(index, 1, context.size)) return false
   if (verification.is0() || encryption.is0()) return false
   return verifyMessage(verification, writeCertificate(context, index, certificate), signature)
 }

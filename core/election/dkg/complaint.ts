@@ -23,7 +23,7 @@ import {
   sha256,
 } from '../../crypto/index.ts'
 import { type CompactDecode, type CompactEncode, compactForm } from '../formats/compact.ts'
-import { proveSamePower, verifySamePower } from '../proofs/schnorr.ts'
+import { proveSamePowers, verifySamePower } from '../proofs/schnorr.ts'
 import { decryptShare } from './share.ts'
 import type { Complaint, EncryptedShare, SharePlace } from './types.ts'
 
@@ -36,7 +36,7 @@ export function createComplaint(decryption: bigint, share: EncryptedShare, rando
     Point,
   ]
   const text = buildComplaintText(ek, share, sharedSecret)
-  return { sharedSecret, proof: proveSamePower(decryption, share.alpha, text, random) }
+  return { sharedSecret, proof: proveSamePowers(decryption, [share.alpha], text, random)[0]! }
 }
 
 /**

@@ -9,9 +9,10 @@
  *   own key. The dealer can derive the polynomial again from its seed.
  * - A commitment must not be the neutral element.
  */
-import { assert, type CodedError, concat, ok, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, concat, ok, type Result, refuse, splitBytes } from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
 import { compactForm } from '../formats/compact.ts'
+import { isIntegerIn } from '../formats/json.ts'
 import { MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
 import { coefficientBytes, coefficientPoints } from './coefficients.ts'
@@ -91,7 +92,7 @@ export function decodePublicPolynomial(
   bytes: Uint8Array,
 ): Result<PublicPolynomial, CodedError<'polynomial-malformed'>> {
   const count = (bytes.length - SIGNATURES.bytes) / POINT_BYTES
-  if (!Number.isInteger(count) || count < 1 || count > MAX_TRUSTEES)
+  if (!isIntegerIn(count, 1, MAX_TRUSTEES))
     return refuse(
       'polynomial-malformed',
       `${bytes.length} bytes are not those of 1 to ${MAX_TRUSTEES} points`,
@@ -101,8 +102,8 @@ export function decodePublicPolynomial(
   if (!signatures.ok) return signatures
 
   const coefficients: Point[] = []
-  for (let at = SIGNATURES.bytes; at < bytes.length; at += POINT_BYTES) {
-    const point = decodePoint(bytes.subarray(at, at + POINT_BYTES))
+  for (const encoded of splitBytes(bytes.subarray(SIGNATURES.bytes), POINT_BYTES)) {
+    const point = decodePoint(encoded)
     if (!point.ok)
       return refuse('polynomial-malformed', `coefficient ${coefficients.length + 1}: ${point.error.detail}`)
     coefficients.push(point.value)

@@ -26,9 +26,9 @@
  *   fail. A trustee that acts just before each deadline is not blamed.
  * - A voter who is alone in a group can force a reserve, which delays the roll.
  */
-import { bigEndian, equalBytes, isObject } from '../../base/index.ts'
+import { bigEndian, equalBytes, isObject, splitBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
-import { parseJson } from '../formats/json.ts'
+import { isIntegerIn, parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { type AnyQuestion, isNumbers, type NumbersQuestion } from '../question-types.ts'
 import { isUuid } from '../setup/election.ts'
@@ -97,19 +97,15 @@ export function exchangeIn(questions: readonly AnyQuestion[]): ExchangeTerms | u
     type === TYPE &&
     typeof election === 'string' &&
     isUuid(election) &&
-    isWithin(weight, 1, Number(MAX_TOTAL_WEIGHT)) &&
-    isWithin(groups, 1, MAX_EXCHANGE_GROUPS) &&
-    isWithin(group, 0, groups - 1) &&
+    isIntegerIn(weight, 1, Number(MAX_TOTAL_WEIGHT)) &&
+    isIntegerIn(groups, 1, MAX_EXCHANGE_GROUPS) &&
+    isIntegerIn(group, 0, groups - 1) &&
     typeof reserve === 'boolean'
   if (!isKnown) return undefined
 
   // No value of `large` makes the question invalid, because blocks of earlier versions ignored the field.
   const size = large === true && ({ isLarge: true } as const)
   return { election, weight: BigInt(weight), group, groups, isReserve: reserve, ...size }
-}
-
-function isWithin(value: unknown, from: number, to: number): value is number {
-  return Number.isSafeInteger(value) && Number(value) >= from && Number(value) <= to
 }
 
 /** Length of an exchange's uuid in base58 characters: 128 bits. */
@@ -216,9 +212,9 @@ export function exchangedCredentials(points: readonly Point[]): readonly Uint8Ar
 
 /** Like {@link exchangedCredentials}, for encoded points. */
 export function credentialsAmong(encoded: Uint8Array): readonly Uint8Array[] {
-  const sorted = Array.from({ length: encoded.length / POINT_BYTES }, (_, i) =>
-    encoded.slice(i * POINT_BYTES, (i + 1) * POINT_BYTES),
-  ).sort(compareCredentials)
+  const sorted = splitBytes(encoded, POINT_BYTES)
+    .map((point) => point.slice())
+    .sort(compareCredentials)
   return sorted.filter(
     (point, i) => !equalBytes(point, NEUTRAL) && !(i > 0 && equalBytes(point, sorted[i - 1]!)),
   )

@@ -222,8 +222,7 @@ export function literalShape<const L extends string | number>(literal: L): Shape
 export function integerShape(min: number, max: number): Shape<number> {
   return leafShape(
     `an integer in ${min}..${max}`,
-    (json) =>
-      Number.isSafeInteger(json) && Number(json) >= min && Number(json) <= max ? Number(json) : undefined,
+    (json) => (isIntegerIn(json, min, max) ? json : undefined),
     String,
   )
 }
@@ -376,4 +375,9 @@ export function taggedShape<F extends Readonly<Record<string, Shape<unknown>>>>(
     },
     write: ([tag, value]) => `["${tag}",${tags[tag]!.write(value)}]`,
   })
+}
+
+/** Whether a value is a whole number from `min` to `max`. */
+export function isIntegerIn(value: unknown, min: number, max: number): value is number {
+  return Number.isSafeInteger(value) && Number(value) >= min && Number(value) <= max
 }

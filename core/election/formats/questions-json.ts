@@ -45,10 +45,8 @@ function typedShape<const T extends string, A>(
   return mappedShape(
     written,
     `a question of type ${type}`,
-    ({ type, value, extra }) => ({ type, ...value, ...(extra === undefined ? {} : { extra }) }),
-    ({ type, answers, question, extra }) => {
-      return { type, value: { answers, question }, ...(extra === undefined ? {} : { extra }) }
-    },
+    ({ type, value, ...rest }) => ({ type, ...value, ...rest }),
+    ({ answers, question, ...rest }) => ({ ...rest, value: { answers, question } }),
   )
 }
 

@@ -6,7 +6,7 @@
  * types.
  */
 
-import { MAX_CHOICES, MAX_ROLL_ENTRIES } from '../limits.ts'
+import { MAX_CHOICES, MAX_QUESTIONS, MAX_ROLL_ENTRIES } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import { arrayShape, mappedShape, type Shape } from './json.ts'
 import { tupleShape } from './tuples.ts'
@@ -44,4 +44,9 @@ export function byList<T>(lists: readonly (readonly unknown[])[], row: readonly 
     from += length
     return row.slice(from - length, from)
   })
+}
+
+/** Returns the shape of a table within the limits: a row for each question, a cell for each choice. */
+export function tableShape<T>(element: Shape<T>): Shape<Rows<T>> {
+  return arrayShape(arrayShape(element, MAX_CHOICES), MAX_QUESTIONS)
 }

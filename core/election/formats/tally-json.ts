@@ -8,7 +8,7 @@ import { encodeRow } from '../numbers/tally.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { EncodedCiphertext, EncryptedTally, PartialDecryption } from '../types.ts'
 import { ciphertextShape } from './ballot-json.ts'
-import { arrayShape, decodeJson, integerShape, named, objectShape, type Shape, shapeOf } from './json.ts'
+import { arrayShape, decodeJson, integerShape, named, objectShape, type Shape } from './json.ts'
 import { encodedPointShape, naturalShape, proofShape } from './json-values.ts'
 import { rowsShape } from './rows.ts'
 
@@ -50,14 +50,11 @@ export function anyDecryptionJson(questions: Questions, decryption: PartialDecry
 const resultShape = (questions: Questions): Shape<{ readonly result: AnyResult }> =>
   objectShape({
     result: rowsShape<DecryptedValue>(questions, (question) => {
-      if (!isNumbers(question)) return decryptedShape(naturalShape(MAX_TOTAL_WEIGHT))
+      if (!isNumbers(question)) return naturalShape(MAX_TOTAL_WEIGHT)
       const { length } = question.answers
-      return decryptedShape(arrayShape(integerShape(0, 255), length, length))
+      return arrayShape(integerShape(0, 255), length, length)
     }),
   })
-
-const decryptedShape = <T extends DecryptedValue>(shape: Shape<T>): Shape<DecryptedValue> =>
-  shapeOf({ scan: shape.scan, write: (value) => shape.write(value as T) })
 
 export function anyResultJson(questions: Questions, result: AnyResult): string {
   return resultShape(questions).write({ result })

@@ -5,6 +5,8 @@
  * The proofs of an answer always come in the same order: a 0/1 proof for each choice, then the overall proof,
  * then the blank proof if blank votes are allowed.
  */
+
+import { range } from '../range.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { EncodedCiphertext, EncryptedAnswer, Proof, Question } from '../types.ts'
 
@@ -93,9 +95,7 @@ export function buildIntervalPrefix(s: string, ciphertext: string): string {
  * state that m_0 = 1 or m_Sigma is in min..max (4.13).
  */
 export function listOverallBranches(question: Question): readonly ProofBranch[] {
-  const interval = Array.from({ length: question.max - question.min + 1 }, (_, index): ProofBranch => {
-    return { of: 'sum', value: question.min + index }
-  })
+  const interval = range(question.min, question.max + 1).map((value): ProofBranch => ({ of: 'sum', value }))
   return question.blank ? [{ of: 0, value: 1 }, ...interval] : interval
 }
 

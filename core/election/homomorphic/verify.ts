@@ -2,7 +2,6 @@
  * Verifies the answers to homomorphic questions (specification 4.11.1). `proofs.ts` defines the statements
  * that their proofs make.
  */
-import { toHex } from '../../base/index.ts'
 import {
   type CiphertextCommitments,
   type CiphertextGroup,
@@ -11,6 +10,7 @@ import {
   POINT_BYTES,
   type Point,
 } from '../../crypto/index.ts'
+import { formatCiphertext } from '../ballots/elgamal.ts'
 import { pointCode, refuseBallot } from '../ballots/rejection.ts'
 import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'
 import type { BallotRefusal, EncryptedAnswer, Question } from '../types.ts'
@@ -78,7 +78,7 @@ function findAnswerFaults(
   // If a ciphertext is invalid, no proof of the answer can be checked.
   if (pointFaults.length > 0) return pointFaults
 
-  const ciphertexts = answer.choices.map(({ alpha, beta }) => `${toHex(alpha)},${toHex(beta)}`)
+  const ciphertexts = answer.choices.map(formatCiphertext)
   const prefixes = buildProofPrefixes(question, s0, ciphertexts, () => formatPoints(sums))
   const proofs = listAnswerProofs(answer)
 

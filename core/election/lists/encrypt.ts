@@ -121,11 +121,7 @@ function draftNonzero(
   return {
     eighths: [
       [[GENERATOR, eighthOf(modOrder(BigInt(m) * s))]],
-      [[GENERATOR, eighthOf(e)]],
-      [
-        [y, eighthOf(e)],
-        [GENERATOR, eighthOf(modOrder(BigInt(m) * w1))],
-      ],
+      ...draftCiphertext(y, { r: e, m: modOrder(BigInt(m) * w1) }),
     ],
     complete: (prefix, commitments) => {
       const c = hashToScalar(prefix + commitments)

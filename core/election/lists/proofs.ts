@@ -13,6 +13,7 @@ import type { CiphertextEquation, CiphertextGroup, EncodedPair } from '../../cry
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
 import { buildIntervalPrefix, buildS } from '../homomorphic/proofs.ts'
 import type { ListsAnswer } from '../question-types.ts'
+import { range } from '../range.ts'
 import type { Proof } from '../types.ts'
 
 /**
@@ -52,10 +53,7 @@ export function layOutLists(lengths: readonly number[]): ListsLayout {
     next += length - 1
     return [from, next]
   })
-  const places = ranges.map(([from, to], list) => [
-    list,
-    ...Array.from({ length: to - from }, (_, i) => from + i),
-  ])
+  const places = ranges.map(([from, to], list) => [list, ...range(from, to)])
 
   const sums = [
     [0, lists] as const,

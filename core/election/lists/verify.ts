@@ -2,7 +2,6 @@
  * Verifies the answers to `Lists` questions (specification 4.11.3). `proofs.ts` defines the statements that
  * their proofs make.
  */
-import { toHex } from '../../base/index.ts'
 import {
   decodePoint,
   GENERATOR,
@@ -14,6 +13,7 @@ import {
   type Point,
   pointsToHex,
 } from '../../crypto/index.ts'
+import { formatCiphertext } from '../ballots/elgamal.ts'
 import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
 import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'
 import type { ListsAnswer } from '../question-types.ts'
@@ -55,9 +55,7 @@ export function verifyLists(
 
   const sumAt = (index: number): Uint8Array =>
     recomputed.sums.subarray(2 * POINT_BYTES * index, 2 * POINT_BYTES * (index + 1))
-  const ciphertexts = answer.choices.map((row) =>
-    row.map(({ alpha, beta }) => `${toHex(alpha)},${toHex(beta)}`),
-  )
+  const ciphertexts = answer.choices.map((row) => row.map(formatCiphertext))
   const prefixes = buildListsPrefixes(layout, s0, ciphertexts, formatPoints(sumAt(layout.chosenLists)))
   const proofs = listListsProofs(answer)
 

@@ -15,13 +15,14 @@ import {
   ok,
   type Result,
   refuse,
+  splitBytes,
   sumOf,
   toBigEndian,
 } from '../../base/index.ts'
-import { ORDER, POINT_BYTES } from '../../crypto/index.ts'
-import type { EncodedCiphertext, PartialDecryption, Proof } from '../types.ts'
+import { ORDER } from '../../crypto/index.ts'
+import type { EncodedCiphertext, PartialDecryption } from '../types.ts'
 import { DECRYPTION_WORDS, HEAD_WORDS, SHUFFLE_WORDS } from './layout.ts'
-import { WORD_BYTES } from './record-list.ts'
+import { areReduced, WORD_BYTES } from './record-list.ts'
 import type { Shuffle, ShuffleProof } from './shuffle.ts'
 
 /** Returns the size of a shuffle of `rows` rows with `count` ciphertexts each. */
@@ -64,24 +65,24 @@ export function decodeShuffle(
   if (bytes.length !== expected)
     return refuse('shuffle-malformed', `${bytes.length} bytes, and the ciphertexts need ${expected}`)
 
-  const words = iterateWords(bytes)
-  const nextScalar = (): bigint => bigEndian(words.next())
+  const nextWord = createWordReader(bytes)
+  const nextScalar = (): bigint => bigEndian(nextWord())
   const ciphertexts: (readonly EncodedCiphertext[])[] = []
   const proofs: ShuffleProof[] = []
   for (let row = 0; row < rows; row++) {
-    const [t1, t2, t3, t41, t42] = [words.next(), words.next(), words.next(), words.next(), words.next()]
+    const [t1, t2, t3, t41, t42] = [nextWord(), nextWord(), nextWord(), nextWord(), nextWord()]
     const [s1, s2, s3, s4] = [nextScalar(), nextScalar(), nextScalar(), nextScalar()]
 
     const after: EncodedCiphertext[] = []
     const [c, cHats, tHats]: [Uint8Array[], Uint8Array[], Uint8Array[]] = [[], [], []]
     const [sHats, sPrimes]: [bigint[], bigint[]] = [[], []]
     for (let i = 0; i < count; i++) {
-      after.push({ alpha: words.next(), beta: words.next() })
-      for (const points of [c, cHats, tHats]) points.push(words.next())
+      after.push({ alpha: nextWord(), beta: nextWord() })
+      for (const points of [c, cHats, tHats]) points.push(nextWord())
       for (const scalars of [sHats, sPrimes]) scalars.push(nextScalar())
     }
 
-    if ([s1, s2, s3, s4, ...sHats, ...sPrimes].some((value) => value >= ORDER)) return UNREDUCED
+    if (!areReduced([s1, s2, s3, s4, ...sHats, ...sPrimes])) return UNREDUCED
     ciphertexts.push(after)
     proofs.push({ t1, t2, t3, t41, t42, s1, s2, s3, s4, c, cHats, tHats, sHats, sPrimes })
   }
@@ -117,16 +118,15 @@ export function decodeLongDecryption(
   if (bytes.length !== expected)
     return refuse('decryption-malformed', `${bytes.length} bytes, and the ciphertexts need ${expected}`)
 
-  const words = iterateWords(bytes)
+  const nextWord = createWordReader(bytes)
   const rows = lengths.map((length) =>
     Array.from({ length }, () => {
-      const factor = words.next()
-      return { factor, proof: { challenge: bigEndian(words.next()), response: bigEndian(words.next()) } }
+      const factor = nextWord()
+      return { factor, proof: { challenge: bigEndian(nextWord()), response: bigEndian(nextWord()) } }
     }),
   )
 
-  const isReduced = ({ challenge, response }: Proof): boolean => challenge < ORDER && response < ORDER
-  return rows.flat().every(({ proof }) => isReduced(proof))
+  return rows.flat().every(({ proof }) => proof.challenge < ORDER && proof.response < ORDER)
     ? ok({
         factors: rows.map((row) => row.map(({ factor }) => factor)),
         proofs: rows.map((row) => row.map(({ proof }) => proof)),
@@ -138,12 +138,8 @@ function encodeScalar(scalar: bigint): Uint8Array {
   return toBigEndian(scalar, WORD_BYTES)
 }
 
-function iterateWords(bytes: Uint8Array): { next(): Uint8Array } {
-  let at = 0
-  return {
-    next: () => {
-      at += POINT_BYTES
-      return bytes.subarray(at - POINT_BYTES, at)
-    },
-  }
+/** Returns a function that reads the next word each time. */
+function createWordReader(bytes: Uint8Array): () => Uint8Array {
+  const words = splitBytes(bytes, WORD_BYTES).values()
+  return () => words.next().value!
 }

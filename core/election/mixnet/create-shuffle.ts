@@ -13,7 +13,7 @@
  *
  *   c^_i = g^R_i h^U_i,  where R_i = r^_i + u'_i R_(i-1) and U_i = u'_i U_(i-1)
  */
-import { assert, bigEndian, unwrap } from '../../base/index.ts'
+import { assert, bigEndian } from '../../base/index.ts'
 import {
   bulkSecretsFor,
   encodePoints,
@@ -23,8 +23,7 @@ import {
   type Random,
   randomScalars,
 } from '../../crypto/index.ts'
-import type { EncodedCiphertext } from '../types.ts'
-import { decodeShuffle, shuffleBytes } from './bytes.ts'
+import { shuffleBytes } from './bytes.ts'
 import { deriveChallenge, deriveChallenges, type ShuffledElection } from './challenges.ts'
 import { getGenerators } from './generators.ts'
 import {
@@ -54,8 +53,7 @@ import {
   WORD_BYTES,
   wordAt,
 } from './record-list.ts'
-import { countOf, flatRow } from './rows.ts'
-import type { Shuffle } from './shuffle.ts'
+import { countOf } from './rows.ts'
 
 /** Number of ciphertexts whose scalars are BigInt values at the same time. Longer chunks are no faster. */
 const SHUFFLED_AT_ONCE = 1024
@@ -76,21 +74,6 @@ export function makeShuffle(
     shuffleRow({ election, before, count, head, records }, random)
   }
   return shuffle
-}
-
-/** Like {@link makeShuffle}, with an object for each ciphertext. */
-export function createShuffle(
-  election: ShuffledElection,
-  rows: readonly (readonly EncodedCiphertext[])[],
-  random: Random,
-): Shuffle {
-  const shuffled = rows.map((row) =>
-    unwrap(decodeShuffle(makeShuffle(election, [flatRow(row)], random), 1, row.length)),
-  )
-  return {
-    ciphertexts: shuffled.flatMap(({ ciphertexts }) => ciphertexts),
-    proofs: shuffled.flatMap(({ proofs }) => proofs),
-  }
 }
 
 /** The shuffle of one question while it is made. The steps fill in `head` and `records`. */

@@ -14,14 +14,19 @@ export const HEAD_POINTS = 5
 
 /** Number of words for each ciphertext of a shuffle, and their fields. */
 export const SHUFFLE_WORDS = 7
-export const AFTER: RecordField = { at: 0, words: 2, of: SHUFFLE_WORDS }
-export const AFTER_ALPHA: RecordField = { at: 0, words: 1, of: SHUFFLE_WORDS }
-export const AFTER_BETA: RecordField = { at: 1, words: 1, of: SHUFFLE_WORDS }
-export const C: RecordField = { at: 2, words: 1, of: SHUFFLE_WORDS }
-export const C_HAT: RecordField = { at: 3, words: 1, of: SHUFFLE_WORDS }
-export const T_HAT: RecordField = { at: 4, words: 1, of: SHUFFLE_WORDS }
-export const S_HAT: RecordField = { at: 5, words: 1, of: SHUFFLE_WORDS }
-export const S_PRIME: RecordField = { at: 6, words: 1, of: SHUFFLE_WORDS }
+export const AFTER: RecordField = shuffleField(0, 2)
+export const AFTER_ALPHA: RecordField = shuffleField(0)
+export const AFTER_BETA: RecordField = shuffleField(1)
+export const C: RecordField = shuffleField(2)
+export const C_HAT: RecordField = shuffleField(3)
+export const T_HAT: RecordField = shuffleField(4)
+export const S_HAT: RecordField = shuffleField(5)
+export const S_PRIME: RecordField = shuffleField(6)
+
+/* @__NO_SIDE_EFFECTS__ */
+function shuffleField(at: number, words = 1): RecordField {
+  return { at, words, of: SHUFFLE_WORDS }
+}
 
 /** Number of words for each ciphertext of a decryption, and their fields. */
 export const DECRYPTION_WORDS = 3

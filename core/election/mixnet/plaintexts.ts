@@ -2,12 +2,13 @@
  * Combines VERIFIED partial decryptions of a flat tally into its result, as `tally/result.ts` does for
  * objects.
  */
+import { invert } from '@noble/curves/abstract/modular.js'
 import { type CodedError, concatAll, ok, type Result, refuse, unwrap } from '../../base/index.ts'
 import { arithmetic, bulkFor, decodePoints, modOrder, ORDER } from '../../crypto/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { numberBytes } from '../numbers/points.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
-import { invert, selectDecryptions } from '../tally/result.ts'
+import { selectDecryptions } from '../tally/result.ts'
 import type { Counts, TrusteeKind } from '../types.ts'
 import { factorsIn } from './proved-decryption.ts'
 import { BETA, chunkIn, columnOf, computed, joined, type StoredBytes, wholeOf } from './record-list.ts'
@@ -62,7 +63,7 @@ function reduceNearZero(value: bigint): bigint {
   return modOrder(value + ORDER / 2n) - ORDER / 2n
 }
 
-/** Like `computeAnyResult`, with the same refusals. */
+/** Like `decryptTally`, for a flat tally, with the same refusal codes. */
 export function computeFlatResult(
   questions: readonly AnyQuestion[],
   trustees: readonly TrusteeKind[],

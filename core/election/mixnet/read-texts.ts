@@ -9,7 +9,6 @@ import {
   type JsonCursor,
   named,
   objectShape,
-  pairShape,
   type Shape,
   scanWhole,
   shapeOf,
@@ -32,6 +31,7 @@ import {
   WORD_BYTES,
 } from './record-list.ts'
 import { countOf, type FlatTally, flatRow, hasValidPoints } from './rows.ts'
+import { type WrittenProof, writtenProofShape } from './shuffle.ts'
 
 type Questions = readonly AnyQuestion[]
 
@@ -47,15 +47,7 @@ export interface ListedShuffle {
   readonly proofs: readonly ListedProof[]
 }
 
-type Commitments = readonly [
-  Uint8Array,
-  Uint8Array,
-  Uint8Array,
-  readonly [Uint8Array, Uint8Array],
-  StoredBytes,
-]
-type Responses = readonly [bigint, bigint, bigint, bigint, StoredBytes, StoredBytes]
-type ListedProof = readonly [t: Commitments, s: Responses, c: StoredBytes, cHats: StoredBytes]
+type ListedProof = WrittenProof<StoredBytes, StoredBytes>
 
 /** Parses a tally from canonical JSON and checks its points. */
 export function parseLongTally(
@@ -85,19 +77,7 @@ export function parseLongShuffle(
 ): Result<ListedShuffle, CodedError<'shuffle-malformed'>> {
   const listShape = <T>(elements: Elements<T>): Shape<StoredBytes> =>
     flatShape(elements, (element) => arrayShape(element, MAX_ROLL_ENTRIES))
-  const [point, scalar, points, scalars] = [
-    encodedPointShape,
-    scalarShape,
-    listShape(POINTS),
-    listShape(SCALARS),
-  ]
-
-  const proof = tupleShape<ListedProof>([
-    tupleShape<Commitments>([point, point, point, pairShape(point, point), points]),
-    tupleShape<Responses>([scalar, scalar, scalar, scalar, scalars, scalars]),
-    points,
-    points,
-  ])
+  const proof = writtenProofShape(listShape(POINTS), listShape(SCALARS))
 
   const shape = objectShape({
     ciphertexts: arrayShape(listShape(CIPHERTEXTS), MAX_QUESTIONS),

@@ -1,5 +1,5 @@
 /** Handles *flat rows*: the ciphertexts of one question as bytes, alpha and beta of one after the other. */
-import { concatAll } from '../../base/index.ts'
+import { concatAll, splitBytes } from '../../base/index.ts'
 import { bulkFor, encodePoints } from '../../crypto/index.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { EncodedCiphertext, EncryptedTally } from '../types.ts'
@@ -11,6 +11,14 @@ export type FlatTally = readonly StoredBytes[]
 
 export function flatRow(row: readonly EncodedCiphertext[]): Uint8Array {
   return concatAll(row.flatMap(({ alpha, beta }) => [alpha, beta]))
+}
+
+/** Reverses {@link flatRow}. The ciphertexts share the memory of `row`. */
+export function splitRow(row: Uint8Array): readonly EncodedCiphertext[] {
+  return splitBytes(row, CIPHERTEXT_BYTES).map((pair) => ({
+    alpha: pair.subarray(0, WORD_BYTES),
+    beta: pair.subarray(WORD_BYTES),
+  }))
 }
 
 export function countOf(row: StoredBytes): number {
@@ -25,7 +33,10 @@ export function hasValidPoints(row: StoredBytes): boolean {
   )
 }
 
-/** Returns a copy of a row in the order that a tally requires (see `sortedRow`). */
+/**
+ * Returns a copy of a row, sorted by alpha as a tally requires. Ties are broken by beta. A tie occurs if two
+ * voters use the same randomness.
+ */
 export function sortRow(row: Uint8Array): Uint8Array {
   const starts = Uint32Array.from({ length: countOf(row) }, (_, i) => i * CIPHERTEXT_BYTES).sort(
     (a, b) =>

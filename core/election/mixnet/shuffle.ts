@@ -43,30 +43,33 @@ export interface Shuffle {
   readonly proofs: readonly ShuffleProof[]
 }
 
-type Points = readonly Uint8Array[]
-type Commitments = readonly [Uint8Array, Uint8Array, Uint8Array, readonly [Uint8Array, Uint8Array], Points]
-type Responses = readonly [bigint, bigint, bigint, bigint, readonly bigint[], readonly bigint[]]
-type WrittenProof = readonly [t: Commitments, s: Responses, c: Points, cHats: Points]
+type Commitments<P> = readonly [Uint8Array, Uint8Array, Uint8Array, readonly [Uint8Array, Uint8Array], P]
+type Responses<S> = readonly [bigint, bigint, bigint, bigint, S, S]
+/** A proof as its JSON has it, with lists of points of type `P` and lists of scalars of type `S`. */
+export type WrittenProof<P, S> = readonly [t: Commitments<P>, s: Responses<S>, c: P, cHats: P]
 
 const rowShape = <T>(element: Shape<T>): Shape<readonly T[]> => arrayShape(element, MAX_ROLL_ENTRIES)
 
-function proofShape(): Shape<ShuffleProof> {
+/** Returns the shape of a written proof, given the shapes of its lists. */
+export function writtenProofShape<P, S>(points: Shape<P>, scalars: Shape<S>): Shape<WrittenProof<P, S>> {
   const [point, scalar] = [encodedPointShape, scalarShape]
-  const [points, scalars] = [rowShape(point), rowShape(scalar)]
+  return tupleShape<WrittenProof<P, S>>([
+    tupleShape<Commitments<P>>([point, point, point, pairShape(point, point), points]),
+    tupleShape<Responses<S>>([scalar, scalar, scalar, scalar, scalars, scalars]),
+    points,
+    points,
+  ])
+}
+
+function proofShape(): Shape<ShuffleProof> {
   return mappedShape(
-    tupleShape<WrittenProof>([
-      tupleShape<Commitments>([point, point, point, pairShape(point, point), points]),
-      tupleShape<Responses>([scalar, scalar, scalar, scalar, scalars, scalars]),
-      points,
-      points,
-    ]),
+    writtenProofShape(rowShape(encodedPointShape), rowShape(scalarShape)),
     'the proof of a shuffle',
     ([[t1, t2, t3, [t41, t42], tHats], [s1, s2, s3, s4, sHats, sPrimes], c, cHats]) => {
       return { t1, t2, t3, t41, t42, tHats, s1, s2, s3, s4, sHats, sPrimes, c, cHats }
     },
-    ({ t1, t2, t3, t41, t42, tHats, s1, s2, s3, s4, sHats, sPrimes, c, cHats }): WrittenProof => {
-      return [[t1, t2, t3, [t41, t42], tHats], [s1, s2, s3, s4, sHats, sPrimes], c, cHats]
-    },
+    ({ t1, t2, t3, t41, t42, tHats, s1, s2, s3, s4, sHats, sPrimes, c, cHats }) =>
+      [[t1, t2, t3, [t41, t42], tHats], [s1, s2, s3, s4, sHats, sPrimes], c, cHats] as const,
   )
 }
 

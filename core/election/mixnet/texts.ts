@@ -2,7 +2,7 @@
  * Writes Belenios' JSON of flat tallies, shuffles, decryptions and results in chunks of UTF-8. The bytes are
  * those of `shuffle.ts` and `formats/tally-json.ts`. Each text can be read any number of times.
  */
-import { bigEndian, sumOf, toHex, utf8 } from '../../base/index.ts'
+import { bigEndian, splitBytes, sumOf, toHex, utf8 } from '../../base/index.ts'
 import { naturalShape } from '../formats/json-values.ts'
 import { byList } from '../formats/rows.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'
@@ -142,9 +142,7 @@ function writeList(records: StoredBytes, size: number, write: Write): Text {
 }
 
 function writeElements(records: Uint8Array, size: number, write: Write): readonly string[] {
-  return Array.from({ length: records.length / size }, (_, i) =>
-    write(records.subarray(i * size, (i + 1) * size)),
-  )
+  return splitBytes(records, size).map(write)
 }
 
 function writeArray(parts: readonly Text[]): Text {

@@ -13,6 +13,7 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
+import { isIntegerIn } from '../formats/json.ts'
 import { proveKnowledge } from '../proofs/schnorr.ts'
 import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'
 import { buildNumbersPrefix } from './verify.ts'
@@ -26,7 +27,7 @@ export function findNumbersError(
   answer: readonly number[],
 ): string | undefined {
   if (answer.length !== answers.length) return `${answer.length} numbers for ${answers.length} answers`
-  return answer.every((number) => Number.isInteger(number) && number >= 0 && number <= 255)
+  return answer.every((number) => isIntegerIn(number, 0, 255))
     ? undefined
     : 'every answer has a whole number from 0 to 255'
 }

@@ -10,7 +10,7 @@
  * A voter could also encrypt a point that does not follow this rule. The official Belenios tool still reads
  * the numbers from the same bit positions (found by running the tool), and so does this code.
  */
-import { assert, bigEndian, concatAll, toBigEndian } from '../../base/index.ts'
+import { assert, bigEndian, concatAll, splitBytes, toBigEndian } from '../../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -19,6 +19,7 @@ import {
   POINT_BYTES,
   type Point,
 } from '../../crypto/index.ts'
+import { isIntegerIn } from '../formats/json.ts'
 import { MAX_NUMBERS } from '../limits.ts'
 import type { NumbersQuestion } from '../question-types.ts'
 
@@ -34,7 +35,7 @@ const TRIED_AT_ONCE = 128
 export function encodeNumbers(numbers: readonly number[]): Point {
   assert(numbers.length <= MAX_NUMBERS, 'the numbers fit into a point')
   assert(
-    numbers.every((number) => Number.isInteger(number) && number >= 0 && number <= 255),
+    numbers.every((number) => isIntegerIn(number, 0, 255)),
     'a number is one of 0 to 255',
   )
 
@@ -92,8 +93,5 @@ export function extractNumbers(
   { answers }: NumbersQuestion,
   points: readonly Point[],
 ): readonly (readonly number[])[] {
-  const encoded = encodePoints(points)
-  return points.map((_, i) =>
-    decodeNumbers(encoded.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES), answers.length),
-  )
+  return splitBytes(encodePoints(points), POINT_BYTES).map((point) => decodeNumbers(point, answers.length))
 }

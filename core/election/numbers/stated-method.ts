@@ -28,9 +28,10 @@
 
 import { isObject } from '../../base/index.ts'
 import type { CountingMethod, CountSettings } from '../counting/index.ts'
-import { parseJson } from '../formats/json.ts'
+import { isIntegerIn, parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH } from '../limits.ts'
 import type { NumbersQuestion } from '../question-types.ts'
+import { range } from '../range.ts'
 
 export interface StatedMethod {
   readonly method: CountingMethod
@@ -76,9 +77,9 @@ export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod 
   const { seats = needsSeats(method) ? undefined : 1, points, ties, tieOrder, blank = true } = stated
   const grades = hasGrades(method) ? Object.values(stated).find(isTexts) : []
   const isKnown =
-    isCount(seats, method === 'instant-runoff' ? 1 : Number.MAX_SAFE_INTEGER) &&
+    isIntegerIn(seats, 1, method === 'instant-runoff' ? 1 : Number.MAX_SAFE_INTEGER) &&
     grades !== undefined &&
-    (method === 'score' ? isCount(points, MAX_POINTS) : points === undefined) &&
+    (method === 'score' ? isIntegerIn(points, 1, MAX_POINTS) : points === undefined) &&
     (ties === undefined || ties === EARLIER_ROUNDS) &&
     (tieOrder === undefined || isOrder(tieOrder, answers.length)) &&
     typeof blank === 'boolean'
@@ -124,10 +125,6 @@ function hasGrades(method: CountingMethod): boolean {
   return method === 'majority-judgment' || method === 'majority-judgment-belenios'
 }
 
-function isCount(value: unknown, max: number): value is number {
-  return Number.isSafeInteger(value) && Number(value) > 0 && Number(value) <= max
-}
-
 function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.length > 0 && value.every((element) => typeof element === 'string')
 }
@@ -136,6 +133,6 @@ function isOrder(value: unknown, answers: number): value is readonly number[] {
   return (
     Array.isArray(value) &&
     value.length === answers &&
-    Array.from({ length: answers }, (_, answer) => value.includes(answer)).every(Boolean)
+    range(0, answers).every((answer) => value.includes(answer))
   )
 }

@@ -8,6 +8,7 @@
  */
 import { concatAll, memoize, toHex } from '../../base/index.ts'
 import { GOOD_POINT, type GroupArithmetic, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
+import { formatCiphertext } from '../ballots/elgamal.ts'
 import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
 import type { NumbersAnswer } from '../question-types.ts'
 import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
@@ -16,8 +17,8 @@ import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
 const formatKey = /* @__PURE__ */ memoize(pointToHex)
 
 /** Returns the prefix of the text of H_raweg. The commitment A = g^response alpha^challenge follows it. */
-export function buildNumbersPrefix(y: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
-  return `raweg|${s0}|${formatKey(y)},${toHex(alpha)},${toHex(beta)}|`
+export function buildNumbersPrefix(y: Point, s0: string, ciphertext: EncodedCiphertext): string {
+  return `raweg|${s0}|${formatKey(y)},${formatCiphertext(ciphertext)}|`
 }
 
 /**

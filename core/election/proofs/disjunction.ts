@@ -21,8 +21,6 @@
  */
 import { sumBigInts, toHex } from '../../base/index.ts'
 import {
-  eighthOf,
-  GENERATOR,
   hashToScalar,
   modOrder,
   POINT_BYTES,
@@ -31,6 +29,7 @@ import {
   randomScalar,
   type SecretSum,
 } from '../../crypto/index.ts'
+import { draftCiphertext } from '../ballots/elgamal.ts'
 import type { Proof } from '../types.ts'
 
 /** The prover's input for one branch: the ciphertext's r and m, and the value M_j that the branch claims. */
@@ -67,13 +66,7 @@ export function draftDisjunction(
   })
 
   return {
-    eighths: branches.flatMap(({ w, shift }): readonly SecretSum[] => [
-      [[GENERATOR, eighthOf(w)]],
-      [
-        [y, eighthOf(w)],
-        [GENERATOR, eighthOf(shift)],
-      ],
-    ]),
+    eighths: branches.flatMap(({ w, shift }) => draftCiphertext(y, { r: w, m: shift })),
     complete: (hashed) => {
       const simulated = sumBigInts(branches, ({ challenge }) => challenge)
       const trueChallenge = modOrder(hashToScalar(hashed) - simulated)

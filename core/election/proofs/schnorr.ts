@@ -37,19 +37,10 @@ export function verifyKnowledge(X: Point, { challenge, response }: Proof, prefix
 }
 
 /**
- * Proves that g^x and base^x have the same exponent x (Chaum, Pedersen 1992; specification 4.20). `buildText`
- * builds the hashed text from the commitments A = g^w and B = base^w.
+ * Proves for each base that g^x and base^x have the same exponent x (Chaum, Pedersen 1992; specification
+ * 4.20). `buildText` builds the hashed text from the commitments A = g^w and B = base^w. One call for many
+ * bases is faster than one call per base.
  */
-export function proveSamePower(
-  x: bigint,
-  base: Point,
-  buildText: (commitments: readonly [Point, Point]) => string,
-  random: Random,
-): Proof {
-  return proveSamePowers(x, [base], buildText, random)[0]!
-}
-
-/** Like {@link proveSamePower}, but for many bases at once, which is faster than one call per base. */
 export function proveSamePowers(
   x: bigint,
   bases: readonly Point[],

@@ -21,6 +21,7 @@ import {
   ok,
   type Result,
   refuse,
+  sumBigInts,
   toBigEndian,
   toHex,
 } from '../../base/index.ts'
@@ -191,7 +192,7 @@ export function openEnvelopes(
   // P^k is the product of (E / Z^r)^weight over the members.
   const sums = letterLines.map(({ question, kind, value }, at): SecretSum => {
     const row = randomness[question]!
-    const r = kind === 'choice' ? row[value]! : row.reduce((sum, scalar) => sum + scalar)
+    const r = kind === 'choice' ? row[value]! : sumBigInts(row)
     return verified.flatMap(({ lines }, i) => [
       [lines[at]!.E, weights[i]!],
       [lines[at]!.Z, modOrder(-r * weights[i]!)],

@@ -5,6 +5,7 @@
  */
 import { MAX_RETURN_LINES } from '../limits.ts'
 import type { AnyQuestion } from '../question-types.ts'
+import { range } from '../range.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Question } from '../types.ts'
 
@@ -20,7 +21,7 @@ export interface ReturnCodeLine {
 /** Lists the lines of all questions: for each question its choices, and then its counts. */
 export function linesOf(questions: readonly Question[]): readonly ReturnCodeLine[] {
   return questions.flatMap((asked, question) => [
-    ...range(0, choiceCount(asked) - 1).map((value): ReturnCodeLine => ({ question, kind: 'choice', value })),
+    ...range(0, choiceCount(asked)).map((value): ReturnCodeLine => ({ question, kind: 'choice', value })),
     ...listCounts(asked).map((value): ReturnCodeLine => ({ question, kind: 'count', value })),
   ])
 }
@@ -29,11 +30,7 @@ export function linesOf(questions: readonly Question[]): readonly ReturnCodeLine
 function listCounts({ min, max }: Question): readonly number[] {
   if (min === max) return []
   // If only one cross is allowed, the digits of that choice already show that there is no other.
-  return max === 1 ? [0] : range(min, max)
-}
-
-function range(first: number, last: number): readonly number[] {
-  return Array.from({ length: last - first + 1 }, (_, i) => first + i)
+  return max === 1 ? [0] : range(min, max + 1)
 }
 
 /** Says why these questions cannot have return codes; undefined if they can. */

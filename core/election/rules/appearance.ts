@@ -77,11 +77,13 @@ export function requireAppearance(json: unknown, asked: readonly AnyQuestion[]):
 }
 
 function requireOrganiser(json: unknown): ElectionOrganiser {
-  const { name, colour, logo } = object(json, 'organiser', ['name'], ['colour', 'logo'])
+  const fields = object(json, 'organiser', ['name'], ['colour', 'logo'])
   return {
-    name: requireName(name, 'organiser, name', limits.MAX_LABEL_LENGTH),
-    ...(colour !== undefined && { colour: requireColour(colour) }),
-    ...(logo !== undefined && { logo: requireFile(logo, 'logo', limits.MAX_PICTURE_BYTES) }),
+    name: requireName(fields.name, 'organiser, name', limits.MAX_LABEL_LENGTH),
+    ...requireOptional(fields, {
+      colour: requireColour,
+      logo: (logo) => requireFile(logo, 'logo', limits.MAX_PICTURE_BYTES),
+    }),
   }
 }
 

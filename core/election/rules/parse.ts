@@ -21,7 +21,7 @@ import {
   MAX_WEIGHT_SCALE,
 } from './limits.ts'
 import { hasCents } from './money.ts'
-import { requireOptional } from './optional-fields.ts'
+import { requireOptional, within } from './optional-fields.ts'
 import {
   APPORTIONMENTS,
   BASE_PARTS,
@@ -66,7 +66,7 @@ export function requireRules(json: unknown, questions: readonly AnyQuestion[]): 
     ...requireOptional(fields, {
       quorum: requireQuorum,
       eligible: requireEligible,
-      weightScale: (scale, key) => wholeNumber(scale, key, [2, MAX_WEIGHT_SCALE]),
+      weightScale: within([2, MAX_WEIGHT_SCALE]),
     }),
   }
 }
@@ -197,17 +197,15 @@ function requireContest(fields: Fields, where: string, question: AnyQuestion): C
   if (fields.cannotWin === undefined) return ties
 
   const last = question.answers.length - 1
-  const requireAnswer = (answer: unknown, location: string): number =>
-    wholeNumber(answer, location, [0, last])
-  const named = list(fields.cannotWin, `${where}, cannotWin`, [1, last], requireAnswer)
+
+  const named = list(fields.cannotWin, `${where}, cannotWin`, [1, last], within([0, last]))
   return { ...ties, cannotWin: [...question.answers.keys()].filter((answer) => named.includes(answer)) }
 }
 
 function requireTies(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
   if (json === undefined) return {}
-  const requireAnswer = (answer: unknown, location: string): number =>
-    wholeNumber(answer, location, [0, length - 1])
-  const tieOrder = list(json, `${where}, tieOrder`, [length, length], requireAnswer)
+
+  const tieOrder = list(json, `${where}, tieOrder`, [length, length], within([0, length - 1]))
   if (new Set(tieOrder).size < length) throwJsonError(`${where}, tieOrder`, 'must name each answer once')
   return { tieOrder }
 }

@@ -6,7 +6,7 @@
 import { list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import { isUuid } from '../setup/election.ts'
 import * as limits from './limits.ts'
-import { requireOptional } from './optional-fields.ts'
+import { requireOptional, within } from './optional-fields.ts'
 
 /** The changes that registrars may make, and other options that the ledger enforces. */
 export interface Provisions {
@@ -112,10 +112,6 @@ export function requireProvisions(json: unknown): Provisions {
   if (fields.reconcile !== undefined && (fields.paper !== true || fields.release !== true))
     throwJsonError('reconcile', 'needs the provisions paper and release')
   return requireOptional(fields, readers)
-}
-
-function within(range: readonly [number, number]) {
-  return (json: unknown, where: string) => wholeNumber(json, where, range)
 }
 
 export function requireFlag(json: unknown, where: string): true {

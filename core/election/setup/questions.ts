@@ -60,7 +60,7 @@ export function parseQuestions(json: unknown): Result<readonly Question[], Quest
 
   let text: string
   try {
-    text = jsonString({ questions: Array.isArray(json) ? json.map(orderFields) : json })
+    text = jsonString({ questions: questionsShape.arrange(json) })
   } catch {
     return refuse('questions-invalid', 'the questions are nested too deeply')
   }
@@ -72,14 +72,6 @@ export function parseQuestions(json: unknown): Result<readonly Question[], Quest
     'questions-invalid',
   )
   return written.ok ? checkQuestions(written.value.questions) : written
-}
-
-/** Puts a question's fields in the order of the specification, with unknown fields last. */
-function orderFields(question: unknown): unknown {
-  if (!isObject(question) || Array.isArray(question)) return question
-  const fields = Object.entries(question)
-  const known = Object.keys(QUESTION_FIELDS).flatMap((name) => fields.filter(([key]) => key === name))
-  return Object.fromEntries([...known, ...fields])
 }
 
 export function questionsJson(questions: readonly Question[]): string {
@@ -160,7 +152,7 @@ export function checkQuestionLimits<Q extends { readonly answers: readonly unkno
   const empty = questions.findIndex(({ answers }) => answers.length === 0)
   if (empty >= 0) return refuse('questions-invalid', `question ${empty + 1} has no answers`)
 
-  const choices = sumOf(questions, (question) => costOf(question))
+  const choices = sumOf(questions, costOf)
   return choices > MAX_CHOICES
     ? refuse('questions-invalid', `${choices} choices over all questions, at most ${MAX_CHOICES}`)
     : ok(questions)

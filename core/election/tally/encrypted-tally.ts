@@ -7,7 +7,16 @@
  * up. If there are no ballots, every ciphertext is a pair of neutral elements, as in the official Belenios
  * tool (found by running the tool).
  */
-import { assert, type CodedError, concatAll, ok, type Result, refuse, sumOf } from '../../base/index.ts'
+import {
+  assert,
+  type CodedError,
+  concatAll,
+  ok,
+  type Result,
+  refuse,
+  splitBytes,
+  sumOf,
+} from '../../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -18,9 +27,11 @@ import {
   type WeightedPoints,
 } from '../../crypto/index.ts'
 import { isEncoded } from '../ballots/tracker.ts'
-import { arrayShape, decodeJson, integerShape, objectShape, type Shape } from '../formats/json.ts'
+import { decodeJson, integerShape, objectShape, type Shape } from '../formats/json.ts'
 import { hashShape, naturalShape, pointShape } from '../formats/json-values.ts'
-import { MAX_ARCHIVE_FILES, MAX_CHOICES, MAX_QUESTIONS, MAX_TALLY_JSON, MAX_TOTAL_WEIGHT } from '../limits.ts'
+import { tableShape } from '../formats/rows.ts'
+import { MAX_ARCHIVE_FILES, MAX_TALLY_JSON, MAX_TOTAL_WEIGHT } from '../limits.ts'
+import { flatRow } from '../mixnet/rows.ts'
 import { type AnyBallot, type AnyQuestion, ciphertextsOf, isNumbersAnswer } from '../question-types.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Ciphertext, EncryptedTally } from '../types.ts'
@@ -34,8 +45,7 @@ export interface SizedTally {
 const NEUTRAL: Ciphertext = { alpha: IDENTITY, beta: IDENTITY }
 
 const ciphertextShape = (): Shape<Ciphertext> => objectShape({ alpha: pointShape, beta: pointShape })
-const tallyShape = (): Shape<readonly (readonly Ciphertext[])[]> =>
-  arrayShape(arrayShape(ciphertextShape(), MAX_CHOICES), MAX_QUESTIONS)
+const tallyShape = (): Shape<readonly (readonly Ciphertext[])[]> => tableShape(ciphertextShape())
 const sizedTallyShape = (): Shape<SizedTally> =>
   objectShape({
     num_tallied: integerShape(0, MAX_ARCHIVE_FILES),
@@ -99,7 +109,7 @@ function concatChoicePoints({ answers }: AnyBallot, counts: readonly number[]): 
     rows.length === counts.length && rows.every(({ length }, i) => length === counts[i]),
     'a verified ballot has the shape of its tally',
   )
-  return concatAll(rows.flatMap((row) => row.flatMap(({ alpha, beta }) => [alpha, beta])))
+  return flatRow(rows.flat())
 }
 
 export function tallyJson(tally: EncryptedTally): string {
@@ -125,14 +135,15 @@ export function decodeTally(
   questions: readonly AnyQuestion[],
   bytes: Uint8Array,
 ): Result<EncryptedTally, CodedError<'tally-malformed'>> {
-  const expected = 2 * POINT_BYTES * sumOf(questions, (question) => choiceCount(question))
+  const expected = 2 * POINT_BYTES * sumOf(questions, choiceCount)
   if (bytes.length !== expected)
     return refuse('tally-malformed', `a tally of ${expected} bytes has ${bytes.length}`)
 
   const points: Point[] = []
-  for (let at = 0; at < bytes.length; at += POINT_BYTES) {
-    const point = decodePoint(bytes.subarray(at, at + POINT_BYTES))
-    if (!point.ok) return refuse('tally-malformed', `byte ${at}: ${point.error.detail}`)
+  for (const encoded of splitBytes(bytes, POINT_BYTES)) {
+    const point = decodePoint(encoded)
+    if (!point.ok)
+      return refuse('tally-malformed', `byte ${points.length * POINT_BYTES}: ${point.error.detail}`)
     points.push(point.value)
   }
   return ok(assembleTally(emptyTally(questions), points))

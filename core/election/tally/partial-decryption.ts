@@ -26,9 +26,10 @@ import {
   pointToHex,
   type Random,
 } from '../../crypto/index.ts'
-import { arrayShape, decodeJson, named, objectShape, type Shape } from '../formats/json.ts'
+import { decodeJson, named, objectShape, type Shape } from '../formats/json.ts'
 import { encodedPointShape, proofShape } from '../formats/json-values.ts'
-import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from '../limits.ts'
+import { byList, tableShape } from '../formats/rows.ts'
+import { MAX_DECRYPTION_JSON } from '../limits.ts'
 import { chunksOf, type RecordChunk, wordAt } from '../mixnet/record-list.ts'
 import { formatPoints } from '../proofs/disjunction.ts'
 import { proveSamePowers } from '../proofs/schnorr.ts'
@@ -41,8 +42,6 @@ export type DecryptionRejection = CodedError<
   'wrong-shape' | 'point-malformed' | 'point-outside-subgroup' | 'decryption-proof'
 > & { readonly place: Place }
 
-const tableShape = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
-  arrayShape(arrayShape(element, MAX_CHOICES), MAX_QUESTIONS)
 const decryptionShape = (): Shape<PartialDecryption> =>
   objectShape({
     factors: named('decryption_factors', tableShape(encodedPointShape)),
@@ -63,16 +62,15 @@ export function createPartialDecryption(
   const prefix = buildDecryptionPrefix(election, multiplySecret(GENERATOR, privateKey))
   const buildText = (commitments: readonly Point[]): string => prefix + pointsToHex(commitments).join(',')
 
-  const alphas = tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))
+  const alphas = tally.ciphertexts.flat().map(({ alpha }) => alpha)
   const factors = multiplySecrets(alphas.map((alpha) => [[alpha, privateKey]]))
   const proofs = proveSamePowers(privateKey, alphas, buildText, random)
 
   /** Splits a flat list into the rows of the tally. */
-  const splitIntoRows = <T>(list: readonly T[]): readonly (readonly T[])[] => {
-    let at = 0
-    return tally.ciphertexts.map((row) => row.map(() => list[at++]!))
+  return {
+    factors: byList(tally.ciphertexts, factors.map(encodePoint)),
+    proofs: byList(tally.ciphertexts, proofs),
   }
-  return { factors: splitIntoRows(factors.map(encodePoint)), proofs: splitIntoRows(proofs) }
 }
 
 /** Returns the prefix of the text that each proof hashes. The proof's commitments follow the prefix. */
@@ -107,7 +105,7 @@ export function verifyPartialDecryption(
 
 /** Encodes the alphas of a tally. Cached, because every trustee's proofs need them. */
 export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = memoize((tally: EncryptedTally) =>
-  encodePoints(tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))),
+  encodePoints(tally.ciphertexts.flat().map(({ alpha }) => alpha)),
 )
 
 /** Number of ciphertexts whose proofs are verified together, so that they share one field inversion. */

@@ -8,14 +8,17 @@
  * factor_delta^lambda_delta over a set I of `threshold` = t + 1 members delta. This code picks the
  * lowest-numbered members who have decrypted, but any other choice would give the same product.
  */
+import { invert } from '@noble/curves/abstract/modular.js'
 import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../../crypto/index.ts'
-import { arrayShape, decodeJson, objectShape, type Shape } from '../formats/json.ts'
+import { decodeJson, objectShape, type Shape } from '../formats/json.ts'
 import { naturalShape } from '../formats/json-values.ts'
+import { byList, tableShape } from '../formats/rows.ts'
 import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
-import { MAX_CHOICES, MAX_QUESTIONS, MAX_TOTAL_WEIGHT } from '../limits.ts'
+import { MAX_CHOICES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { extractNumbers } from '../numbers/points.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
+import { range } from '../range.ts'
 import type { Counts, EncryptedTally, PartialDecryption, TrusteeKind } from '../types.ts'
 
 /** A VERIFIED partial decryption, with the number of the trustee who made it (counted from 1). */
@@ -28,7 +31,7 @@ type Counted<T> = Result<T, CodedError<'not-enough-decryptions' | 'logarithm-not
 
 const resultShape = (): Shape<{ readonly result: Counts }> =>
   objectShape({
-    result: arrayShape(arrayShape(naturalShape(MAX_TOTAL_WEIGHT), MAX_CHOICES), MAX_QUESTIONS),
+    result: tableShape(naturalShape(MAX_TOTAL_WEIGHT)),
   })
 
 export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet<number>): boolean {
@@ -70,18 +73,6 @@ export function computeResult(
   const describeNoCount = (question: number, choice: number): string =>
     `question ${question}, choice ${choice}: no count up to ${totalWeight}`
   return decryptTally([], trustees, tally, decryptions, totalWeight, describeNoCount) as Counted<Counts>
-}
-
-/** Like {@link computeResult}, for questions of any type. Rankings and grades must have been shuffled. */
-export function computeAnyResult(
-  questions: readonly AnyQuestion[],
-  trustees: readonly TrusteeKind[],
-  tally: EncryptedTally,
-  decryptions: readonly OwnedDecryption[],
-  totalWeight: bigint,
-): Counted<AnyResult> {
-  const describeNoCount = (question: number): string => `question ${question}: no count up to ${totalWeight}`
-  return decryptTally(questions, trustees, tally, decryptions, totalWeight, describeNoCount)
 }
 
 /**
@@ -131,7 +122,7 @@ export function combineDecryptions(
   const selected = selectDecryptions(trustees, decryptions)
   if (!selected.ok) return selected
 
-  const betas = tally.ciphertexts.flatMap((row) => row.map(({ beta }) => beta))
+  const betas = tally.ciphertexts.flat().map(({ beta }) => beta)
   const rows = selected.value.map(({ decryption, coefficient }) => ({
     points: concatAll(decryption.factors.flat()),
     weight: -coefficient,
@@ -139,8 +130,7 @@ export function combineDecryptions(
   const points = arithmetic().addWeighted(betas, rows)
   assert(points !== undefined, 'the factors of a verified decryption are points')
 
-  let next = 0
-  return ok(tally.ciphertexts.map((row) => row.map(() => points[next++]!)))
+  return ok(byList(tally.ciphertexts, points))
 }
 
 interface Lagrange {
@@ -185,24 +175,11 @@ export function computeLagrange(numbers: readonly number[], delta: number): Lagr
     denominator *= BigInt(k - delta)
   }
 
+  // `invert` takes a time that depends on its input, and these numbers are public.
   return {
     coefficient: modOrder(numerator * invert(denominator, ORDER)),
     denominator: numerator % denominator === 0n ? 1n : denominator,
   }
-}
-
-/**
- * Inverts a nonzero number modulo a prime. Use it only on public numbers, because its running time depends on
- * the input.
- */
-export function invert(value: bigint, modulus: bigint): bigint {
-  let [a, b, u, v] = [((value % modulus) + modulus) % modulus, modulus, 1n, 0n]
-  while (a !== 0n) {
-    const quotient = b / a
-    ;[a, b, u, v] = [b - quotient * a, a, v - quotient * u, u]
-  }
-  assert(b === 1n, 'only a number that is not zero modulo the prime is inverted')
-  return ((v % modulus) + modulus) % modulus
 }
 
 /** An item in the list of trustees, with the numbers of its members among all trustees. */
@@ -215,7 +192,7 @@ function numberTrustees(trustees: readonly TrusteeKind[]): readonly TrusteeItem[
   let next = 1
   return trustees.map((item) => {
     const size = item.kind === 'single' ? 1 : item.parameters.verificationKeys.length
-    const members = Array.from({ length: size }, (_, index) => next + index)
+    const members = range(next, next + size)
     next += size
     return { members, threshold: item.kind === 'single' ? 1 : item.parameters.threshold }
   })

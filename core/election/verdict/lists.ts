@@ -63,9 +63,7 @@ export function apportionSeats(
   hurdles: readonly MajorityHurdle[],
 ): ListsVerdict {
   const admitted = lists.map(({ votes }) => (votes >= (hurdles[0]?.needed ?? 1n) ? votes : 0n))
-  const sizes = lists.map(
-    ({ candidates, withdrawn = [] }) => (candidates?.length ?? rule.seats) - withdrawn.length,
-  )
+  const sizes = countCandidates(rule, lists)
   const outcome =
     rule.unfilled === 'pass-on' ? apportionUpTo(rule, admitted, sizes) : apportion(rule, admitted)
 
@@ -157,4 +155,9 @@ function countSeatsByList({ seated }: SeatAssignment, lists: number): readonly n
 
 function repeated(value: number, times: number): number[] {
   return Array.from({ length: times }, () => value)
+}
+
+/** Returns how many seats each list can fill. */
+export function countCandidates(rule: ListsRule, lists: readonly ListVotes[]): readonly number[] {
+  return lists.map(({ candidates, withdrawn = [] }) => (candidates?.length ?? rule.seats) - withdrawn.length)
 }

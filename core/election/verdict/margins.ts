@@ -20,7 +20,7 @@ import {
   type TieRule,
 } from '../rules/index.ts'
 import { fundProjects } from './budget.ts'
-import { apportionSeats, type ListVotes } from './lists.ts'
+import { apportionSeats, countCandidates, type ListVotes } from './lists.ts'
 import { electAnswers } from './seats.ts'
 import { type BaseTotals, type MajorityHurdle, sizeOf } from './shares.ts'
 
@@ -179,9 +179,7 @@ function apportionmentStands(rule: ListsRule, votes: UncertainVotes, sharing: re
       seats[i] === 0n || (mustQualify && running.every((_, j) => i === j || keepsSeat(i, j))),
   )
 
-  const sizes = lists.map(
-    ({ candidates, withdrawn = [] }) => (candidates?.length ?? rule.seats) - withdrawn.length,
-  )
+  const sizes = countCandidates(rule, lists)
   const isFull = (i: number): boolean => rule.unfilled === 'pass-on' && seats[i]! > sizes[i]!
   const others = running.filter((_, i) => !isFull(i))
   if (!isFirm || others.length === running.length) return isFirm

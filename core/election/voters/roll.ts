@@ -20,6 +20,7 @@ import {
   type Result,
   refuse,
   runningSha256,
+  splitBytes,
   sumBigInts,
   toHex,
   utf8,
@@ -180,9 +181,7 @@ export function findCredentialFault(
   line: number,
   last: Uint8Array | undefined,
 ): Result<never, RollRejection> | undefined {
-  const points = Array.from({ length: credentials.length / POINT_BYTES }, (_, i) =>
-    credentials.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES),
-  )
+  const points = splitBytes(credentials, POINT_BYTES)
   const refusals = areInSubgroup(credentials) ? [] : findPointFaults(points)
 
   let before = last

@@ -8,6 +8,7 @@ import {
   verifyAnyBallots,
   verifyReplacement,
 } from '../../election/index.ts'
+import { formatPlace } from '../../election/internal.ts'
 import { MAX_BALLOTS } from '../limits.ts'
 import { storeVoterMixnetCiphertexts } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
@@ -108,13 +109,9 @@ function verifyBallot({ ballot, replacement }: TransactionOf<'ballot'>, { find }
 }
 
 /** Describes a position in a ballot or decryption. Questions and choices are numbered from 1. */
-export function formatPlaceWithinBallot({ question, choice, proof }: Place): string {
-  const words = [
-    question === undefined ? '' : `question ${question + 1}`,
-    choice === undefined ? '' : `choice ${choice + 1}`,
-    proof === undefined ? '' : `proof ${proof}`,
-  ].filter((word) => word !== '')
-  return words.length === 0 ? '' : ` (${words.join(', ')})`
+export function formatPlaceWithinBallot(place: Place): string {
+  const words = formatPlace({ ...place, proof: place.proof && `proof ${place.proof}` })
+  return words === '' ? '' : ` (${words})`
 }
 
 /**

@@ -36,30 +36,14 @@ import {
 } from './verify-proofs.ts'
 
 export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
-  since: 1,
-  phases: ['draft'],
-  check: (election, act) =>
-    checkCeremonyTurn(election, act, {
-      by: 'member',
-      step: 'certificates',
-      part: 'certificate',
-      name: 'certificate',
-    }),
+  ...takenInTurn({ by: 'member', step: 'certificates', part: 'certificate', name: 'certificate' }),
   proofs: createCeremonyProofVerifier('ceremony-invalid', findTrusteeCertificateError),
   apply: applyCeremonyCertificate,
   cost: 'none',
 }
 
 export const CEREMONY_COMMITMENT: KindRules<'ceremonyCommitment'> = {
-  since: 1,
-  phases: ['draft'],
-  check: (election, act) =>
-    checkCeremonyTurn(election, act, {
-      by: 'both',
-      step: 'commitments',
-      part: 'commitment',
-      name: 'commitment',
-    }),
+  ...takenInTurn({ by: 'both', step: 'commitments', part: 'commitment', name: 'commitment' }),
   proofs: 'none',
   apply: (election, act, block) =>
     applyCeremonyContribution(election, act, { commitment: act.commitment }, block),
@@ -76,20 +60,14 @@ export const CEREMONY_DEALING: KindRules<'ceremonyDealing'> = {
 }
 
 export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
-  since: 1,
-  phases: ['draft'],
-  check: (election, act) =>
-    checkCeremonyTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
+  ...takenInTurn({ by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
   proofs: createCeremonyProofVerifier('key-invalid', findMandatoryKeyError),
   apply: applyKey,
   cost: 'none',
 }
 
 export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
-  since: 1,
-  phases: ['draft'],
-  check: (election, act) =>
-    checkCeremonyTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
+  ...takenInTurn({ by: 'member', step: 'keys', part: 'key', name: 'key share' }),
   proofs: createCeremonyProofVerifier('ceremony-invalid', findPublicKeyShareError),
   apply: applyKey,
   cost: costByCeremony((size) => {
@@ -285,4 +263,10 @@ function applyKey(
   block: ApplyContext,
 ): ApplyResult {
   return applyCeremonyContribution(election, act, { key: act.key }, block)
+}
+
+/** Returns the rules of a kind whose only check is that it is its author's turn. */
+function takenInTurn(turn: Turn) {
+  const check = (election: ElectionState, act: CeremonyAct): Checked => checkCeremonyTurn(election, act, turn)
+  return { since: 1, phases: ['draft'], check } as const
 }

@@ -5,10 +5,11 @@
  * administrator has three limits: on the places of its live elections, on the places that it drafts per day,
  * and on the places that it ever drafts.
  */
-import { equalBytes, toHex } from '../../base/index.ts'
+import { equalBytes, sumOf, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'
 import { measureElectionQuotaCost, type SizedRecord } from '../record/quota-usage.ts'
 import type { State } from '../state/state.ts'
+import { liveElections } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 
 const DAY_MS = 86_400_000
@@ -27,29 +28,17 @@ export function findQuotaError(
   if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_QUOTA_EVER)
     return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
 
-  const { ofAdministrator, ofNetwork } = measureLiveElectionQuota(state, administrator)
+  const live = liveElections(state)
+  const own = live.filter((record) => equalBytes(record.administrator, administrator))
+  const ofNetwork = sumOf(live, measureElectionQuotaCost)
   const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - ofNetwork))
-  if (ofAdministrator + needed > share)
+  if (sumOf(own, measureElectionQuotaCost) + needed > share)
     return `this administrator's elections that are under way use its share of the network; wait until some have ended`
 
   const startOfDay = time - (time % DAY_MS)
   if (measureDraftQuotaUsedSince(state, administrator, startOfDay) + needed > limits.MAX_QUOTA_PER_DAY)
     return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
   return undefined
-}
-
-function measureLiveElectionQuota(
-  { inside }: State,
-  administrator: Uint8Array,
-): { ofAdministrator: number; ofNetwork: number } {
-  const usage = { ofAdministrator: 0, ofNetwork: 0 }
-  for (const index of inside.live) {
-    const { record } = elementAt(inside.elections, index)
-    usage.ofNetwork += measureElectionQuotaCost(record)
-    if (equalBytes(record.administrator, administrator))
-      usage.ofAdministrator += measureElectionQuotaCost(record)
-  }
-  return usage
 }
 
 function measureDraftQuotaUsedSince({ inside }: State, administrator: Uint8Array, since: number): number {

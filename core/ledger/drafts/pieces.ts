@@ -10,9 +10,9 @@ import { administratorOf } from '../record/registrars.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
 import { type ElectionState, type FindElection, withElectionRecordFields } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
+import { liveElections } from '../state/state.ts'
 import type { KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
-import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord, Pieces } from '../types.ts'
 
 export const FILE_PIECE: KindRules<'filePiece'> = {
@@ -54,7 +54,7 @@ export function pieceId(record: ElectionRecord, name: string): Uint8Array | unde
  * election that it corrects, of its series' first member, and of its administrator's newest live elections.
  */
 export function findReusableFilePieces(
-  { inside }: State,
+  state: State,
   find: FindElection,
   drafted: TransactionOf<'draft'>,
 ): Pieces | undefined {
@@ -62,8 +62,7 @@ export function findReusableFilePieces(
   if (names.length === 0) return undefined
 
   const member = membershipOf(drafted)
-  const newest = inside.live
-    .map((index) => elementAt(inside.elections, index).record)
+  const newest = liveElections(state)
     .filter(({ pieces, administrator }) => pieces && equalBytes(administrator, drafted.administrator))
     .slice(-MAX_SHARING_ELECTIONS)
     .map(({ draft }) => draft.uuid)

@@ -5,7 +5,6 @@ import { decodeTally } from '../../election/index.ts'
 import { checkDraftForm } from '../drafts/draft.ts'
 import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, ROLL_DEPTH } from '../limits.ts'
 import { unpackStrikeEntry } from '../paper/paper.ts'
-import { countSeatsInMask } from '../paper/waiting-strikes.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { currentCredential, madeChanges } from '../record/course.ts'
 import { hashElectionRecordCached } from '../record/field-roots.ts'
@@ -38,6 +37,7 @@ import {
 } from '../state/ticket-book.ts'
 import { buildBallotToVoterIndexes } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
+import { countBits } from '../trees/list-nodes.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
 import {
   type BoardParts,
@@ -245,7 +245,7 @@ function* iterateStruckOffIndexes(
   for (const { request } of madeChanges(record))
     if ('credential' in request.change) yield findRollIndex(request.change.credential)
   for (const [firstIndex, strike] of strikers)
-    if (countSeatsInMask(unpackStrikeEntry(strike).seats) >= record.draft.registrarThreshold)
+    if (countBits(unpackStrikeEntry(strike).seats) >= record.draft.registrarThreshold)
       yield findRollIndex(currentCredential(record, rollEntryAt(roll, firstIndex).credential))
 }
 

@@ -3,8 +3,8 @@
  * are not added up. The ledger keeps them until the election closes, and then the trustees shuffle them
  * (mixing.ts). The election's record has only their hashes, because the ciphertexts can take megabytes.
  */
-import { assert, concatAll, splitBytes } from '../../base/index.ts'
-import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
+import { assert, concatAll } from '../../base/index.ts'
+import { sha256 } from '../../crypto/index.ts'
 import type { AnyElection } from '../../election/index.ts'
 import {
   type AnyBallot,
@@ -21,6 +21,7 @@ import {
   flatRow,
   replaceNumbersRows,
   sortRow,
+  splitRow,
 } from '../../election/internal.ts'
 import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -41,12 +42,7 @@ export function flatRows(rows: Mixnet['rows'] | FlatRows): FlatRows {
 
 /** Reverses {@link flatRows}. */
 export function splitRowsIntoCiphertexts(rows: FlatRows): Mixnet['rows'] {
-  return rows.map((row) =>
-    splitBytes(row, CIPHERTEXT_BYTES).map((bytes) => ({
-      alpha: bytes.subarray(0, POINT_BYTES),
-      beta: bytes.subarray(POINT_BYTES),
-    })),
-  )
+  return rows.map(splitRow)
 }
 
 /** Returns the largest roll of an election with rankings or grades. All its voters can vote. */
@@ -90,7 +86,7 @@ export function storeVoterMixnetCiphertexts(
  * Belenios requires.
  */
 export function collectSortedCiphertexts(election: ElectionState): Mixnet['rows'] {
-  return splitRowsIntoCiphertexts(collectRollOrderedCiphertexts(election).map((row) => sortRow(row)))
+  return splitRowsIntoCiphertexts(collectRollOrderedCiphertexts(election).map(sortRow))
 }
 
 /** Returns the ciphertexts of {@link collectSortedCiphertexts} in the order of the roll. */

@@ -111,7 +111,7 @@ const INVALID: Reviewed = { output: [] }
 function verifyOrComputeTallyingWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
   const { record, ceremony, work, input } = job
   const { questions } = election
-  const rows = work.kind === 'tally' ? job.rows.map((row) => belenios.sortRow(row)) : job.rows
+  const rows = work.kind === 'tally' ? job.rows.map(belenios.sortRow) : job.rows
   const tally = belenios.flatTally(questions, unwrap(decodeTally(questions, job.tally)), rows)
   if (work.kind === 'tally')
     return { outcome: hashFileIntoWorkOutcome(belenios.tallyText(questions, tally)), output: rows }

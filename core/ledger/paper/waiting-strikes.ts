@@ -13,6 +13,7 @@ import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
 import { currentOrFormerRegistrarSeatOf, successionsOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withRegistrarRequests } from '../state/update.ts'
+import { countBits } from '../trees/list-nodes.ts'
 import type { ElectionRecord, Requests, WaitingStrike } from '../types.ts'
 
 /** The group in which a record counts all strikes that have lapsed. */
@@ -33,12 +34,6 @@ export interface SignedStrike {
   readonly isMade: boolean
   /** Absent if the strike is made, or has no signature left. */
   readonly waiting?: WaitingStrike
-}
-
-export function countSeatsInMask(seatMask: number): number {
-  let count = 0
-  for (let rest = seatMask >>> 0; rest !== 0; rest >>>= 1) count += rest & 1
-  return count
 }
 
 export function isSeatInMask(seats: number, seat: number): boolean {
@@ -70,7 +65,7 @@ export function addOrRetractStrikeSignature(
   if (isSeatInMask(valid, by.seat) !== by.isRetraction) return undefined
 
   const seats = (valid ^ (1 << by.seat)) >>> 0
-  const isMade = countSeatsInMask(seats) >= record.draft.registrarThreshold
+  const isMade = countBits(seats) >= record.draft.registrarThreshold
   if (isMade || seats === 0) return { seats, isMade }
 
   const newLapse = Math.ceil((by.time + MAX_REQUEST_MS) / STRIKE_LAPSE_STEP_MS) * STRIKE_LAPSE_STEP_MS

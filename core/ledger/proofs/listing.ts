@@ -13,7 +13,6 @@ import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
 import { encodeSszLengthChunk, type ProofResult, refuseProof } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
-import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
 import type { SummaryProof } from './queries.ts'
@@ -45,11 +44,6 @@ export function encodeListingFilterAsOffset(newest: number): number {
  * every outline reveals the administrator's key.
  */
 const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
-
-/** Returns the elections that are live, meaning neither tallied nor abandoned. Reads no other elections. */
-export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
-  return live.map((index) => elementAt(elections, index).record)
-}
 
 /**
  * Yields a proof for each election from position `from` on, or one proof that the network has no elections.

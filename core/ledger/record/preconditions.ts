@@ -37,8 +37,8 @@ export function findBallotShortage(record: ElectionRecord): Cause | undefined {
 export function canKeepTooFewBallotsSealed(record: ElectionRecord): boolean {
   if (!applies('reconciliation', record)) return false
 
-  const { paper, tickets, ending } = record
-  const struck = (paper?.struck ?? 0) + (tickets ? tickets.waiting + tickets.absent + tickets.opened : 0)
+  const { paper, ending } = record
+  const struck = (paper?.struck ?? 0) + countStruckTickets(record)
   if (struck > 0 || provisionsOf(record).paper) return true
   return ending?.totals !== undefined || ending?.electorates !== undefined
 }
@@ -51,4 +51,9 @@ export function findFatalBallotShortage(record: ElectionRecord): Cause | undefin
 /** Counts the ranking and grading questions. */
 export function countMixnetQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
   return questions.filter(isNumbers).length
+}
+
+/** Counts the tickets that enough registrars have struck off. */
+export function countStruckTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): number {
+  return tickets === undefined ? 0 : tickets.waiting + tickets.absent + tickets.opened
 }

@@ -79,70 +79,49 @@ export function statusOf(election: WithStatus): ElectionStatus {
   return ending === undefined ? 'on-hold' : 'closed'
 }
 
+type StatusTest = (election: WithStatus | undefined) => boolean
+
 /** No fact is true of a missing election. */
-function hasElectionStatusFact(election: WithStatus | undefined, fact: Fact): boolean {
-  return election !== undefined && FACTS[statusOf(election)].includes(fact)
+/* @__NO_SIDE_EFFECTS__ */
+function testForFact(fact: Fact): StatusTest {
+  return (election) => election !== undefined && FACTS[statusOf(election)].includes(fact)
 }
 
 /** Whether the election still waits for its key or its roll. */
-export function isDraft(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'draft')
-}
+export const isDraft: StatusTest = testForFact('draft')
 
 /** Whether the voting is still to begin. */
-export function isUpcoming(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'upcoming')
-}
+export const isUpcoming: StatusTest = testForFact('upcoming')
 
 /** Whether the voting is running or still to begin. */
-export function isBeforeClosing(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'beforeClosing')
-}
+export const isBeforeClosing: StatusTest = testForFact('beforeClosing')
 
 /** Whether the count is still to begin. Until then the election may get ballots, if only by a reopening. */
-export function isBeforeCount(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'beforeCount')
-}
+export const isBeforeCount: StatusTest = testForFact('beforeCount')
 
 /** Whether the voting has begun, and the count has not. */
-export function isOpenOrAwaitingCount(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'underWay')
-}
+export const isOpenOrAwaitingCount: StatusTest = testForFact('underWay')
 
 /** Whether voters can vote now. */
-export function takesBallots(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'ballots')
-}
+export const takesBallots: StatusTest = testForFact('ballots')
 
 /** Whether registrars can strike voters off the roll now. */
-export function canStrikeVotersOff(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'strikes')
-}
+export const canStrikeVotersOff: StatusTest = testForFact('strikes')
 
 /** Whether the voting has ended, and the count waits. */
-export function awaitsCount(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'held')
-}
+export const awaitsCount: StatusTest = testForFact('held')
 
 /** Whether the count is running or has given a result. */
-export function hasCountBegun(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'countBegun')
-}
+export const hasCountBegun: StatusTest = testForFact('countBegun')
 
 /** Whether the count has begun, and has left out the ballots of the voters who were struck off. */
-export function isDecryptingOrTallied(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'sorted')
-}
+export const isDecryptingOrTallied: StatusTest = testForFact('sorted')
 
 /** Whether the electronic ballots are counted. */
-export function hasResult(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'result')
-}
+export const hasResult: StatusTest = testForFact('result')
 
 /** Whether the election has ended without a result, so that none of its ballots counts. */
-export function hasEndedWithoutResult(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'void')
-}
+export const hasEndedWithoutResult: StatusTest = testForFact('void')
 
 /** Whether the registrars cancelled the election after its count. Its record still has the figures. */
 export function isCancelledAfterCount({
@@ -153,9 +132,7 @@ export function isCancelledAfterCount({
 }
 
 /** Whether the election has a result or will never have one. */
-export function hasEnded(election: WithStatus | undefined): boolean {
-  return hasElectionStatusFact(election, 'ended')
-}
+export const hasEnded: StatusTest = testForFact('ended')
 
 /**
  * Returns a text that changes with an election's status, times and successor, and when its roll is accepted.

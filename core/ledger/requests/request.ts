@@ -70,7 +70,7 @@ import {
   computeStrikeOffCost,
   type KindRules,
 } from '../transactions/kind.ts'
-import { checkTransactionStepNumber } from '../transactions/steps.ts'
+import { checkTransactionStepNumber, incrementAt } from '../transactions/steps.ts'
 import type { Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { Act, ElectionRecord, Request, RequestPart, WaitingRequest, WholeAct } from '../types.ts'
 import { findRegistrarActError, findRequestScopeError } from './acts.ts'
@@ -356,9 +356,7 @@ function revokeSiblingCountReleases({ draft }: ElectionRecord, block: ApplyConte
 
 /** Counts a signature or retraction of this seat, so that a list of an election's acts can be checked. */
 function incrementSeatSignatureCount(election: ElectionEntry, seat: number): ElectionEntry {
-  return seat < 0
-    ? election
-    : withPlanChanges(election, ({ acts }) => ({ acts: acts.with(seat, acts[seat]! + 1) }))
+  return seat < 0 ? election : withPlanChanges(election, ({ acts }) => ({ acts: incrementAt(acts, seat) }))
 }
 
 /** Notes a signature or retraction in all named elections [R1], and makes the act if it is agreed [R2]. */

@@ -86,8 +86,7 @@ export const encodeRollChunkDbKey: EncodeDbKey<[election: number, registrar: Uin
   keysOfKind('c')
 export const encodeBoardDbKey: EncodeDbKey<[election: number, position: number]> = keysOfKind('b')
 export const encodeStrikeDbKey: EncodeDbKey<[election: number, rollIndex: number]> = keysOfKind('s')
-export const encodeVoterCiphertextsDbKey = (election: number, rollIndex: number): Uint8Array =>
-  encodeDbKey('n', election, rollIndex)
+export const encodeVoterCiphertextsDbKey: EncodeDbKey<[election: number, rollIndex: number]> = keysOfKind('n')
 export const encodeMixingPartDbKey: EncodeDbKey<[election: number, owner: number, part: number]> =
   keysOfKind('p')
 export const encodeMixnetOutputDbKey: EncodeDbKey<[election: number, number: number]> = keysOfKind('m')

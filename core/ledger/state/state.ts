@@ -458,3 +458,8 @@ export function nextValidatorsOf(state: State): readonly Uint8Array[] {
 export function withStateInternals(state: State, changes: Partial<StateInternals>): State {
   return { ...state, inside: { ...state.inside, ...changes } }
 }
+
+/** Returns the elections that are live, meaning neither tallied nor abandoned. Reads no other elections. */
+export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
+  return live.map((index) => elementAt(elections, index).record)
+}

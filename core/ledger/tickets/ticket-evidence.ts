@@ -5,7 +5,7 @@
  */
 import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
-import { exchangeIn, sortedRow } from '../../election/internal.ts'
+import { exchangeIn, flatRow, sortRow } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'
@@ -14,12 +14,7 @@ import { computeVerificationKey, findTrusteeOwnerNumber, neededOwners } from '..
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
-import {
-  openedCredentials,
-  ticketBytes,
-  verifyTicketDecryption,
-  verifyTicketShuffle,
-} from './ticket-proofs.ts'
+import { openedCredentials, verifyTicketDecryption, verifyTicketShuffle } from './ticket-proofs.ts'
 
 /** The transactions and ballots that concern a batch. */
 export interface BatchEvidence {
@@ -61,7 +56,7 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
   const row = evidence.ballots.flatMap(({ answers }) =>
     answers.flatMap((answer) => (isNumbersAnswer(answer) ? [answer.choices] : [])),
   )
-  return verifyTicketShuffleChain(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
+  return verifyTicketShuffleChain(place, belenios, sortRow(flatRow(row)), evidence.shuffles)
 }
 
 function findRegistrarSignaturesError(

@@ -31,16 +31,16 @@ import {
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import {
-  CIPHERTEXT_BYTES,
   combineDecryptions,
-  createShuffle,
   decodeLongDecryption,
   decodeRow,
   decodeShuffle,
   encodeLongDecryption,
-  encodeShuffle,
   exchangedCredentials,
-  findQuestionShuffleError,
+  findShuffleError,
+  flatRow,
+  makeShuffle,
+  splitRow,
 } from '../../election/internal.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
@@ -55,14 +55,7 @@ type Proved = Result<Uint8Array, CodedError<'shuffle-invalid' | 'decryption-inva
 
 /** Splits bytes into ciphertexts. */
 export function ticketRow(bytes: Uint8Array): readonly EncodedCiphertext[] {
-  return splitBytes(bytes, CIPHERTEXT_BYTES).map((pair) => ({
-    alpha: pair.slice(0, POINT_BYTES),
-    beta: pair.slice(POINT_BYTES),
-  }))
-}
-
-export function ticketBytes(row: readonly EncodedCiphertext[]): Uint8Array {
-  return concatAll(row.flatMap(({ alpha, beta }) => [alpha, beta]))
+  return splitRow(bytes.slice())
 }
 
 /** Shuffles the ciphertexts of a batch, and returns the encoded shuffle with its proof. */
@@ -71,7 +64,7 @@ export function createTicketShuffle(
   ciphertexts: Uint8Array,
   random: Random,
 ): Uint8Array {
-  return encodeShuffle(createShuffle(exchange, [ticketRow(ciphertexts)], random))
+  return makeShuffle(exchange, [ciphertexts], random)
 }
 
 /** Verifies a shuffle of a batch, and returns the shuffled ciphertexts. */
@@ -84,14 +77,13 @@ export function verifyTicketShuffle(
   const decoded = decodeShuffle(shuffle, 1, before.length)
   if (!decoded.ok) return refuse('shuffle-invalid', decoded.error.detail)
 
-  const { ciphertexts: after, proofs } = decoded.value
-  const error = findQuestionShuffleError(exchange, before, after[0]!, proofs[0]!)
-  return error === undefined ? ok(ticketBytes(after[0]!)) : refuse('shuffle-invalid', error)
+  const error = findShuffleError(exchange, [ciphertexts], shuffle)
+  return error === undefined ? ok(flatRow(decoded.value.ciphertexts[0]!)) : refuse('shuffle-invalid', error)
 }
 
 /** Reads the ciphertexts from a verified shuffle of `count` tickets. */
 export function ciphertextsIn(shuffle: Uint8Array, count: number): Uint8Array {
-  return ticketBytes(unwrap(decodeShuffle(shuffle, 1, count)).ciphertexts[0]!)
+  return flatRow(unwrap(decodeShuffle(shuffle, 1, count)).ciphertexts[0]!)
 }
 
 /** Reads the decryption factors from a verified partial decryption of `count` tickets. */

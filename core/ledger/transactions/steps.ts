@@ -120,6 +120,7 @@ export function incrementMixingStepNumber(election: ElectionState, place: number
   return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: incrementAt(mixingSteps, place) }))
 }
 
-function incrementAt(steps: readonly number[], index: number): readonly number[] {
+/** Returns a copy of the counts with one more at `index`. */
+export function incrementAt(steps: readonly number[], index: number): readonly number[] {
   return steps.map((step, i) => (i === index ? step + 1 : step))
 }

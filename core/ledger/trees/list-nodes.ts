@@ -150,7 +150,7 @@ export class ListPage extends NodeWithRoot {
   }
 }
 
-function countBits(mask: number): number {
+export function countBits(mask: number): number {
   let count = 0
   for (let rest = mask; rest !== 0; rest &= rest - 1) count++
   return count

@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
+import { acceleratorBytes } from '../../../core/election/batch-verification/accelerator.ts'
 import {
   accelerateBallot,
-  acceleratorBytes,
   type Ballot,
   type Election,
   verifyBallot,

@@ -1,6 +1,8 @@
 /** What every `ProofBatch` does, told by noble's points and BigInt's numbers. An adapter runs this. */
+
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
+import { invert } from '@noble/curves/abstract/modular.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import * as fc from 'fast-check'
 import { AssertionFailure, concat, concatAll, utf8 } from '../../../core/base/index.ts'
@@ -24,7 +26,6 @@ import {
   type WithProofBatch,
 } from '../../../core/crypto/index.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
-import { invert } from '../../../core/election/tally/result.ts'
 import { runsByDepth } from '../basics/depth.ts'
 import { memoize } from '../basics/memoize.ts'
 import { seeded, TORSION_POINTS } from '../election/builders.ts'

@@ -29,17 +29,16 @@ import {
   trusteesJson,
   writeArchive,
 } from '../../../core/election/index.ts'
-import { createShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
 import { shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
-import { collectNumbersRows, encodeRow, replaceNumbersRows } from '../../../core/election/numbers/tally.ts'
+import { encodeRow, replaceNumbersRows } from '../../../core/election/numbers/tally.ts'
 import {
   type AnyBallot,
   type AnyElection,
   type AnyQuestion,
   isNumbers,
 } from '../../../core/election/question-types.ts'
-import { computeAnyResult } from '../../../core/election/tally/result.ts'
 import { aVoter, seeded } from './builders.ts'
+import { collectNumbersRows, computeAnyResult, createShuffle } from './plain-mixing.ts'
 import { aBoard, type GrowingBoard } from './whole-election.ts'
 
 export interface AnyElectionOptions {

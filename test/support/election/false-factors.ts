@@ -2,6 +2,7 @@
  * A trustee that sends false factors with proofs that Belenios accepts, and a ranked election that it
  * decrypts.
  */
+import { invert } from '@noble/curves/abstract/modular.js'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   encodePoint,
@@ -29,15 +30,13 @@ import {
 import {
   anyDecryptionJson,
   anyResultJson,
-  computeAnyResult,
-  createShuffle,
-  encodeRow,
   replaceNumbersRows,
   shuffleJson,
 } from '../../../core/election/internal.ts'
-import { invert } from '../../../core/election/tally/result.ts'
+import { encodeRow } from '../../../core/election/numbers/tally.ts'
 import { aTalliedBoardOfAnyType } from './any-election.ts'
 import { seeded } from './builders.ts'
+import { computeAnyResult, createShuffle } from './plain-mixing.ts'
 
 /**
  * Chooses each factor after its challenge, so that the proof of Belenios verifies although the factor is

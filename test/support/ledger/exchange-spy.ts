@@ -3,6 +3,7 @@
  * ledger and some trustees: each voter's ballot by name, every shuffle, the credentials in the order of the
  * last shuffle, and each corrupt trustee's key share and shuffle randomness.
  */
+import { invert } from '@noble/curves/abstract/modular.js'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   decodePoint,
@@ -16,7 +17,6 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import type { EncodedCiphertext } from '../../../core/election/index.ts'
-import { invert } from '../../../core/election/tally/result.ts'
 
 /** The data of an exchange that the public and the registrars can see. */
 export interface SpyKnowledge {

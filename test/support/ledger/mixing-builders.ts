@@ -11,7 +11,6 @@ import {
 } from '../../../core/election/index.ts'
 import {
   createAnyBallot,
-  createShuffle,
   encodeLongDecryption,
   encodeShuffle,
   type PlainAnswer,
@@ -27,6 +26,7 @@ import {
   type Unsigned,
   withStep,
 } from '../../../core/ledger/index.ts'
+import { createShuffle } from '../election/plain-mixing.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
   aChain,

@@ -6,7 +6,6 @@ import type { TrusteeKind } from '../../../core/election/index.ts'
 import {
   compactDecryption,
   decryptionText,
-  decryptRows,
   findDecryptionError,
   findShuffleError,
   makeDecryption,
@@ -15,6 +14,7 @@ import {
   shuffleText,
 } from '../../../core/election/internal.ts'
 import { getGenerators } from '../../../core/election/mixnet/generators.ts'
+import { decryptRows } from '../../../core/election/mixnet/plaintexts.ts'
 import { aFlatRow } from '../../support/election/flat-rows.ts'
 import { random } from './sample.ts'
 

@@ -2,7 +2,9 @@
  * What whoever sends ballots can try with accelerators, performed; docs/specification/accelerators.md says
  * what comes of it.
  */
+
 import { strict as assert } from 'node:assert'
+import { invert } from '@noble/curves/abstract/modular.js'
 import { concat, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   arithmetic,
@@ -23,16 +25,10 @@ import {
 } from '../../../core/crypto/index.ts'
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
+import { verifyAccelerated } from '../../../core/election/batch-verification/verify-accelerated.ts'
 import { buildIntervalPrefix, buildS, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
-import {
-  accelerateBallot,
-  type Ballot,
-  type BatchTools,
-  verifyAccelerated,
-  verifyBallot,
-} from '../../../core/election/index.ts'
+import { accelerateBallot, type Ballot, type BatchTools, verifyBallot } from '../../../core/election/index.ts'
 import { MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
-import { invert } from '../../../core/election/tally/result.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import {
   anAcceleratedBallot,

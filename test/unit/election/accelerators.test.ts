@@ -8,17 +8,16 @@ import {
   multiply,
 } from '../../../core/crypto/index.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
-import { layOutAccelerator } from '../../../core/election/batch-verification/accelerator.ts'
+import { acceleratorBytes, layOutAccelerator } from '../../../core/election/batch-verification/accelerator.ts'
+import { verifyAccelerated } from '../../../core/election/batch-verification/verify-accelerated.ts'
 import {
   accelerateBallot,
-  acceleratorBytes,
   ballotJson,
   createAcceleratedBallot,
   createBallot,
   encodeBallot,
   type Question,
   type SentBallot,
-  verifyAccelerated,
   verifyBallot,
   verifySentBallots,
 } from '../../../core/election/index.ts'

@@ -11,15 +11,10 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import { type EncodedCiphertext, isNumbersAnswer, publicCredential } from '../../../core/election/index.ts'
-import {
-  collectNumbersRows,
-  createAnyElection,
-  createExchangeBallot,
-  createShuffle,
-  exchangeQuestion,
-} from '../../../core/election/internal.ts'
+import { createAnyElection, createExchangeBallot, exchangeQuestion } from '../../../core/election/internal.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
+import { collectNumbersRows, createShuffle } from '../../support/election/plain-mixing.ts'
 import {
   type CorruptTrustee,
   guesses,

@@ -1,7 +1,9 @@
 /**
  * Shuffles, decryptions and results on flat bytes: what cheating trustees can try, and the code for objects.
  */
+
 import { strict as assert } from 'node:assert'
+import { invert } from '@noble/curves/abstract/modular.js'
 import { bigEndian, concat, concatAll, fromUtf8, sha256Hex, unwrap } from '../../../core/base/index.ts'
 import {
   encodePoints,
@@ -24,14 +26,11 @@ import {
   anyDecryptionJson,
   anyResultJson,
   anyTallyJson,
-  collectNumbersRows,
   compactDecryption,
-  computeAnyResult,
   computeFlatResult,
   decodeLongDecryption,
   decodeShuffle,
   decryptionText,
-  decryptRows,
   findDecryptionError,
   findShuffleError,
   flatRow,
@@ -43,17 +42,17 @@ import {
   type StoredBytes,
   shuffleJson,
   shuffleText,
-  sortedRow,
   sortRow,
   tallyText,
   wholeOf,
 } from '../../../core/election/internal.ts'
+import { decryptRows } from '../../../core/election/mixnet/plaintexts.ts'
 import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
 import { buildDecryptionPrefix } from '../../../core/election/tally/partial-decryption.ts'
-import { invert } from '../../../core/election/tally/result.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
 import { aFlatRow, MALFORMED_POINTS, withAdded, withWord } from '../../support/election/flat-rows.ts'
+import { collectNumbersRows, computeAnyResult, sortedRow } from '../../support/election/plain-mixing.ts'
 
 const timesG = (scalar: bigint): Point => multiply(GENERATOR, modOrder(scalar))
 const SECRET = 77n

@@ -5,12 +5,12 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { decodePoint, encodePoints, GENERATOR, modOrder, multiply } from '../../../core/crypto/index.ts'
-import { createShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
 import { parseShuffle, type ShuffleProof, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
 import { findQuestionShuffleError } from '../../../core/election/mixnet/verify-shuffle.ts'
 import { decodeNumbers, encodeNumbers } from '../../../core/election/numbers/points.ts'
 import type { EncodedCiphertext } from '../../../core/election/types.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
+import { createShuffle } from '../../support/election/plain-mixing.ts'
 
 const SECRET = 77n
 const election = { fingerprint: 'phi', publicKey: multiply(GENERATOR, SECRET) }

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
+import { wholeBlock } from '../../../core/ledger/blocks/whole-block.ts'
 import {
   blockRoom,
   type Decoded,
@@ -10,7 +11,6 @@ import {
   neededBallots,
   type Transaction,
   transactionsRoot,
-  wholeBlock,
 } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'

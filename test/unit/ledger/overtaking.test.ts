@@ -1,10 +1,10 @@
 /** A distant decision blocks no urgent one: rules M6 and M7. */
 import { strict as assert } from 'node:assert'
+import { maxOfficeChangeLeadBlocks } from '../../../core/ledger/governance/measure-rules.ts'
 import {
   checkTransaction,
   genesisAt,
   holdersOf,
-  maxOfficeChangeLeadBlocks,
   type Office,
   type OfficeChange,
   restsUntil,

@@ -17,7 +17,6 @@ import {
   proveCounting,
   proveRecord,
   proveSummary,
-  STRUCK_OFF,
   stateRoot,
   type Transaction,
   undecidedStrikes,
@@ -28,6 +27,7 @@ import {
   verifySummary,
 } from '../../../core/ledger/index.ts'
 import { MAX_STRIKES } from '../../../core/ledger/limits.ts'
+import { STRUCK_OFF } from '../../../core/ledger/state/election-state.ts'
 import {
   aBallot,
   aChain,

@@ -7,12 +7,12 @@ import {
   awaitedTrustees,
   checkTransaction,
   electionCeremony,
-  maxMixedVoters,
   mixingTurnMs,
   resultOf,
   type Transaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
+import { maxMixedVoters } from '../../../core/ledger/mixing/mixnet.ts'
 import { awaitsValidators, mixingPieces } from '../../../core/ledger/mixing/review.ts'
 import {
   findVoterCiphertexts,

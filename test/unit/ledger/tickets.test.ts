@@ -24,12 +24,12 @@ import {
   archiveTimestamp,
   MIN_BATCH_TICKETS,
   proveCounting,
-  STRUCK_OFF,
   stateRoot,
   ticketRow,
 } from '../../../core/ledger/index.ts'
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
 import { computeVerificationKey } from '../../../core/ledger/record/trustees.ts'
+import { STRUCK_OFF } from '../../../core/ledger/state/election-state.ts'
 import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
 import { copyListValueAt } from '../../../core/ledger/trees/list-tree.ts'
 import {

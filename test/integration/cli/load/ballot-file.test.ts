@@ -12,10 +12,10 @@ import { writeNewFileOf } from '../../../../apps/office/base/files/read-write.ts
 import { randomChoice } from '../../../../apps/office/base/random-choice.ts'
 import { uncountableIn } from '../../../../client/queries/counting-method.ts'
 import { concat, concatAll, toHex, unwrap } from '../../../../core/base/index.ts'
+import { acceleratorBytes } from '../../../../core/election/batch-verification/accelerator.ts'
 import { METHODS } from '../../../../core/election/counting/index.ts'
 import {
   accelerateBallot,
-  acceleratorBytes,
   type Ballot,
   createCredential,
   tracker,

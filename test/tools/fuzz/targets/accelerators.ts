@@ -8,7 +8,7 @@ import {
   IDENTITY,
   multiply,
 } from '../../../../core/crypto/index.ts'
-import { verifyAccelerated } from '../../../../core/election/index.ts'
+import { verifyAccelerated } from '../../../../core/election/batch-verification/verify-accelerated.ts'
 import { anAcceleratedBallot, asSent, TOOLS } from '../../../support/election/accelerated.ts'
 import { anElection, aQuestion } from '../../../support/election/builders.ts'
 import { ofBytes } from '../target.ts'

@@ -1,13 +1,8 @@
 import { strict as assert } from 'node:assert'
-import {
-  countBallots,
-  countBorda,
-  countMajorityJudgment,
-  countSchulze,
-  countScore,
-  decimalText,
-  METHODS,
-} from '../../../../core/election/counting/index.ts'
+import { countBallots, decimalText, METHODS } from '../../../../core/election/counting/index.ts'
+import { countMajorityJudgment } from '../../../../core/election/counting/majority-judgment.ts'
+import { countBorda, countScore } from '../../../../core/election/counting/points.ts'
+import { countSchulze } from '../../../../core/election/counting/schulze.ts'
 import { randomRankings } from '../../../support/counting/random-ballots.ts'
 
 /**

@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import {
-  countScottishStv,
-  countStv,
   decimalText,
   type NumbersBallot,
   type RoundsOutcome,
 } from '../../../../core/election/counting/index.ts'
+import { countScottishStv } from '../../../../core/election/counting/scottish-stv.ts'
+import { countStv } from '../../../../core/election/counting/stv.ts'
 
 /** Ballots from lines such as `28 ABC`: 28 ballots that rank A, B, C of the answers A to E. */
 function ballots(answers: number, ...lines: readonly string[]): readonly NumbersBallot[] {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
-import { acceleratorBytes } from '../../../../core/election/index.ts'
+import { acceleratorBytes } from '../../../../core/election/batch-verification/accelerator.ts'
 import type { Decoded, ReferringBlock } from '../../../../core/ledger/index.ts'
 import { decodeIds, encodeTransactionBatch, NetworkError } from '../../../../network/index.ts'
 import { BlockAssembly } from '../../../../node/consensus/block-assembly.ts'

@@ -1,7 +1,8 @@
 /** Which gossiped transactions a node holds against their sender, who may only have forwarded them. */
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
-import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts'
+import { acceleratorBytes } from '../../../../core/election/batch-verification/accelerator.ts'
+import { createUuid } from '../../../../core/election/index.ts'
 import { encodeTransaction, type Transaction } from '../../../../core/ledger/index.ts'
 import { decodeTransactionBatch, derivePeerName, encodeTransactionBatch } from '../../../../network/index.ts'
 import { subscribeToGossip } from '../../../../node/gossip/handlers.ts'

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { decodePublicPolynomial } from '../../../../core/election/index.ts'
-import { createShuffle, encodeShuffle } from '../../../../core/election/internal.ts'
+import { encodeShuffle } from '../../../../core/election/internal.ts'
 import {
   type ElectionDraft,
   electionOf,
@@ -22,6 +22,7 @@ import { findElectionAndRequireLists, withElection } from '../../../../core/ledg
 import { deriveTrusteeSigningKey } from '../../../../node/home/keys/trustee-secrets.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
+import { createShuffle } from '../../../support/election/plain-mixing.ts'
 import {
   aBallot,
   aGenesis,

@@ -17,8 +17,9 @@ import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import { createNewDraftSafeguards } from '../../../../core/ledger/drafts/safeguards.ts'
-import { checkDraft, encodeTransaction, MAX_VOTERS, maxMixedVoters } from '../../../../core/ledger/index.ts'
+import { checkDraft, encodeTransaction, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
+import { maxMixedVoters } from '../../../../core/ledger/mixing/mixnet.ts'
 import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
 
 const DAY = 86_400_000

@@ -31,7 +31,7 @@ import {
   proveFactors,
   signReplacement,
 } from '../../../../core/election/index.ts'
-import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../../core/election/internal.ts'
+import { decodeLongDecryption, encodeLongDecryption } from '../../../../core/election/internal.ts'
 import {
   buildListsPrefixes,
   buildNonzeroPrefix,
@@ -43,13 +43,13 @@ import { decryptionSeed } from '../../../../core/election/mixnet/proved-decrypti
 import { scalarWords, wordAt } from '../../../../core/election/mixnet/record-list.ts'
 import { flatRow } from '../../../../core/election/mixnet/rows.ts'
 import { weightsSeed } from '../../../../core/election/mixnet/verify-shuffle.ts'
+import { encodeRow } from '../../../../core/election/numbers/tally.ts'
 import { buildNumbersPrefix } from '../../../../core/election/numbers/verify.ts'
 import { signMessage } from '../../../../core/election/proofs/schnorr.ts'
 import { createEnrolment } from '../../../../core/election/voters/enrolment.ts'
 import { createPaperCode } from '../../../../core/election/voters/paper-code.ts'
 import {
   createTicketDecryption,
-  ticketBytes,
   verifyTicketDecryption,
 } from '../../../../core/ledger/tickets/ticket-proofs.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
@@ -103,7 +103,7 @@ function factorProof(the: ChallengeInputs, key: bigint, random = sameRandom()): 
 function ticketDecryption(the: ChallengeInputs): unknown {
   const exchange = { fingerprint: the.text('fingerprint') } as AnyElection
   const [key, tally] = [the.scalar('key'), tallyOf(GENERATOR, the.point('ciphertexts'))]
-  const ciphertexts = ticketBytes(encodeRow(tally.ciphertexts[0]!))
+  const ciphertexts = flatRow(encodeRow(tally.ciphertexts[0]!))
   const right = createTicketDecryption(exchange, ciphertexts, key, sameRandom())
   const { factors, proofs } = unwrap(decodeLongDecryption(right, [1]))
   const fingerprint = `${exchange.fingerprint}|tickets|${sha256Hex(concat(ciphertexts, ...factors.flat()))}`

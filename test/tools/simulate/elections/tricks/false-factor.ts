@@ -1,3 +1,4 @@
+import { invert } from '@noble/curves/abstract/modular.js'
 import { unwrap } from '../../../../../core/base/index.ts'
 import {
   encodePoint,
@@ -19,7 +20,6 @@ import {
   proveFactors,
 } from '../../../../../core/election/index.ts'
 import { encodeLongDecryption } from '../../../../../core/election/internal.ts'
-import { invert } from '../../../../../core/election/tally/result.ts'
 import { electionOf } from '../../../../../core/ledger/index.ts'
 import { findDueTrusteeDuty } from '../../../../../node/trustee/duty.ts'
 import { deriveDecryptionKey } from '../../../../../node/trustee/transactions.ts'

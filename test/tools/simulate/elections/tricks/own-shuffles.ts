@@ -1,5 +1,5 @@
 import { unwrap } from '../../../../../core/base/index.ts'
-import { createShuffle, encodeShuffle } from '../../../../../core/election/internal.ts'
+import { encodeShuffle } from '../../../../../core/election/internal.ts'
 import {
   decodeTransaction,
   electionOf,
@@ -10,6 +10,7 @@ import {
 import { updateRoots, withElectionRecordFields } from '../../../../../core/ledger/state/election-state.ts'
 import { findElectionAndRequireLists, withElection } from '../../../../../core/ledger/state/state.ts'
 import { archiveOf, type PeerView } from '../../../../support/client/certified-peers.ts'
+import { createShuffle } from '../../../../support/election/plain-mixing.ts'
 import {
   extend,
   keyOf,

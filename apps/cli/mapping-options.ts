@@ -1,8 +1,7 @@
 /** Defines the options that state the mapping of a table (`apps/office/importing/tables/mapping.ts`). */
 
-import { InvalidArgumentError } from 'commander'
+import { type Command, InvalidArgumentError } from 'commander'
 import type { RowSelection } from '../office/importing/index.ts'
-import type { Command } from './command.ts'
 
 /** Maximum number of a row in a spreadsheet. */
 const ROW_MAX = 1 << 20
@@ -42,7 +41,7 @@ function parseWeightScale(typed: string): number {
 }
 
 /** Adds the options that lists of voters and sheets of ballots share. */
-export function addMappingOptions(command: Command): Command {
+export function addMappingOptions<C extends Command>(command: C): C {
   return command
     .option('--mapping <file>', 'a saved mapping, which says what the rows and columns mean')
     .option('--save-mapping <file>', 'write the mapping that was used to a new file')
@@ -65,8 +64,12 @@ const COLUMNS = {
   country: 'the country',
 } as const
 
+interface CommandWithChoices extends Command {
+  choice(flags: string, text: string, values: readonly string[]): this
+}
+
 /** Adds the options of a command that reads a list of people. */
-export function addListOptions(command: Command): void {
+export function addListOptions(command: CommandWithChoices): void {
   const joined = (typed: string, earlier?: string): string =>
     earlier === undefined ? typed : `${earlier}+${typed}`
 

@@ -3,7 +3,6 @@
 import type { PassphraseProvider } from '../../node/home/index.ts'
 import type { Reporter } from '../office/base/index.ts'
 import { OfficeError } from '../office/base/index.ts'
-import type { CommandContext } from './context.ts'
 import { inPipe, type OutputPassage } from './layout/layout.ts'
 import type { CommandOutput } from './output.ts'
 
@@ -52,13 +51,18 @@ export async function requireYes(
   if (!(await prompter.confirms(facts, question))) throw new OfficeError('not-confirmed', refusal)
 }
 
+/** A command's context. It lacks `ask` if no person can be asked. */
+interface Asker {
+  readonly ask?: PromptTerminal['ask'] | undefined
+}
+
 /** Returns the advice to add `--yes`, as a sentence that follows another. A person who said no gets none. */
-export function yesAdvice({ ask }: Pick<CommandContext, 'ask'>, purpose: string): string {
+export function yesAdvice({ ask }: Asker, purpose: string): string {
   return ask === undefined ? ` ${purpose}, repeat the command with --yes` : ''
 }
 
 /** Says the `outcome` of a question that got no yes, and tells a script how to reach its `purpose`. */
-export function sayDeclined(context: CommandContext, outcome: string, purpose: string): void {
+export function sayDeclined(context: Asker & CommandOutput, outcome: string, purpose: string): void {
   context.say(`\n${outcome}${yesAdvice(context, purpose)}`)
 }
 

@@ -43,7 +43,6 @@ import {
   type ElectionProof,
   type ElectionRecord,
   electionOf,
-  MAX_TRANSACTION_BYTES,
   verifyBallot,
   verifyElection,
 } from '../../core/ledger/index.ts'
@@ -51,7 +50,6 @@ import {
   BUSY_LOADING,
   decodeCertifiedResponse,
   encodeBallotRequest,
-  encodeIds,
   encodeUuid,
   type PeerName,
   type Protocol,
@@ -62,7 +60,6 @@ import type { HeaderClient } from '../light/light-client.ts'
 import { queryUntilCurrent } from '../light/reached-heights.ts'
 import { READ_AWAY_MS, READ_IN_LINE_MS, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
-import type { BufferedQuery } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'
 import { backOffMs } from './back-off.ts'
 
@@ -137,11 +134,6 @@ export function provedQuery<P, T>(
     bytesMax: RESPONSE_BYTES_MAX,
     check: ([chunk], peer) => checkProof(reader, chunk, peer, check),
   }
-}
-
-/** Returns the request for one transaction. The caller adds the check of the response. */
-export function transactionRequest(id: Uint8Array): BufferedQuery {
-  return { protocol: 'transactions', request: encodeIds([id]), chunksMax: 1, bytesMax: MAX_TRANSACTION_BYTES }
 }
 
 /** Asks one given peer for a proof. Returns a refusal if the peer lies, and rejects if it is silent. */

@@ -21,7 +21,8 @@ import {
 } from '../../core/ledger/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { type ChainReader, queryFirst, transactionRequest } from './certified-reads.ts'
+import { type ChainReader, queryFirst } from './certified-reads.ts'
+import { transactionRequest } from './transaction-request.ts'
 
 /** Fetches the organiser's logo; undefined if there is none. */
 export async function fetchLogo(reader: ChainReader, record: ElectionRecord): Promise<Picture | undefined> {

@@ -3,7 +3,8 @@ import { equalBytes, ok, refuse } from '../../core/base/index.ts'
 import { decodeTransaction, type Transaction, transactionId } from '../../core/ledger/index.ts'
 import { READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { type ChainReader, credibleResponses, transactionRequest } from './certified-reads.ts'
+import { type ChainReader, credibleResponses } from './certified-reads.ts'
+import { transactionRequest } from './transaction-request.ts'
 
 /**
  * Reads a finalised or pending transaction, and verifies its bytes against the id. Undefined if none of the

@@ -4,7 +4,7 @@ import { equalBytes, LruMap, memoize, ok, refuse, toHex } from '../../core/base/
 import { decodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import { CACHED_VOTES_PIECES_MAX } from '../limits.ts'
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
-import { transactionRequest } from './certified-reads.ts'
+import { transactionRequest } from './transaction-request.ts'
 
 /** Caches the pieces of votes by their ids, because screens read a result repeatedly. */
 const piecesOf = memoize((_: PeerSet) => new LruMap<Uint8Array>(CACHED_VOTES_PIECES_MAX))

@@ -21,7 +21,7 @@ const ELSEWHERE = [
 /** Texts that are only a part of another place's sentence. */
 const FRAGMENTS = [
   /^((question|choice|proof|a weight of) …|… ballots|from … on|only if the closing is moved)$/,
-  /^(\w+ trustee$|key share, |,? (registrars )?and |the administrator must withdraw |election …: …$)/,
+  /^(\w+ trustee$|key share(, |$)|,? (registrars )?and |the administrator must withdraw |election …: …$)/,
 ]
 
 const SUBJECTS: readonly (readonly [title: string, rules: string, places: RegExp])[] = [

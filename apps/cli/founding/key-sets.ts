@@ -33,7 +33,7 @@ import { fetchChainView } from '../../office/trustee/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { type GovernanceState, readGovernanceState } from '../governance/decisions.ts'
-import type { DecideOptions } from '../governance/governance.ts'
+import type { DecideOptions } from '../governance/effects.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 import { readCard } from './genesis.ts'
 

@@ -1,12 +1,36 @@
 /** Checks what a measure does to other decisions and to elections, before a validator signs it. */
 
 import { checkMaxOfficeChangeLead, type Measure } from '../../../core/ledger/index.ts'
+import type { Home } from '../../../node/home/index.ts'
 import { orFail } from '../../office/base/index.ts'
-import { isTooOld, versionIn } from '../../office/network/index.ts'
+import {
+  type ConnectionOptions,
+  isTooOld,
+  type NetworkConnection,
+  type SigningKey,
+  versionIn,
+} from '../../office/network/index.ts'
+import type { CommandContext } from '../context.ts'
 import { requireYes } from '../prompter.ts'
-import { noticeLines, overtakenLines } from './decisions.ts'
-import type { ValidatorSession } from './governance.ts'
+import { type GovernanceState, noticeLines, overtakenLines } from './decisions.ts'
 import { listNeededKeys, previewTolerance } from './tolerance.ts'
+
+export interface DecideOptions extends ConnectionOptions {
+  readonly timeout: number
+  /** The command with which the other validators approve, if it is not `governance approve`. */
+  readonly approval?: string
+}
+
+/** A command that acts with the key of a seated validator. */
+export interface ValidatorSession {
+  readonly connection: NetworkConnection
+  readonly validator: SigningKey
+  /** The state that the operator sees. */
+  readonly state: GovernanceState
+  readonly home: Home
+  readonly options: DecideOptions
+  readonly context: CommandContext
+}
 
 const UNCHECKED =
   'before protocol version 6, this change cannot be moved, and can leave an election without enough registrars. ' +

@@ -7,14 +7,9 @@ import { defaultHeight } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import type { Measure, OpenMotion } from '../../../core/ledger/index.ts'
-import { type Home, listKeySets, loadHomeWithKeys } from '../../../node/home/index.ts'
+import { listKeySets, loadHomeWithKeys } from '../../../node/home/index.ts'
 import { includesBytes, OfficeError, usageError } from '../../office/base/index.ts'
-import {
-  type ConnectionOptions,
-  type NetworkConnection,
-  pollUntil,
-  type SigningKey,
-} from '../../office/network/index.ts'
+import { type ConnectionOptions, pollUntil } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
@@ -31,28 +26,11 @@ import {
   outcomeText,
   readGovernanceState,
 } from './decisions.ts'
-import { confirmEffects } from './effects.ts'
+import { confirmEffects, type DecideOptions, type ValidatorSession } from './effects.ts'
 import { requireCallForNewKeys } from './new-keys.ts'
 import { findLeader, pursue, type Wish } from './pursue.ts'
 import { confirmUpgrade } from './releases.ts'
 import { requireMeant } from './short-id.ts'
-
-export interface DecideOptions extends ConnectionOptions {
-  readonly timeout: number
-  /** The command with which the other validators approve, if it is not `governance approve`. */
-  readonly approval?: string
-}
-
-/** A command that acts with the key of a seated validator. */
-export interface ValidatorSession {
-  readonly connection: NetworkConnection
-  readonly validator: SigningKey
-  /** The state that the operator sees. */
-  readonly state: GovernanceState
-  readonly home: Home
-  readonly options: DecideOptions
-  readonly context: CommandContext
-}
 
 export async function runGovernanceList(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async (connection) => {

@@ -18,7 +18,8 @@ import { requireAgreement } from '../setup/prompts.ts'
 import { publicAddresses } from '../setup/settings.ts'
 import { findUnusableAddress } from './addresses.ts'
 import { readGovernanceState } from './decisions.ts'
-import { type DecideOptions, sendMotion, withValidator } from './governance.ts'
+import type { DecideOptions } from './effects.ts'
+import { sendMotion, withValidator } from './governance.ts'
 
 export async function runProposeAddress(
   typed: readonly string[],

@@ -35,8 +35,9 @@ import { readCard } from '../founding/genesis.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { requireUsableAddresses } from './addresses.ts'
 import { type GovernanceState, governanceJson, governanceText, hasJoined } from './decisions.ts'
+import type { DecideOptions } from './effects.ts'
 import { confirmEffects } from './effects.ts'
-import { type DecideOptions, sendMotion, withValidator } from './governance.ts'
+import { sendMotion, withValidator } from './governance.ts'
 import { findLeader } from './pursue.ts'
 
 type BuildIntent = (decided: Genesis) => Result<MeasureIntent, IntentRejection>

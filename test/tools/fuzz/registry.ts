@@ -32,6 +32,7 @@ import type { FuzzTarget } from './types.ts'
 export const EXCEPTIONS: Readonly<Record<string, string>> = {
   'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and findPointFaults',
   'core/crypto/kernel/kernel-texts.ts readTexts': 'inside auditArchive',
+  'core/election/archive/tar.ts parseOctal': 'inside the readers of archives',
   'core/election/audit/plain-files.ts readPlainFiles': 'inside auditArchive',
   'core/election/formats/json.ts decodeJson':
     'the way into all JSON of the board: each of its shapes is a target',

@@ -25,8 +25,9 @@ export const PLANTED: readonly PlantedMutant[] = [
   {
     id: 'tickets-opened-after-cancellation',
     file: 'core/ledger/tickets/ticket-batches.ts',
-    find: "KindRules<'ticketDecryption'> = {\n  since: 3,\n  phases: [",
-    replace: "KindRules<'ticketDecryption'> = {\n  since: 3,\n  phases: ['abandoned', ",
+    find: "KindRules<'ticketDecryption'> = {\n  ...TICKET_WORK,",
+    replace:
+      "KindRules<'ticketDecryption'> = {\n  ...TICKET_WORK, phases: ['abandoned', ...TICKET_WORK.phases],",
     test: 'test/unit/ledger/kinds-by-phases.test.ts',
   },
   {
@@ -81,8 +82,8 @@ export const PLANTED: readonly PlantedMutant[] = [
   {
     id: 'ticket-shuffle-in-version-1',
     file: 'core/ledger/tickets/ticket-batches.ts',
-    find: "KindRules<'ticketShuffle'> = {\n  since: 3",
-    replace: "KindRules<'ticketShuffle'> = {\n  since: 1",
+    find: "KindRules<'ticketShuffle'> = {\n  ...TICKET_WORK,",
+    replace: "KindRules<'ticketShuffle'> = {\n  ...TICKET_WORK, since: 1,",
     test: 'test/unit/ledger/kinds-by-phases.test.ts',
   },
   {

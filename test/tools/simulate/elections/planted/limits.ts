@@ -63,7 +63,7 @@ export const LIMITS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/draft-quota.ts',
-        find: 'if (ofAdministrator + needed > share)',
+        find: 'if (sumOf(own, measureElectionQuotaCost) + needed > share)',
         replace: 'if (false)',
       },
     ],

@@ -63,6 +63,7 @@ export function noVoteText({
   const exchange = exchangeIn(questions)
   return (
     exchange &&
-    `nobody votes in ${uuid}: it exchanges credentials for election ${exchange.election}. Vote there, with the credential that your device made`
+    `nobody votes in ${uuid}: it exchanges credentials for election ${exchange.election}. ` +
+      'Vote there, with the credential that your device made'
   )
 }

@@ -139,7 +139,8 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
       heads++
       last = head
       const { height, time, blockId } = head
-      const line = `height ${height}  ${(isTerminal ? clockTime : isoTime)(time)}  ${blockId.slice(0, 16)}  by ${countInWords(peers.length, 'peer')}`
+      const when = isTerminal ? clockTime(time) : isoTime(time)
+      const line = `height ${height}  ${when}  ${blockId.slice(0, 16)}  by ${countInWords(peers.length, 'peer')}`
       context.show(isTerminal ? line : `${network}  ${line}`)
     }
 

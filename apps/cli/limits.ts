@@ -32,7 +32,7 @@ export const OPENING_WAIT_MS = 60_000
  * The newest protocol version. The value is duplicated from the ledger, so that `--help` does not have to
  * load the ledger's code.
  */
-export const PROTOCOL_VERSION_MAX = 6
+export const PROTOCOL_VERSION_MAX = 7
 /**
  * Maximum number of validators in a demo. With this many processes, one machine still finishes the demo in
  * minutes.

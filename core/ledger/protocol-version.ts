@@ -17,7 +17,7 @@ import type { ElectionRecord } from './types.ts'
 /** The oldest protocol version that this release supports. */
 export const OLDEST_VERSION = 1
 
-export const NEWEST_VERSION = 6
+export const NEWEST_VERSION = 7
 
 export interface RestTimes {
   /** Maximum time between two blocks of a resting network. */
@@ -36,6 +36,8 @@ interface Version {
   readonly hasEndings?: boolean
   /** Whether paper is reconciled before the count, and each election can reach an end. */
   readonly hasReconciliation?: boolean
+  /** Whether the ledger keeps small subtotals secret, unless the registrars accept their disclosure. */
+  readonly hasSecrecy?: boolean
   /** Present if the network rests while nothing is due (blocks/idle.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -55,6 +57,8 @@ const VERSION_4: Version = {
   rollEntriesPerPoint: ROLL_ENTRIES_PER_POINT,
 }
 
+const VERSION_6: Version = { ...VERSION_4, hasEndings: true, hasReconciliation: true }
+
 /** The versions from OLDEST_VERSION on. Version 3 adds only kinds of transaction. */
 export const VERSIONS: readonly Version[] = [
   { hasLeastSteps: false, hasAllQuestions: false },
@@ -62,7 +66,8 @@ export const VERSIONS: readonly Version[] = [
   { hasLeastSteps: true, hasAllQuestions: true },
   VERSION_4,
   { ...VERSION_4, hasEndings: true },
-  { ...VERSION_4, hasEndings: true, hasReconciliation: true },
+  VERSION_6,
+  { ...VERSION_6, hasSecrecy: true },
 ]
 
 assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')

@@ -15,7 +15,7 @@ from types import SimpleNamespace
 from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
-NEWEST_VERSION, TALLIED, VOID, ZEROS, MAX_ANSWER_BYTES = 6, 4, 5, bytes(32), 2**26
+NEWEST_VERSION, TALLIED, VOID, ZEROS, MAX_ANSWER_BYTES = 7, 4, 5, bytes(32), 2**26
 
 def require(condition, problem):
     if not condition:

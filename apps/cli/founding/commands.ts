@@ -6,6 +6,7 @@ import type { Command } from '../command.ts'
 import {
   HEIGHT_MAX,
   PROTOCOL_VERSION_MAX,
+  PROTOCOL_VERSION_MIN,
   TESTNET_DEFAULTS,
   TESTNET_REGISTRARS_MAX,
   TESTNET_VALIDATORS_MAX,
@@ -43,7 +44,7 @@ export function defineTestnet(program: Command): void {
       '--protocol <version>',
       `protocol version, which every node must know (default: ${PROTOCOL_VERSION_MAX})`,
       {
-        min: PROTOCOL_VERSION_MAX,
+        min: PROTOCOL_VERSION_MIN,
         max: PROTOCOL_VERSION_MAX,
       },
     )
@@ -104,7 +105,7 @@ psephos governance propose address --help`)
     .requiredOption('--administrator <file...>', 'cards of administrators (`psephos keys create`)')
     .requiredOption('--registrar <file...>', 'cards of registrars (`psephos keys create`)')
     .number('--protocol <version>', 'protocol version; all nodes need a release that knows it', {
-      min: PROTOCOL_VERSION_MAX,
+      min: PROTOCOL_VERSION_MIN,
       max: PROTOCOL_VERSION_MAX,
       preset: PROTOCOL_VERSION_MAX,
     })

@@ -177,7 +177,7 @@ How four institutions upgrade the protocol of their network without stopping it:
   2. One of them proposes the version. The command chooses a height that leaves
      the others about a day to approve, and says when that height will come. A
      lone validator waits only a minute longer than the network's notice.
-       $ psephos governance propose upgrade --protocol 6 --home ./node
+       $ psephos governance propose upgrade --protocol 7 --home ./node
   3. The others look at the proposal and approve it. It is decided once three of
      the four have approved.
        $ psephos governance list --home ./node

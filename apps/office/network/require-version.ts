@@ -1,6 +1,7 @@
 /**
- * Officers need protocol version 6; nodes, voters and readers do not. Each plan assumes the rules of that version,
- * so older networks and elections are refused here. An election keeps the rules under which it was drafted.
+ * Officers need protocol version 6 or later; nodes, voters and readers do not. Each plan assumes the rules of
+ * version 6, so older networks and elections are refused here. An election keeps the rules under which it was
+ * drafted.
  */
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import { applies, type ElectionRecord } from '../../../core/ledger/index.ts'

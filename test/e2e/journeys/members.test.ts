@@ -45,7 +45,7 @@ describe('an institution', () => {
       await city.runs(`psephos governance approve ${id} --home university`, PASSPHRASE, AGREE, AGREE)
       await city.sees('Decided:')
       await city.runs('psephos governance propose leave Notary --at 50000 --home DIR')
-      await city.runs('psephos governance propose upgrade --protocol 7 --home DIR', AGREE)
+      await city.runs('psephos governance propose upgrade --protocol 8 --home DIR', AGREE)
       await city.runs(`sed -i s,tcp/${port},tcp/${port + 2}, city/node.yaml`)
       await city.runs(
         `${city.looksUp('validators', 'propose address')} /ip4/127.0.0.1/tcp/${port + 2}`,

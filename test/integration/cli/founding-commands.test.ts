@@ -216,9 +216,10 @@ describe('psephos genesis', () => {
       await done('genesis join --home @city @again.json')
     }))
 
-  it('begins with the newest protocol version, and with no older one', () =>
+  it('begins with the newest protocol version, or with version 6, and with no older one', () =>
     withFounders(async ({ create, done, run }) => {
       assert.equal((await done(`${CREATE} @newest.json ${create}`)).protocolVersion, NEWEST_VERSION)
+      assert.equal((await done(`${CREATE} @sixth.json ${create} --protocol 6`)).protocolVersion, 6)
       assert.match(
         (await run(`${CREATE} @first.json ${create} --protocol 5`)).stderr,
         /^error: usage: .*--protocol/,

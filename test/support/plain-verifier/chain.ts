@@ -119,7 +119,7 @@ export function provedElection(
 ): { record: PlainRecord; ceremony: PlainCeremony } {
   const { head, proof } = ANSWER.decode(answer)
   const { stateRoot, version } = certifiedHeader(chain, head)
-  demand(version === 4 || version === 5 || version === 6, 'the head is not of protocol version 4, 5 or 6')
+  demand(version >= 4 && version <= 7, 'the head is not of protocol version 4 to 7')
   const proofs = ELECTION_PROOF.decode(proof)
   const [proved, encodedCeremony] = [proofs.record[0], proofs.ceremony[0]]
   demand(proved && encodedCeremony, 'the answer has no election')

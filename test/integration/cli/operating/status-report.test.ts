@@ -17,7 +17,7 @@ describe('the report of a node', () => {
       readReport(utf8(JSON.stringify({ ...report, validators }))).validators.map(({ state }) => state),
       ['up', 'up', 'up', 'up'],
     )
-    assert.match(text, /protocol +version 6; this node knows up to version 6\n/)
+    assert.match(text, /protocol +version (\d+); this node knows up to version \1\n/)
     const closed = { uuid: 'xVDErXArD7asnG', name: 'The bridge', awaits: 'standstill', until: 0 } as const
     const statuses = { ...report.statuses!, closed: 1, declared: 2 }
     const waiting = reportText(

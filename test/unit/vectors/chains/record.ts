@@ -1,10 +1,8 @@
 /**
- * Records the chains of a new protocol version: `node test/unit/vectors/chains/record.ts VERSION`. First add a
- * story for each new rule to `stories.ts`. Never record a released version again, because its chains exist in
- * real networks.
+ * Records the chains of the newest protocol version: `node test/unit/vectors/chains/record.ts`. First add a
+ * story for each new rule. Never record a released version again, because its chains exist in real networks.
  */
-import { strict as assert } from 'node:assert'
-import { encodeBlock, genesisFile, RELEASE, rulesOf } from '../../../../core/ledger/index.ts'
+import { encodeBlock, genesisFile, NEWEST_VERSION, RELEASE } from '../../../../core/ledger/index.ts'
 import { aChain, aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
 import { ENDING_STORIES } from './ending-stories.ts'
@@ -12,8 +10,7 @@ import { RECONCILING_STORIES } from './reconciling-stories.ts'
 import { type RecordedChain, saveChains } from './recording.ts'
 import { STORIES } from './stories.ts'
 
-const version = Number(process.argv[2])
-assert.ok(rulesOf(RELEASE, version), 'name a protocol version that this release knows')
+const version = NEWEST_VERSION
 
 const chains: RecordedChain[] = []
 for (const { name, from = 1, until = version, isUpgraded, begins, isReviewed, play } of [

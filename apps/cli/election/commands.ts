@@ -89,7 +89,7 @@ export function defineElection(program: Command): void {
     .subcommand('paper', 'state the count of the paper ballots after the closing, as a registrar')
     .networkWithKey("a registrar's private key")
     .argument('<uuid>')
-    .argument('<file>', 'JSON: {"ballots": 312, "result": [[200, 100]]}')
+    .argument('<file>', 'JSON: {"ballots": 312, "result": [[200, 112]]}')
     .disclosure()
     .signs()
     .explain(PAPER_HELP)
@@ -169,11 +169,11 @@ const PAPER_HELP = `
 question, with the votes for each answer. If blank votes are allowed, their number comes first. \`election
 result --json\` prints results in the same form. For rankings and grades, the list is empty.
 
-An election with rules, rankings or grades takes more fields:
+The figures must add up. Further fields:
   "rankings": {"2": "mayor.csv"}   a ballot file for each ranked or graded question, by its number. The path
                                    starts at the count file. These ballots become public
   "mappings": {"2": "mayor.json"}  the mapping of such a file, as psephos count --save-mapping writes it
-  "invalid": [3, 0]                the invalid ballots of each question, unless they follow from the rest
+  "invalid": [3, 0]                the invalid ballots of each question, 0 if omitted
   "weight": 4200                   the total weight of the paper ballots, if voters have weights. Votes and
                                    invalid ballots are then weights, too
 

@@ -353,7 +353,7 @@ describe('psephos election paper', () => {
         sum: unknown
       }
       assert.deepEqual([json.result, json.sum], [[[1, 0]], [[1, 1]]])
-      const corrected = file('count.json', '{"ballots": 2, "result": [[0, 1]]}')
+      const corrected = file('count.json', '{"ballots": 2, "result": [[0, 1]], "invalid": [1]}')
       await run(['election', 'paper', VOTERS_UUID, corrected], 2)
       // One registrar cannot undo the agreed totals.
       assert.match((await run(['election', 'show', VOTERS_UUID])).stdout, /1 paper ballots were counted/)

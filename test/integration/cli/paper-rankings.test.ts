@@ -67,11 +67,11 @@ describe('psephos election paper, with details', () => {
   it('refuses a count that does not account for each ballot, but takes a released file', () =>
     counting({}, async (state, chain) => {
       for (const [change, reason] of [
-        [{ invalid: undefined }, /has 4 of the 5 ballots.*add "invalid"/],
-        [{ invalid: [0] }, /do not fit 5 ballots with 0 invalid/],
+        [{ invalid: undefined }, /votes \(4\) and the invalid ballots \(0\) do not fit .* \(5\).*"invalid"/s],
+        [{ invalid: [0] }, /do not fit the total in the box/],
         [{ invalid: [1, 0] }, /one entry for each question/],
         [{ ballots: 3 }, /ballots.csv has 4/],
-        [{ weight: 6 }, /cannot have a weight of 6/],
+        [{ weight: 6, invalid: [2] }, /cannot have a weight of 6/],
         [{ rankings: { 0: 'ballots.csv' } }, /count from 1/],
         [{ rankings: undefined }, /add "rankings"/],
       ] as const)
@@ -82,21 +82,22 @@ describe('psephos election paper, with details', () => {
       assert.match(released.stderr, /lacks the rankings/)
     }))
 
-  it('derives the invalid ballots of a motion, of lists, and of a scanner’s file', () =>
+  it('reads a motion, lists, and a scanner’s file', () =>
     counting({ draft: aDraftWith(COMPANION, { questions: RULED_QUESTIONS }) }, async (state, chain) => {
       const result = DETAILED_TOTALS.counts.map((row) => row.map(Number))
+      const invalid = DETAILED_TOTALS.details!.invalid.map(Number)
       const scanned = 'Rank 1,Rank 2\nGreen,Blue\nRed,undervote\novervote,Red\nGreen,Blue\n'
-      const { stderr } = await state({ ballots: 4, result, rankings: { 3: 'ballots.csv' } }, scanned)
+      const { stderr } = await state({ ballots: 4, result, invalid, rankings: { 3: 'ballots.csv' } }, scanned)
       assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0)[0]?.totals, DETAILED_TOTALS, stderr)
     }))
 
-  it('asks for a weight and for invalid ballots that do not follow', () => {
+  it('asks for a weight, and for invalid ballots if votes are missing', () => {
     const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], blank: false, min: 1, max: 2 }]
     const draft = aDraftWith({ rules: { questions: [{ kind: 'seats', seats: 2 }] } }, { questions })
     return counting({ draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] }, async (state) => {
-      const count = { ballots: 5, result: [[6, 4, 2]] }
+      const count = { ballots: 5, result: [[4, 2, 2]] }
       assert.match((await state(count)).stderr, /add "weight"/)
-      assert.match((await state({ ...count, weight: 10 })).stderr, /add "invalid"/)
+      assert.match((await state({ ...count, weight: 10 })).stderr, /do not fit.*"invalid"/s)
       assert.equal((await state({ ...count, weight: 10, invalid: [2] })).exitCode, 0)
     })
   })

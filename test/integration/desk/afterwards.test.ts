@@ -57,7 +57,7 @@ describe('the typed totals of paper ballots', () => {
     const first = takeFields(sheet, empty, numbers(9, 1, 5, 3))
     assert.equal(stepOf(sheet, first, undefined), 'second')
     const both = takeFields(sheet, first, numbers(9, 1, 6, 2))
-    assert.deepEqual(both.settled, { ballots: 9, 'votes-1-1': 1 })
+    assert.deepEqual(both.settled, { ballots: 9, 'votes-1-1': 1, 'invalid-1': 0 })
     assert.equal(stepOf(sheet, both, undefined), 'first')
     const [, , yes, no] = keys
     const again = { [yes!]: '5', [no!]: '3' }
@@ -122,7 +122,9 @@ function type(
   election: string,
   all: readonly string[],
 ): ReturnType<DeskBrowser['send']> {
-  const names = [...page.matchAll(/<input type="text" id="([\w-]+)"/g)].map(([, name]) => name!).sort()
+  const names = [...page.matchAll(/<input type="text" id="([\w-]+)"/g)].map(([, name]) => name!)
+  const isLast = (name: string): number => Number(name.startsWith('invalid'))
+  names.sort().sort((a, b) => isLast(a) - isLast(b))
   const seen = /name="seen" value="(\w+)"/.exec(page)?.[1] ?? ''
   const fields = Object.fromEntries(names.map((name, i) => [name, all[i] ?? '']))
   return browser.send('totals', { ...fields, election, seen, does: 'type' })
@@ -142,16 +144,20 @@ describe('the paper ballots at the desk', () => {
       assert.equal(page.status, 422)
       assert.match(page.text, /value="two"/)
       page = await type(browser, page.text, election, ['2', '0', '3', '0'])
-      assert.match(page.text, /more votes than this number of paper ballots allows/)
+      assert.match(page.text, /The votes \(0 \+ 3 \+ 0\) and the invalid ballots \(0\) do not fit/)
       page = await type(browser, page.text, election, ['2', '0', '1', '0'])
+      assert.match(page.text, /do not fit the total in the box \(2\)/)
+      page = await type(browser, page.text, election, ['2', '0', '1', '0', '1'])
       assert.deepEqual(problemCodes(page), ['totals-revealing', 'too-few'])
       const retype = async (...numbers: string[]): Promise<void> => {
         const form = await browser.send('totals', { election, does: 'restart' })
         await type(browser, form.text, election, numbers)
       }
-      const stale = await assertStaleSignsNothing({ browser, chain }, page, () => retype('2', '0', '0', '1'))
+      const stale = await assertStaleSignsNothing({ browser, chain }, page, () =>
+        retype('2', '0', '0', '1', '1'),
+      )
       assert.equal(stale.status, 422)
-      await retype('2', '0', '1', '0')
+      await retype('2', '0', '1', '0', '1')
       const wrong = await browser.sign(page, 'wrong')
       assert.match(wrong.text, /passphrase is wrong/)
       page = await browser.sign(page)

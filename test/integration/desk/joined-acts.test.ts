@@ -155,6 +155,6 @@ describe('the page of paper voters', () => {
 
       const wrong = await browser.post('totals', { ...formFields(form.text), does: 'type' })
       const errors = wrong.text.match(/(?<=<li><a href="#[\w-]+">)[^<]*/g)!
-      assert.deepEqual([errors.length, new Set(errors).size], [6, 6])
+      assert.deepEqual([errors.length, new Set(errors).size], [4, 4])
     }))
 })

@@ -174,7 +174,7 @@ describe('paper totals of a weighted election with rules', () => {
       const draft = aDraftWith({ rules }, { ...soon(chain), questions: RULED_QUESTIONS.slice(0, 1) })
       aPaperElection(chain, { draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] })
       const typed = { ballots: '5', weight: '10', 'votes-1-1': '0', 'votes-1-2': '4', 'votes-1-3': '0' }
-      assert.match(await send(browser, { ...typed, 'invalid-1': '0' }), /do not add up/)
+      assert.match(await send(browser, { ...typed, 'invalid-1': '0' }), /do not fit the total in the box/)
       assert.match(await send(browser, { ...typed, weight: '4', 'invalid-1': '0' }), /cannot have this total/)
       await send(browser, { ...typed, 'invalid-1': '6' })
       await send(browser, SIGN)

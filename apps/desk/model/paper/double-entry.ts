@@ -61,7 +61,20 @@ export function rankedLeft(sheet: CountingSheet, { piles }: Settled): readonly R
 
 /** Returns the rows that people still have to type. */
 export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly TotalsRow[] {
-  return putBlankLast(sheet, listTotalsRows(sheet)).filter(({ key }) => settled[key] === undefined)
+  const left = putBlankLast(sheet, listTotalsRows(typedSheetOf(sheet))).filter(
+    ({ key }) => settled[key] === undefined,
+  )
+  return sheet.hasDetails || left.some(({ kind }) => kind !== 'invalid') ? left : []
+}
+
+/** Returns the sheet of the form. Totals without details have no invalid ballots, but must add up with them. */
+export function typedSheetOf(sheet: CountingSheet): CountingSheet {
+  return { ...sheet, hasDetails: sheet.hasDetails || !sheet.isWeighted }
+}
+
+/** Parses the field of a row. Invalid ballots that are omitted are 0. */
+export function numberInRow(sheet: CountingSheet, row: TotalsRow, text = ''): number | undefined {
+  return row.kind === 'invalid' && text.trim() === '' ? 0 : numberIn(text, rowScale(sheet, row))
 }
 
 /** Whether files can still be brought. Both people's numbers must be checked against them. */
@@ -123,7 +136,7 @@ export function numbersIn(
   fields: TotalsFields,
 ): TypedTotals['settled'] {
   return Object.fromEntries(
-    rowsLeft(sheet, typed).map((row) => [row.key, numberIn(fields[row.key]!, rowScale(sheet, row))!]),
+    rowsLeft(sheet, typed).map((row) => [row.key, numberInRow(sheet, row, fields[row.key])!]),
   )
 }
 

@@ -10,6 +10,7 @@ import { type Html, listed, PAPER_ERRORS_MAX, say, userText } from '../../../off
 import {
   ballotParts,
   countPiledBallots,
+  findImbalance,
   kindOf,
   labelParts,
   rowScale,
@@ -19,7 +20,7 @@ import { isRefused, totalsWarnings } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type TotalsProgress, versionOfStep } from '../../model/paper/counting.ts'
 import {
-  numberIn,
+  numberInRow,
   personOf,
   type RankedField,
   rankedLeft,
@@ -28,6 +29,7 @@ import {
   takeOnce,
   takesFiles,
   totalsOf,
+  typedSheetOf,
 } from '../../model/paper/double-entry.ts'
 import {
   boxesOf,
@@ -215,7 +217,7 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
   const errors: Record<string, string> = {}
   for (const row of rowsLeft(sheet, typed)) {
     const scale = rowScale(sheet, row)
-    if (numberIn(fields[row.key] ?? '', scale) !== undefined) continue
+    if (numberInRow(sheet, row, fields[row.key]) !== undefined) continue
     const label = [
       sheet.questions[row.question ?? -1]?.question,
       ...labelParts(sheet, row, ALL_TEXTS[texts.tag]),
@@ -237,7 +239,7 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
   }
 
   if (hasErrors(errors)) return errors
-  return findImpossible(texts, counting, totalsOf(sheet, takeOnce(sheet, typed, fields))!)
+  return findImpossible(texts, counting, totalsOf(typedSheetOf(sheet), takeOnce(sheet, typed, fields))!)
 }
 
 function findImpossible(
@@ -250,7 +252,8 @@ function findImpossible(
   const keyOf = (question?: number): string =>
     (left.find(({ index }) => index === question) ?? rows.find((row) => row.question === question))?.key ?? ''
 
-  const refused = totalsWarnings(record, totals).filter(isRefused)
+  const imbalance = findImbalance(record, totals)
+  const refused = imbalance ? [imbalance] : totalsWarnings(record, totals).filter(isRefused)
   const errors = refused.map(({ field: path, message }) => {
     const question = path && Number(path[1])
     if (question === undefined || !rankedOf(sheet).some(({ index }) => index === question))

@@ -1,4 +1,4 @@
-/** Finds typing errors in paper totals. A lost digit becomes invalid ballots, and a shifted list blank ones. */
+/** Finds typing errors in paper totals. A clerk may fill a gap with invalid ballots, and a shifted list gives blank ones. */
 
 import { votesText } from '../../../../client/format/index.ts'
 import { sumBigInts } from '../../../../core/base/index.ts'

@@ -1,5 +1,6 @@
 /** Lists the single figures of paper totals, so that commands and desk show and compare the same ones. */
 
+import { votesText } from '../../../../client/format/index.ts'
 import { collect, sortDescending, sumOf } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
@@ -16,8 +17,11 @@ import {
   type PaperPile,
   type PaperTotals,
   pilesOf,
+  unbalancedQuestion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
+import type { Problem } from '../../base/diagnostics/problem.ts'
+import { oneLine } from '../../base/format/text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
 
@@ -172,6 +176,29 @@ export function ballotParts(
 /** Returns the number of ballots in these piles. */
 export function countPiledBallots(piles: readonly PaperPile[]): number {
   return sumOf(piles, ({ count }) => count)
+}
+
+/** Names the figures of the first question that does not add up. `hasPiles` is false if the rankings are left out. */
+export function findImbalance(
+  record: ElectionRecord,
+  totals: PaperTotals,
+  hasPiles = true,
+): Problem | undefined {
+  const { details } = totals
+  if (details === undefined) return undefined
+  const { questions } = record.draft
+  const { weight, numbers } = details
+  const invalid = questions.map((asked, i) => (isNumbers(asked) && !hasPiles ? weight : details.invalid[i]!))
+  const index = unbalancedQuestion(questions, { ...totals, details: { weight, invalid, numbers } })
+  if (index === undefined) return undefined
+
+  const asked = questions[index]!
+  const text = (votes: bigint | number): string => votesText(votes, statedScale(record))
+  const row = isNumbers(asked) ? [countPiledBallots(numbers[index]!)] : totals.counts[index]!
+  const votes = row.map(text).join(isLists(asked) ? ', ' : ' + ')
+  const figures = { votes, invalid: text(invalid[index]!), whole: text(weight) }
+  const message: Problem['message'] = (t) => `${oneLine(asked.question)} ${t.totals.imbalance(figures)}`
+  return { code: 'unbalanced', field: ['counts', index], message }
 }
 
 /** Puts rows into the order of a ballot. In a result, the blank votes of a question come before its answers. */

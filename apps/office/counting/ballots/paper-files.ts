@@ -8,14 +8,8 @@
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { type CodedError, ok, type Result, refuse, sumBigInts, without } from '../../../../core/base/index.ts'
-import {
-  type AnyQuestion,
-  choiceCount,
-  isLists,
-  isNumbers,
-  type NumbersQuestion,
-} from '../../../../core/election/index.ts'
+import { type CodedError, ok, type Result, refuse, without } from '../../../../core/base/index.ts'
+import { choiceCount, isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import {
   companionOf,
@@ -29,6 +23,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { problemLine } from '../../base/diagnostics/problem.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
@@ -40,7 +35,7 @@ import { readStructured } from '../../importing/tables/yaml-or-json.ts'
 import { totalIn } from '../../importing/voters/weights.ts'
 import { readKnownBallots } from './known.ts'
 import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
-import { choiceLabels, countPiledBallots, sheetOf } from './paper-figures.ts'
+import { choiceLabels, countPiledBallots, findImbalance, sheetOf } from './paper-figures.ts'
 
 /** The content of a count file. */
 export interface PaperCountFile extends Pick<PaperTotals, 'ballots' | 'counts'> {
@@ -89,7 +84,7 @@ export function readPaperCount(
   scale?: bigint,
 ): Result<PaperCountFile, CodedError<'totals-invalid'>> {
   const invalid = (detail: string): ReturnType<typeof readPaperCount> =>
-    refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 100]]}`)
+    refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 112]]}`)
 
   const json = readStructured(bytes, warn)
   if (!json.ok) return invalid(json.error.detail)
@@ -178,7 +173,10 @@ export interface ReadTotals {
   readonly account: readonly string[]
 }
 
-/** Completes the count from `file` with its details. Fails if a figure is missing and does not follow. */
+/**
+ * Completes the count from `file` with its details. Fails if its figures do not add up. Invalid ballots are never
+ * inferred, because a lost digit would become invalid ballots. Totals without details use them only for that check.
+ */
 export async function loadTotalsDetails(
   file: string,
   countFile: PaperCountFile,
@@ -194,16 +192,19 @@ export async function loadTotalsDetails(
 
   const misfit = describeWrongLength(counts, record)
   if (misfit !== undefined) fail(misfit)
-  if (!isDetailed && !needsDetails(record)) return { totals: { ballots, counts }, account: [] }
+  const { hasDetails, isWeighted } = sheetOf(record)
+  const isPlain = !hasDetails || (!isDetailed && !needsDetails(record))
+  // Without a total weight, the votes have nothing to add up to.
+  if (isPlain && isWeighted && !isDetailed) return { totals: { ballots, counts }, account: [] }
 
-  const fault = findCountFault(countFile, record)
+  const fault = findCountFault(countFile, record, !isPlain)
   if (fault !== undefined) fail(fault)
 
   const weight = BigInt(countFile.weight ?? ballots)
   const account: string[] = []
   const invalid: bigint[] = []
   const numbers: (readonly PaperPile[])[] = []
-  for (const [i, question] of record.draft.questions.entries()) {
+  for (const i of record.draft.questions.keys()) {
     const name = rankings[i + 1]
     const mapped = mappings[i + 1]
     const mapping =
@@ -222,21 +223,17 @@ export async function loadTotalsDetails(
     const inFile = countPiledBallots(piles) + spoiled
     const stated = countFile.invalid?.[i]
     if (inFile > ballots) fail(`"ballots" is ${ballots}, but ${name} has ${inFile}; count again`)
-    if (stated !== undefined) invalid.push(BigInt(stated))
-    else if (!isNumbers(question))
-      invalid.push(
-        deriveInvalid(question, counts[i]!, weight) ??
-          fail(`the votes of question ${i + 1} do not show how many ballots are invalid; ${ADD_INVALID}`),
-      )
-    else if (inFile === ballots) invalid.push(BigInt(spoiled))
-    else fail(`${name} has ${inFile} of the ${ballots} ballots; if the others are invalid, ${ADD_INVALID}`)
+    invalid.push(BigInt(stated ?? spoiled))
     numbers.push(piles)
   }
 
-  return { totals: { ballots, counts, details: { weight, invalid, numbers } }, account }
+  const totals = { ballots, counts, details: { weight, invalid, numbers } }
+  const imbalance = findImbalance(record, totals, !isPlain)
+  if (imbalance !== undefined) fail(`${problemLine(imbalance)} ${ADD_INVALID}`)
+  return { totals: isPlain ? { ballots, counts } : totals, account }
 }
 
-const ADD_INVALID = 'add "invalid", a list with the number of invalid ballots of each question'
+const ADD_INVALID = 'The field "invalid" is a list with their number for each question.'
 
 /** Describes the first list of counts that does not fit its question, and names the choices in their order. */
 function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionRecord): string | undefined {
@@ -254,11 +251,14 @@ function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionR
   return undefined
 }
 
-/** Describes a field that a count with details lacks, or must not have. */
-function findCountFault(countFile: PaperCountFile, record: ElectionRecord): string | undefined {
+/** Describes a field that a count lacks, or must not have. */
+function findCountFault(
+  countFile: PaperCountFile,
+  record: ElectionRecord,
+  needsFiles: boolean,
+): string | undefined {
   const { ballots, counts, weight, invalid, rankings = {} } = countFile
-  const { questions, hasDetails, isWeighted } = sheetOf(record)
-  if (!hasDetails) return 'the election has no rules, rankings or grades, so give only "ballots" and "result"'
+  const { questions, isWeighted } = sheetOf(record)
 
   for (const [name, list] of Object.entries({ result: counts, invalid }))
     if (list !== undefined && list.length !== questions.length)
@@ -275,30 +275,6 @@ function findCountFault(countFile: PaperCountFile, record: ElectionRecord): stri
     return `"mappings" has "${oneLine(unused)}", but "rankings" has no such file; use the same number`
 
   const missing = ranked.find((number) => !(number in rankings) && (invalid?.[number - 1] ?? 0) !== ballots)
-  if (missing === undefined) return undefined
+  if (missing === undefined || !needsFiles) return undefined
   return `question ${missing} needs a file with its paper ballots; add "rankings": {"${missing}": "ballots.csv"}`
-}
-
-/**
- * Returns the weight of a question's invalid ballots, if each marked ballot has the same number of votes.
- * Votes that cannot add up give a value that the ledger refuses.
- */
-function deriveInvalid(
-  question: Exclude<AnyQuestion, NumbersQuestion>,
-  row: readonly bigint[],
-  weight: bigint,
-): bigint | undefined {
-  if (weight === 0n) return 0n
-
-  const rest = [...row]
-  let valid = 0n
-  if (isLists(question)) {
-    for (const { length } of question.answers) valid += rest.splice(0, length)[0] ?? 0n
-  } else {
-    if (question.min !== question.max || question.max === 0) return undefined
-    const blank = question.blank ? (rest.shift() ?? 0n) : 0n
-    valid = blank + sumBigInts(rest) / BigInt(question.max)
-  }
-
-  return valid > weight ? 0n : weight - valid
 }

@@ -18,7 +18,6 @@ import {
   madeChanges,
   type PaperTotals,
   registrarSeatOf,
-  unbalancedQuestion,
   undecidedStrikes,
   unspentStatements,
   votersOnPaper,
@@ -92,8 +91,7 @@ export function totalsOutcome(
   return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'
 }
 
-type TotalsFault =
-  'impossible' | 'too-many' | 'too-few' | 'unbalanced' | 'wrong-weight' | 'too-large' | 'over-roll'
+type TotalsFault = 'impossible' | 'too-many' | 'too-few' | 'wrong-weight' | 'too-large' | 'over-roll'
 
 /** Whether the network refuses totals with this problem. Empty or invalid ballots can explain the others. */
 export function isRefused({ code }: Problem): boolean {
@@ -111,7 +109,7 @@ function boundsOf(question: AnyQuestion): Pick<Question, 'blank' | 'min' | 'max'
 
 /**
  * Checks totals against the rules of each question and against the number of voters who were struck off.
- * Totals without details are checked against the rules only if each ballot counts once.
+ * Totals without details are checked against the rules only if each ballot counts once. Details must add up.
  */
 export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): readonly Problem[] {
   const { draft, roll } = record
@@ -132,8 +130,6 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
   const number: readonly Problem[] = ballots === struck ? [] : [{ code: 'other-number', message }]
 
   if (totals.details !== undefined) {
-    const question = unbalancedQuestion(draft.questions, totals)
-    if (question !== undefined) return fault('unbalanced', question)
     if (faultOfTotals(record, totals) === undefined) return number
     // An election has weights or piles, but never both.
     return fault(roll?.isWeighted ? 'wrong-weight' : 'too-large')

@@ -111,12 +111,9 @@ export * from './records/condense.ts'
 export { type ActLocale, actSentence } from './records/phrases.ts'
 export { signatureIn } from './records/registrars.ts'
 export {
-  DISCLOSURE_ACCEPTED,
-  guardsSecrecy,
-  isDisclosureReason,
-  isHeldForWeights,
-  leastToDecrypt,
-  mayHoldForWeights,
+  isCountHeld,
+  mayHoldCount,
+  mayNeedOperators,
   revealsVotes,
   type WeightFacts,
 } from './records/secrecy.ts'

@@ -9,6 +9,7 @@
  * - The registrars' signed lists of struck-off voters. The signatures are verified here.
  * - The tickets that trustees have opened. These are verified in `records/opened-tickets.ts`.
  */
+
 import {
   type CodedError,
   countWhere,
@@ -20,13 +21,25 @@ import {
   sumBigInts,
   toHex,
 } from '../../core/base/index.ts'
-import { type ByteSource, ballotId, type RollEntry, sourceOf, tracker } from '../../core/election/index.ts'
 import {
+  type ByteSource,
+  ballotId,
+  equalVoters,
+  isDisclosure,
+  type RollEntry,
+  sourceOf,
+  tracker,
+  type WeightGroup,
+  weightGroups,
+} from '../../core/election/index.ts'
+import {
+  applies,
   ballotsRootOf,
   countLeftOutBallots,
   decodeTransaction,
   type ElectionRecord,
   hasFinalTally,
+  leastToDecrypt,
   madeChanges,
   provisionsOf,
 } from '../../core/ledger/index.ts'
@@ -132,17 +145,17 @@ function verifyUndecryptedVoters(
 
   if (voters.size !== stated)
     throw urnError(`${voters.size} ballots stayed sealed, but the record counts ${stated}`)
-  if (stated < (provisionsOf(record).leastBallots ?? 0)) return voters
-  throw urnError(`${stated} ballots stayed sealed, although they are enough for a count`)
+  return voters
 }
 
 /** Verifies the weights of the struck-off and the sealed credentials, on which a verdict can depend. */
 function verifyWeights(
-  { reconciliation, roll, tickets }: ElectionRecord,
+  record: ElectionRecord,
   archive: ByteSource,
   struck: ReadonlySet<string>,
   undecrypted: ReadonlySet<string>,
 ): void {
+  const { reconciliation, roll, tickets } = record
   if (reconciliation === undefined) return
 
   const entries = roll?.isWeighted && struck.size + undecrypted.size > 0 && requireRoll(archive)
@@ -150,6 +163,10 @@ function verifyWeights(
     entries
       ? sumBigInts(entries, ({ credential, weight }) => (voters.has(toHex(credential)) ? weight : 0n))
       : BigInt(voters.size)
+  const weights = entries ? entries.filter(({ credential }) => undecrypted.has(toHex(credential))) : undefined
+  const groups = weights ? weightGroups(weights.map(({ weight }) => weight)) : equalVoters(undecrypted.size)
+  if (undecrypted.size > 0 && !couldStaySealed(record, groups))
+    throw urnError(`${undecrypted.size} ballots stayed sealed, although they are enough for a count`)
   if (weightOf(undecrypted) !== (reconciliation.sealed?.weight ?? 0n))
     throw urnError('the sealed ballots have another weight than the record states')
 
@@ -157,6 +174,12 @@ function verifyWeights(
   const offRoll = reconciliation.struckWeight - weightOf(struck)
   if (tickets?.absent ? offRoll < BigInt(tickets.absent) : offRoll !== 0n)
     throw urnError('the struck-off voters have another weight than the record states')
+}
+
+/** Paper totals can change after the count, so the record does not show whether the ballots were a whole result. */
+function couldStaySealed(record: ElectionRecord, voters: readonly WeightGroup[]): boolean {
+  const isFew = (record.reconciliation?.sealed?.ballots ?? 0) < leastToDecrypt(record)
+  return isFew || (applies('secrecy', record) && isDisclosure(voters, false))
 }
 
 function requireRoll(archive: ByteSource): readonly RollEntry[] {

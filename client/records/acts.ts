@@ -7,6 +7,7 @@ import { toHex, unreachable } from '../../core/base/index.ts'
 import {
   allTrustees,
   type ElectionDraft,
+  isDisclosureReason,
   isPlanChange,
   isStrikeOffAct,
   type Strike,
@@ -18,7 +19,6 @@ import type { CertifiedGenesis } from '../types.ts'
 import { requestPhrase } from './changes.ts'
 import { type ActPhrase, entriesPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
 import { actFields, type SignatureTransaction, signatureIn } from './registrars.ts'
-import { isDisclosureReason } from './secrecy.ts'
 import type { ActAuthor, ActTransaction, RecordedAct } from './types.ts'
 
 /**

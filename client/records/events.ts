@@ -93,6 +93,8 @@ export function listElectionEvents(
   const cancelledAt = course?.cancelledAt ?? Infinity
   if (board !== undefined && closingOf(record) <= cancelledAt)
     add(closingOf(record), RANKS.closed, { type: 'closed' })
+  const { emptyResultAt, opened } = record.secrecy ?? {}
+  if (opened && emptyResultAt) add(emptyResultAt, RANKS.counted, { type: 'counted', voted: 0 })
   if (record.result !== undefined) add(countEnd, RANKS.counted, { type: 'counted', voted: record.voted })
 
   if (ending?.declaration) add(ending.declaration.time, RANKS.ended, { type: 'declared' })

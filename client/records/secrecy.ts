@@ -1,59 +1,45 @@
 /**
- * Says when the trustees decrypt only with their operators' permission: if the ballots are too few, or if their
- * weights would show a vote and the registrars have not accepted that. The trustees enforce these rules. Plans
- * and status texts announce them.
- *
- * The ledger checks `leastVoters` only when it brings the closing forward. Without this rule, registrars could
- * close early, and then remove ballots until the result shows how the remaining voters voted.
+ * Says when the trustees decrypt only with their operators' permission: if the count is a disclosure that the
+ * registrars have not accepted. From protocol version 7 on, the ledger seals such ballots, so only a faulty quorum
+ * brings them before a trustee. Before that version, the ledger does not read the registrars' acceptance.
  */
-import { weightsEndangerVotes } from '../../core/election/index.ts'
+import { equalVoters, weightGroups } from '../../core/election/index.ts'
 import {
-  closingOf,
+  applies,
+  countsEveryBallot,
   type ElectionRecord,
+  isDisclosureReason,
+  isOnlineCountAccepted,
   madeChanges,
-  provisionsOf,
-  type WithCompanion,
+  mustStaySealed,
 } from '../../core/ledger/index.ts'
 
-/** Begins the reason of a request whose signers accept that its figures can show a vote. */
-export const DISCLOSURE_ACCEPTED = 'Disclosure accepted: '
-
-/** What decides whether the weights of a tally hold up its decryption. */
+/** What decides, beside its record, whether a tally is a disclosure. */
 export interface WeightFacts {
-  /** The weights of the ballots that count. */
+  /** The weights of the ballots that count; none if all voters have one weight. */
   readonly weights: readonly number[]
   /** The reason of the release, which the record does not keep. */
   readonly releaseReason: string | undefined
 }
 
-/** Whether a request's reason accepts a disclosure. */
-export function isDisclosureReason(reason = ''): boolean {
-  return reason.startsWith(DISCLOSURE_ACCEPTED)
-}
-
-/** Whether the figures of an election must not show a vote. A draft that lets a lone ballot be counted waives that. */
-export function guardsSecrecy(election: WithCompanion): boolean {
-  return provisionsOf(election).leastBallots !== undefined
-}
-
-/** Whether the record alone leaves it open that the weights hold up the decryption. */
-export function mayHoldForWeights(record: ElectionRecord): boolean {
+/** Whether the record alone leaves it open that the trustees hold its count. */
+export function mayHoldCount(record: ElectionRecord): boolean {
   const last = madeChanges(record).findLast(({ request }) => ['close', 'move'].includes(request.change.kind))
-  const isAccepted = last?.request.change.kind === 'close' && isDisclosureReason(last.request.reason)
-  return guardsSecrecy(record) && record.roll?.isWeighted === true && !isAccepted
+  const isAcceptedAtClosing = last?.request.change.kind === 'close' && isDisclosureReason(last.request.reason)
+  if (isAcceptedAtClosing || isOnlineCountAccepted(record) || record.voted === 0) return false
+  const hasWeights = record.roll?.isWeighted === true && !countsEveryBallot(record)
+  return hasWeights || mustStaySealed(record, equalVoters(record.voted))
 }
 
-/** Whether the result could show a voter by weight, and the registrars have not accepted that. */
-export function isHeldForWeights(record: ElectionRecord, { weights, releaseReason }: WeightFacts): boolean {
-  return mayHoldForWeights(record) && !isDisclosureReason(releaseReason) && weightsEndangerVotes(weights)
+/** Whether an honest network may leave this count to the trustees' operators. */
+export function mayNeedOperators(record: ElectionRecord): boolean {
+  return !applies('secrecy', record) && mayHoldCount(record)
 }
 
-/** Returns the fewest ballots that the draft lets a trustee decrypt without its operator. */
-export function leastToDecrypt(record: ElectionRecord): number {
-  const { leastBallots = 0, closing } = provisionsOf(record)
-  const isShortened = closingOf(record) < record.draft.closesAt || record.course?.openedAt !== undefined
-  // The ledger applies `leastBallots` itself, but a faulty quorum can certify any state.
-  return Math.max(leastBallots, isShortened ? (closing?.leastVoters ?? 0) : 0)
+/** Whether the count of the online ballots with these weights is a disclosure that is not accepted. */
+export function isCountHeld(record: ElectionRecord, { weights, releaseReason }: WeightFacts): boolean {
+  const voters = weights.length > 0 ? weightGroups(weights) : equalVoters(record.voted)
+  return mayHoldCount(record) && !isDisclosureReason(releaseReason) && mustStaySealed(record, voters)
 }
 
 /** Whether a tally of so many ballots is below a minimum. An empty tally reveals no vote. */

@@ -17,6 +17,7 @@ import {
   hasEndedWithoutResult,
   isDecryptingOrTallied,
   isDraft,
+  leastToDecrypt,
   type MixingFaultKind,
   memberNumber,
   missingDecryptions,
@@ -30,7 +31,7 @@ import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
-import { leastToDecrypt, mayHoldForWeights, revealsVotes } from './secrecy.ts'
+import { mayNeedOperators, revealsVotes } from './secrecy.ts'
 
 export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited-trustees.ts'
 
@@ -275,8 +276,8 @@ function decryptingText(election: ElectionWithCeremony): string {
   const needs = `a trustee decrypts only after its operator runs ${allow}`
   if (revealsVotes(record.voted, least))
     return `${waits}; it has ${record.voted} of the ${least} ballots that keep votes secret, so ${needs}`
-  return mayHoldForWeights(record)
-    ? `${waits}; if the weights would show a vote, and the registrars have not accepted that, ${needs}`
+  return mayNeedOperators(record)
+    ? `${waits}; if the result would show how fewer than ten voters voted, and the registrars have not accepted that, ${needs}`
     : waits
 }
 

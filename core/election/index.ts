@@ -219,9 +219,16 @@ export {
   verifySeal,
 } from './voters/seal.ts'
 export {
+  equalVoters,
+  isDisclosure,
+  isDisclosureLikely,
+  MIN_SUBTOTAL_VOTERS,
+  type WeightGroup,
+  weightGroups,
+} from './voters/secrecy.ts'
+export {
   coarserWeights,
   isTooReadable,
   readableVotes,
-  weightGroups,
   weightsEndangerVotes,
 } from './voters/weight-secrecy.ts'

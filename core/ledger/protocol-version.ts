@@ -156,11 +156,13 @@ const DRAFT_RULES = {
   stalledExchanges: 'hasReconciliation',
   /** A voter can be removed without spares, and no code is given out after the closing. */
   removals: 'hasReconciliation',
+  /** Small subtotals stay sealed, unless the registrars accept their disclosure (record/secrecy.ts). */
+  secrecy: 'hasSecrecy',
 } as const
 
 type RecordRule = keyof typeof ELECTION_RULES | keyof typeof DRAFT_RULES
 export type ProtocolRule = keyof typeof BLOCK_RULES | RecordRule
-type Recorded = Pick<ElectionRecord, 'safeguards' | 'ending' | 'reconciliation'>
+type Recorded = Pick<ElectionRecord, 'safeguards' | 'ending' | 'reconciliation' | 'secrecy'>
 
 const FLAGS = { ...BLOCK_RULES, ...ELECTION_RULES, ...DRAFT_RULES }
 
@@ -180,6 +182,7 @@ export function applies(rule: ProtocolRule, where: number | VersionedBlock | Rec
   if ('versionRules' in where)
     return where.versionRules?.[flag] === true || (where.isPool === true && rule === 'limits')
   // A record does not state a version. It shows only which of the later fields it has, and since when.
+  if (flag === 'hasSecrecy') return where.secrecy !== undefined
   if (flag === 'hasReconciliation') return where.reconciliation !== undefined
   if (flag === 'hasEndings') return where.ending !== undefined
   assert(flag === 'hasSafeguards', 'a record shows whether the rule applies')

@@ -6,7 +6,7 @@
 import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
 import type { ReturnKey } from '../election/return-codes/index.ts'
 import type { Changes, Course } from './types/changes.ts'
-import type { Ending, MadeUnstrike, Reconciliation } from './types/ending.ts'
+import type { Ending, MadeUnstrike, Reconciliation, Secrecy } from './types/ending.ts'
 import type { Mixing, Review } from './types/mixing.ts'
 import type { Paper, PaperAgreement } from './types/paper.ts'
 import type { Requests } from './types/requests.ts'
@@ -234,6 +234,8 @@ export interface ElectionRecord {
   readonly reconciliation?: Reconciliation
   /** Present once the registrars have taken strikes back. */
   readonly unstrikes?: readonly MadeUnstrike[]
+  /** Present if the election was drafted under protocol version 7 or later. */
+  readonly secrecy?: Secrecy
 }
 
 /**

@@ -18,7 +18,7 @@
  *   share that it received. This works even after a proper restore.
  */
 
-import { type ElectionWithCeremony, leastToDecrypt, revealsVotes } from '../../client/index.ts'
+import { type ElectionWithCeremony, revealsVotes } from '../../client/index.ts'
 import {
   assert,
   concat,
@@ -41,6 +41,7 @@ import {
   hasEnded,
   isDraft,
   lacksCompanion,
+  leastToDecrypt,
   maxCountDurationMsOf,
   provisionsOf,
   type Succession,
@@ -269,7 +270,10 @@ export class DecryptionGate {
       if (!(await this.#mayDecryptTally(record, request, known))) return undefined
 
       const { name: _, closedAt: __, ...decryption } = request
-      if (!known) await decryptions.recordDecryption({ ...decryption, at: isoTime(clock.now()) })
+      // An empty tally shows nothing, and the registrars may still open the ballots that it leaves out.
+      const isProvisional = record.voted === 0 && record.secrecy?.sealedCount !== undefined
+      if (!known && !isProvisional)
+        await decryptions.recordDecryption({ ...decryption, at: isoTime(clock.now()) })
       return shuffledRows
     } catch (error) {
       this.#logOnce(request.election, 'error', UNUSABLE_TEXT, { reason: reasonOf(error) })
@@ -285,7 +289,9 @@ export class DecryptionGate {
     const { hash, voters } = request
     const mark = await this.#loadRestoreMark()
     const heldBy = mark && (await this.#isHeldByRestoreMark(mark, record)) ? mark : undefined
-    const minVoters = Math.max(this.#options.minVoters, leastToDecrypt(record))
+    const isDisclosure = known === undefined && this.checks.isDisclosure(request.election)
+    const least = isDisclosure ? leastToDecrypt(record) : 0
+    const minVoters = Math.max(this.#options.minVoters, least)
     const [now, earliestAt] = [this.#dependencies.clock.now(), earliestClosingTimeOf(record)]
 
     const facts = {
@@ -294,7 +300,7 @@ export class DecryptionGate {
       decrypted: known && (known.hash === hash ? 'this' : 'another'),
       isBeforeMark: heldBy !== undefined,
       hasFewVoters: revealsVotes(voters, minVoters),
-      isHeldForWeights: known === undefined && this.checks.isHeldForWeights(request.election),
+      isDisclosure: isDisclosure && voters >= least,
     } as const
     const fields = known
       ? { decrypted: known.hash, decryptedAt: known.at, refused: hash }
@@ -302,7 +308,7 @@ export class DecryptionGate {
     return this.#ask(
       record,
       `${request.election} ${hash}`,
-      { ...request, cause: heldBy?.cause, isRevealing: facts.isHeldForWeights || undefined },
+      { ...request, cause: heldBy?.cause, isRevealing: facts.isDisclosure || undefined },
       facts,
       fields,
     )
@@ -436,7 +442,8 @@ const WAITING_TEXTS = {
   'missing-validator':
     'trustee: waits a while for a missing validator, unless the operator allows it to decrypt',
   'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
-  weights: 'trustee: the weights would show a vote; waits until the operator allows it to decrypt the tally',
+  weights:
+    'trustee: the count would disclose a small subtotal; waits until the operator allows it to decrypt the tally',
   successors:
     'trustee: a registrar of the election has a successor; waits until the operator has checked that, and ' +
     'allows it to strike off voters who voted on paper',

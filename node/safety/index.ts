@@ -2,9 +2,9 @@
 
 export { type ConsentWait, OperatorConsent } from './consent.ts'
 export {
+  DISCLOSURE_WARNING,
   describeCountPatience,
   describeRestoreMarkCause,
   SECOND_COUNT_WARNING,
-  WEIGHTS_WARNING,
 } from './trustee-advice.ts'
 export { openDecryptionRecords, type WaitingDecryption } from './trustee-decryptions.ts'

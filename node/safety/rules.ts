@@ -88,8 +88,8 @@ export interface CountFacts {
   /** Whether a count may have begun before the trustee's mark, and the operator has not denied that. */
   readonly isBeforeMark: boolean
   readonly hasFewVoters?: boolean
-  /** Whether the weights would show a vote, and the registrars have not accepted that. */
-  readonly isHeldForWeights?: boolean
+  /** Whether the count is a disclosure that the registrars have not accepted. */
+  readonly isDisclosure?: boolean
   /** Whether the trustee has only the validators' word that a registrar has a successor. */
   readonly hasSuccessors?: boolean
   readonly isAllowed: boolean
@@ -156,7 +156,7 @@ const COUNT_RULES: readonly (readonly [RuleName, (count: CountFacts, facts: Fact
   ['no-copy', awaitCopiedTally],
   ['missing-validator', delayCount],
   ['few-voters', (count) => count.hasFewVoters === true && askPermission(count)],
-  ['weights', (count) => count.isHeldForWeights === true && askPermission(count)],
+  ['weights', (count) => count.isDisclosure === true && askPermission(count)],
   ['successors', (count) => count.hasSuccessors === true && askPermission(count)],
 ]
 

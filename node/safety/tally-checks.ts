@@ -3,7 +3,7 @@
  * each election.
  */
 
-import { type ElectionWithCeremony, isHeldForWeights, mayHoldForWeights } from '../../client/index.ts'
+import { type ElectionWithCeremony, isCountHeld, mayHoldCount } from '../../client/index.ts'
 import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { FlatRows } from '../../core/ledger/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
@@ -33,7 +33,7 @@ interface Check {
   readonly abort: AbortController
   rows?: FlatRows
   /** Set together with `rows`. */
-  isHeldForWeights?: boolean
+  isDisclosure?: boolean
   retryAt?: number
 }
 
@@ -87,15 +87,15 @@ export class TallyChecks {
     return undefined
   }
 
-  /** Whether the weights of a verified tally would show a vote, and the registrars have not accepted that. */
-  isHeldForWeights(uuid: string): boolean {
-    return this.#checks.get(uuid)?.isHeldForWeights ?? true
+  /** Whether the count of a verified tally is a disclosure that the registrars have not accepted. */
+  isDisclosure(uuid: string): boolean {
+    return this.#checks.get(uuid)?.isDisclosure ?? true
   }
 
-  async #checkWeights({ record }: ElectionWithCeremony): Promise<boolean> {
-    if (!mayHoldForWeights(record)) return false
+  async #checkSecrecy({ record }: ElectionWithCeremony): Promise<boolean> {
+    if (!mayHoldCount(record)) return false
     const facts = await this.#dependencies.board.loadWeightFacts?.(record)
-    return facts === undefined || isHeldForWeights(record, facts)
+    return facts === undefined || isCountHeld(record, facts)
   }
 
   async #runCheck(election: ElectionWithCeremony, check: Check): Promise<void> {
@@ -115,14 +115,14 @@ export class TallyChecks {
     const checked = await board
       .checkTally(election, { signal, onProgress })
       .then(async (tally) =>
-        tally.ok ? ok({ rows: tally.value, isHeld: await this.#checkWeights(election) }) : tally,
+        tally.ok ? ok({ rows: tally.value, isHeld: await this.#checkSecrecy(election) }) : tally,
       )
       .catch((error: unknown) => refuse('later', reasonOf(error)))
     if (signal.aborted) return
 
     if (checked.ok) {
       check.rows = checked.value.rows
-      check.isHeldForWeights = checked.value.isHeld
+      check.isDisclosure = checked.value.isHeld
       return onChange(toHex(election.record.administrator))
     }
 

@@ -7,8 +7,8 @@ export const SECOND_COUNT_WARNING =
   'Do not allow it if a count of this election may have begun in blocks that are lost, even without a result.'
 
 /** Stands with each request for a tally that `isRevealing`. */
-export const WEIGHTS_WARNING =
-  "The voters' weights can show in the result how somebody voted, and the registrars have not accepted that. " +
+export const DISCLOSURE_WARNING =
+  'The result would show how fewer than ten voters voted, and the registrars have not accepted that. ' +
   'Allow it only if they ask you to, and have published their reason.'
 
 const CAUSES: Readonly<Record<MarkCause, string>> = {

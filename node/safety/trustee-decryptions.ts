@@ -111,7 +111,7 @@ export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
     | 'successors'
     | 'no-copy'
     | 'missing-validator'
-  /** Set if the weights would show a vote. A permission lifts that rule too, whatever `reason` is. */
+  /** Set if the count is a disclosure that is not accepted. A permission lifts that rule too, whatever `reason` is. */
   readonly isRevealing?: true | undefined
   /**
    * The validators for which the trustee waits after an unclean stop, and when it gives up, in ms since 1970.

@@ -1,7 +1,7 @@
 /** Signs any request at the terminal. */
 
-import { isDisclosureReason } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
+import { isDisclosureReason } from '../../../core/ledger/index.ts'
 import {
   type AnyPlan,
   type DisclosureOptions,

@@ -6,12 +6,12 @@
 import { shell, toHex } from '../../../core/base/index.ts'
 import { createSettingsReloader, readHomeWithOptionalGenesis } from '../../../node/home/index.ts'
 import {
+  DISCLOSURE_WARNING,
   describeCountPatience,
   describeRestoreMarkCause,
   openDecryptionRecords,
   SECOND_COUNT_WARNING,
   type WaitingDecryption,
-  WEIGHTS_WARNING,
 } from '../../../node/safety/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { joinLines, OfficeError, oneLine } from '../../office/base/index.ts'
@@ -129,7 +129,7 @@ function waitingText(waiting: WaitingDecryption): string {
     `  voters whose votes are in the sum: ${voters}`,
     `  encrypted tally: ${hash}`,
     reason !== 'weights' && `  ${why}`,
-    waiting.isRevealing && `  ${WEIGHTS_WARNING}`,
+    waiting.isRevealing && `  ${DISCLOSURE_WARNING}`,
   )
 }
 

@@ -32,11 +32,7 @@
  *   in the result.
  */
 import { assert, sumOf } from '../../base/index.ts'
-
-export interface WeightGroup {
-  readonly weight: number
-  readonly voters: number
-}
+import { type WeightGroup, weightGroups } from './secrecy.ts'
 
 export interface CoarserWeights {
   /** Weights are rounded to multiples of this step, but never to 0. */
@@ -71,18 +67,6 @@ const MAX_COUNTED = 2 ** 18
 const FEW_VOTES = 0.5
 /** Maximum number of votes that unequal weights may show on average: one in a hundred elections. */
 const MAX_READABLE_VOTES = 0.01
-
-/** Groups voters by weight, lightest first. Omits weights of 0, which do not affect the totals. */
-export function weightGroups(weights: ArrayLike<bigint | number>): readonly WeightGroup[] {
-  const sorted = Float64Array.from(weights, Number).sort()
-  assert((sorted.at(-1) ?? 0) <= Number.MAX_SAFE_INTEGER, 'weights are far below 2^53')
-  const groups: WeightGroup[] = []
-  for (let from = sorted.lastIndexOf(0) + 1, to = from; from < sorted.length; from = to) {
-    while (to < sorted.length && sorted[to] === sorted[from]) to += 1
-    groups.push({ weight: sorted[from]!, voters: to - from })
-  }
-  return groups
-}
 
 /**
  * Returns the number of voters whose votes the totals reveal, averaged over all combinations of votes.

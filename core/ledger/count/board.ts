@@ -1,7 +1,7 @@
 /**
  * Presents an election's bulletin board as a Belenios archive (specification 4.4): all data and events so
  * far, in order. The board is append-only (T25), with one exception: when the election closes, the ballots of
- * struck-off voters are removed (sorting.ts), and all others if they stay sealed (mixing.ts).
+ * struck-off voters are removed (sorting.ts), and all others if they stay sealed (mixing/sealing.ts).
  */
 
 import { assert, equalBytes, unwrap } from '../../base/index.ts'

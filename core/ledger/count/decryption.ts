@@ -11,6 +11,7 @@ import { anyDecryptionJson } from '../../election/internal.ts'
 import { formatPlaceWithinBallot } from '../ballots/ballot.ts'
 import { PASSED } from '../checks.ts'
 import { decryptTallyAndEndElection, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
+import { noteEmptyResult } from '../mixing/sealing.ts'
 import { acceptDecryption } from '../mixing/turns.ts'
 import { applies } from '../protocol-version.ts'
 import {
@@ -22,6 +23,7 @@ import {
 } from '../record/trustees.ts'
 import { type ElectionState, requireElectionListsLoaded } from '../state/election-state.ts'
 import {
+  type ApplyContext,
   type ApplyResult,
   capCostAtBlockLimit,
   computeDecryptionCheckCost,
@@ -112,6 +114,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
 function applyPartialDecryption(
   election: ElectionState,
   { trustee, decryption, factorProof }: TransactionOf<'partialDecryption'>,
+  { time }: ApplyContext,
 ): ApplyResult {
   const owner = findTrusteeOwnerNumber(election.record, election.ceremony, trustee)
   const decoded = decodePartialDecryption(decryption)
@@ -123,5 +126,5 @@ function applyPartialDecryption(
 
   assert(next.tally !== undefined, 'an election is decrypted after its tally')
   const partials = next.record.decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
-  return ok(decryptTallyAndEndElection(next, next.tally, partials))
+  return ok(noteEmptyResult(decryptTallyAndEndElection(next, next.tally, partials), time))
 }

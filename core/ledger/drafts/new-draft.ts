@@ -127,7 +127,8 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   const reconciliation = applies('reconciliation', block)
     ? present({ struckWeight: 0n, hasNoDeadline: provisionsOf(transaction).reconcile })
     : undefined
-  const fields = present({ safeguards, companion, pieces, course, ending, reconciliation })
+  const secrecy = applies('secrecy', block) ? { acceptingSeats: [] } : undefined
+  const fields = present({ safeguards, companion, pieces, course, ending, reconciliation, secrecy })
   const election = updateRoots(withElectionRecordFields(drafted, fields))
 
   if (companion !== undefined) block.log.put(encodeCompanionDbKey(index), utf8(companion))

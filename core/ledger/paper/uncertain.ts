@@ -1,10 +1,11 @@
 /**
  * Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures.
  */
+import { present } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'
 import { countFullySignedStrikes } from '../record/course.ts'
 import { statusOf } from '../record/status.ts'
-import type { ElectionRecord } from '../types.ts'
+import type { ElectionRecord, SealedBallots } from '../types.ts'
 import { agreedTotals } from './paper-totals.ts'
 
 export interface UncertainBallots {
@@ -17,6 +18,8 @@ export interface UncertainBallots {
   readonly sealedWeight: bigint
   /** The weight of the paper ballots minus that of the struck-off voters; undefined if one is unknown. */
   readonly weightDifference: bigint | undefined
+  /** Set if the totals leave paper ballots sealed. `unstruck` are those that `missing` does not cover. */
+  readonly sealedPaper?: { readonly ballots: number; readonly unstruck: SealedBallots }
 }
 
 /** Compares one election's agreed paper totals with its strikes. Without totals, there is no difference. */
@@ -37,12 +40,30 @@ export function countUnmatchedAndSealedBallots(record: ElectionRecord): Uncertai
     sealed: reconciliation?.sealed?.ballots ?? 0,
     sealedWeight: reconciliation?.sealed?.weight ?? 0n,
     weightDifference,
+    ...present({ sealedPaper: totals?.sealed && countSealedPaper(record, totals.sealed, -difference) }),
   }
 }
 
+/** A letter has no strike if it comes after the count has begun. With weights, it may be the heaviest one. */
+function countSealedPaper(
+  { roll }: ElectionRecord,
+  sealed: SealedBallots,
+  missing: number,
+): UncertainBallots['sealedPaper'] {
+  const ballots = Math.max(0, sealed.ballots - Math.max(0, missing))
+  const weight = roll?.isWeighted && ballots > 0 ? sealed.weight : BigInt(ballots)
+  return { ballots: sealed.ballots, unstruck: { ballots, weight } }
+}
+
 export function hasUnmatchedOrSealedBallots(record: ElectionRecord): boolean {
-  const { surplus, missing, sealed, weightDifference = 0n } = countUnmatchedAndSealedBallots(record)
-  return surplus + missing + sealed > 0 || weightDifference !== 0n
+  const {
+    surplus,
+    missing,
+    sealed,
+    sealedPaper,
+    weightDifference = 0n,
+  } = countUnmatchedAndSealedBallots(record)
+  return surplus + missing + sealed > 0 || sealedPaper !== undefined || weightDifference !== 0n
 }
 
 /** Whether a record allows voiding its result. For an electorate, `findRequestScopeError` looks at the whole poll. */

@@ -1,6 +1,6 @@
 /** Encodes the fields of a record about an election's end, and derives the record's `reason`. */
 import * as ssz from '../../base/ssz/index.ts'
-import { MAX_CAUSE_BYTES, MAX_UNSTRIKES, MAX_WITHDRAWALS } from '../limits.ts'
+import { MAX_CAUSE_BYTES, MAX_TALLY_BYTES, MAX_UNSTRIKES, MAX_WITHDRAWALS } from '../limits.ts'
 import {
   type Cause,
   type CauseCode,
@@ -17,6 +17,8 @@ import type {
   MadeAct,
   MadeUnstrike,
   Reconciliation,
+  SealedBallots,
+  Secrecy,
   Withdrawal,
 } from '../types.ts'
 import { CHANGE_REASON, FLAG, REGISTRARS, WITHDRAWAL_FIELDS } from './changes-ssz.ts'
@@ -92,11 +94,26 @@ export const ENDING: ssz.SszSchema<Ending> = ssz.constant({
   withdrawals: ssz.optional(ssz.listOf(WITHDRAWAL, MAX_WITHDRAWALS)),
 })
 
+const SEALED = optionalRecord<SealedBallots>({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 })
+
 export const RECONCILIATION: ssz.SszSchema<Reconciliation> = ssz.constant({
   struckWeight: ssz.BIG_UINT64,
   hasNoDeadline: FLAG,
   isAccepted: FLAG,
-  sealed: optionalRecord({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 }),
+  sealed: SEALED,
+})
+
+export const SECRECY: ssz.SszSchema<Secrecy> = ssz.constant({
+  acceptingSeats: REGISTRARS,
+  isAcceptedWithRoll: FLAG,
+  acceptedPaper: ssz.optional(ssz.UINT32),
+  sealedPaper: SEALED,
+  sealedCount: optionalRecord({
+    tally: ssz.bytesUpTo(MAX_TALLY_BYTES),
+    board: ssz.container({ hash: ssz.BYTES32, height: ssz.UINT32 }),
+  }),
+  emptyResultAt: ssz.optional(ssz.UINT64),
+  opened: optionalRecord<MadeAct>(AGREED),
 })
 
 export const UNSTRIKES: ssz.SszSchema<readonly MadeUnstrike[]> = recordsUpTo<MadeUnstrike>(MAX_UNSTRIKES, {

@@ -11,8 +11,8 @@ import { type AnnexedRecord, toAnnexedRecord } from './annex.ts'
 import { countEncodedRecordFields, RECORD_FIELDS } from './record.ts'
 import { hasEnded } from './status.ts'
 
-/** Number of leaves of every record's tree. */
-const LEAVES = 32
+/** Maximum number of leaves of a record's tree. A record of up to 32 fields has half as many. */
+const LEAVES = 64
 
 interface HashedFields {
   readonly values: unknown[]
@@ -46,12 +46,13 @@ export function computeRecordFieldRoots(record: AnnexedRecord): Uint8Array {
 /** Computes the same root as `computeElectionRecordRoot`, which hashes all fields. */
 export function hashElectionRecordCached(record: ElectionRecord): Uint8Array {
   const roots = computeRecordFieldRoots(toAnnexedRecord(record))
-  assert(2 * roots.length > NODES.length, 'every form of a record fills more than half of the leaves')
+  assert(4 * roots.length > NODES.length, 'every form of a record has more than 16 fields')
   // A node keeps its ended elections for ever, and seldom hashes them again.
   if (hasEnded(record)) lastHashed.delete(record.draft)
 
   NODES.fill(0, roots.length).set(roots)
-  for (let bytes = NODES.length; bytes > ROOT_BYTES; bytes /= 2)
+  const leafBytes = 2 * roots.length > NODES.length ? NODES.length : NODES.length / 2
+  for (let bytes = leafBytes; bytes > ROOT_BYTES; bytes /= 2)
     hashInto(NODES.subarray(0, bytes), NODES.subarray(0, bytes / 2))
   return NODES.slice(0, ROOT_BYTES)
 }

@@ -5,6 +5,7 @@ import { applies } from '../protocol-version.ts'
 import { type Cause, createFailureCause } from '../reasons.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { provisionsOf } from './course.ts'
+import { isOnlineCountAccepted } from './secrecy.ts'
 
 /** Counts the pieces that the administrator has yet to publish. */
 export function missingPieces({ pieces }: Pick<ElectionRecord, 'pieces'>): number {
@@ -25,6 +26,7 @@ export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boo
 
 /** Says why a count would not keep the ballots secret; undefined if there are enough of them, or none. */
 export function findBallotShortage(record: ElectionRecord): Cause | undefined {
+  if (isOnlineCountAccepted(record)) return undefined
   const { leastBallots: least = 0 } = provisionsOf(record)
   const ballots = record.voted
   return ballots > 0 && ballots < least ? createFailureCause('tooFewBallots', { ballots, least }) : undefined

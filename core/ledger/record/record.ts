@@ -26,7 +26,7 @@ import type {
 } from '../types.ts'
 import { ANNEX, type AnnexedRecord, fromAnnexedRecord, toAnnexedRecord } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
-import { ENDING, RECONCILIATION, UNSTRIKES, withReasonTextFromCause } from './ending-ssz.ts'
+import { ENDING, RECONCILIATION, SECRECY, UNSTRIKES, withReasonTextFromCause } from './ending-ssz.ts'
 import { COUNTS } from './paper-details.ts'
 import { QUESTIONS } from './questions-ssz.ts'
 import { REQUESTS } from './requests-ssz.ts'
@@ -58,7 +58,9 @@ export const DRAFT: ssz.SszSchema<ElectionDraft> = ssz.constant(DRAFT_FIELDS)
 export const draftCodec: ssz.SszCodec<ElectionDraft> = ssz.codecOf(DRAFT, limits.MAX_DRAFT_BYTES)
 
 /** Paper totals without their details. A record has the details in its annex. */
-export const PAPER_TOTALS: ssz.SszSchema<PaperTotals> = ssz.container<Omit<PaperTotals, 'details'>>({
+export const PAPER_TOTALS: ssz.SszSchema<PaperTotals> = ssz.container<
+  Omit<PaperTotals, 'details' | 'sealed'>
+>({
   ballots: ssz.UINT32,
   counts: COUNTS,
 })
@@ -211,6 +213,7 @@ export const RECORD_FIELDS: ssz.SszFields<AnnexedRecord> = {
   requests: ssz.optional(REQUESTS),
   reconciliation: ssz.optional(RECONCILIATION),
   unstrikes: ssz.optional(UNSTRIKES),
+  secrecy: ssz.optional(SECRECY),
 }
 
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
@@ -233,6 +236,7 @@ type LaterField =
   | 'requests'
   | 'reconciliation'
   | 'unstrikes'
+  | 'secrecy'
 
 /** Counts the fields in a record's encoding. */
 export function countEncodedRecordFields(record: Pick<AnnexedRecord, LaterField>): number {

@@ -5,6 +5,7 @@ import { sha256 } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
 import { hashesUpTo, recordCodec, recordsUpTo } from '../schemas.ts'
 import type { PlanChange } from '../types/changes.ts'
+import type { PaperTotals } from '../types/paper.ts'
 import type * as types from '../types/requests.ts'
 import { CHANGE_REASON, decodePlanChange, encodePlanChange, isPlanChange, REGISTRARS } from './changes-ssz.ts'
 import { COUNTS, PAPER_DETAILS } from './paper-details.ts'
@@ -38,7 +39,11 @@ const BODIES: Readonly<Record<OtherKind, ssz.SszCodec<object>>> = {
   strike: STRIKE,
   ticketStrike: STRIKE,
   totals: createActBodyCodec<types.TotalsAct>({
-    totals: ssz.container({ ballots: ssz.UINT32, counts: COUNTS, details: ssz.optional(PAPER_DETAILS) }),
+    totals: ssz.container<Omit<PaperTotals, 'sealed'>>({
+      ballots: ssz.UINT32,
+      counts: COUNTS,
+      details: ssz.optional(PAPER_DETAILS),
+    }),
   }),
   release: createActBodyCodec<types.CountRelease>({ figures: ssz.BYTES32 }),
   declare: createActBodyCodec<Omit<types.DeclarationAct, 'acceptsDifference'>>({

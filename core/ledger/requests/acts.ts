@@ -25,6 +25,7 @@ import {
   isDeclarationAcceptingDifference,
   isSameRegistrarAct,
 } from '../record/requests-ssz.ts'
+import { canOpenSealedBallots, DISCLOSURE_ACCEPTED, isDisclosureReason } from '../record/secrecy.ts'
 import { awaitsCount, hasEndedWithoutResult, hasResult } from '../record/status.ts'
 import { allTrustees } from '../record/trustees.ts'
 import type {
@@ -43,11 +44,23 @@ import { findUnstrikeError } from './unstrike.ts'
 const NO_PAPER = 'the draft says that there are no paper ballots'
 const NO_TOTALS = 'the registrars must first agree on the paper totals'
 
-/** Describes why an act cannot be made in this election at `time`; undefined if its record allows it. */
-export function findRegistrarActError(record: ElectionRecord, act: Act, time: number): string | undefined {
+/**
+ * Describes why an act cannot be made in this election at `time`; undefined if its record allows it. Only a
+ * release depends on the request's `reason`. Without one, the most permissive is assumed.
+ */
+export function findRegistrarActError(
+  record: ElectionRecord,
+  act: Act,
+  time: number,
+  reason: string = DISCLOSURE_ACCEPTED,
+): string | undefined {
   if (act.kind !== 'succeed' && !applies('requests', record))
     return 'the election was drafted before protocol version 5'
   if (isPlanChange(act)) return faultOfChange(record, act, time)
+
+  const isAccepting = applies('secrecy', record) && isDisclosureReason(reason)
+  if (act.kind === 'release' && isAccepting && canOpenSealedBallots(record, time))
+    return findReleaseFiguresError(record, act.figures)
 
   const wrongStatus = findActStatusError(record, act.kind, time)
   if (wrongStatus !== undefined) return wrongStatus
@@ -63,7 +76,7 @@ export function findRegistrarActError(record: ElectionRecord, act: Act, time: nu
     case 'totals':
       return findNewTotalsError(record, act.totals, time)
     case 'release':
-      return findCountReleaseError(record, act.figures)
+      return findCountReleaseError(record, act.figures, isAccepting)
     case 'declare':
       return findDeclarationError(record, act)
     case 'succeed':
@@ -87,11 +100,19 @@ function findNewTotalsError(record: ElectionRecord, totals: PaperTotals, time: n
   return faultOfTotals(record, totals)
 }
 
-function findCountReleaseError(record: ElectionRecord, figures: Uint8Array): string | undefined {
+function findCountReleaseError(
+  record: ElectionRecord,
+  figures: Uint8Array,
+  isAccepting: boolean,
+): string | undefined {
   if (record.ending?.release !== undefined) return 'the count is released already'
-  if (findFatalBallotShortage(record) !== undefined)
+  if (findFatalBallotShortage(record) !== undefined && !isAccepting)
     return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
   if (provisionsOf(record).reconcile && lacksRequiredPaperTotals(record)) return NO_TOTALS
+  return findReleaseFiguresError(record, figures)
+}
+
+function findReleaseFiguresError(record: ElectionRecord, figures: Uint8Array): string | undefined {
   return equalBytes(figures, releaseFigures(record))
     ? undefined
     : 'the ballots or strikes have changed since this request'

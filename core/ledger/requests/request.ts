@@ -73,6 +73,7 @@ import {
 import { checkTransactionStepNumber, incrementAt } from '../transactions/steps.ts'
 import type { Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { Act, ElectionRecord, Request, RequestPart, WaitingRequest, WholeAct } from '../types.ts'
+import { applyAcceptance } from './acceptance.ts'
 import { findRegistrarActError, findRequestScopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
 import { applySeatSuccession, findSeatSuccessionError, isAdminStandInForRegistrars } from './succession.ts'
@@ -227,7 +228,7 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
       (applies('completePolls', record) && isElectorateOfIncompletePoll(record)
         ? INCOMPLETE_POLL
         : undefined) ??
-      findRegistrarActError(record, act, at.time) ??
+      findRegistrarActError(record, act, at.time, request.reason) ??
       (isVoterChange(act) ? findChangedCredentialsError(requireLiveElection(election), act) : undefined) ??
       (act.kind === 'unstrike'
         ? findIrreversibleStrikeError(requireLiveElection(election), act)
@@ -391,7 +392,7 @@ function applySignatureOrRetraction(
     const done = withRegistrarRequests(editRequestsAndDropUnsigned(election, keepOthers), ({ spent }) => ({
       spent: [...spent, { id, expiresAt }],
     }))
-    return executeAgreedAct(done, entry, block)
+    return applyAcceptance(executeAgreedAct(done, entry, block), entry, block)
   })
 }
 

@@ -26,7 +26,8 @@ export function isRequestSpent({ requests }: ElectionRecord, id: Uint8Array): bo
  */
 export function waitingRequestsOf(record: ElectionRecord, time: number): readonly WaitingRequest[] {
   return (record.requests?.waiting ?? []).filter(
-    ({ act, expiresAt }) => time < expiresAt && findRegistrarActError(record, act, time) === undefined,
+    ({ act, expiresAt, reason }) =>
+      time < expiresAt && findRegistrarActError(record, act, time, reason) === undefined,
   )
 }
 

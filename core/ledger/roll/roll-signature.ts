@@ -13,11 +13,12 @@ import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { isNamedCodeMaker } from '../record/maker.ts'
 import { missingPieces } from '../record/preconditions.ts'
+import { registrarSeatOf } from '../record/registrars.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
 import { isKeyRemovedFromOffice } from '../state/offices.ts'
 import { findCompleteRollByHash } from '../state/pending-roll.ts'
-import { removeStoredRollChunks } from '../state/update.ts'
+import { removeStoredRollChunks, withSecrecy } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
 import { computePolynomialCombiningCost, costByCeremony } from '../transactions/kind.ts'
 import {
@@ -52,7 +53,9 @@ function checkRollSignature(
   const noRoll = checkNoRollAccepted(election)
   if (!noRoll.ok) return noRoll
 
-  const { registrar, rollHash, spares, fingerprint } = signature
+  const { registrar, rollHash, spares, fingerprint, acceptsDisclosure } = signature
+  if (acceptsDisclosure && !applies('secrecy', election.record))
+    return refuse('wrong-version', 'the election was drafted before protocol version 7')
   const pending = findCompleteRollByHash(election.rolls, rollHash)
   if (pending?.roll === undefined)
     return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
@@ -78,11 +81,16 @@ function checkRollSignature(
  */
 function applyRollSignature(
   before: ElectionState,
-  { registrar, rollHash, spares, fingerprint }: TransactionOf<'rollSignature'>,
+  { registrar, rollHash, spares, fingerprint, acceptsDisclosure }: TransactionOf<'rollSignature'>,
   block: ApplyContext,
 ): ApplyResult {
   const { state, log } = block
-  const election = withSignedSpares(withoutRollSignature(before, registrar), registrar, spares, fingerprint)
+  const seatOf = (signer: Uint8Array): number => registrarSeatOf(before.record, signer)
+  const signed = withSignedSpares(withoutRollSignature(before, registrar), registrar, spares, fingerprint)
+  const election = withSecrecy(signed, ({ acceptingSeats }) => {
+    const others = acceptingSeats.filter((seat) => seat !== seatOf(registrar))
+    return { acceptingSeats: acceptsDisclosure ? [...others, seatOf(registrar)] : others }
+  })
   const pending = findCompleteRollByHash(election.rolls, rollHash)
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
 
@@ -102,9 +110,12 @@ function applyRollSignature(
   for (const other of election.rolls) if (other !== pending) removeStoredRollChunks(election, other, log)
   const { hash, isWeighted, roll } = pending
   const { root, voters, totalWeight } = roll
+  const decided = withSecrecy(election, ({ acceptingSeats }) => ({
+    isAcceptedWithRoll: signers.every((signer) => acceptingSeats.includes(seatOf(signer))) || undefined, // [S2]
+  }))
   const accepted = withElectionRecordFields(
     {
-      ...election,
+      ...decided,
       rolls: [],
       roll,
       counting: createZeroMerkleList(ROLL_DEPTH, voters),

@@ -3,15 +3,16 @@
  * keeps its record and its key ceremony. Its lists stay on disk, and never change again.
  *
  * Execution never needs an evicted list, so no validation result depends on a node's memory, and no block
- * waits for a load. The acts on an ended election change only its record. The exception is a tallied
- * exchange, whose tickets can be opened (tickets/tickets.ts). It keeps its lists until its election has
- * ended.
+ * waits for a load. The acts on an ended election change only its record. There are two exceptions. A tallied
+ * exchange, whose tickets can be opened (tickets/tickets.ts), keeps its lists until its election has ended. A
+ * tallied election keeps them while its sealed ballots can be opened (mixing/sealing.ts).
  *
  * Only a node evicts. Executing a block keeps all lists.
  */
 import { assert, copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
+import { canOpenOnlineBallots } from '../record/secrecy.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
 import { elementAt, findChangedIndexes, withVectorElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -22,6 +23,8 @@ import { electionRecord, findElectionEntry, type State } from './state.ts'
 /** Whether no later block can read or change an election's lists. */
 export function canEvictElectionLists(state: State, entry: ElectionEntry): boolean {
   const brief = summariseElection(entry)
+  const isSealed = brief.status === 'tallied' && brief.voted === 0 && brief.ballots > 0
+  if (isSealed && canOpenOnlineBallots(entry.record, state.head.time)) return false
   if (!brief.isExchange || !hasResult(brief)) return hasEnded(brief)
 
   const exchange = exchangeIn(entry.record.draft.questions)

@@ -3,7 +3,7 @@
  * other file changes a status. docs/specification/life.md draws the same table.
  */
 
-import { assert, copyWith } from '../../base/index.ts'
+import { assert, copyWith, present } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
 import type { Counts } from '../../election/index.ts'
 import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
@@ -50,13 +50,14 @@ export type LifecycleMove =
   | 'sort'
   | 'count'
   | 'tally'
+  | 'unseal'
   | 'declare'
   | 'cancel'
   | 'void'
   | 'abandon'
   | 'fail'
 
-/** `hold` belongs to protocol version 4. `close`, `declare` and `fail` came with 5, and `void` with 6. */
+/** `hold` belongs to protocol version 4. `close`, `declare` and `fail` came with 5, `void` with 6, `unseal` with 7. */
 export const LIFECYCLE: Readonly<
   Record<LifecycleMove, { readonly from: readonly ElectionStatus[]; readonly to: ElectionStatus }>
 > = {
@@ -68,6 +69,7 @@ export const LIFECYCLE: Readonly<
   sort: { from: ['open', 'closed'], to: 'sorting' },
   count: { from: ['open', 'closed', 'sorting'], to: 'decrypting' },
   tally: { from: ['decrypting'], to: 'tallied' },
+  unseal: { from: ['tallied'], to: 'sorting' },
   declare: { from: ['tallied'], to: 'declared' },
   cancel: { from: ['draft', 'frozen', 'open', 'closed', 'on-hold', 'sorting'], to: 'cancelled' },
   void: { from: ['tallied'], to: 'cancelled' },
@@ -266,6 +268,14 @@ export function recordResultAndMarkTallied(
   return applies('reconciliation', next.record)
     ? dropMatchingRequests(next, ({ kind }) => kind === 'cancel')
     : next
+}
+
+/** Takes an election whose ballots were sealed back to the moment before its tally. The count gets its time anew. */
+export function undoEmptyCount(election: ElectionState, time: number): ElectionState {
+  const { record } = election
+  const count = { begunAt: record.ending!.count!.begunAt, failsAt: time + maxCountDurationMsOf(record) }
+  const unmixed = withElectionRecordFields(election, present({ mixing: createInitialMixingState(election) }))
+  return applyLifecycleMove(unmixed, 'unseal', (entry) => withElectionEndingFields(entry, { count }))
 }
 
 /** Makes the result final. */

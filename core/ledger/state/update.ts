@@ -12,6 +12,7 @@ import type {
   Reconciliation,
   Requests,
   Safeguards,
+  Secrecy,
   WholeAct,
 } from '../types.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from './election-state.ts'
@@ -70,6 +71,16 @@ export function withReconciliation<E extends ElectionEntry>(
   return before
     ? withElectionRecordFields(election, { reconciliation: { ...before, ...update(before) } })
     : election
+}
+
+/** Changes an election's `secrecy`, if it has one. The value undefined removes a field. */
+export function withSecrecy<E extends ElectionEntry>(
+  election: E,
+  update: (before: Secrecy) => { readonly [K in keyof Secrecy]?: Secrecy[K] | undefined },
+): E {
+  const before = election.record.secrecy
+  if (before === undefined) return election
+  return withElectionRecordFields(election, { secrecy: present({ ...before, ...update(before) }) as Secrecy })
 }
 
 /** Adds to the weight of the struck-off voters. */

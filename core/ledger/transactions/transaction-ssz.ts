@@ -12,7 +12,8 @@
  *
  * Protocol version 4 adds fields to seven kinds. A transaction that has such a field is in its *longer form*,
  * and begins with a different byte. A transaction without such a field is encoded as in older versions.
- * Version 5 adds a third form of `rollSignature`, for a signature that has a fingerprint.
+ * Version 5 adds a third form of `rollSignature`, for a signature that has a fingerprint. Version 7 adds a
+ * fourth, for one that accepts disclosures.
  */
 
 import { assert, concat, ok, refuse, utf8 } from '../../base/index.ts'
@@ -98,6 +99,8 @@ type LongerKind = keyof typeof LONGER_NUMBERS
 const REPLACING = 36
 /** The first byte of a `rollSignature` with a fingerprint. */
 const SEALED_SIGNATURE_NUMBER = 37
+/** The first byte of a `rollSignature` with `acceptsDisclosure`. */
+const ACCEPTING_SIGNATURE_NUMBER = 48
 const ID_BYTES = 32
 
 const FORMS = [
@@ -105,6 +108,7 @@ const FORMS = [
   ...Object.entries(LONGER_NUMBERS),
   ['ballot', REPLACING] as const,
   ['rollSignature', SEALED_SIGNATURE_NUMBER] as const,
+  ['rollSignature', ACCEPTING_SIGNATURE_NUMBER] as const,
 ]
 const KIND_BY_NUMBER = new Map(FORMS.map(([kind, number]) => [number, kind as TransactionKind]))
 assert(KIND_BY_NUMBER.size === FORMS.length, 'no two forms begin with the same byte')
@@ -183,7 +187,9 @@ function asOptionalPropertySchema<V>(schema: ssz.SszSchema<V>): ssz.SszSchema<V 
   return schema as ssz.SszSchema<V | undefined>
 }
 
-const LONGER_BODIES: { readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'fingerprint'>> } = {
+const LONGER_BODIES: {
+  readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'fingerprint' | 'acceptsDisclosure'>>
+} = {
   rollChunk: createTransactionBodyCodec({ ...ROLL_CHUNK, step: STEP }),
   rollSignature: createTransactionBodyCodec({ ...ROLL_SIGNATURE, step: STEP, spares: ANY_SPARES }),
   motion: createTransactionBodyCodec({ ...MOTION, step: STEP }),
@@ -204,7 +210,7 @@ const LONGER_BODIES: { readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'f
   paperTotals: createTransactionBodyCodec({
     ...OFFICE,
     number: ssz.UINT32,
-    totals: ssz.container<PaperTotals>({
+    totals: ssz.container<Omit<PaperTotals, 'sealed'>>({
       ballots: ssz.UINT32,
       counts: COUNTS,
       details: asOptionalPropertySchema(PAPER_DETAILS),
@@ -212,15 +218,26 @@ const LONGER_BODIES: { readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'f
   }),
 }
 
-const SEALED_SIGNATURE: ssz.SszCodec<Body<'rollSignature'>> = createTransactionBodyCodec({
+type SignatureCodec = ssz.SszCodec<Omit<Body<'rollSignature'>, 'acceptsDisclosure'>>
+const SEALED_SIGNATURE: SignatureCodec = createTransactionBodyCodec({
   ...ROLL_SIGNATURE,
   step: STEP,
   spares: ANY_SPARES,
   fingerprint: asOptionalPropertySchema(ssz.BYTES32),
 })
+const ACCEPTING_SIGNATURE: SignatureCodec = createTransactionBodyCodec({
+  ...ROLL_SIGNATURE,
+  step: STEP,
+  spares: ANY_SPARES,
+  fingerprint: ssz.optional(ssz.BYTES32),
+})
+const SIGNATURE_FORMS: Readonly<Record<number, SignatureCodec>> = {
+  [SEALED_SIGNATURE_NUMBER]: SEALED_SIGNATURE,
+  [ACCEPTING_SIGNATURE_NUMBER]: ACCEPTING_SIGNATURE,
+}
 
 type ShortBody<K extends TransactionKind> = K extends LongerKind
-  ? Omit<Body<K>, 'step' | 'factorProof' | 'companion' | 'spares' | 'fingerprint'>
+  ? Omit<Body<K>, 'step' | 'factorProof' | 'companion' | 'spares' | 'fingerprint' | 'acceptsDisclosure'>
   : Body<K>
 
 const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.SszCodec<ShortBody<K>> } = {
@@ -318,6 +335,8 @@ export function needsLongerTransactionEncoding(body: Transaction | UnsignedTrans
 /** Returns the first byte of a transaction and the SSZ of its body. */
 function encodeTransactionKindAndBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array] {
   const { kind } = body
+  if (body.kind === 'rollSignature' && body.acceptsDisclosure)
+    return [Uint8Array.of(ACCEPTING_SIGNATURE_NUMBER), ACCEPTING_SIGNATURE.encode(body)]
   if (body.kind === 'rollSignature' && body.fingerprint !== undefined)
     return [Uint8Array.of(SEALED_SIGNATURE_NUMBER), SEALED_SIGNATURE.encode(body)]
   if (!hasKindLongerEncoding(kind) || !needsLongerTransactionEncoding(body))
@@ -408,12 +427,13 @@ function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uin
   if (bytes.length < 1 + SIGNATURE_BYTES) return refuse('malformed', 'too short for a signature')
 
   const isLonger = hasKindLongerEncoding(kind) && bytes[0] === LONGER_NUMBERS[kind]
-  const unsealedCodec = isLonger ? LONGER_BODIES[kind] : BODIES[kind]
-  const codec = bytes[0] === SEALED_SIGNATURE_NUMBER ? SEALED_SIGNATURE : unsealedCodec
+  const codec = SIGNATURE_FORMS[bytes[0] ?? 0] ?? (isLonger ? LONGER_BODIES[kind] : BODIES[kind])
   const body = codec.decode(bytes.slice(1 + SIGNATURE_BYTES))
   if (!body.ok) return body
 
   const transaction = { kind, ...body.value, signature: bytes.slice(1, 1 + SIGNATURE_BYTES) } as Transaction
+  if (transaction.kind === 'rollSignature' && bytes[0] === ACCEPTING_SIGNATURE_NUMBER)
+    return ok({ ...transaction, acceptsDisclosure: true })
   if (isLonger && !needsLongerTransactionEncoding(transaction))
     return refuse('malformed', 'the longer form of a transaction that does not need it')
   return ok(transaction)

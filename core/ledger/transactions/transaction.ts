@@ -47,6 +47,8 @@ export type Transaction =
         readonly spares?: readonly number[]
         /** The `sealFingerprint` of the roll's register. Present exactly if the draft names a maker. */
         readonly fingerprint?: Uint8Array
+        /** The signer accepts that the count may disclose small subtotals. Needs protocol version 7. */
+        readonly acceptsDisclosure?: true
       })
   /** The printer of the letters shares the key of the return codes among the trustees; see return-key.ts. */
   | (RegistrarAct & { readonly kind: 'returnKey'; readonly key: ReturnKey })

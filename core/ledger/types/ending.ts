@@ -1,4 +1,5 @@
 /** How an election of protocol version 5 comes to its end. */
+import type { BoardHead } from '../../election/index.ts'
 import type { Cause } from '../reasons.ts'
 import type { Withdrawal } from './changes.ts'
 import type { Lot } from './requests.ts'
@@ -76,6 +77,28 @@ export interface Reconciliation {
   readonly hasNoDeadline?: true
   /** Set if the declaration accepts the uncertain ballots. */
   readonly isAccepted?: true
-  /** The voters' last online ballots, if they are never decrypted because they are fewer than the minimum. */
-  readonly sealed?: { readonly ballots: number; readonly weight: bigint }
+  /** The voters' last online ballots, if the count leaves them out because they are too few. */
+  readonly sealed?: SealedBallots
+}
+
+export interface SealedBallots {
+  readonly ballots: number
+  readonly weight: bigint
+}
+
+/** What the registrars have accepted, and what is sealed; see record/secrecy.ts. */
+export interface Secrecy {
+  /** The seats whose last signature under a roll accepts disclosures. */
+  readonly acceptingSeats: readonly number[]
+  readonly isAcceptedWithRoll?: true
+  /** Set by a later acceptance: the number of paper ballots that it covers, beside all online ballots. */
+  readonly acceptedPaper?: number
+  /** The paper ballots that the agreed totals leave out. */
+  readonly sealedPaper?: SealedBallots
+  /** The tally and the board of the sealed online ballots, from which their count can begin. */
+  readonly sealedCount?: { readonly tally: Uint8Array; readonly board: BoardHead }
+  /** The time of the result that left out sealed online ballots. It stays if they are opened. */
+  readonly emptyResultAt?: number
+  /** The release that opened sealed online ballots. */
+  readonly opened?: MadeAct
 }

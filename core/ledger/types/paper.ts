@@ -1,5 +1,6 @@
 /** The state of an election's votes on paper. */
 import type { Counts } from '../../election/index.ts'
+import type { SealedBallots } from './ending.ts'
 
 export interface PaperTotals {
   /** Number of paper ballots in the ballot box, including invalid ones. */
@@ -8,6 +9,8 @@ export interface PaperTotals {
   readonly counts: Counts
   /** Further figures that a verdict needs. Registrars can state them from protocol version 4 on. */
   readonly details?: PaperDetails
+  /** Further ballots, which are left out because they are too few. Needs protocol version 7. */
+  readonly sealed?: SealedBallots
 }
 
 export interface PaperDetails {

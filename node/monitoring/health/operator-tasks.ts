@@ -14,10 +14,10 @@ import { buildPackageInstallCommand } from '../../home/service.ts'
 import { formatShortBlockName } from '../../safety/consent.ts'
 import { NTP_WAIT_MS } from '../../safety/limits.ts'
 import {
+  DISCLOSURE_WARNING,
   describeCountPatience,
   describeRestoreMarkCause,
   SECOND_COUNT_WARNING,
-  WEIGHTS_WARNING,
 } from '../../safety/trustee-advice.ts'
 import type { WaitingDecryption } from '../../safety/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../../system/limits.ts'
@@ -151,7 +151,7 @@ function isReportFromHomeNode({ peerId, name }: HomeFacts, report: NodeFacts): b
 function listDecryptionApprovalTasks({ home, now, atHome }: Facts): Tasks {
   return (home?.waiting ?? []).map((waiting) => ({
     urgency: waiting.isEarly || waiting.until !== undefined ? 'soon' : 'now',
-    text: describeWaitingDecryption(waiting, now) + (waiting.isRevealing ? ` ${WEIGHTS_WARNING}` : ''),
+    text: describeWaitingDecryption(waiting, now) + (waiting.isRevealing ? ` ${DISCLOSURE_WARNING}` : ''),
     command: shell`psephos trustee allow ${waiting.election} ${atHome}`,
   }))
 }
@@ -176,7 +176,7 @@ function describeWaitingDecryption(waiting: HomeFacts['waiting'][number], now: n
   }
 
   const waits = `The result of "${name}" ${isEarly ? 'will wait' : 'waits'} for your permission, because`
-  if (reason === 'weights') return `${waits} of its weights.`
+  if (reason === 'weights') return `${waits} of a small subtotal.`
   return reason === 'restored'
     ? `${waits} ${describeRestoreMarkCause(cause)}. ${SECOND_COUNT_WARNING}`
     : `${waits} few voters have voted.`

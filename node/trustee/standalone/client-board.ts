@@ -114,7 +114,8 @@ export function createClientBoard(
     const isOurs = trusteePlace(draft, publicKey) !== undefined
     if (!isOurs || hasEnded(read.record)) {
       unfinished.delete(draft.uuid)
-      settled.set(draft.uuid, true)
+      // The registrars may open sealed ballots, and the list then shows the count again.
+      if (!isOurs || read.record.secrecy?.sealedCount === undefined) settled.set(draft.uuid, true)
     } else if (!settled.has(draft.uuid) && (unfinished.get(draft.uuid)?.height ?? -1) <= read.height)
       unfinished.set(draft.uuid, read)
   }

@@ -5,7 +5,7 @@ import { MOTION_CREDENTIALS_MAX } from '../../../apps/office/base/limits.ts'
 import { attachCompanion } from '../../../apps/office/importing/drafts/translations.ts'
 import { requestId } from '../../../apps/office/network/queries/request-status.ts'
 import { requireRoom } from '../../../apps/office/register/codes/motion-rolls.ts'
-import { mayHoldForWeights } from '../../../client/index.ts'
+import { mayHoldCount } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   closingOf,
@@ -77,7 +77,7 @@ describe('psephos meeting', () => {
       assert.match((await act(1, 'close', 1, accept, '--reason', 'Statutes')).stdout, /Motion 1 is open/)
       assert.match((await act(2, 'close', 1)).stderr, /reveals-votes/)
       assert.match((await act(2, 'close', 1, accept, '--timeout', '1')).stdout, /Motion 1 is being counted/)
-      assert.equal(mayHoldForWeights(record(1)), false)
+      assert.equal(mayHoldCount(record(1)), false)
       count(1)
       assert.equal(record(1).roll?.totalWeight, 5n)
       assert.match((await run('meeting', 'show', id)).stdout, /The motion is carried/)

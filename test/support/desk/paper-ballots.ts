@@ -13,7 +13,7 @@ export const MAYOR: NumbersQuestion = {
 }
 
 /** Five ballots for {@link MAYOR}: one blank, one with a mistake, two equal ones, and an invalid one. */
-export const MAYOR_TOTALS: Required<PaperTotals> = {
+export const MAYOR_TOTALS: Required<Omit<PaperTotals, 'sealed'>> = {
   ballots: 5,
   counts: [[]],
   details: {

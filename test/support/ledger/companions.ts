@@ -55,7 +55,7 @@ export const COMPANION: Required<Pick<Companion, 'rules' | 'timeZone' | 'transla
 }
 
 /** Four paper ballots for {@link RULED_QUESTIONS}. */
-export const DETAILED_TOTALS: Required<PaperTotals> = {
+export const DETAILED_TOTALS: Required<Omit<PaperTotals, 'sealed'>> = {
   ballots: 4,
   counts: [[1n, 2n, 0n], [3n, 3n, 1n, 1n, 0n], []],
   details: {

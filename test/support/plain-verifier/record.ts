@@ -349,6 +349,15 @@ const reconciliation = container({
   isAccepted: boolean,
   sealed: optional(container({ ballots: u32, weight: u64 })),
 })
+const secrecy = container({
+  acceptingSeats: seats,
+  isAcceptedWithRoll: boolean,
+  acceptedPaper: optional(u32),
+  sealedPaper: optional(container({ ballots: u32, weight: u64 })),
+  sealedCount: optional(container({ tally: hexList(65536), board: container({ hash: b32, height: u32 }) })),
+  emptyResultAt: optional(u64),
+  opened: optional(container(agreed)),
+})
 const unstrikes = list(container({ id: b32, ...agreed }), 1024)
 
 const withAnnex = { ...recordFields, annex: optional(annex) }
@@ -359,6 +368,7 @@ const withReturnKey = { ...withReview, returnKey: optional(RETURN_KEY) }
 const withEnding = { ...withReturnKey, ending: optional(ending) }
 const withRequests = { ...withEnding, requests: optional(requests) }
 const withReconciliation = { ...withRequests, reconciliation: optional(reconciliation) }
+const withUnstrikes = { ...withReconciliation, unstrikes: optional(unstrikes) }
 /** A record ends after its last field that is not empty. */
 const FORMS = [
   recordFields,
@@ -370,7 +380,8 @@ const FORMS = [
   withEnding,
   withRequests,
   withReconciliation,
-  { ...withReconciliation, unstrikes: optional(unstrikes) },
+  withUnstrikes,
+  { ...withUnstrikes, secrecy: optional(secrecy) },
 ]
 const formOf = (record: PlainRecord) =>
   FORMS.findLast((form) => Object.keys(form).every((key) => key in record))!

@@ -24,7 +24,7 @@ import type { NetworkConnection } from '../../../apps/office/network/connection.
 import { openSession, type SigningSession } from '../../../apps/office/network/session.ts'
 import { singleRegister } from '../../../apps/office/register/codes/changes/added.ts'
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
-import { isHeldForWeights, readOriginals } from '../../../client/index.ts'
+import { isCountHeld, readOriginals } from '../../../client/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
@@ -304,8 +304,7 @@ export class TownClerks {
     if (setting.hasOldPlans || setting.weights === 'equal') return false
     const record = network.record(uuid)
     return (
-      record.phase === 'decrypting' &&
-      isHeldForWeights(record, await fetchWeightFacts(connection.client, record))
+      record.phase === 'decrypting' && isCountHeld(record, await fetchWeightFacts(connection.client, record))
     )
   }
 

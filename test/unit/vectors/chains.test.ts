@@ -106,6 +106,7 @@ const STATUS_MOVES = rowsOf(`
   closed to open, closed to sorting, closed to decrypting, closed to cancelled, closed to failed,
   sorting to decrypting, sorting to failed, decrypting to tallied, decrypting to failed, tallied to declared`).concat(
   rowsOf('open to failed, tallied to cancelled', RECONCILIATION),
+  rowsOf('tallied to decrypting', 7),
 )
 
 const ACTS = rowsOf(`

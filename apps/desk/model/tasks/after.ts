@@ -2,7 +2,7 @@
 
 import {
   type ElectionWithCeremony,
-  mayHoldForWeights,
+  mayNeedOperators,
   missingForTickets,
   missingNames,
 } from '../../../../client/index.ts'
@@ -118,7 +118,7 @@ export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Cl
     : missingDecryptions(record, ceremony)
   const names = [...mandatory, ...members].map((index) => allTrustees(record.draft)[index]?.name ?? '')
   const awaited = { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
-  return !isSorting && mayHoldForWeights(record) ? { ...awaited, mayHoldForWeights: true } : awaited
+  return !isSorting && mayNeedOperators(record) ? { ...awaited, mayNeedOperators: true } : awaited
 }
 
 const putAway: TaskRule = (snapshot) => {

@@ -135,7 +135,7 @@ export interface ClerkTask {
      */
     readonly mandatory?: number
     /** Whether these trustees wait for their operators if the weights would show a vote. */
-    readonly mayHoldForWeights?: true
+    readonly mayNeedOperators?: true
     readonly until: number
   }
 }

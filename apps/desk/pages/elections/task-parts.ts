@@ -105,7 +105,7 @@ export function awaitedHtml(
 ): Html | undefined {
   if (awaited === undefined) return undefined
   const t = texts.elections
-  const { names, needed, mandatory = 0, until, mayHoldForWeights } = awaited
+  const { names, needed, mandatory = 0, until, mayNeedOperators } = awaited
   const time = until === 0 ? '' : timeText(texts, until)
   if (names.length === 0)
     return id === 'exchange' ? remark(texts.enrolment.exchangeUntil({ time })) : undefined
@@ -114,7 +114,7 @@ export function awaitedHtml(
     (request ? t.toRegistrar : id === 'correction' ? texts.correction.message : t.toTrustee)({
       election: name,
     }),
-    mayHoldForWeights && texts.disclosure.toOperator,
+    mayNeedOperators && texts.disclosure.toOperator,
     time && texts.deadlines.plain({ time }),
     // Include the id, because another administrator can draft an election with the same name.
     `${t.id}: ${voteId}`,
@@ -130,7 +130,7 @@ export function awaitedHtml(
   return stack([
     sentence(names.slice(0, apart), apart),
     sentence(names.slice(apart), needed - apart),
-    mayHoldForWeights && remark(texts.disclosure.held),
+    mayNeedOperators && remark(texts.disclosure.held),
     id === 'codes' && namesMaker(snapshot) && remark(texts.codes.withoutMaker),
     foldedText(texts, `text-${id}-${correction?.original.draft.uuid ?? request?.id ?? ''}`, t.askThem, text),
   ])

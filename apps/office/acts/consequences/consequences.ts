@@ -7,27 +7,22 @@
  * nothing. The ledger's minimum of ballots and the trustees guard a count that begins without a signature.
  */
 
-import {
-  type Client,
-  currentRecords,
-  guardsSecrecy,
-  haveSameQuestions,
-  isDisclosureReason,
-  leastToDecrypt,
-  revealsVotes,
-} from '../../../../client/index.ts'
+import { type Client, currentRecords, haveSameQuestions, revealsVotes } from '../../../../client/index.ts'
 import { collect, groupBy, maxOf, sumOf, unique } from '../../../../core/base/index.ts'
 import { weightsEndangerVotes } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   areSameTotals,
   awaitsCount,
+  countsEveryBallot,
   countUnmatchedAndSealedBallots,
   type ElectionRecord,
   findBallotShortage,
   isBeforeCount,
+  isDisclosureReason,
   isMeetingMotion,
   isSameRegistrarAct,
+  leastToDecrypt,
   membershipOf,
   memberUuid,
   openingOf,
@@ -100,7 +95,7 @@ function addDisclosure(
   readable: readonly Consequence[],
 ): Disclosure | undefined {
   const { record, act } = planned
-  if (readable.length === 0 || act.kind === 'strike' || !guardsSecrecy(record)) return known
+  if (readable.length === 0 || act.kind === 'strike' || countsEveryBallot(record)) return known
   return {
     act: act.kind,
     elections: [...(known?.elections ?? []), record.draft.uuid],
@@ -272,7 +267,7 @@ async function fetchReadableCount(
 
   // Tickets that are opened after the release can take further ballots out.
   const isFew = record.voted - (record.tickets?.waiting ?? 0) <= MAX_FEW_BALLOTS
-  if (isFew && !guardsSecrecy(record)) return [{ code: 'count-revealing', record }]
+  if (isFew && countsEveryBallot(record)) return [{ code: 'count-revealing', record }]
 
   const weights = await fetchOnlineWeights(client, record, reporter)
   return weightsEndangerVotes(weights) ? [{ code: 'count-revealing', record, isByWeight: true }] : []

@@ -4,7 +4,6 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { guardsSecrecy } from '../../../../client/index.ts'
 import { sortDescending } from '../../../../core/base/index.ts'
 import {
   coarserWeights,
@@ -13,7 +12,12 @@ import {
   weightGroups,
   weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
-import { isRoster, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
+import {
+  countsEveryBallot,
+  isRoster,
+  provisionsOf,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */
@@ -103,7 +107,7 @@ export function weightWarning(
 ): TranslatableMessage | undefined {
   if (!weightsEndangerVotes(weights)) return undefined
   const figures = report ?? weightReport(weights)
-  const isHeld = election === undefined || guardsSecrecy(election)
+  const isHeld = election === undefined || !countsEveryBallot(election)
   // A meeting's closing carries the acceptance.
   const canAccept = election === undefined || provisionsOf(election).release || isRoster(election)
 

@@ -68,7 +68,7 @@ describe('an election that reconciles its paper', () => {
   })
 
   it('waits for a late list beyond any deadline, and lets the network rest meanwhile', () => {
-    const chain = closed([0, 1, 2, 3], { ...RECONCILING, releaseMs: 5000 })
+    const chain = closed([0, 1, 2, 3], { paper: true, release: true, reconcile: true, releaseMs: 5000 })
     end.agreeOn(chain, UUID, end.noOnPaper(2))
     runUntil(chain, atSecond(3600))
     assert.equal(end.statusTextOf(chain, UUID), 'closed: release')
@@ -225,8 +225,8 @@ describe('taking back a strike', () => {
 })
 
 describe('fewer online ballots than the minimum', () => {
-  it('T48 stay sealed, while the paper ballots and the other electorates count', async () => {
-    const chain = aNetwork()
+  it('T48 stay sealed in version 6, while the paper ballots and the other electorates count', async () => {
+    const chain = aChainOfVersion(6)
     const [small, large] = frozenPoll(chain, end.electorateDrafts(chain, RECONCILING)) as [string, string]
     reach(chain, 10)
     const empty = recordOf(chain, small).tally

@@ -175,7 +175,7 @@ describe('T31 the rules for signing and decrypting, after each outage of one to 
       'the copy lacks the tally',
       { node: aNode(ONLY), count: COUNT, wanted: { height: 20, ms: 0 } },
     ],
-    weights: ['the weights would show a vote', counting({ isHeldForWeights: true })],
+    weights: ['the weights would show a vote', counting({ isDisclosure: true })],
     'few-voters': ['few voters have voted', counting({ hasFewVoters: true })],
     successors: ['validators may have invented a registrar', counting({ hasSuccessors: true })],
   }

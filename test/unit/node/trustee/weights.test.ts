@@ -1,7 +1,7 @@
-/** A trustee decrypts a tally that shows a voter by weight only after an acceptance. */
+/** In protocol version 6, a trustee decrypts a tally that shows a voter by weight only after an acceptance. */
+
 import { strict as assert } from 'node:assert'
-import { DISCLOSURE_ACCEPTED } from '../../../../client/index.ts'
-import { releaseFigures } from '../../../../core/ledger/index.ts'
+import { DISCLOSURE_ACCEPTED, releaseFigures } from '../../../../core/ledger/index.ts'
 import { SILENT } from '../../../../node/index.ts'
 import {
   createMemoryDecryptionRecords,
@@ -10,7 +10,15 @@ import {
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { atSecond } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
-import { aBallot, aPreparation, aRoll, cast, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
+import {
+  aBallot,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  cast,
+  keyOf,
+  signed,
+} from '../../../support/ledger/ledger-builders.ts'
 import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { showChain, startAloneOn } from '../../../support/trustees/alone.ts'
@@ -33,7 +41,7 @@ const ACCEPTING = `${DISCLOSURE_ACCEPTED}The statutes say so`
 
 /** Holds an election up to its count. Voter 0 has 100 votes. With `reasons`, registrars 1, 2… sign releases. */
 async function counting(voters: readonly number[], ...reasons: readonly string[]): Promise<NodeChain> {
-  const on = await aNodeChain()
+  const on = await aNodeChain({ genesis: aGenesis({ protocolVersion: 6 }) })
   const trustee = startTrusteeOn(on, 'City')
   const provisions = { leastBallots: 3, ...(reasons.length > 0 && { release: true as const }) }
   const prepared = aPreparation(

@@ -1,4 +1,4 @@
-/** The stories of protocol version 6: reconciled paper, and the ways out of dead ends. */
+/** The stories of protocol versions 6 and 7: reconciled paper, the ways out of dead ends, and disclosures. */
 import { exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
 import { atSecond, credentialOf, frozenPoll, frozenWith } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
@@ -12,6 +12,7 @@ import {
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
 import { RECONCILED, RECONCILING } from '../../../support/ledger/reconciled.ts'
+import { DISCLOSED } from '../../../support/ledger/secrecy.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
 import { changeOffices, open, openWithTickets, reach } from './ending-stories.ts'
 import { type ChainStory, decide } from './stories.ts'
@@ -83,6 +84,7 @@ const OLDER_ELECTION: ChainStory = {
 
 export const RECONCILING_STORIES: readonly ChainStory[] = [
   ...RECONCILED.map(({ name, play }): ChainStory => ({ name, from: 6, play })),
+  ...DISCLOSED.map(({ name, play }): ChainStory => ({ name, from: 7, play })),
   ...Object.entries(PLAYS).map(([name, play]): ChainStory => ({ name, from: 6, play })),
   OLDER_ELECTION,
 ]

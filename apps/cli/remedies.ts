@@ -29,7 +29,7 @@ const SIGNER = ['--key', 'REGISTRAR.key', '--home', 'DIR']
 const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> = {
   'accept-disclosure':
     'If the law or the verdict needs these figures, add --accept-disclosure and a public --reason',
-  'join-disclosure': 'To accept that, too, add --accept-disclosure',
+  'join-disclosure': 'To accept that, add --accept-disclosure',
   'give-reason': 'Give a --reason',
   // The message names the change.
   'change-plans': '',
@@ -185,6 +185,10 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
     return `Give the name or key of one of these: ${given.join(', ')}`
   },
   'choose-papers': ({ names }) => shell`For all of them, add "${optionArgs('--paper', names as string[])}"`,
+  'open-sealed': ({ id }) =>
+    shell`To open them: psephos election release ${id} --accept-disclosure --reason TEXT ${SIGNER}`,
+  'count-opened': ({ id }) =>
+    shell`Sign the totals of all paper ballots: psephos election paper ${id} FILE ${SIGNER}`,
   'accept-difference': ({ lacking, voidable }) =>
     (lacking
       ? shell`To sign new totals: psephos election paper ${lacking} FILE --accept-disclosure --reason TEXT ${SIGNER}` +

@@ -65,8 +65,12 @@ export interface Uncertainty {
   readonly surplus: number
   /** The number of struck-off voters without a paper ballot. */
   readonly missing: number
-  /** The number of electronic ballots that are never decrypted, because they are fewer than the minimum. */
+  /** The number of electronic ballots that stay sealed, because they are too few to count in secret. */
   readonly sealed: number
+  /** The number of paper ballots that stay sealed for that reason. `missing` leaves them out. Missing if it is 0. */
+  readonly sealedPaper?: number
+  /** Set if the registrars can still open the sealed ballots. */
+  readonly canOpen?: true
   /**
    * The maximum number of counted ballots whose codes were revoked on the meeting's roster or on another ballot
    * paper. Missing if it is 0, and once the result is declared.

@@ -6,6 +6,7 @@ import {
   agreedTotals,
   applies,
   areSameTotals,
+  canOpenSealedBallots,
   companionOf,
   countUnmatchedAndSealedBallots,
   type ElectionRecord,
@@ -123,10 +124,13 @@ function uncertainFigures(record: RecordWithRevoked): Partial<ElectionFigures> {
   if (!isReconciled && statusOf(record) === 'declared') return {}
 
   const { revoked } = record
+  const canOpen = canOpenSealedBallots(record, 0) || undefined
   const isUncertain = revoked !== undefined || hasUnmatchedOrSealedBallots(record)
   return {
     ...(isReconciled && { isReconciled }),
-    ...(isUncertain && { uncertain: { ...countUnmatchedAndSealedBallots(record), ...present({ revoked }) } }),
+    ...(isUncertain && {
+      uncertain: { ...countUnmatchedAndSealedBallots(record), ...present({ revoked, canOpen }) },
+    }),
     ...(record.reconciliation?.isAccepted && { isAccepted: true }),
     ...(isCancelledAfterCount(record) && { gap: 'voided' }),
   }

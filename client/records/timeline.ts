@@ -20,7 +20,6 @@ import {
   lacksReturnKey,
   openingOf,
   placeOfOwner,
-  provisionsOf,
   statusOf,
   successionsOf,
 } from '../../core/ledger/index.ts'
@@ -200,7 +199,7 @@ function listUndecryptedEvents(
   const { sealed } = record.reconciliation ?? {}
   if (sealed === undefined) return []
 
-  const wording = phrase('sealed', { ballots: sealed.ballots, least: provisionsOf(record).leastBallots ?? 0 })
+  const wording = phrase('sealed', { ballots: sealed.ballots })
   const atCount = placeBefore(acts, count, 'sealed', wording)
   const opened = acts.findLastIndex(({ kind }) => kind === 'ticketDecryption')
   if (opened < atCount.order) return [atCount]

@@ -52,7 +52,7 @@ export interface ElectionFigures {
   /** Missing without a result, in an archive's figures, and before protocol version 5. */
   readonly finality?: ResultFinality
   /** Missing if there are none, in a sum, and in a final result from before protocol version 6. */
-  readonly uncertain?: UncertainBallots & { readonly revoked?: RevokedBallots }
+  readonly uncertain?: UncertainBallots & { readonly revoked?: RevokedBallots; readonly canOpen?: true }
   /** In a poll's sum, the figures of the electorates that have uncertain ballots. */
   readonly uncertainParts?: readonly ElectionFigures[]
   /** Set if the declaration accepts the uncertain ballots. Set it to see what that would decide. */

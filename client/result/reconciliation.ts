@@ -1,15 +1,20 @@
 /** Collects the figures that registrars compare with their own lists before they release a count. */
+
 import { present } from '../../core/base/index.ts'
+import { equalVoters } from '../../core/election/index.ts'
 import {
   agreedTotals,
+  applies,
   awaitsCount,
   type CountAwaits,
-  canKeepTooFewBallotsSealed,
+  countKnownPaper,
   type ElectionRecord,
   eligibleOf,
   findBallotShortage,
+  findFatalBallotShortage,
   lacksRequiredPaperTotals,
   latestCountStartOf,
+  mustStaySealed,
   provisionsOf,
   undecidedStrikes,
   votersOnPaper,
@@ -38,7 +43,7 @@ export interface ReconciliationFigures {
   readonly halfSigned: number
   /** The number of strikes that were missing when the deadline began the count. */
   readonly cutOffStrikes: number
-  /** The number of paper ballots, once the registrars agree on it. */
+  /** The number of paper ballots with any sealed ones, once the registrars agree on it. */
   readonly paperBallots?: number
   /** Whether a declaration must wait for paper totals. */
   readonly lacksPaperTotals: boolean
@@ -57,8 +62,11 @@ export function reconciliationOf(record: ElectionRecord): ReconciliationFigures 
 
   const waitingTickets = tickets?.waiting ?? 0
 
-  const staysUndecrypted =
-    awaitsCount(record) && findBallotShortage(record) !== undefined && canKeepTooFewBallotsSealed(record)
+  // The record does not show the weights, so a plan may find further ballots to seal.
+  const isFew = applies('secrecy', record)
+    ? mustStaySealed(record, equalVoters(record.voted))
+    : findBallotShortage(record) !== undefined
+  const staysUndecrypted = awaitsCount(record) && isFew && findFatalBallotShortage(record) === undefined
 
   return present({
     eligible: eligibleOf(record)?.voters,
@@ -71,7 +79,7 @@ export function reconciliationOf(record: ElectionRecord): ReconciliationFigures 
     waitingTickets,
     halfSigned: undecidedStrikes(record),
     cutOffStrikes,
-    paperBallots: agreedTotals(record)?.ballots,
+    paperBallots: agreedTotals(record) && countKnownPaper(record),
     lacksPaperTotals: lacksRequiredPaperTotals(record),
     awaits,
     deadline: latestCountStartOf(record),

@@ -3,7 +3,7 @@
  * them. Each electorate has its own, so the differences of a poll never cancel out.
  *
  * - A paper ballot without a strike is one ballot too many in its electorate, online or on paper.
- * - A strike without a paper ballot, and a sealed online ballot, is a missing ballot that can say anything.
+ * - A strike without a paper ballot, and a sealed ballot, is a missing ballot that can say anything.
  * - A code that was revoked elsewhere in a series, but not here, may have cast one ballot too many.
  *
  * It assumes the fewest mistakes that explain the figures. A wrong strike and a forgotten one in the same
@@ -49,20 +49,27 @@ export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined 
     const { uncertain } = figures
     if (uncertain === undefined) return []
     const { tooMany, tooFew } = paperWeights(figures)
-    return [{ figures, ...uncertain, tooMany: tooMany + (uncertain.revoked?.weight ?? 0n), tooFew }]
+    const { revoked, sealedPaper } = uncertain
+    const lacking = tooFew + (sealedPaper?.unstruck.weight ?? 0n)
+    return [{ figures, ...uncertain, tooMany: tooMany + (revoked?.weight ?? 0n), tooFew: lacking }]
   })
   if (parts.length === 0) return undefined
 
   const add = (kind: 'surplus' | 'missing' | 'sealed'): number => sumOf(parts, (part) => part[kind])
   const mixUps = countWhere(parts, ({ figures }) => hasOtherWeight(figures))
   const revoked = sumOf(parts, (part) => part.revoked?.ballots ?? 0)
+  const sealedPaper = sumOf(parts, (part) => part.sealedPaper?.ballots ?? 0)
+  const unstruck = sumOf(parts, (part) => part.sealedPaper?.unstruck.ballots ?? 0)
+  const canOpen = parts.some((part) => part.canOpen)
   return {
     mixUps,
     sealedWeight: sumBigInts(parts, ({ sealedWeight }) => sealedWeight),
     uncertainty: {
       surplus: add('surplus'),
-      missing: add('missing'),
+      missing: add('missing') + unstruck - sealedPaper,
       sealed: add('sealed'),
+      ...(sealedPaper > 0 && { sealedPaper }),
+      ...(canOpen && { canOpen }),
       ...(revoked > 0 && { revoked }),
       hasOtherWeight: mixUps > 0,
       // Before protocol version 6, the declaration itself accepts.
@@ -101,7 +108,8 @@ export function canChangeQuorum(
   bounds: UncertaintyBounds,
   figures: ElectionFigures,
 ): boolean {
-  const { surplus, missing, revoked = 0 } = bounds.uncertainty
+  const { surplus, sealedPaper = 0, revoked = 0 } = bounds.uncertainty
+  const missing = bounds.uncertainty.missing + sealedPaper
   const [extra, lacking] = isTurnoutByBallots(figures) ? [surplus, missing] : [missing, surplus]
   const { mixUps, tooMany, tooFew, sealedWeight } = bounds
 

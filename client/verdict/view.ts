@@ -219,7 +219,7 @@ export function uncertainLines(
   { verdict, format }: VerdictLocale,
 ): readonly string[] {
   if (uncertain === undefined) return []
-  const lines = (['surplus', 'missing', 'sealed', 'revoked'] as const).flatMap((kind) => {
+  const lines = (['surplus', 'missing', 'sealed', 'sealedPaper', 'revoked'] as const).flatMap((kind) => {
     const count = uncertain[kind]
     return count ? [verdict.uncertain[kind]({ number: format.number(count) })] : []
   })

@@ -19,6 +19,12 @@ export function declareAdvice(
     return ['The registrars must agree on the paper totals before they declare the result.']
   if (gaps.includes('uncertain')) {
     const accepting = shell`  psephos election declare ${id} --accept-difference --reason TEXT ${registrar}`
+    if (provisional.some(({ uncertain }) => uncertain?.canOpen))
+      return [
+        'The registrars must correct any wrong paper totals, or else open the sealed ballots in public:',
+        shell`  psephos election release ${id} --accept-disclosure --reason TEXT ${registrar}`,
+        'Sealed paper ballots then need their totals again.',
+      ]
     const lacksBallots = provisional.some(
       ({ uncertain, questions }) => uncertain?.missing && questions.some(({ isUncertain }) => isUncertain),
     )

@@ -27,7 +27,7 @@ export function runRelease(
     releaseCounts(
       session,
       id,
-      await planNamedRelease(session, id, options.reason, options.register),
+      await planNamedRelease(session, id, options, options.register),
       context,
       options,
     ),

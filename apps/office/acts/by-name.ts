@@ -30,6 +30,7 @@ import { lotsFrom, requireDeclaredLot } from './declaration/named-lots.ts'
 import { notedRegisters } from './release/noted-registers.ts'
 import { loadReleaseFacts, planRelease, type ReleasePlan } from './release/release.ts'
 import { findPriorCancellation } from './release/short-papers.ts'
+import type { DisclosureOptions } from './requests/disclosure.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction } from './requests/plan.ts'
 import { electionName } from './requests/requests.ts'
 import {
@@ -78,7 +79,7 @@ export async function planNamedChange(
     ? affectedBy('cancel', await readGroupForActs(client, id), Date.now())
     : currentRecords(group)
   if (change.kind === 'close' && mayRelease && isOnlyCountLeft(records))
-    return planNamedRelease(session, id, reason)
+    return planNamedRelease(session, id, { reason })
   return planChange(records, resolveIntent(group, id, change), reason, key)
 }
 
@@ -86,7 +87,7 @@ export async function planNamedChange(
 export async function planNamedRelease(
   session: SigningSession,
   id: string,
-  reason: string | undefined,
+  options: DisclosureOptions,
   files?: readonly string[],
 ): Promise<NamedRelease> {
   const whole = await session.client.wholeGroup(id)
@@ -97,11 +98,12 @@ export async function planNamedRelease(
     throw usageError('registers are only for several ballot papers; give the id of their series')
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
-  const plan = planRelease(records, session.key, { reason, ...facts })
+  const { reason, acceptDisclosure } = options
+  const plan = planRelease(records, session.key, { ...facts, reason, acceptDisclosure })
   requireCancellationFirst(plan, group, session)
   const planNext: NamedRelease['planNext'] = (isMade) =>
     plan.revocation && (isMade || plan.revocation.hasNext)
-      ? (later) => planNamedRelease(later, id, reason, files)
+      ? (later) => planNamedRelease(later, id, options, files)
       : undefined
   return { ...plan, records, planNext }
 }

@@ -13,7 +13,7 @@ import { Refusal } from '../base/diagnostics/refusal.ts'
 import { recordsIn } from '../network/queries/records.ts'
 import { isChange } from '../network/queries/request-status.ts'
 import { contestsOf, type DeclaredContest } from './declaration/contests.ts'
-import { type DeclarationInput, declarationProblems } from './declaration/declaration.ts'
+import { type DeclarationInput, declarationProblems, requireOpened } from './declaration/declaration.ts'
 import { viewDeclaration } from './declaration/view.ts'
 import { planTotals } from './paper/paper-count.ts'
 import { listTotals } from './paper/view.ts'
@@ -90,6 +90,7 @@ export function planSignature(
 
   const declared = group.kind === 'poll' ? group : narrowGroup(group, recordsIn(parts))
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
+  requireOpened(contests, group, now)
   return {
     ...plan,
     contests,

@@ -5,7 +5,7 @@
 
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
-import type { ElectionRecord, WholeAct } from '../../../core/ledger/index.ts'
+import type { ElectionRecord, PaperTotals, WholeAct } from '../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
@@ -28,19 +28,23 @@ export interface ActPlan<Content = unknown> {
   readonly warnings?: readonly Problem[]
   /** What the signature asks of the ledger. `withConsequences` turns it into problems before the plan is shown. */
   readonly acts?: readonly PlannedAct[] | undefined
-  /** Set by `withConsequences` if the act would reveal a vote. {@link approve} then needs its acceptance. */
+  /** Set by `withConsequences` if the act is a disclosure. {@link approve} then needs its acceptance. */
   readonly disclosure?: Disclosure | undefined
 }
 
-/** The figures of a plan that would show how somebody voted. */
+/** The subtotals of too few voters that a plan would publish. */
 export interface Disclosure {
-  readonly act: WholeAct['kind']
+  readonly act: WholeAct['kind'] | 'roll'
   readonly elections: readonly string[]
   /** The codes of the plan's problems that describe it. */
   readonly codes: readonly string[]
+  /** Whether the plan can be signed without the acceptance. The subtotals then stay sealed. */
+  readonly isOptional?: boolean
+  /** The totals that are then signed in place of the plan's, by election. */
+  readonly sealing?: Readonly<Record<string, PaperTotals>>
   /** The reason of a waiting request in which other registrars accept it. */
   readonly asked?: string | undefined
-  /** The public reason with which this registrar accepts it. Only `acceptDisclosure` sets it. */
+  /** The public reason with which this registrar accepts it; empty for a roll. Only `acceptDisclosure` sets it. */
   readonly reason?: string | undefined
 }
 
@@ -69,7 +73,7 @@ export type ApprovedPlan<P extends ActPlan> = P & { readonly [APPROVED]: true }
 /** Hashes a plan. The hash is not shortened, because another registrar can write much of the content. */
 export function hashOfPlan({ act, office, elections, content, problems, disclosure }: ActPlan): string {
   const doubts = problems.map(({ code, field }) => [code, field])
-  const refusal = disclosure && [disclosure.elections, disclosure.asked]
+  const refusal = disclosure && [disclosure.elections, disclosure.asked, disclosure.sealing]
   return sha256Hex(JSON.stringify([act, office, elections, content, doubts, refusal], toPlainJson))
 }
 
@@ -90,12 +94,12 @@ export function approve<P extends ActPlan>(plan: P, shown: string): ApprovedPlan
 
 /** Fails with `reveals-votes` if a plan would reveal a vote, and its registrar has not accepted that by name. */
 export function requireSecrecy({ disclosure, problems }: ActPlan): void {
-  if (disclosure === undefined || disclosure.reason !== undefined) return
+  if (disclosure === undefined || disclosure.isOptional || disclosure.reason !== undefined) return
 
   const lines = problems.filter(({ code }) => disclosure.codes.includes(code)).map(problemLine)
   const { asked } = disclosure
   if (asked !== undefined) lines.push(`The request says "${oneLine(asked)}".`)
-  const remedy = asked === undefined ? 'accept-disclosure' : 'join-disclosure'
+  const remedy = asked === undefined && disclosure.act !== 'roll' ? 'accept-disclosure' : 'join-disclosure'
   throw new Refusal('reveals-votes', `nothing was signed. ${lines.join(' ')}`, remedy)
 }
 

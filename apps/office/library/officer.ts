@@ -121,7 +121,9 @@ export async function openOfficer(office: SigningOffice, options: api.OfficeOpti
 const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   'accept-disclosure':
     'If the law or the verdict needs these figures, plan with "acceptDisclosure" and a "reason".',
-  'join-disclosure': 'To accept that, too, plan with "acceptDisclosure".',
+  'open-sealed': 'To open them, call planRelease with "acceptDisclosure" and a "reason".',
+  'count-opened': 'Sign the totals of all paper ballots with planTotals.',
+  'join-disclosure': 'To accept that, plan with "acceptDisclosure".',
   'give-reason': 'Give a "reason".',
   'upgrade-network': 'Upgrade the network, or use psephos 0.9.',
   'mail-again':
@@ -184,7 +186,10 @@ export function offerAct<P extends ActPlan, Outcome, Json = Outcome, Shown exten
 
   return officer.run(async (session) => {
     const plan = await makePlan(session)
-    const refused = plan.disclosure?.reason === undefined ? plan.disclosure?.codes : undefined
+    const refused =
+      plan.disclosure?.reason === undefined && !plan.disclosure?.isOptional
+        ? plan.disclosure?.codes
+        : undefined
     const binding = plan.problems.filter(({ code, isAdvisory }) => !isAdvisory || refused?.includes(code))
     const advisory = without(plan.problems, binding)
     for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))

@@ -146,9 +146,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
         return (await fetchVoterChanges(session, checkId(id), registers)).changes.map(voterChangeJson)
       }),
     planSuccessor: createSuccessorPlanner(officer),
-    planRelease: createRequestPlanner(officer, DISCLOSING, (session, id, { reason }) =>
-      planNamedRelease(session, id, reason),
-    ),
+    planRelease: createRequestPlanner(officer, DISCLOSING, planNamedRelease),
     planDeclaration: createRequestPlanner(officer, DECLARING, planNamedDeclaration),
     planSignature: async (id, request, more = {}) =>
       offerRequest(

@@ -12,7 +12,7 @@ import { connectToValidators } from '../network/connection.ts'
 export function startTrustee(options: StandaloneOptions): Promise<TrusteeProcess> {
   return runStandaloneTrustee(options, {
     connect: connectToValidators,
-    loadWeightFacts: (client, record) => fetchWeightFacts(client, record, Number.POSITIVE_INFINITY),
+    loadWeightFacts: fetchWeightFacts,
     createFollower,
   })
 }

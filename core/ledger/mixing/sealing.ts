@@ -23,7 +23,6 @@ import {
 import { type ChangeLog, encodeMixingPartDbKey, encodeMixnetOutputDbKey } from '../state/image.ts'
 import { undoEmptyCount } from '../state/lifecycle.ts'
 import { withReconciliation, withSafeguards, withSecrecy } from '../state/update.ts'
-import type { MadeAct } from '../types.ts'
 
 /** Takes all ballots off the board and out of the tally, if they must stay secret. The list of all ballots keeps them. */
 export function sealIfDisclosure(election: ElectionState): ElectionState {
@@ -57,10 +56,10 @@ export function noteEmptyResult(election: ElectionState, time: number): Election
 }
 
 /** Drops the count of the empty tally, and returns the election as it was before its ballots were sealed. */
-export function unseal(election: ElectionState, opened: MadeAct, log: ChangeLog): ElectionState {
+export function unseal(election: ElectionState, time: number, log: ChangeLog): ElectionState {
   const { index, record } = election
   const { sealed, ...reconciliation } = record.reconciliation!
-  const { sealedCount, ...secrecy } = { ...record.secrecy!, opened }
+  const { sealedCount, ...secrecy } = record.secrecy!
   assert(sealed !== undefined && sealedCount !== undefined, 'only sealed ballots are opened')
 
   const { mixnet, ...lists } = election
@@ -78,6 +77,6 @@ export function unseal(election: ElectionState, opened: MadeAct, log: ChangeLog)
   )
   return undoEmptyCount(
     withSafeguards(restored, () => ({ shuffleSteps: [], factorProofs: [] })),
-    opened.time,
+    time,
   )
 }

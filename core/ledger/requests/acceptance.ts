@@ -3,7 +3,12 @@
 import { beginTallying } from '../mixing/mixing.ts'
 import { unseal } from '../mixing/sealing.ts'
 import { countFullySignedStrikes, supportersOf } from '../record/course.ts'
-import { canOpenOnlineBallots, countKnownPaper, isDisclosureReason } from '../record/secrecy.ts'
+import {
+  canOpenOnlineBallots,
+  canOpenSealedBallots,
+  countKnownPaper,
+  isDisclosureReason,
+} from '../record/secrecy.ts'
 import { type ElectionEntry, requireElectionListsLoaded } from '../state/election-state.ts'
 import { dropMatchingRequests, withSecrecy } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
@@ -21,10 +26,11 @@ export function applyAcceptance(
 
   const { record } = election
   const acceptedPaper = Math.max(countKnownPaper(record), countFullySignedStrikes(record))
-  const accepted = withSecrecy(election, () => ({ acceptedPaper }))
+  const opened = canOpenSealedBallots(record, time) ? { time, signers: supportersOf(made) } : undefined
+  const accepted = withSecrecy(election, () => ({ acceptedPaper, opened }))
   if (!canOpenOnlineBallots(accepted.record, time)) return accepted
 
   // The signers of a voiding have not seen the new result.
   const sealed = dropMatchingRequests(requireElectionListsLoaded(accepted), ({ kind }) => kind === 'cancel')
-  return beginTallying(unseal(sealed, { time, signers: supportersOf(made) }, log), moment)
+  return beginTallying(unseal(sealed, time, log), moment)
 }

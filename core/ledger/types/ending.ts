@@ -99,6 +99,6 @@ export interface Secrecy {
   readonly sealedCount?: { readonly tally: Uint8Array; readonly board: BoardHead }
   /** The time of the result that left out sealed online ballots. It stays if they are opened. */
   readonly emptyResultAt?: number
-  /** The release that opened sealed online ballots. */
+  /** The last release that opened sealed ballots after the count. */
   readonly opened?: MadeAct
 }

@@ -16,6 +16,8 @@ import {
 import type { EndingScene } from './ending-scenes.ts'
 
 export const EQUAL_WEIGHTS: readonly bigint[] = Array.from({ length: 12 }, () => 1n)
+/** Returns the weights of so many voters with one vote each. */
+export const ones = (voters: number): readonly bigint[] => Array(voters).fill(1n)
 export const range = (from: number, to: number): number[] =>
   Array.from({ length: to - from }, (_, i) => from + i)
 
@@ -32,7 +34,7 @@ interface Setting {
   readonly hasRelease?: boolean
 }
 
-/** Holds an election of twelve voters up to its closing. All online ballots say Yes. */
+/** Holds an election up to its closing, by default of twelve voters. All online ballots say Yes. */
 export function anElection({
   online = [],
   struck = [],
@@ -54,7 +56,7 @@ export function anElection({
     { ...terms, opensAt, closesAt, ...copy },
   )
   const { uuid } = draft
-  const prepared = aPreparation(chain.networkId, draft, aRoll(12, weights), true)
+  const prepared = aPreparation(chain.networkId, draft, aRoll(weights.length, weights), true)
   extend(chain, [draftBy(chain, draft)])
   extend(chain, [...prepared.keys, ...prepared.chunks, ...prepared.signatures])
   extend(chain, [], draft.opensAt)

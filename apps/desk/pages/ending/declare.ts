@@ -7,6 +7,7 @@ import { lacksRequiredPaperTotals, statusOf } from '../../../../core/ledger/inde
 import {
   contestsOf,
   listContests,
+  listDecisiveSealed,
   narrowGroup,
   planDeclaration,
   planSignature,
@@ -90,7 +91,8 @@ async function answerDeclaration(
     )
     return await signAct(request, { ...signingAt('declare', election, plan), more: otherWay }, form)
   } catch (error) {
-    if (isFailure(error, 'lot-unfit')) return { title, body: [errorHtml(texts, error), otherWay] }
+    if (isFailure(error, 'lot-unfit', 'difference-open'))
+      return { title, body: [errorHtml(texts, error), otherWay] }
     throw error
   }
 }
@@ -116,9 +118,12 @@ async function askAcceptance(
 
   const acceptance = isAnswer ? form!.text('acceptance') : earlier
   const fault = reasonError(acceptance)
-  if (fault === undefined) return askLots(request, election, group, { ...drawn, acceptance }, form)
+  const isSealed = uncertain.some((contest) => listDecisiveSealed(contest, request.now).length > 0)
+  if (fault === undefined && !isSealed)
+    return askLots(request, election, group, { ...drawn, acceptance }, form)
 
-  const errors = isAnswer ? { acceptance: request.texts.plans[fault] } : refuseStalePlan(request, form)
+  const errors =
+    isAnswer && fault ? { acceptance: request.texts.plans[fault] } : refuseStalePlan(request, form)
   const overview = await showPart(request.texts, listContests(group, contests))
   return drawAcceptance(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }

@@ -1,7 +1,16 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
 
-import { type DeclaredContest, isVoidable, lackingBallots, listFigures } from '../../../office/acts/index.ts'
+import { without } from '../../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import {
+  type DeclaredContest,
+  isVoidable,
+  lackingBallots,
+  listDecisiveSealed,
+  listFigures,
+} from '../../../office/acts/index.ts'
 import { html, userText } from '../../../office/base/index.ts'
+import { hasSealedBallots } from '../../../office/network/index.ts'
 import { actions, heading, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { showPart } from '../frame/view.ts'
@@ -12,7 +21,7 @@ import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
 export async function drawAcceptance(
-  { texts }: DeskPageRequest,
+  { texts, now }: DeskPageRequest,
   { uuid, overview, canWait, errors }: Omit<LotForm, 'ties' | 'drawn'>,
   contests: readonly DeclaredContest[],
   typed: string,
@@ -28,21 +37,32 @@ export async function drawAcceptance(
     )
   const voiding = links.length > 0 && (isSingle ? paragraph(links) : [heading(t.void), list(links)])
 
-  const counting = contests
-    .flatMap(lackingBallots)
-    .map(({ draft }) => link(linkTo('totals', draft.uuid), html`${t.count}: ${userText(draft.name)}`))
+  const countingLink = ({ draft }: ElectionRecord) =>
+    link(linkTo('totals', draft.uuid), html`${t.count}: ${userText(draft.name)}`)
+  const sealed = contests.filter((contest) => listDecisiveSealed(contest, now).length > 0)
+  const opening = sealed.flatMap((contest) => {
+    const records = listDecisiveSealed(contest, now)
+    if (!records.some(hasSealedBallots)) return records.map(countingLink)
+    const page = linkTo('release', uuid, { open: 'yes', paper: contest.election })
+    return link(page, isSingle ? t.open : html`${t.open}: ${nameOf(contest)}`)
+  })
+  const counting = without(contests, sealed).flatMap(lackingBallots).map(countingLink)
 
+  const canAccept = sealed.length === 0
   const form = electionForm('declare', uuid, [
     hidden('drawn', ''),
-    field({ name: 'acceptance', label: t.reason, hint: texts.plans.reasonHint, value: typed }, errors),
-    actions(button(t.accept, 'accept'), canWait && button(texts.ending.later, 'later', 'plain')),
+    canAccept
+      ? field({ name: 'acceptance', label: t.reason, hint: texts.plans.reasonHint, value: typed }, errors)
+      : hidden('acceptance', ''),
+    actions(canAccept && button(t.accept, 'accept'), canWait && button(texts.ending.later, 'later', 'plain')),
   ])
   const body = [
     overview,
     await showPart(texts, listFigures(contests, !isSingle)),
     listBelow(paragraph(t.missing), counting),
-    paragraph(t.story),
-    form,
+    listBelow(paragraph(t.sealed), opening),
+    canAccept && paragraph(t.story),
+    (canAccept || canWait) && form,
     voiding,
   ]
   return { title: t.title, errors, body }

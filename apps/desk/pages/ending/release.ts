@@ -18,6 +18,7 @@ import {
   hashOfPlan,
   listChecks,
   loadReleaseFacts,
+  needsAcceptance,
   planCountOfOthers,
   planRelease,
   planSignature,
@@ -60,7 +61,7 @@ import {
 import { addConsequences, refuseStalePlan, signAct } from '../frame/signing.ts'
 import { showPart } from '../frame/view.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { listIfAny } from '../parts.ts'
+import { linkParagraph, listIfAny } from '../parts.ts'
 import { recordName } from '../phrases.ts'
 import { drawLapsed } from '../polling/retract.ts'
 import { drawCheckedName } from '../polling/search.ts'
@@ -83,8 +84,14 @@ async function answerRelease(
   const all = currentRecords(group)
   const { registrar: publicKey } = election.snapshot
   const uncounted = all.filter(awaitsTotals)
+  // Sealed ballots, and too few for a count, are released only at the clerk's wish.
+  const isOpening = (request.query.open ?? form?.text('open')) === 'yes'
+  const sealed = all.filter((record) => isOpening && needsAcceptance(record, now))
   const due = requestsOf(all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
-  if (publicKey === undefined || ![...due, ...uncounted].some((record) => holdsSeat(record, publicKey)))
+  if (
+    publicKey === undefined ||
+    ![...due, ...uncounted, ...sealed].some((record) => holdsSeat(record, publicKey))
+  )
     return hasReleased(request, election)
       ? goToPage('election', election.uuid)
       : { title, body: await standingHtml(request, election, all) }
@@ -92,6 +99,16 @@ async function answerRelease(
   const asked = pendingRequestsFor('release', all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
+
+  if (!open && sealed.length > 0) {
+    const named = sealed.filter(
+      (record) => group.kind === 'poll' || record.draft.uuid === (request.query.paper ?? form?.text('paper')),
+    )
+    const chosen = named.length > 0 ? named : sealed
+    const opening = planRelease(chosen, { publicKey }, { group: all, acceptDisclosure: true, now })
+    const fields = { open: 'yes', paper: named[0]?.draft.uuid ?? '' }
+    return signAct(request, signingAt('release', election, opening, fields), form)
+  }
 
   const prior = findPriorCancellation(group, { publicKey }, now)
   if (prior !== undefined)
@@ -324,6 +341,8 @@ async function standingHtml(
   if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
   return [
     paragraphs(lines.length > 0 ? lines : [texts.ending.begun]),
+    all.some((one) => needsAcceptance(one, request.now)) &&
+      linkParagraph(linkTo('release', uuid, { open: 'yes' }), texts.disclosure.optional),
     buttonLine('election', uuid, texts.continue),
   ]
 }

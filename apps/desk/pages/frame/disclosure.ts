@@ -1,4 +1,4 @@
-/** The control with which a clerk accepts by name that a plan shows how somebody voted. */
+/** The control with which a clerk accepts by name that a plan is a disclosure. */
 
 import {
   type ActPlan,
@@ -10,7 +10,7 @@ import { userText } from '../../../office/base/index.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { facts, type PageContent, paragraph } from './components.ts'
-import { checkbox, field, fieldset } from './fields.ts'
+import { checkbox, field, fieldset, foldedFields } from './fields.ts'
 
 export const DISCLOSURE_FIELD = 'disclosure'
 
@@ -24,8 +24,12 @@ export function drawDisclosure(
   if (disclosure === undefined) return undefined
   const t = texts.disclosure
   const [name, value] = [DISCLOSURE_FIELD, form?.text(DISCLOSURE_FIELD) ?? '']
-  if (disclosure.asked === undefined)
-    return [paragraph(t.refused), field({ name, label: t.reason, hint: t.hint, value }, errors)]
+  if (disclosure.act === 'roll')
+    return fieldset({ name, legend: t.ofRoll }, checkbox(name, t.accept, value !== ''), errors)
+  if (disclosure.asked === undefined) {
+    const reason = field({ name, label: t.reason, hint: t.hint, value }, errors)
+    return disclosure.isOptional ? foldedFields(t.optional, reason) : [paragraph(t.refused), reason]
+  }
 
   return [
     facts([[texts.plans.reason, userText(disclosure.asked)]]),
@@ -41,7 +45,9 @@ export function takeDisclosure(
 ): DisclosureOptions | { readonly errors: FieldErrors } {
   if (disclosure === undefined) return {}
   const typed = form.text(DISCLOSURE_FIELD)
-  if (typed === '') return { errors: { [DISCLOSURE_FIELD]: texts.disclosure.missing } }
+  if (typed === '')
+    return disclosure.isOptional ? {} : { errors: { [DISCLOSURE_FIELD]: texts.disclosure.missing } }
+  if (disclosure.act === 'roll') return { acceptDisclosure: true }
 
   const reason = disclosure.asked ?? disclosureReason(typed)
   const fault = reasonError(reason)

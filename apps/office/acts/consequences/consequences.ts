@@ -1,23 +1,23 @@
 /**
  * Says what a registrar's signature will do. It compares each election before and after the planned act, and lists
- * the cast ballots that stop counting, the revoked codes that still count, and the votes that anybody could work
- * out. An ordinary vote has none of these. Desk, terminal and library show each plan through this function.
+ * the cast ballots that stop counting, the revoked codes that still count, and the subtotals of too few voters. An
+ * ordinary vote has none of these. Desk, terminal and library show each plan through this function.
  *
- * An act that publishes or releases such figures is a disclosure, which `approve` refuses. Other acts publish
- * nothing. The ledger's minimum of ballots and the trustees guard a count that begins without a signature.
+ * Such a subtotal stays sealed unless the registrar accepts its disclosure. If it cannot be sealed, as before
+ * protocol version 7, `approve` refuses the act without that acceptance.
  */
 
-import { type Client, currentRecords, haveSameQuestions, revealsVotes } from '../../../../client/index.ts'
-import { collect, groupBy, maxOf, sumOf, unique } from '../../../../core/base/index.ts'
-import { weightsEndangerVotes } from '../../../../core/election/index.ts'
+import { type Client, isCountHeld, mayHoldCount, revealsVotes } from '../../../../client/index.ts'
+import { collect, groupBy, sumOf, unique } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
-  areSameTotals,
+  applies,
   awaitsCount,
   countsEveryBallot,
-  countUnmatchedAndSealedBallots,
   type ElectionRecord,
   findBallotShortage,
+  findFatalBallotShortage,
+  hasResult,
   isBeforeCount,
   isDisclosureReason,
   isMeetingMotion,
@@ -28,7 +28,6 @@ import {
   openingOf,
   type PaperTotals,
   provisionsOf,
-  statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
@@ -37,12 +36,12 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
+import { hasOpenedPaper } from '../../network/queries/sealed-totals.ts'
 import { revocationsSince } from '../../register/codes/changes/later-changes.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
 import type { ActPlan, Disclosure, PlannedAct } from '../plan.ts'
-import { MAX_FEW_BALLOTS } from './limits.ts'
 import { fetchOnlineWeights, fetchPaperHistory } from './public-figures.ts'
-import { differenceRevealsVotes, totalsRevealVotes } from './secrecy.ts'
+import { findPaperDisclosure } from './secrecy.ts'
 
 /** One harm in one election. */
 interface Consequence {
@@ -51,11 +50,10 @@ interface Consequence {
   /** The number of ballots that it concerns. */
   readonly ballots?: number
   readonly voters?: readonly string[]
-  readonly isByWeight?: boolean
   /** Whether a box has ballots without a strike. No figure would show that they are left out of the count. */
   readonly hasSurplus?: boolean
-  /** Whether the verdict is withheld, and the agreed totals lack ballots of struck-off voters. */
-  readonly isDecisive?: boolean
+  /** The paper totals that keep a subtotal sealed. */
+  readonly sealing?: PaperTotals
 }
 
 /**
@@ -72,13 +70,12 @@ export async function withConsequences<P extends ActPlan>(
   let { disclosure } = plan
   for (const planned of plan.acts ?? []) {
     const discarded = await fetchDiscardedBallots(client, planned, reporter)
-    const readable = await fetchReadableVotes(client, planned, reporter)
-    disclosure = addDisclosure(disclosure, planned, readable)
+    const subtotals = await fetchSmallSubtotals(client, planned, reporter)
+    disclosure = addDisclosure(disclosure, planned, subtotals)
     consequences.push(
       ...listLostBallots(planned, discarded),
       ...(await fetchValidRevokedCodes(client, planned)),
-      ...listNeededPermission(planned, discarded),
-      ...readable,
+      ...subtotals,
     )
   }
 
@@ -88,18 +85,22 @@ export async function withConsequences<P extends ActPlan>(
   return { ...plan, acts: undefined, disclosure, problems: [...problems, ...plan.problems] }
 }
 
-/** Adds an act to a plan's disclosure, if it makes votes readable that its election must keep secret. */
+/** Adds an act to a plan's disclosure, if it has a subtotal of too few voters. */
 function addDisclosure(
   known: Disclosure | undefined,
   planned: PlannedAct,
-  readable: readonly Consequence[],
+  [subtotal]: readonly Consequence[],
 ): Disclosure | undefined {
   const { record, act } = planned
-  if (readable.length === 0 || act.kind === 'strike' || countsEveryBallot(record)) return known
+  if (subtotal === undefined || act.kind === 'strike') return known
+
+  const { code, sealing } = subtotal
   return {
     act: act.kind,
     elections: [...(known?.elections ?? []), record.draft.uuid],
-    codes: [...(known?.codes ?? []), ...readable.map(({ code }) => code)],
+    codes: [...(known?.codes ?? []), code],
+    isOptional: (known?.isOptional ?? true) && (code === 'count-sealed' || code === 'totals-sealed'),
+    sealing: { ...known?.sealing, ...(sealing && { [record.draft.uuid]: sealing }) },
     asked: known?.asked ?? findAcceptingReason(planned),
   }
 }
@@ -122,10 +123,7 @@ function toProblem(code: Consequence['code'], consequences: readonly Consequence
     names,
     voters,
     count: sumOf(consequences, ({ ballots = 0 }) => ballots),
-    least: maxOf(records, leastToDecrypt),
-    isByWeight: consequences.some(({ isByWeight }) => isByWeight),
     hasSurplus: consequences.some(({ hasSurplus }) => hasSurplus),
-    isDecisive: consequences.some(({ isDecisive }) => isDecisive),
     isMovable: records.every(canMoveClosing),
   })
   // The safer choice is a later closing or a cancellation.
@@ -187,26 +185,21 @@ function listLostBallots(planned: PlannedAct, discarded: readonly string[]): rea
     )
 
   const voted = record.voted - discarded.length
-  if (causesFault(planned, discarded, (ballots) => isShort(record, ballots)))
+  // From protocol version 7 on, the plan that starts the count offers to accept too few ballots.
+  const isOffered = applies('secrecy', record) && isLastBeforeCount(planned)
+  if (!isOffered && causesShortage(planned, voted))
     lost.push({ code: 'ballots-too-few', record, ballots: voted })
   return lost
 }
 
-function isShort(record: ElectionRecord, voted: number): boolean {
-  return findBallotShortage({ ...record, voted }) !== undefined
-}
-
-/** Whether the number of ballots after the act has a fault, and this act causes it or makes it final. */
-function causesFault(
-  planned: PlannedAct,
-  discarded: readonly string[],
-  hasFault: (ballots: number) => boolean,
-): boolean {
+/** Whether the ballots after the act are too few for a count, and this act causes that or makes it final. */
+function causesShortage(planned: PlannedAct, voted: number): boolean {
   const { record, act } = planned
-  if (!hasFault(record.voted - discarded.length)) return false
+  const least = leastToDecrypt(record)
+  if (!revealsVotes(voted, least)) return false
   // While the voting runs, strikes and new codes are routine, and more ballots will come.
   const isLasting = awaitsCount(record) || act.kind === 'remove'
-  return (leadsToCount(planned) && act.kind !== 'move') || (isLasting && !hasFault(record.voted))
+  return (leadsToCount(planned) && act.kind !== 'move') || (isLasting && !revealsVotes(record.voted, least))
 }
 
 /** Fetches the running votes in which a revoked code stays valid. */
@@ -225,31 +218,26 @@ async function fetchValidRevokedCodes(client: Client, planned: PlannedAct): Prom
   return missedPapers.map((paper) => ({ code: 'held-paper', record: paper }))
 }
 
-/** Says if the act makes the count wait for the trustees' operators, because it has too few ballots. */
-function listNeededPermission(planned: PlannedAct, discarded: readonly string[]): readonly Consequence[] {
-  const { record } = planned
-  // The ledger seals or refuses too few ballots, so the trustees never see them.
-  const needsPermission = (ballots: number): boolean =>
-    revealsVotes(ballots, leastToDecrypt(record)) && !isShort(record, ballots)
-  return causesFault(planned, discarded, needsPermission) ? [{ code: 'count-needs-permission', record }] : []
-}
-
-/** Fetches the figures from which anybody could work out a vote after the act. */
-async function fetchReadableVotes(
+/** Fetches the subtotal of too few voters that the act would publish or seal, if there is one. */
+async function fetchSmallSubtotals(
   client: Client,
   planned: PlannedAct,
   reporter?: LookUpReporter,
 ): Promise<readonly Consequence[]> {
   const { record, act } = planned
-  if (act.kind !== 'totals' && !isLastBeforeCount(planned)) return []
+  // The ledger and observers take each signature under such a reason for an acceptance.
+  const isAccepting = isDisclosureReason(planned.reason)
+  if (act.kind === 'totals' && act.totals)
+    return isAccepting ? [{ code: 'totals-accepted', record }] : fetchSmallBox(client, record, act.totals)
 
-  const found =
-    act.kind === 'totals'
-      ? await fetchReadablePaperVotes(client, record, act.totals)
-      : await fetchReadableCount(client, record, reporter)
-  if (found.length > 0 || !isDisclosureReason(planned.reason)) return found
-  // Trustees and observers take each signature under such a reason for an acceptance.
-  return [{ code: act.kind === 'totals' ? 'totals-revealing' : 'count-revealing', record, isByWeight: true }]
+  if (act.kind !== 'release' && act.kind !== 'close') return []
+  if (hasResult(record)) return [{ code: 'sealed-opened', record, ballots: countSealedBallots(record) }]
+  if (isAccepting) return [{ code: 'count-revealing', record }]
+  return isLastBeforeCount(planned) ? fetchSmallCount(client, record, reporter) : []
+}
+
+function countSealedBallots({ reconciliation, secrecy }: ElectionRecord): number {
+  return (reconciliation?.sealed?.ballots ?? 0) + (secrecy?.sealedPaper?.ballots ?? 0)
 }
 
 /** Whether the count of the present ballots needs no further signature after the act. */
@@ -258,49 +246,39 @@ function isLastBeforeCount({ record, act }: PlannedAct): boolean {
   return act.kind === 'release' || (act.kind === 'close' && !(isMeetingMotion(record) ? reconcile : release))
 }
 
-async function fetchReadableCount(
+async function fetchSmallCount(
   client: Client,
   record: ElectionRecord,
   reporter?: LookUpReporter,
 ): Promise<readonly Consequence[]> {
-  if (record.voted === 0 || isShort(record, record.voted)) return []
+  const canSeal = applies('secrecy', record)
+  // An older election seals too few ballots for ever, or fails.
+  const isShort = findBallotShortage(record) !== undefined
+  const isHeld =
+    (canSeal || !isShort) &&
+    mayHoldCount(record) &&
+    isCountHeld(record, { weights: await fetchOnlineWeights(client, record, reporter), releaseReason: '' })
 
-  // Tickets that are opened after the release can take further ballots out.
-  const isFew = record.voted - (record.tickets?.waiting ?? 0) <= MAX_FEW_BALLOTS
-  if (isFew && countsEveryBallot(record)) return [{ code: 'count-revealing', record }]
-
-  const weights = await fetchOnlineWeights(client, record, reporter)
-  return weightsEndangerVotes(weights) ? [{ code: 'count-revealing', record, isByWeight: true }] : []
+  const paper = hasOpenedPaper(record) ? 0 : countSealedBallots(record)
+  const ballots = paper + (isHeld ? record.voted : 0)
+  if (ballots === 0) return []
+  const isSealed = canSeal && findFatalBallotShortage(record) === undefined
+  return [{ code: isSealed ? 'count-sealed' : 'count-revealing', record, ballots }]
 }
 
-async function fetchReadablePaperVotes(
+async function fetchSmallBox(
   client: Client,
   record: ElectionRecord,
   totals: PaperTotals,
 ): Promise<readonly Consequence[]> {
-  if (totals.ballots === 0) return []
-  const { earlier, agreed, struck } = await fetchPaperHistory(client, record)
-  const statement = { totals, struck }
-  const refusal = async (code: Consequence['code']): Promise<Consequence> => ({
-    code,
-    record,
-    hasSurplus: totals.ballots > votersOnPaper(record),
-    isDecisive: await couldMissingBallotsDecide(client, record),
-  })
-  // Equal totals may be those of other ballots, or another registrar's guess.
-  if (totalsRevealVotes(statement)) return [await refusal('totals-revealing')]
+  if (totals.ballots === 0 || countsEveryBallot(record)) return []
+  const { earlier, ...strikes } = await fetchPaperHistory(client, record)
+  const found = findPaperDisclosure(record, { totals, ...strikes }, earlier)
+  if (found === undefined) return []
 
-  // A copy may repeat the totals of its original, whose differences are public.
-  if (agreed.some((other) => areSameTotals(other, totals))) return []
-  const isReadable = earlier.some((other) => differenceRevealsVotes(other, statement, other.isRearranged))
-  return isReadable ? [await refusal('difference-revealing')] : []
-}
-
-async function couldMissingBallotsDecide(client: Client, record: ElectionRecord): Promise<boolean> {
-  if (statusOf(record) !== 'tallied' || countUnmatchedAndSealedBallots(record).missing === 0) return false
-  const group = await client.wholeGroup(record.draft.uuid)
-  // Most plans need no verdict, so its code loads only here.
-  const { isVerdictUncertain } = await import('../../network/queries/uncertain-verdict.ts')
-  const contest = group.kind === 'poll' ? currentRecords(group) : [record]
-  return haveSameQuestions(contest) && isVerdictUncertain(contest)
+  const { code, sealing } = found
+  const hasSurplus = totals.ballots > votersOnPaper(record)
+  return sealing?.sealed
+    ? [{ code: 'totals-sealed', record, ballots: sealing.sealed.ballots, sealing, hasSurplus }]
+    : [{ code, record, hasSurplus }]
 }

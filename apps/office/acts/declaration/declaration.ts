@@ -5,6 +5,7 @@ import { uncertainLines } from '../../../../client/verdict/index.ts'
 import { compact } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
+  canOpenSealedBallots,
   canResultBeVoided,
   countUnmatchedAndSealedBallots,
   type DeclarationAct,
@@ -20,8 +21,10 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { recordsIn } from '../../network/queries/records.ts'
+import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
+import { hasSealedBallots } from '../../network/queries/sealed-totals.ts'
+import { couldSealedBallotsDecide } from '../../network/queries/uncertain-verdict.ts'
 import { type ChangePlan, changePlan, findLeftOut, withLeftOut } from '../requests/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../requests/requests.ts'
 import { narrowGroup } from '../requests/subjects.ts'
@@ -73,6 +76,7 @@ export function planDeclaration(
 
   const ready = current.filter((record) => !recordsIn(leftOut).includes(record))
   const contests = contestsOf(narrowGroup(group, ready), lots, ready)
+  requireOpened(contests, group, now)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
   if (uncertain && !acceptsDifference) throw differenceError(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
@@ -122,6 +126,28 @@ export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
 /** Returns the elections of a contest that have more struck-off voters than counted paper ballots. */
 export function lackingBallots({ records }: DeclaredContest): readonly ElectionRecord[] {
   return records.filter((record) => countUnmatchedAndSealedBallots(record).missing > 0)
+}
+
+/** Returns the elections of a contest whose sealed ballots can be opened, if these alone could change a verdict. */
+export function listDecisiveSealed(
+  { records, isUncertain }: DeclaredContest,
+  now: number,
+): readonly ElectionRecord[] {
+  const sealed = records.filter((record) => canOpenSealedBallots(record, now))
+  return isUncertain && sealed.length > 0 && couldSealedBallotsDecide(records) ? sealed : []
+}
+
+/** Fails with `difference-open` if a declaration would leave out sealed ballots that could decide. */
+export function requireOpened(contests: readonly DeclaredContest[], group: ElectionGroup, now: number): void {
+  for (const contest of contests) {
+    const sealed = listDecisiveSealed(contest, now)
+    if (sealed.length === 0) continue
+    const message = say.release.decisive({ names: draftNames(sealed) })
+    if (!sealed.some(hasSealedBallots))
+      throw new Refusal('difference-open', message, 'count-opened', { id: sealed[0]!.draft.uuid })
+    const id = group.kind === 'poll' ? group.id : contest.election
+    throw new Refusal('difference-open', message, 'open-sealed', { id })
+  }
 }
 
 function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusal {

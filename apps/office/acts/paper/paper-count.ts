@@ -29,6 +29,7 @@ import {
 import { requireCurrent } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { joinProblems } from '../draft/plan.ts'
+import type { Disclosure } from '../plan.ts'
 import { reopeningProblems } from '../requests/reopening.ts'
 import { planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
@@ -153,23 +154,31 @@ export function joinTotals(parts: readonly TotalsPlan[]): JointTotalsPlan {
   }
 }
 
+/** Returns the plan's totals, or those that keep a subtotal sealed if its disclosure is not accepted. */
+function totalsToSign({ record, content }: TotalsPlan, disclosure: Disclosure | undefined): PaperTotals {
+  return (disclosure?.reason === undefined && disclosure?.sealing?.[record.draft.uuid]) || content.totals
+}
+
 export const TOTALS: Act<JointTotalsPlan, readonly ElectionRecord[]> = {
   view: viewTotals,
 
   // Each paper has a request of its own, so that a dispute about one ballot box holds up no other.
   async sign({ parts, disclosure }, session) {
     const records: ElectionRecord[] = []
-    for (const part of parts) records.push(await publishTotals({ ...part, disclosure }, session))
+    for (const part of parts) {
+      const content = { ...part.content, totals: totalsToSign(part, disclosure) }
+      records.push(await publishTotals({ ...part, content, disclosure }, session))
+    }
     return records
   },
 
   // Commands and programs state the totals of one paper at a time.
-  report(records, { content }, { genesis, publicKey }) {
+  report(records, { parts, disclosure }, { genesis, publicKey }) {
     const record = records[0]!
     const { uuid, registrarThreshold } = record.draft
     const fate = totalsOutcome(record, {
       registrar: registrarSeatOf(record, publicKey!),
-      totals: content[0]!.totals,
+      totals: totalsToSign(parts[0]!, disclosure),
     })
     const agreed = agreedTotals(record) !== undefined
     const lines = [paperText(record, FOR_PERSON) ?? '']

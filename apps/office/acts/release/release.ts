@@ -10,11 +10,14 @@ import {
 } from '../../../../client/index.ts'
 import { compact } from '../../../../core/base/index.ts'
 import {
+  applies,
   awaitsCount,
+  canOpenSealedBallots,
   companionOf,
   countUnfinishedVoterStrikes,
   countUnmatchedAndSealedBallots,
   type ElectionRecord,
+  findRegistrarActError,
   hasCountBegun,
   hasEndedWithoutResult,
   isCorrectedElectionCopy,
@@ -32,6 +35,7 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import { hasSigned, obstacleTo, outcomeOf, waitingActs } from '../../network/queries/request-status.ts'
+import { hasSealedBallots } from '../../network/queries/sealed-totals.ts'
 import {
   fetchMissedRevocations,
   type MissedRevocation,
@@ -40,9 +44,9 @@ import {
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
 import { fetchLoweredHurdles } from '../requests/lowered-hurdles.ts'
-import { type AnyPlan, changePlan, findLeftOut, withLeftOut } from '../requests/plan.ts'
+import { type AnyPlan, changePlan, withLeftOut } from '../requests/plan.ts'
 import { planRequests, type RequestSigner } from '../requests/requests.ts'
-import { viewRelease } from './view.ts'
+import { viewOpening, viewRelease } from './view.ts'
 
 export interface ReleasePlan extends AnyPlan {
   /** Set if the plan revokes a code instead, because its ballot would count. Plan again after the signature. */
@@ -80,6 +84,8 @@ export interface ReleaseFacts<Voter = unknown> {
 export interface ReleaseOptions extends Partial<ReleaseFacts> {
   /** Default: the reason of a waiting request, or else none. */
   readonly reason?: string | undefined
+  /** Whether the release also names the elections whose ballots are sealed, or too few for a count. */
+  readonly acceptDisclosure?: boolean | undefined
   readonly now?: number
 }
 
@@ -150,14 +156,24 @@ export function planRelease(
   signer: RequestSigner,
   options: ReleaseOptions = {},
 ): ReleasePlan {
-  const { reason, missed = [], now = Date.now() } = options
+  const { reason, acceptDisclosure, missed = [], now = Date.now() } = options
   if (missed.length > 0) return planRevocation(signer, options)
 
   const members = records.filter((record) => records.length === 1 || !isRoster(record))
   const wishes = members
-    .filter((record) => record.ending?.release === undefined && !hasCountBegun(record))
+    .filter((record) =>
+      hasCountBegun(record) ? acceptDisclosure && needsAcceptance(record, now) : !record.ending?.release,
+    )
     .map((record) => ({ record, change: { kind: 'release', figures: releaseFigures(record) } as const }))
-  const leftOut = findLeftOut(wishes, now)
+
+  // Too few ballots need an acceptance. If no other count waits, the plan goes on, so that its refusal says so.
+  const listObstacles = (asked: string | undefined): AnyPlan['leftOut'] =>
+    wishes.flatMap(({ record, change }) => {
+      const why = findRegistrarActError(record, change, now, asked)
+      return why === undefined ? [] : { record, why }
+    })
+  const plain = listObstacles('')
+  const leftOut = acceptDisclosure || plain.length === members.length ? listObstacles(undefined) : plain
   const possible = wishes.filter(({ record }) => !recordsIn(leftOut).includes(record))
   const isHopeless = leftOut.length === members.length
   const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
@@ -218,6 +234,7 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
   } = options
   const records = recordsIn(plan.requests)
   if (records.length === 0) return plan
+  if (records.every(hasCountBegun)) return { ...plan, view: viewOpening }
 
   const problems = [
     ...records.flatMap((record) => [...findUnfinishedWork(record, options), ...findDifference(record)]),
@@ -248,6 +265,12 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
 export function hasTooFewBallots(record: ElectionRecord): boolean {
   return record.ending?.awaits === 'ballots' && shortageOf(record)?.isFatal === true
+}
+
+/** Whether only an accepting release gets an election's ballots counted: they are sealed, or too few for a count. */
+export function needsAcceptance(record: ElectionRecord, now: number): boolean {
+  if (hasTooFewBallots(record)) return applies('secrecy', record)
+  return canOpenSealedBallots(record, now) && hasSealedBallots(record)
 }
 
 /** Whether a closed election lacks its paper totals, and could take them now. */
@@ -319,7 +342,8 @@ function findUnfinishedWork(
 /** Returns a problem if an election's paper ballots and strikes differ in number or weight. */
 function findDifference(record: ElectionRecord): readonly Problem[] {
   const { struckOff: voters, paperBallots: ballots = voters } = reconciliationOf(record)
-  if (ballots === voters && !countUnmatchedAndSealedBallots(record).weightDifference) return []
+  const { weightDifference, sealedPaper } = countUnmatchedAndSealedBallots(record)
+  if (ballots === voters && (sealedPaper || !weightDifference)) return []
 
   const name = oneLine(record.draft.name)
   const message: Problem['message'] = ({ ending: t }) =>

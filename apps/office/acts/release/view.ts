@@ -39,6 +39,12 @@ export function viewRelease(
   }
 }
 
+/** The plan's problem has the number of sealed ballots. */
+export function viewOpening(): Partial<View> {
+  const { open, opening, openedForGood } = say.release
+  return { title: open, action: open, parts: [opening], forGood: openedForGood }
+}
+
 /** Draws the figures of the `released` papers. The others keep their rows. Paper totals show once they are agreed. */
 export function listChecks(released: readonly ElectionRecord[], group: readonly ElectionRecord[] = []): Part {
   const all = group.length > 0 ? group : released

@@ -1,5 +1,5 @@
 /**
- * Lets a registrar accept by name that an act shows how somebody voted. The request's reason says so, and the
+ * Lets a registrar accept by name that an act is a disclosure. The request's reason says so, and the
  * trustees and observers read it there. Each registrar accepts for itself, also if it joins a request.
  */
 
@@ -30,6 +30,7 @@ export function acceptDisclosure<P extends ActPlan>(
 ): P {
   const { disclosure } = plan
   if (disclosure === undefined || !options.acceptDisclosure) return plan
+  if (disclosure.act === 'roll') return { ...plan, disclosure: { ...disclosure, reason: '' } }
 
   const words = options.reason?.trim() ?? disclosure.asked
   if (words === undefined)

@@ -4,6 +4,8 @@
 export type Remedy =
   | 'accept-disclosure'
   | 'join-disclosure'
+  | 'open-sealed'
+  | 'count-opened'
   | 'give-reason'
   | 'change-plans'
   // Settings, networks and files

@@ -2,10 +2,12 @@
  * Says from an election's certified record how a request stands. Changes of plans have requests from protocol
  * version 4 on, and all other acts of several registrars from version 5 on.
  */
+
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { equalBytes, groupBy, sha256Hex, toHex } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
+  applies,
   type ChangeRequest,
   closingOf,
   countMissingSignatures,
@@ -13,6 +15,8 @@ import {
   faultOfChange,
   findRegistrarActError,
   isBeforeCount,
+  isDisclosureReason,
+  isOnlineCountAccepted,
   isPlanChange,
   isSameRegistrarAct,
   type MadeAct,
@@ -31,6 +35,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { nameOf } from '../party-names.ts'
 import { type Decision, findLaterDecisions } from './later-decisions.ts'
+import { hasSealedBallots } from './sealed-totals.ts'
 
 /** A request in one election. */
 export interface RequestedChange<A extends WholeAct = PlanChange> {
@@ -122,7 +127,9 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
     case 'unstrike':
       return whole && record.unstrikes?.find(({ id }) => equalBytes(id, whole.id))
     case 'release':
-      return ending?.release
+      return applies('secrecy', record) && isDisclosureReason(request.reason)
+        ? findAcceptance(record)
+        : ending?.release
     case 'declare': {
       const made = ending?.declaration
       const isAlike = act.acceptsDifference === record.reconciliation?.isAccepted
@@ -137,6 +144,14 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
         isSameRegistrarAct(act, { ...succession, kind: act.kind }),
       )
   }
+}
+
+/** Returns the release that has accepted all that is sealed. */
+function findAcceptance(record: ElectionRecord): MadeAct | undefined {
+  const { ending, secrecy } = record
+  return isOnlineCountAccepted(record) && !hasSealedBallots(record)
+    ? (secrecy?.opened ?? ending?.release)
+    : undefined
 }
 
 /** Says how a request stands in one election. `group` may have the other elections that the request names. */

@@ -47,6 +47,7 @@ import {
   requestId,
   waitingActs,
 } from './request-status.ts'
+import { hasOpenedPaper } from './sealed-totals.ts'
 import { type SignatureProgress, signaturesOf, signaturesUnder } from './signatures.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
@@ -235,13 +236,13 @@ function listDueActs(
   now: number,
 ): readonly EndingKind[] {
   const { awaits } = record.ending!
-  const isPossible = (act: WholeAct): boolean => findRegistrarActError(record, act, now) === undefined
+  const isPossible = (act: WholeAct): boolean => findRegistrarActError(record, act, now, '') === undefined
   const poll = record.ending?.electorates && pollIdIn(record.draft.uuid)
   const isPollCounted = records.every(
     (member) => !poll || pollIdIn(member.draft.uuid) !== poll || hasEnded(member),
   )
   return compact<EndingKind>([
-    lacksRequiredPaperTotals(record) &&
+    (lacksRequiredPaperTotals(record) || hasOpenedPaper(record)) &&
       awaits !== 'voting' &&
       findActStatusError(record, 'totals', 0) === undefined &&
       'totals',

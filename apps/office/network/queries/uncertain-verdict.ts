@@ -1,11 +1,32 @@
 /** Reads from the records whether a verdict depends on uncertain ballots. */
-import { addFigures, recordFigures } from '../../../../client/index.ts'
+import { addFigures, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 
 /** Whether uncertain ballots withhold a verdict of an election, or of all electorates of a poll. */
-export function isVerdictUncertain(contest: readonly ElectionRecord[]): boolean {
-  const figures = contest.map(recordFigures)
+export function isVerdictUncertain(
+  contest: readonly ElectionRecord[],
+  toFigures: (record: ElectionRecord) => ElectionFigures = recordFigures,
+): boolean {
+  const figures = contest.map(toFigures)
   const { questions } = decide(figures.length === 1 ? figures[0]! : addFigures(figures)!)
   return questions.some(({ verdict }) => verdict.status === 'withheld' && verdict.gap === 'uncertain')
+}
+
+/** Whether the sealed ballots alone would withhold that verdict. */
+export function couldSealedBallotsDecide(contest: readonly ElectionRecord[]): boolean {
+  return isVerdictUncertain(contest, withOnlySealedUncertain)
+}
+
+function withOnlySealedUncertain(record: ElectionRecord): ElectionFigures {
+  const figures = recordFigures(record)
+  if (figures.uncertain === undefined) return figures
+
+  const { sealed, sealedWeight } = figures.uncertain
+  const paper = record.secrecy?.sealedPaper
+  const uncertain = { surplus: 0, missing: 0, weightDifference: 0n, sealed, sealedWeight }
+  return {
+    ...figures,
+    uncertain: { ...uncertain, ...(paper && { sealedPaper: { ...paper, unstruck: paper } }) },
+  }
 }

@@ -5,13 +5,22 @@ import { type ActPlan, hashOfPlan, type PlannedAct } from '../../../../apps/offi
 import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { aClientOn, type EndingScene } from '../../../support/client/ending-scenes.ts'
-import { anElection, EQUAL_WEIGHTS, range } from '../../../support/client/secrecy-scenes.ts'
+import { anElection, EQUAL_WEIGHTS, ones, range } from '../../../support/client/secrecy-scenes.ts'
 import { paperTotals } from '../../../support/desk/ending.ts'
 import { credentialOf } from '../../../support/ledger/changes.ts'
-import { agreeOn, CANCEL, castVotes, requestedBy, strikeOff } from '../../../support/ledger/endings.ts'
-import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
+import {
+  agreeOn,
+  CANCEL,
+  castVotes,
+  requestedBy,
+  strikeOff,
+  unstriking,
+} from '../../../support/ledger/endings.ts'
+import { aChainOfVersion, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const RELEASE = { kind: 'release', figures: new Uint8Array(32) } as const
+const SECRET = { leastBallots: 3 }
+
 async function preview(scene: EndingScene, act: PlannedAct['act']): Promise<ActPlan> {
   const acts = [{ record: recordOf(scene.chain, scene.uuid), act }]
   const plan: ActPlan = { act: 'test', office: 'registrar', elections: [], content: [], problems: [], acts }
@@ -32,9 +41,14 @@ const striking = (...voters: readonly number[]) =>
 
 describe('the consequences of a signature', () => {
   it('are none in an ordinary vote', async () => {
-    const scene = anElection({ online: [0, 1, 2], struck: [3, 4, 5], provisions: { leastBallots: 3 } })
+    const scene = anElection({
+      weights: ones(22),
+      online: range(0, 10),
+      struck: range(10, 20),
+      provisions: SECRET,
+    })
 
-    for (const act of [striking(6), removing(7), stating(paperTotals(2, 1)), RELEASE])
+    for (const act of [striking(20), removing(21), stating(paperTotals(10, 0)), RELEASE])
       assert.deepEqual(await codesOf(scene, act), [], act.kind)
   })
 
@@ -62,94 +76,147 @@ describe('the consequences of a signature', () => {
     assert.deepEqual(await codesOf(scene, removing(0)), ['has-ballot', 'ballots-too-few'])
 
     agreeOn(scene.chain, scene.uuid, removing(0))
-    assert.deepEqual(await codesOf(scene, RELEASE), ['ballots-too-few'])
+    assert.deepEqual(await codesOf(scene, RELEASE), ['count-sealed'])
     assert.deepEqual(await codesOf(scene, removing(1)), ['has-ballot'])
   })
 
-  it('have the wait for the trustees, if a removal leaves fewer ballots than an early closing has needed', async () => {
+  it('have the other ballots, if a removal leaves fewer than an early closing has needed', async () => {
     const scene = anElection({ online: range(0, 4), leastVoters: 4, isOpen: true })
     const { closesAt } = recordOf(scene.chain, scene.uuid).draft
     assert.deepEqual(await codesOf(scene, removing(0)), ['has-ballot'])
 
     agreeOn(scene.chain, scene.uuid, { kind: 'move', from: closesAt, to: closesAt - 1000 })
-    assert.deepEqual(await codesOf(scene, removing(0)), ['has-ballot', 'count-needs-permission'])
+    assert.deepEqual(await codesOf(scene, removing(0)), ['has-ballot', 'ballots-too-few'])
   })
 
-  it('only warn of a lone ballot or a late letter if the draft lets a lone ballot be counted', async () => {
+  it('have no disclosure if the draft counts every ballot', async () => {
     const scene = anElection({ online: [0], struck: [1] })
 
-    for (const act of [RELEASE, stating(paperTotals(0, 1))]) {
-      const { problems, disclosure } = await preview(scene, act)
-      assert.deepEqual([problems.length, disclosure], [1, undefined], act.kind)
-    }
+    for (const act of [RELEASE, stating(paperTotals(0, 1))])
+      assert.deepEqual(await codesOf(scene, act), [], act.kind)
   })
 
   it('are a disclosure at a closing only if no release follows it, and never at a strike', async () => {
     const weights = EQUAL_WEIGHTS.with(0, 100n)
-    const running = { weights, online: range(0, 5), isOpen: true, provisions: { leastBallots: 3 } }
+    const running = { weights, online: range(0, 5), isOpen: true, provisions: SECRET }
     const withoutRelease = anElection({ ...running, hasRelease: false })
+    const { disclosure } = await preview(withoutRelease, { kind: 'close' })
 
-    assert.deepEqual((await preview(withoutRelease, { kind: 'close' })).disclosure?.codes, [
-      'count-revealing',
-    ])
+    assert.deepEqual([disclosure?.codes, disclosure?.isOptional], [['count-sealed'], true])
     assert.equal((await preview(anElection(running), { kind: 'close' })).disclosure, undefined)
     assert.equal((await preview(withoutRelease, striking(1))).disclosure, undefined)
+  })
+
+  it('find a rare weight among more than 500 others', async () => {
+    const weights = range(1, 621).map(BigInt)
+    const scene = anElection({ weights, online: range(0, 10), provisions: { ...SECRET, paper: false } })
+    assert.deepEqual(await codesOf(scene, RELEASE), ['count-sealed'])
   })
 
   it('do not call the ballots too few if the voting only gets shorter', async () => {
     const scene = anElection({ online: [0], provisions: { leastBallots: 3 }, isOpen: true })
     assert.deepEqual(await codesOf(scene, { kind: 'move', from: 2, to: 1 }), [])
   })
+})
 
-  it('have the vote of a large holder, online or on paper, only if that holder has voted', async () => {
-    const weights = EQUAL_WEIGHTS.with(0, 100n).with(1, 100n)
-    const large = anElection({ weights, online: [0, 2, 3, 4], struck: [1, 5, 6, 7] })
-    const small = anElection({ weights, online: [2, 3, 4], struck: [5, 6, 7] })
+describe('paper totals', () => {
+  /** Returns the totals that are signed without an acceptance: the votes, and the number of sealed ballots. */
+  async function signed(scene: EndingScene, totals: PaperTotals): Promise<readonly number[] | string> {
+    const { disclosure } = await preview(scene, stating(totals))
+    if (disclosure && !disclosure.isOptional) return disclosure.codes.join()
+    const { counts, sealed } = disclosure?.sealing?.[scene.uuid] ?? totals
+    return [...counts[0]!.map(Number), sealed?.ballots ?? 0]
+  }
 
-    assert.deepEqual(await codesOf(large, RELEASE), ['count-revealing'])
-    assert.deepEqual(await codesOf(large, stating({ ...paperTotals(101, 2), ballots: 4 })), [
-      'totals-revealing',
-    ])
-    assert.deepEqual(await codesOf(small, RELEASE), [])
-    assert.deepEqual(await codesOf(small, stating(paperTotals(2, 1))), [])
+  /** Ten voters have voted online, so the box is a subtotal. */
+  function aBox(strikes: number, version = 7, weights = ones(45)): EndingScene {
+    const chain = aChainOfVersion(version)
+    return anElection({
+      chain,
+      weights,
+      online: range(35, 45),
+      struck: range(0, strikes),
+      provisions: SECRET,
+    })
+  }
+
+  function stated(strikes: number, yes: number, no: number, version?: number): EndingScene {
+    const scene = aBox(strikes, version)
+    agreeOn(scene.chain, scene.uuid, stating(paperTotals(yes, no)))
+    return scene
+  }
+
+  it('keep a box of nine sealed however it voted, and publish one of ten', async () => {
+    assert.deepEqual(await signed(aBox(9), paperTotals(5, 4)), [0, 0, 9])
+    assert.deepEqual(await signed(aBox(10), paperTotals(10, 0)), [10, 0, 0])
+    assert.equal(await signed(aBox(9, 6), paperTotals(5, 4)), 'totals-revealing')
   })
 
-  it('have the vote of a late letter, also after totals that only one registrar has signed and retracted', async () => {
-    const scene = anElection({ struck: range(0, 5) })
-    extend(scene.chain, [requestedBy(scene.chain, 'registrar 1', scene.uuid, stating(paperTotals(3, 2)))])
-    extend(scene.chain, [
-      requestedBy(scene.chain, 'registrar 1', scene.uuid, stating(paperTotals(3, 2)), true),
-    ])
-    strikeOff(scene.chain, scene.uuid, 5)
-
-    assert.deepEqual(await codesOf(scene, stating(paperTotals(3, 3))), ['difference-revealing'])
-    assert.deepEqual(await codesOf(scene, stating(paperTotals(5, 4))), [])
+  it('publish three ballots that are the whole result, but not two', async () => {
+    const whole = (voters: number): EndingScene =>
+      anElection({ struck: range(0, voters), provisions: SECRET })
+    assert.deepEqual(await signed(whole(3), paperTotals(3, 0)), [3, 0, 0])
+    assert.deepEqual(await signed(whole(2), paperTotals(1, 1)), [0, 0, 2])
   })
 
-  it('have the vote of a late letter that takes the place of a ballot that was counted twice', async () => {
-    const scene = anElection({ struck: range(0, 4) })
-    agreeOn(scene.chain, scene.uuid, stating(paperTotals(3, 2)))
-    strikeOff(scene.chain, scene.uuid, 4)
+  for (const version of [6, 7])
+    it(`take every correction in version ${version}, although a voter took the ballot home`, async () => {
+      const scene = stated(21, 14, 6, version)
+      for (const [yes, no] of [
+        [6, 14],
+        [6, 15],
+        [13, 6],
+      ] as const)
+        assert.deepEqual(await signed(scene, paperTotals(yes, no)), [yes, no, 0])
+    })
 
-    assert.deepEqual(await codesOf(scene, stating(paperTotals(2, 3))), ['difference-revealing'])
+  it('keep up to nine late letters sealed, with or without their strikes', async () => {
+    const scene = stated(20, 14, 6)
+    assert.deepEqual(await signed(scene, paperTotals(14, 7)), [14, 6, 1])
+    strikeOff(scene.chain, scene.uuid, ...range(20, 30))
+    assert.deepEqual(await signed(scene, paperTotals(15, 14)), [14, 6, 9])
+    assert.deepEqual(await signed(scene, paperTotals(15, 15)), [15, 15, 0])
+    assert.equal(await signed(stated(20, 14, 6, 6), paperTotals(14, 7)), 'difference-revealing')
   })
 
-  it('have the votes of unanimous totals, also if the original had the same totals', async () => {
-    const original = anElection({ struck: range(0, 3) })
-    agreeOn(original.chain, original.uuid, stating(paperTotals(3, 0)))
+  it('withdraw swapped totals if their correction comes with a late letter', async () => {
+    const scene = stated(20, 14, 6)
+    strikeOff(scene.chain, scene.uuid, 20)
+    assert.deepEqual(await signed(scene, paperTotals(6, 15)), [0, 0, 21])
+    assert.deepEqual(await signed(scene, paperTotals(6, 14)), [6, 14, 0])
+  })
+
+  it('refuse to take out the ballot of a voter whose strike is taken back', async () => {
+    const scene = stated(20, 14, 6)
+    agreeOn(scene.chain, scene.uuid, unstriking(0))
+    assert.equal(await signed(scene, paperTotals(13, 6)), 'difference-revealing')
+  })
+
+  it('keep a box sealed that has a large holder, also one without a strike', async () => {
+    const box = (holder: number): EndingScene => aBox(12, 7, ones(45).with(holder, 100n))
+    const totals = { ...paperTotals(105, 6), ballots: 12 }
+    assert.deepEqual(await signed(box(0), totals), [0, 0, 12])
+    assert.deepEqual(await signed(box(20), totals), [0, 0, 12])
+    assert.deepEqual(await signed(box(20), paperTotals(6, 6)), [6, 6, 0])
+  })
+
+  it('count totals of version 6 as public that only one registrar has signed and retracted', async () => {
+    const scene = aBox(10, 6)
+    for (const isRetraction of [false, true])
+      extend(scene.chain, [
+        requestedBy(scene.chain, 'registrar 1', scene.uuid, stating(paperTotals(6, 4)), isRetraction),
+      ])
+    assert.deepEqual(await signed(scene, paperTotals(4, 6)), [4, 6, 0])
+    strikeOff(scene.chain, scene.uuid, 10)
+    assert.equal(await signed(scene, paperTotals(6, 5)), 'difference-revealing')
+  })
+
+  it('keep a letter sealed that a copy adds to the totals of its original', async () => {
+    const original = stated(10, 6, 4)
     agreeOn(original.chain, original.uuid, CANCEL)
-    const copy = anElection({ original, struck: range(3, 6) })
+    const copy = anElection({ original, struck: range(0, 11), provisions: SECRET })
 
-    assert.deepEqual(await codesOf(copy, stating(paperTotals(3, 0))), ['totals-revealing'])
-  })
-
-  it('have the vote that a copy adds to the totals of its original, but not totals that are public', async () => {
-    const original = anElection({ struck: range(0, 5) })
-    agreeOn(original.chain, original.uuid, stating(paperTotals(3, 2)))
-    agreeOn(original.chain, original.uuid, CANCEL)
-    const copy = anElection({ original, struck: range(0, 6) })
-
-    assert.deepEqual(await codesOf(copy, stating(paperTotals(4, 2))), ['difference-revealing'])
-    assert.deepEqual(await codesOf(copy, stating(paperTotals(3, 2))), [])
+    assert.deepEqual(await signed(copy, paperTotals(7, 4)), [6, 4, 1])
+    assert.deepEqual(await signed(copy, paperTotals(6, 4)), [6, 4, 0])
   })
 })

@@ -51,9 +51,9 @@ function uncertainLines(
 ): readonly string[] {
   if (uncertain === undefined) return []
   const t = MESSAGES[language]
-  const lines = (['surplus', 'missing', 'sealed'] as const)
-    .filter((kind) => uncertain[kind] > 0)
-    .map((kind) => t[kind](format.number(uncertain[kind])))
+  const lines = (['surplus', 'missing', 'sealed', 'sealedPaper'] as const).flatMap((kind) =>
+    uncertain[kind] ? t[kind](format.number(uncertain[kind])) : [],
+  )
   if (uncertain.hasOtherWeight) lines.push(t.weight)
   if (verdict.kind === 'withheld' || (verdict.kind === 'none' && !isUncertain)) return lines
   return [...lines, isUncertain ? t.accepted : t.harmless]

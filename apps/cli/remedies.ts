@@ -103,6 +103,8 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'give-registers': ({ file }) => shell`add --register ${file}`,
   'add-register': ({ file, election }) => `after ${file}, also give the register of ${election}`,
   'give-other-register': ({ election }) => `Give the register of ${election} with --other-registers`,
+  'identify-names':
+    'For a former voter, add --same "NEW NAME=FORMER NAME". If all other names are other people, add --others-new',
   'draft-copy': 'draft one with psephos election copy',
   'draft-with-voters': 'correct the list, or draft the election again with --voters',
   'write-exchanged-roll': ({ election }) =>
@@ -114,6 +116,9 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'forget-register': ({ directory }) =>
     'The register and any spare codes stay, because they are needed to replace codes and to strike voters off. ' +
     shell`Once the result is declared, delete them: psephos credentials forget ${directory} --election UUID --home DIR`,
+  'forget-undelivered': ({ directory }) =>
+    'Send the undelivered codes with psephos mail codes --again, and repeat this command. ' +
+    shell`If you send letters instead, delete the codes afterwards: psephos credentials forget ${directory} --undelivered`,
   'forget-codes-only': 'To delete only the codes, leave out --election',
   'without-correction': 'If it gets no such copy, add --without-correction',
   'prepare-meeting': ({ meeting, directory }) =>

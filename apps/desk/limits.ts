@@ -76,3 +76,6 @@ export const KNOWN_LISTS_MAX = 50
 export const COPY_LEAD_MIN_MS: number = 2 * 60_000
 /** How long a copy with a new opening leaves the registrars to sign its roll. Without a roll it lapses. */
 export const COPY_LEAD_MS: number = 30 * 60_000
+
+/** Maximum number of unclear names about which one page asks. Each question lists all missing voters. */
+export const MAX_NAME_QUESTIONS = 20

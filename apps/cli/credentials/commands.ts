@@ -82,11 +82,20 @@ The command sends nothing, so it can run on a machine without a network.`)
     .listOfPeople()
     .requiredOption('--election <uuid>', 'the corrected copy')
     .requiredOption('--out <dir>', 'the directory for the credentials and the roll')
+    .option(
+      '--same <new=former...>',
+      'these new names on the list are former voters, such as "Ann Lee=Ann Li"',
+    )
+    .option('--new <name...>', 'these new names are no former voters, even with the number or address of one')
+    .option('--others-new', 'all names that are still unclear are no former voters')
     .option(...OTHER_REGISTERS)
     .option(...ENCRYPTING_KEY)
     .yes('do it without asking whether the list was understood')
     .explain(`
 Replaced and removed codes stay invalid, also those that were revoked on the other ballot papers of a series.
+
+A respelt voter is found by number or e-mail address. If the list has a new name and lacks a former voter, the
+command stops until you say whether they are one person.
 
 If the cancelled election or its copy has return codes, all voters get new codes and need new letters. A page
 that has seen a voter's check numbers could otherwise show them again for another choice.`)
@@ -221,12 +230,18 @@ ${pairs(Object.entries(FIELDS).map(([name, what]) => [`  {${name}}`, what]))}`)
       '--without-correction',
       'with --election: it is cancelled or has failed, and gets no corrected copy',
     )
+    .option(
+      '--undelivered',
+      'also delete the codes that no e-mail has delivered, because you have sent letters',
+    )
     .addOption(new Option('--keep-register').hideHelp())
     .yes()
     .explain(`
 The command first says what will be lost, and asks. It keeps the public roll and all files that psephos did
 not write. It also keeps the register, the spare codes and their letters, which you need to replace codes and to
 strike voters off. Once the result is declared, run the command again with --election, and name the network.
+
+After \`psephos mail codes\`, it keeps each code that the mail server has not taken.
 
 For a meeting, run \`psephos meeting prepare\` first.
 

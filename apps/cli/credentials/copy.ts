@@ -1,26 +1,47 @@
 /** Implements `psephos credentials copy`. */
 
-import { joinLines } from '../../office/base/index.ts'
+import { joinLines, usageError } from '../../office/base/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
-import { type CredentialsOptions, copyCodes, registerIn } from '../../office/register/index.ts'
+import {
+  type CredentialsOptions,
+  copyCodes,
+  registerIn,
+  type VoterAnswers,
+} from '../../office/register/index.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmVoters } from '../voters.ts'
 import { describeSecret, type KeyOption, loadEncryptingKey } from './printers-key.ts'
 
+interface AnswerOptions {
+  readonly same?: readonly string[]
+  readonly new?: readonly string[]
+  readonly othersNew?: boolean
+}
+
+function readAnswers({ same = [], new: different, othersNew }: AnswerOptions): VoterAnswers {
+  const pairs = same.map((pair) => {
+    const [name, former, more] = pair.split('=').map((part) => part.trim())
+    if (name && former && more === undefined) return [name, former]
+    throw usageError(`--same takes a new and a former name, such as "Ann Lee=Ann Li", but got "${pair}"`)
+  })
+  return { same: Object.fromEntries(pairs), different, areOthersNew: othersNew }
+}
+
 export async function runCopy(
   oldCodes: string,
-  options: CredentialsOptions & ConnectionOptions & KeyOption,
+  options: CredentialsOptions & ConnectionOptions & KeyOption & AnswerOptions,
   context: CommandContext,
 ): Promise<void> {
+  const answers = readAnswers(options)
   const encryptsWith = await loadEncryptingKey(options, context)
   return withNetwork(options, context, async ({ client }) => {
     const { election } = options
     const copied = await copyCodes(
       client,
       await confirmVoters(options.voters, options, context),
-      { ...options, encryptsWith, oldCodes, oldRegister: await registerIn(oldCodes) },
+      { ...options, answers, encryptsWith, oldCodes, oldRegister: await registerIn(oldCodes) },
       context,
     )
 

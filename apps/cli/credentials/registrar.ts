@@ -315,6 +315,7 @@ export async function runForget(
     readonly election?: string
     readonly keepRegister?: boolean
     readonly withoutCorrection?: boolean
+    readonly undelivered?: boolean
   },
   context: CommandContext,
 ): Promise<void> {
@@ -334,13 +335,18 @@ export async function runForget(
       requireRegisterUnneeded(client, ended, directory, options.withoutCorrection),
     )
 
-  const plan = await planForgetting(directory, ended === undefined)
+  const { loadUndelivered } = await import('../../office/mail/index.ts')
+  const isUndelivered = ended || options.undelivered ? undefined : await loadUndelivered(directory)
+  const plan = await planForgetting(directory, ended === undefined, isUndelivered)
   const files = plan.files.length
-  const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)
+  const part = plan.kept ? ` and ${count(plan.kept.deleted, 'code')}` : ''
+  const done = await context.agrees(plan.text, `Delete ${count(files, 'file')}${part} for good?`)
   if (done) {
     await forgetCredentials(plan)
-    context.say(`\n${context.count(files, 'file was', 'files were')} deleted.`)
+    context.say(
+      `\n${part ? `${count(files, 'file')}${part} were` : context.count(files, 'file was', 'files were')} deleted.`,
+    )
   } else sayDeclined(context, 'Nothing was deleted.', 'To delete the files')
   context.say(plan.remedy && withRemedy('', plan.remedy, { directory }))
-  context.end({ done, files })
+  context.end({ done, files, undelivered: plan.kept?.holders.length })
 }

@@ -74,7 +74,7 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
     obstacle: task === undefined ? 'others' : task.obstacle,
     // E-mails contain a voter's first code, or refer to it. This list is empty if the register is deleted.
     recipients: (await readRecipients(folder.credentials, record.addresses)).filter(
-      ({ voter }) => !changed.has(voter),
+      ({ voter, letter }) => !changed.has(voter) && letter === undefined,
     ),
     page: progress.letters?.page || (page[0] ?? ''),
     contact: findContact(folder, progress, telephone) ?? contact,

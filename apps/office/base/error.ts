@@ -32,6 +32,8 @@ export type OfficeErrorCode =
   | ('wrong-phase' | 'wrong-version' | 'poll-incomplete' | 'papers-unlike')
   /** The voters are not valid, or are not those of the roll. */
   | ('voters-invalid' | 'name-missing' | 'column-missing' | 'cell-unclear' | 'people-differ')
+  /** A new name on the list of a corrected copy can be a former voter. */
+  | 'voter-unclear'
   /** The election has accepted another roll. */
   | 'roll-exists'
   /** The roll cannot be signed. */

@@ -181,6 +181,8 @@ export interface RollFiles {
   readonly roll: string
   /** The path of the confidential `register.csv`. Missing only for ballot papers. */
   readonly register?: string
+  /** For a corrected copy, your register of its original, if that had an accepted roll. */
+  readonly oldRegister?: string
 }
 
 /** The fields that the command of the same act prints with `--json`. */
@@ -280,7 +282,7 @@ export interface Registrar {
    * If it has the codes of this election and these voters, in any order, they are returned as they were made.
    * Other codes there fail with `file-exists`. Once a code is replaced or removed, it fails with `usage`.
    *
-   * Codes for corrected copies, and for elections with exchanges or return codes, need the commands.
+   * Codes for elections with exchanges or return codes need the commands.
    */
   makeCodes(
     id: string,
@@ -292,6 +294,31 @@ export interface Registrar {
       readonly credential: string
       readonly link?: string
     }[]
+  }>
+  /**
+   * Carries the codes in the directory `from` over to a corrected copy, like `psephos credentials copy`. It signs
+   * nothing. Give the same `voters` to `planRoll`: both add and remove voters as the registrars did. `codes` has
+   * only the voters who need a new code.
+   *
+   * It fails with `voter-unclear` if `voters` has a new name and lacks a former voter. The error's `values` list
+   * them as `names` and `former`. Then say who they are, by those texts or by name, number or e-mail address.
+   */
+  copyCodes(
+    id: string,
+    options: {
+      readonly voters: readonly VoterRecord[]
+      readonly from: string
+      readonly out: string
+      /** The former voter that each of these new names is. */
+      readonly same?: Readonly<Record<string, string>>
+      /** The new names that are no former voter. */
+      readonly different?: readonly string[]
+      /** Whether each name that is still unclear is no former voter. */
+      readonly areOthersNew?: boolean
+    },
+  ): Promise<{
+    readonly files: RollFiles
+    readonly codes: readonly { readonly voter: VoterRecord; readonly credential: string }[]
   }>
   /**
    * Plans to publish and sign a roll, like `psephos roll publish`. Fails unless it has exactly these voters

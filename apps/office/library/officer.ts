@@ -128,6 +128,7 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   'upgrade-network': 'Upgrade the network, or use psephos 0.9.',
   'mail-again':
     'To repeat these e-mails, plan with "again". To correct an address, give "voter" and "address".',
+  'identify-names': 'Name former voters in "same". If all other names are other people, give "areOthersNew".',
   // Paper
   'give-register': 'Give it as "registers".',
   // Requests

@@ -46,7 +46,7 @@ import { createMailPlanner } from './mail.ts'
 import { type Officer, offerAct, openOfficer } from './officer.ts'
 import { createPaperPlanners } from './paper.ts'
 import { createRequestPlanner, type EndedPlan, offerRequest } from './request.ts'
-import { createCodeMaker, createRollPlanner } from './rolls.ts'
+import { createCodeCopier, createCodeMaker, createRollPlanner } from './rolls.ts'
 
 const CHANGING = DISCLOSING.extend({ mayRelease: FLAG })
 const MOTION_ACT = z.strictObject({
@@ -106,6 +106,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
   return {
     ...createPaperPlanners(officer),
     makeCodes: createCodeMaker(officer),
+    copyCodes: createCodeCopier(officer),
     planMailing: createMailPlanner(officer),
     planRoll: createRollPlanner(officer, true),
     planRollSignature: createRollPlanner(officer, false),

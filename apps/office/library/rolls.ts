@@ -2,7 +2,8 @@
 
 import { join } from 'node:path'
 import * as z from 'zod'
-import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
+import { type Client, currentRecords, type ElectionGroup, readOriginals } from '../../../client/index.ts'
+import { present } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   type ElectionRecord,
@@ -16,25 +17,41 @@ import { fetchSignedRolls, planRolls } from '../acts/roll/roll-signing.ts'
 import { describeSigned, ROLL } from '../acts/roll/view.ts'
 import { warn } from '../base/diagnostics/message.ts'
 import { usageError } from '../base/error.ts'
+import { readBytesAs } from '../base/files/read-write.ts'
+import { CREDENTIALS_BYTES_MAX } from '../base/limits.ts'
 import { openColumns, openColumnWarning } from '../importing/voters/open-columns.ts'
 import { requiredScale, rescaleList } from '../importing/voters/scale.ts'
 import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../network/queries/papers.ts'
 import { fetchExchanges } from '../network/queries/records.ts'
+import { copyCodes } from '../register/codes/changes/copy.ts'
+import { labelOf } from '../register/codes/compare.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
-import { loadAllCodes } from '../register/codes/credentials-file.ts'
+import {
+  credentialsIn,
+  loadAllCodes,
+  readCredentials,
+  registerIn,
+} from '../register/codes/credentials-file.ts'
 import { wantedSpares } from '../register/codes/wanted-spares.ts'
 import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
-import { checkArgument, checkId, checkOptions, OPTIONAL_TEXT, TEXT } from './arguments.ts'
+import { checkArgument, checkId, checkOptions, FLAG, OPTIONAL_TEXT, TEXT, TEXTS } from './arguments.ts'
 import { fillAtomically, finishFilling, loadEarlierCodes, requireUnrevoked } from './codes.ts'
 import { type Officer, offerAct } from './officer.ts'
 import { buildVoterList } from './voters.ts'
 
 const MAKING = z.strictObject({ voters: z.unknown(), out: TEXT.min(1), page: OPTIONAL_TEXT })
-const REGISTERS = z.strictObject({ roll: TEXT, register: z.undefined().optional() })
-const FILES = REGISTERS.extend({ register: TEXT })
+const COPYING = MAKING.omit({ page: true }).extend({
+  from: TEXT.min(1),
+  same: z.record(TEXT, TEXT).optional(),
+  different: TEXTS.optional(),
+  areOthersNew: FLAG,
+})
+const ABSENT = z.undefined().optional()
+const REGISTERS = z.strictObject({ roll: TEXT, register: ABSENT, oldRegister: ABSENT })
+const FILES = REGISTERS.extend({ register: TEXT, oldRegister: OPTIONAL_TEXT })
 
 /** Returns `makeCodes` of a registrar. */
 export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
@@ -92,6 +109,41 @@ export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
   }
 }
 
+/** Returns `copyCodes` of a registrar. */
+export function createCodeCopier(officer: Officer): Registrar['copyCodes'] {
+  return async (id, copying) => {
+    const { from, out, voters, ...answers } = checkOptions(COPYING, copying)
+    const list = buildVoterList(voters)
+    const election = checkId(id)
+
+    return officer.run(async ({ client, reporter }) => {
+      const { record } = await client.election(election)
+      const original = (await readOriginals(client, record)).at(-1)?.record
+      if (provisionsOf(record).returnCodes)
+        throw usageError('return codes need printed letters; use psephos credentials copy')
+      if (record.roll !== undefined || hasEndedWithoutResult(record))
+        throw usageError(`no codes were made: ${electionName(record)} takes no other roll`)
+
+      const oldRegister = await registerIn(from)
+      const options = { election, voters: list.path, listOnly: true, oldCodes: from, oldRegister, answers }
+      let labels = new Set<string>()
+      await finishFilling(out)
+      await fillAtomically(out, async (draft) => {
+        labels = new Set((await copyCodes(client, list, { ...options, out: draft }, reporter)).newLetters)
+      })
+
+      const holders = await readBytesAs(await credentialsIn(out), CREDENTIALS_BYTES_MAX, readCredentials)
+      const files = { roll: join(out, 'roll.json'), register: await registerIn(out) }
+      return {
+        files: original?.roll ? { ...files, oldRegister } : files,
+        codes: holders
+          .filter((holder) => labels.has(labelOf(holder)))
+          .map(({ name, id, email, credential }) => ({ voter: { name, id, email }, credential })),
+      }
+    })
+  }
+}
+
 /** Says why new codes that a program hands out would be the wrong ones for this election. */
 async function fetchObstacleToCodes(
   client: Client,
@@ -106,7 +158,7 @@ async function fetchObstacleToCodes(
 
   if (hasEndedWithoutResult(record)) return `is ${statusOf(record)}; it needs a new draft`
   if (record.roll !== undefined) return 'has accepted its roll already, and "out" does not have its codes'
-  if (isCorrectedElectionCopy(record)) return 'is a corrected copy; use psephos credentials copy'
+  if (isCorrectedElectionCopy(record)) return 'is a corrected copy; use copyCodes'
   if (provisionsOf(record).returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
 
@@ -117,7 +169,7 @@ async function fetchObstacleToCodes(
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function createRollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters) => {
-    const { roll, register } = mayNamePapers(checkId(id))
+    const { roll, register, oldRegister } = mayNamePapers(checkId(id))
       ? checkArgument('files', REGISTERS, files)
       : checkArgument('files', FILES, files)
     const list = buildVoterList(voters)
@@ -129,6 +181,7 @@ export function createRollPlanner(officer: Officer, publishes: boolean): Registr
           signer: { key: officer.keyFile, signingKey: key },
           list,
           register: register === undefined ? undefined : [register],
+          ...present({ oldRegister }),
           publishes,
           isRepeatable: true,
           notesPath: true,

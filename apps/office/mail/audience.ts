@@ -1,6 +1,7 @@
 /**
  * Finds the people to whom a mailing writes. A voter with a spare code gets it only on request, because the mailbox
- * may have leaked the first code. A proxy's code is never sent, because the address is the voter's.
+ * may have leaked the first code. A proxy's code is never sent, because the address is the voter's. Both rules
+ * also hold for the codes that a corrected copy has taken over.
  */
 
 import { join } from 'node:path'
@@ -129,7 +130,8 @@ export async function fetchAudience(
       ...holder,
       ...present({ address: address ?? (addresses ? undefined : logged.addresses.get(holder.voter)) }),
     }
-    const mayWrite = !revoked || (spare && (voter !== undefined || logged.triesOf('codes', holder.voter) > 0))
+    const isAsked = voter !== undefined || logged.triesOf('codes', holder.voter) > 0
+    const mayWrite = mailing === 'cast' || allowsMail(recipient, revoked !== undefined, isAsked)
     if (mayWrite && recipient.address !== undefined) reachable.push(recipient)
     else skipped.push(toMissed(recipient, mayWrite ? 'no-address' : 'spare-code'))
   }
@@ -151,6 +153,11 @@ export async function fetchAudience(
     skipped,
     specimen,
   }
+}
+
+function allowsMail({ first, letter }: MailRecipient, isRevoked: boolean, isAsked: boolean): boolean {
+  if (isRevoked) return first !== undefined && isAsked
+  return letter === undefined || (letter === 'spare' && isAsked)
 }
 
 function checkOptions(options: AudienceOptions): AudienceOptions {

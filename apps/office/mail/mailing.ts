@@ -209,7 +209,7 @@ function selectWork(recipients: readonly MailRecipient[], input: MailingInput, r
     stamps,
     isPast: round < current,
     isCodeShared: coded.some((one) => record.hasCodeElsewhere(one.voter, moved.includes(one))),
-    isSpareToOld: coded.some((one) => one.first && !isMoved(one)),
+    isSpareToOld: coded.some((one) => (one.first ?? one.letter) && !isMoved(one)),
   }
 }
 

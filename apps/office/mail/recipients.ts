@@ -21,6 +21,7 @@ import {
   readCredentials,
   registerIn,
 } from '../register/codes/credentials-file.ts'
+import type { LineHistory } from '../register/codes/history.ts'
 import { type RegisterEntry, readRegister, readSpareCodes } from '../register/codes/register.ts'
 import { loadReturnSecrets } from '../register/codes/return-secret.ts'
 
@@ -29,6 +30,8 @@ export interface MailRecipient extends ListedPerson {
   readonly voter: string
   /** The voter's first public credential, if `voter` is that of a spare code. */
   readonly first?: string
+  /** Set if the original of a corrected copy has revoked the voter's first code. */
+  readonly letter?: LineHistory['letter']
   /** The voter's e-mail address; undefined if the list has no valid one. */
   readonly address?: string | undefined
   /** For the mailing `cast`: the names of the ballot papers on which a ballot counts for the voter. */
@@ -77,8 +80,9 @@ export async function loadRecipients(
   })
 }
 
-function recipientOf({ name, id, email, credentialOf }: RegisterEntry): MailRecipient {
-  return recipientAt({ name, voter: toHex(credentialOf()), ...present({ id, email }) }, email ?? '')
+function recipientOf({ name, id, email, history, credentialOf }: RegisterEntry): MailRecipient {
+  const details = present({ id, email, letter: history?.letter })
+  return recipientAt({ name, voter: toHex(credentialOf()), ...details }, email ?? '')
 }
 
 /** Returns the voter with the address from a cell, or without an address if the cell has no valid one. */
@@ -126,7 +130,7 @@ export class RecipientCodes {
     if (code !== undefined) return code
     throw new OfficeError(
       'credentials-invalid',
-      'the list of credentials and the register belong to different elections, ' +
+      'the list of credentials lacks a code of the register. If you have not deleted it, the files belong to different elections, ' +
         'or one of them was changed: restore both from a backup',
     )
   }

@@ -77,6 +77,11 @@ export class MailRecord {
     return this.#states.get(mailing)?.get(voter) ?? WAITING
   }
 
+  /** Whether the log has any e-mail of a mailing, or its beginning. */
+  hasEntries(mailing: Mailing): boolean {
+    return this.#begun.has(mailing) || this.#states.has(mailing)
+  }
+
   /** Returns how many times the desk has tried to send a voter the e-mail of a mailing. */
   triesOf(mailing: Mailing, voter: string): number {
     return this.#tries.get(`${mailing} ${voter}`) ?? 0

@@ -1,13 +1,19 @@
 /** `psephos mail` and `planMailing` share one log, and write to a real mail server. */
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { Administrator, type MailingOptions, Registrar } from '../../../apps/office/library/office.ts'
+import {
+  Administrator,
+  type MailingOptions,
+  type Plan,
+  Registrar,
+} from '../../../apps/office/library/office.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
+import { codesIn } from '../../support/desk/spares.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 import { inTown, type OfficeTown } from '../../support/office/town.ts'
-import { aPerson } from '../../support/processes/command-line.ts'
+import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 
 const questions = [{ question: 'Build it?', answers: ['Yes', 'No'], min: 1, max: 1 }]
 const TERMS = { name: 'Club', timeZone: 'UTC', opensAt: '+1h', closesAt: '+2h', spares: 3 }
@@ -24,6 +30,8 @@ interface Club extends OfficeTown {
   readonly id: string
   readonly smtp: TestMailServer
   readonly registrar: Registrar
+  readonly second: Registrar
+  readonly administrator: Administrator
   /** Runs the command with `--yes`, and returns its JSON. */
   mail(mailing: string, ...more: readonly string[]): Promise<ReturnType<JSON['parse']>>
   plan(mailing: MailingOptions['mailing'], more?: object): ReturnType<Registrar['planMailing']>
@@ -63,6 +71,8 @@ function inClub(
         id,
         smtp,
         registrar,
+        second,
+        administrator,
         mail: async (mailing, ...more) => {
           const options = [...settings, ...more, '--yes', '--json']
           const { stdout, stderr } = await run('mail', mailing, id, path('codes'), ...options)
@@ -91,6 +101,8 @@ function inClub(
 
 const namesIn = (list: readonly { name: string; state: string }[]): readonly string[] =>
   list.map(({ name, state }) => `${name} ${state}`)
+const agree = (plan: Pick<Plan<unknown>, 'sign' | 'problems'>) =>
+  plan.sign({ accept: plan.problems.map(({ code }) => code) })
 const receivers = ({ mails }: TestMailServer): string => mails.map(({ to }) => to.split('@')[0]).join()
 
 describe('a mailing by command and by program', () => {
@@ -295,6 +307,74 @@ describe('a mailing by command and by program', () => {
         assert.deepEqual([(await mail('codes')).ok, smtp.mails.length], [true, 6])
       },
     ))
+
+  it('keeps the codes that were not delivered when the others are forgotten', () => {
+    let isFull = true
+    const refuses = (to: string) => (isFull && to.startsWith('Cy') ? smtpRejection(550, 'full') : undefined)
+    return inClub({ refuses }, async ({ mail, path, codesOf }) => {
+      const list = path('codes/credentials.csv')
+      const [, , cy, dora] = codesIn(list)
+      const forget = (...more: string[]) =>
+        runCommand(['credentials', 'forget', path('codes'), '--yes', ...more])
+      await mail('codes')
+      assert.match((await forget()).stdout, /"Cy \(3\)",\s+"Dora/)
+      assert.deepEqual(codesIn(list), [cy, dora])
+      assert.match((await forget()).stderr, /nothing-to-forget.*--undelivered/s)
+
+      isFull = false
+      await mail('codes', '--again')
+      await forget()
+      assert.deepEqual([codesOf('Cy'), codesIn(list)], [[cy], [dora]])
+      await forget('--undelivered')
+      assert.equal(existsSync(list), false)
+    })
+  })
+
+  it("sends no proxy's code after corrections, and a spare only on request", () =>
+    inClub({}, async ({ id, path, smtp, registrar, second, administrator, codesOf }) => {
+      const signBoth = async (plan: (one: Registrar) => Promise<Plan<unknown>>): Promise<void> => {
+        for (const one of [registrar, second]) await agree(await plan(one))
+      }
+      const reason = { reason: 'On request' }
+      const registers = [path('codes/register.csv')]
+      await signBoth((one) =>
+        one.planVoterChange(id, { kind: 'proxy', voter: 'Ada' }, { registers, ...reason }),
+      )
+      await signBoth((one) =>
+        one.planVoterChange(id, { kind: 'replace', voter: 'Ben' }, { registers, ...reason }),
+      )
+      const [proxy, spare] = codesIn(path('codes/spare-codes.csv'))
+
+      const respelt = voters.map((voter) => ({ ...voter, name: `${voter.name} Lee` }))
+      let [corrects, from] = [id, path('codes')]
+      for (const out of [path('one'), path('two')]) {
+        await signBoth((one) => one.planChange(corrects, { kind: 'cancel' }, reason))
+        const draft = await administrator.planDraft({ ...TERMS, questions, corrects })
+        await agree(draft)
+        const { files, codes } = await registrar.copyCodes(draft.id, { voters: respelt, from, out })
+        await agree(await registrar.planRoll(draft.id, files, respelt))
+        await agree(await second.planRollSignature(draft.id, files, respelt))
+        assert.deepEqual(codes, [])
+        ;[corrects, from] = [draft.id, out]
+      }
+      const holds = (name: string): boolean => codesIn(`${from}/${name}`).includes(proxy!)
+      assert.deepEqual([holds('credentials.csv'), holds('spare-codes.csv')], [false, true])
+
+      const mailing = {
+        mailing: 'codes',
+        directory: from,
+        server: { ...smtp.settings, pace: 6000 },
+        page,
+      } as const
+      const { skipped } = await (await registrar.planMailing(corrects, mailing)).send({ accept })
+      assert.deepEqual(namesIn(skipped), ['Ben Lee spare-code', 'Dora Lee no-address', 'Ada Lee spare-code'])
+      assert.equal(receivers(smtp), 'Cy')
+      await assert.rejects(registrar.planMailing(corrects, { ...mailing, voter: 'Ada Lee' }), /has a proxy/)
+      const single = await registrar.planMailing(corrects, { ...mailing, voter: 'Ben Lee' })
+      await assert.rejects(single.send({ accept }), { message: /spare-to-old-address/ })
+      await single.send({ accept: [...accept, 'spare-to-old-address'] })
+      assert.deepEqual(codesOf('Ben'), [spare])
+    }))
 
   it('stops at a signal after the e-mail in flight', () => {
     const stop = new AbortController()

@@ -184,6 +184,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/network/site.ts readSite': 'parsePageAddress, parseSite',
   'apps/office/documents/letters/letters.ts readLetters': 'readCredentials, parseRoll',
   'apps/office/documents/letters/voters-papers.ts readVotersPapers': 'readHolders',
+  'apps/desk/pages/voters/identities.ts readAnswers': 'readForm, and a schema for one field',
   'apps/office/mail/recipients.ts readRecipients': 'readHolders',
   'apps/office/register/codes/voters-page.ts readPages': 'parsePageAddress',
   'apps/cli/credential.ts readCredential': 'readSecret, parseLetterLink',

@@ -29,6 +29,7 @@ import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
 import { plannedRecords } from '../draft-context.ts'
 import { timeIn } from '../draft-editing.ts'
+import { unlessFailed } from '../failures.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { liveAmong } from '../members.ts'
 import { settleEarlierPaper } from '../paper/earlier-paper.ts'
@@ -165,7 +166,9 @@ async function signRoll(
   if (voters === undefined || !isToDo(copy.snapshot, 'codes')) return false
   if (publishedRolls(copy).length > 0 || (await hashList(copy.folder, voters)) !== content.list) return false
 
-  const { problems, keepsCodes, count } = await planCodes(desk, copy, voters)
+  const planned = await unlessFailed(planCodes(desk, copy, voters), 'voter-unclear')
+  if (planned === undefined) return false
+  const { problems, keepsCodes, count } = planned
   const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)
   if (problems.length > 0 || keepsCodes !== content.keepsLetters || hasNewVoters) return false
 

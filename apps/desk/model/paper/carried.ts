@@ -9,7 +9,7 @@ import {
   fetchUncarried,
   type Registers,
 } from '../../../office/acts/index.ts'
-import { fetchMissedRevocations, finderOf, type MissedRevocation } from '../../../office/register/index.ts'
+import { fetchMissedRevocations, type MissedRevocation, tracerOf } from '../../../office/register/index.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { folderOf } from '../desk.ts'
@@ -44,7 +44,7 @@ async function compareWithOriginal(
   )
   if (carried === undefined) return undefined
 
-  const find = finderOf((await loadPaperPeople(home)) ?? [])
+  const find = tracerOf((await loadPaperPeople(home)) ?? [])
   const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = collect(lacking, ({ person }) => find(person))
   return {

@@ -108,11 +108,15 @@ async function loadElectorate(
           registered.flat(),
           (await unlessFailed(loadUnregistered(election, registers))) ?? [],
         )
-    const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
+    const voters = people.map(({ credentialOf, isSecret: _, history, ...person }) => ({
       ...person,
       about: aboutOf({ ...person, others: person.listed?.others ?? [] }, address),
       credential: toHex(credentialOf()),
-      ...present({ revoked: register?.status(person).revoked }),
+      ...present({
+        revoked:
+          register?.status(person).revoked ??
+          (history?.letter === 'proxy' ? ('replaced' as const) : undefined),
+      }),
       ...(isTicket && { isTicket }),
     }))
     return { people: voters, absent: absent.map((voter) => ({ ...voter, about: aboutOf(voter, address) })) }
@@ -134,5 +138,8 @@ async function loadUnregistered(
   const counted = await loadCounted(folder)
   const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
   const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
-  return [...(await loadMissingVoters(paths)), ...(await loadEnrolledVoters(paths))]
+  return [
+    ...(await loadMissingVoters(paths)),
+    ...(await loadEnrolledVoters(paths, counted?.rolls.map(({ election }) => election) ?? [])),
+  ]
 }

@@ -20,7 +20,9 @@ import {
   motionsText,
   REGISTERS_FILE,
   readRoll,
+  registerIn,
   tableOf,
+  type VoterAnswers,
   wantedSpares,
   withProblems,
 } from '../../../office/register/index.ts'
@@ -48,19 +50,24 @@ export function hasCodesFor({ progress, snapshot: { files } }: DeskElection, vot
 
 /**
  * Returns how many people get a code, and the warnings about them. A copy repeats its original's changes of
- * voters.
+ * voters. It fails with `voter-unclear` until `answers` say who the new names on its list are.
  */
 export function planCodes(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
+  answers: VoterAnswers = {},
 ): Promise<Pick<ActPlan, 'problems'> & { count: number; keepsCodes: boolean; people?: string }> {
   return withProblems(desk.work.reporter, async (findings) => {
     const old = await findOldFiles(desk, election)
     if (old === undefined) return { count: voters.voters, keepsCodes: false }
 
     const client = await desk.network!.client()
-    const former = await loadOriginalRegister(client, ownRecord(election)!, old)
+    // Codes that are made already have the answers in their register.
+    const said = hasCodesFor(election, voters)
+      ? { register: await registerIn(election.folder.credentials) }
+      : { answers }
+    const former = await loadOriginalRegister(client, ownRecord(election)!, { ...old, ...said })
     const listed = (await loadVoters(election.folder, voters)).voters
     const list = correctList(listed, former, findings.under('corrected-list'))
     const people = sha256Hex(JSON.stringify(list.map((voter) => [personKey(voter), `${voter.weight}`])))
@@ -79,9 +86,10 @@ export function publishCodes(
   election: DeskElection,
   voters: StoredList,
   session: ApprovedSession,
+  answers: VoterAnswers = {},
 ): Promise<void> {
   return desk.keyring.holding(session.key, () =>
-    inLongTurn(election.folder, () => publish(desk, election, voters, session)),
+    inLongTurn(election.folder, () => publish(desk, election, voters, session, answers)),
   )
 }
 
@@ -90,6 +98,7 @@ async function publish(
   election: DeskElection,
   voters: StoredList,
   session: ApprovedSession,
+  answers: VoterAnswers,
 ): Promise<void> {
   const { uuid, folder, papers } = election
   const hashIn = async (...segments: string[]): Promise<Uint8Array> =>
@@ -101,7 +110,7 @@ async function publish(
     const replaces = folder.roll() !== undefined
     const directory = replaces ? `${folder.credentials}.new-roll` : folder.credentials
     await createDirectoryAtomically(directory, 'file-exists', (out) =>
-      generate(desk, election, voters, out, session),
+      generate(desk, election, voters, out, session, answers),
     )
     if (replaces) {
       const hash = toHex(await hashIn(directory))
@@ -133,6 +142,7 @@ async function generate(
   voters: StoredList,
   out: string,
   { client, reporter, key, trust }: SigningSession,
+  answers: VoterAnswers,
 ): Promise<unknown> {
   const { uuid, papers, members, folder } = election
   const { page } = await presentSettings(desk)
@@ -165,7 +175,7 @@ async function generate(
       quiet,
     )
 
-  const { newLetters } = await copyCodes(client, list, { ...options, ...old }, quiet)
+  const { newLetters } = await copyCodes(client, list, { ...options, ...old, answers }, quiet)
   await inheritAddresses(folder, out, list.voters, originals)
   if (old.oldCodes === undefined)
     return folder.progress.set({ printed: [], codesFrom: undefined, isDelivered: undefined })

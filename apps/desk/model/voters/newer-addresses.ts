@@ -17,7 +17,14 @@ import {
   personKey,
 } from '../../../office/importing/index.ts'
 import { readRecipients } from '../../../office/mail/index.ts'
-import { readHolders, readRegister, tableOf, type VoterTable } from '../../../office/register/index.ts'
+import {
+  formerNamesOf,
+  HISTORY_COLUMN,
+  readHolders,
+  readRegister,
+  tableOf,
+  type VoterTable,
+} from '../../../office/register/index.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { hasList, loadVoters } from './list.ts'
@@ -65,7 +72,8 @@ export async function inheritAddresses(
 ): Promise<void> {
   const lineOf = (voter: ListedVoter): string => JSON.stringify([personKey(voter), voter.others ?? []])
   // The list can still have a removed voter, whose name may now belong to an added one.
-  const holders = new Set((await readRegister(folder.uuid, join(directory, 'register.csv'))).map(personKey))
+  const people = await readRegister(folder.uuid, join(directory, 'register.csv'))
+  const holders = new Set(people.map(personKey))
   const lines = new Set(list.filter((voter) => holders.has(personKey(voter))).map(lineOf))
   const isDue = (before: ListedVoter, after: ListedVoter): boolean =>
     lines.has(lineOf(before)) && lineOf({ ...after, id: before.id ?? '' }) !== lineOf(before)
@@ -88,8 +96,9 @@ export async function inheritAddresses(
   if (addresses.size === 0) return
   const former = await readRecipients(last.credentials)
   const corrected = new Map(former.map((recipient) => [personKey(recipient), addresses.get(recipient.voter)]))
-  for (const recipient of await readRecipients(directory)) {
-    const address = corrected.get(personKey(recipient))
+  for (const [i, recipient] of (await readRecipients(directory)).entries()) {
+    const respelt = formerNamesOf(people[i]!).filter(({ email }) => email === recipient.email)
+    const address = [recipient, ...respelt].map((one) => corrected.get(personKey(one))).find(Boolean)
     if (address !== undefined)
       await mailLogOf(folder).note({ what: 'address', voter: recipient.voter, address })
   }
@@ -112,7 +121,9 @@ async function readMerged(
   const id = columns.find((column) => kindOf(column) === 'id')
   const isId = (column: string): boolean =>
     column === id || (kindOf(column) === 'id' && !headingsOf(before).includes(column))
-  const unchanged = columns.filter((column) => ['weight', 'voting link'].includes(column) || isId(column))
+  const unchanged = columns.filter(
+    (column) => ['weight', 'voting link', HISTORY_COLUMN].includes(column) || isId(column),
+  )
 
   const keepsOld = keepsOldAddresses(before, after)
   // The parts of an incomplete address must not mix with the old one.

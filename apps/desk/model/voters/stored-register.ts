@@ -11,6 +11,8 @@ import type { ListedVoter } from '../../../office/importing/index.ts'
 import {
   type ComparedVoter,
   finderOf,
+  HISTORY_COLUMN,
+  historyCell,
   labelOf,
   quotedNames,
   type RegisterEntry,
@@ -20,7 +22,7 @@ import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../
 import { ifExists } from '../../store/small-files.ts'
 import type { PublishedElection } from '../members.ts'
 
-type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'credential'>
+type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'credential' | 'history'>
 
 /**
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
@@ -38,8 +40,12 @@ export async function storeRegister(
       await requireSame(path, voters)
       return undefined
     }
-    const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
-    return csvChunks(['name', 'credential', 'number', 'email'], rows)
+    const carried = voters.some(({ history }) => history) ? [HISTORY_COLUMN] : []
+    const rows = voters.map((voter) => {
+      const { name, credential, id = '', email = '' } = voter
+      return [name, credential, id, email, ...carried.map(() => historyCell(voter))]
+    })
+    return csvChunks(['name', 'credential', 'number', 'email', ...carried], rows)
   })
 }
 

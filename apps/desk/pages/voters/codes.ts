@@ -3,9 +3,10 @@
  * file for the other registrars. The roll contains no names.
  */
 
+import { hasFields } from '../../../../core/base/index.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, replacementProblems } from '../../../office/acts/index.ts'
-import { listProblems, say } from '../../../office/base/index.ts'
+import { isFailure, listProblems, say } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
@@ -27,6 +28,7 @@ import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type Pag
 import { redrawing } from '../refusals.ts'
 import { backupForm } from '../safekeeping/backup.ts'
 import { handOverRoll } from '../safekeeping/register.ts'
+import { askAboutNames, readAnswers, type UnclearNames } from './identities.ts'
 import { drawOutcome, showRollSigning } from './signing.ts'
 import { drawTableLinks } from './table.ts'
 
@@ -114,7 +116,24 @@ export async function showCodesSigning(
 ): Promise<PageResponse> {
   const { uuid, folder, progress, snapshot } = election
   const voters = offered ?? progress.voters!
-  const { problems: doubts, ...codes } = await planCodes(request, election, voters)
+  const answers = readAnswers(form)
+  const path = offered ? 'voters' : 'codes'
+  const fields = {
+    ...(offered && { does: 'take', seen: form!.text('seen') }),
+    ...(hasFields(answers) && { answers: JSON.stringify(answers) }),
+  }
+  const planned = await planCodes(request, election, voters, answers).catch((error: unknown) => {
+    if (isFailure(error, 'voter-unclear')) return error
+    throw error
+  })
+  if (planned instanceof Error)
+    return askAboutNames(
+      request,
+      { path, fields: { election: uuid, ...fields } },
+      planned.values as UnclearNames,
+    )
+
+  const { problems: doubts, ...codes } = planned
   const record = ownRecord(election)
   const needsLetters = !codes.keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
 
@@ -133,13 +152,13 @@ export async function showCodesSigning(
     source: { kind: 'codes', ...codes, ...digests, replaces, isResumed, needsLetters } as const,
     problems: [...problems, ...(isResumed ? [] : replacementProblems(election.members)), ...doubts],
     more: !offered && details(request.texts.voters.title, drawTableLinks(request.texts, uuid)),
-    path: offered ? 'voters' : 'codes',
-    fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
+    path,
+    fields,
     next: linkTo('codes', uuid),
     sign: async (_: unknown, session: ApprovedSession) => {
       // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
       if (offered) await useList(folder, offered)
-      await publishCodes(request, election, voters, session)
+      await publishCodes(request, election, voters, session, answers)
     },
   }
 

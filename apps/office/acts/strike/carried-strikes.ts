@@ -15,6 +15,7 @@ import { singleRegister } from '../../register/codes/changes/added.ts'
 import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import { registersIn } from '../../register/codes/forget.ts'
+import type { TracedPerson } from '../../register/codes/history.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { firstKey, struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
@@ -26,7 +27,8 @@ import type { StrikeOutcome } from './send.ts'
 import { listVoters, planStrikes, STRIKE, type StrikePlan, signStrikes } from './strike.ts'
 
 export interface CarriedVoter extends PaperVoter {
-  readonly person: ListedPerson
+  /** The voter's line in the copy, with any former names. */
+  readonly person: TracedPerson
 }
 
 export interface CarriedStrikes {
@@ -121,8 +123,8 @@ export async function fetchCarriedStrikes(
 
     const inCopy = present.find(person)
     const credential = inCopy && present.currentCode(inCopy)
-    if (credential === undefined) absent.push(labelOf(person))
-    else voters.push({ name: labelOf(person), credential, person })
+    if (inCopy === undefined || credential === undefined) absent.push(labelOf(person))
+    else voters.push({ name: labelOf(inCopy), credential, person: inCopy })
   }
 
   const restored = firsts.length - voters.length - absent.length

@@ -7,6 +7,7 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
+import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import {
   type AddedVoter,
@@ -84,9 +85,13 @@ export async function findListedVoters(
     return doubts
   }
 
-  const findInRegisters = (registers: readonly string[], added: readonly AddedVoter[]) => {
+  const findInRegisters = (
+    registers: readonly string[],
+    added: readonly AddedVoter[],
+    exchanges: readonly string[] = [],
+  ) => {
     warnOfUnseen(added, reporter)
-    return file.findVoters(registers, { ...options, added, readRegister })
+    return file.findVoters(registers, { ...options, added, exchanges, readRegister })
   }
 
   const group = await fetchCodeGroup(client, id)
@@ -113,7 +118,8 @@ export async function findListedVoters(
   const added = loaded.find((register) => register.added.length > 0)?.added ?? []
 
   const doubts = await checkSigned(read, registers)
-  return { ...(await findInRegisters(registers, added)), file, elections: [{ read }], doubts }
+  const exchanges = uuidsOf(recordsRead(await client.exchanges(read)))
+  return { ...(await findInRegisters(registers, added, exchanges)), file, elections: [{ read }], doubts }
 }
 
 /** Marks the voters who were named before a correction. A longer list repeats them, but they may have to vote again. */

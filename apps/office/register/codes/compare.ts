@@ -17,6 +17,7 @@ import { PAPER_ERRORS_MAX } from '../../base/limits.ts'
 import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import type { ListedVoter } from '../../importing/voters/voter-list.ts'
+import { formerNamesOf, type TracedPerson } from './history.ts'
 import type { RegisterEntry } from './register.ts'
 
 /** The differences between a register and a list of voters, as lists of names. */
@@ -58,7 +59,7 @@ export function quotedNames(names: readonly string[]): string {
 }
 
 /** A voter of the registrar's own list, with the public credential in hexadecimal. */
-export interface ComparedVoter extends ListedVoter {
+export interface ComparedVoter extends ListedVoter, TracedPerson {
   readonly credential: string
 }
 
@@ -223,6 +224,16 @@ export function finderOf<T extends ListedPerson>(
     const match = directory.find(person)
     return typeof match === 'object' && isSamePerson(person, match) ? match : undefined
   }
+}
+
+/** Like {@link finderOf}, but also follows former names. It takes a register's word, so it must check no roll. */
+export function tracerOf<T extends TracedPerson>(
+  list: readonly T[],
+): (person: TracedPerson) => T | undefined {
+  const find = finderOf(list)
+  const findFormer = finderOf(list.flatMap((line) => formerNamesOf(line).map((name) => ({ ...name, line }))))
+  const trace = (person: ListedPerson): T | undefined => find(person) ?? findFormer(person)?.line
+  return (person) => trace(person) ?? formerNamesOf(person).map(trace).find(Boolean)
 }
 
 function isSamePerson(person: ListedPerson, voter: ListedPerson): boolean {

@@ -3,7 +3,7 @@
  * directory with mode 0700:
  * - `credentials.csv` lists each voter's name, credential and weight. With `--page`, it also has a link that
  *   opens the voters' page with that credential.
- * - `spare-codes.csv` has the spare codes, if there are any.
+ * - `spare-codes.csv` has the spare codes, if there are any, and the codes that a copy keeps for proxies.
  * - `return-secret.json` has the secret of the check numbers, if the election has return codes.
  * - `mapping.json` says how the list of voters was read.
  * - `voters/` has one file per voter, which contains only the credential.
@@ -40,6 +40,7 @@ import { ownVotes, scaleOf } from '../../importing/voters/scale.ts'
 import type { ListedVoter, VoterList } from '../../importing/voters/voter-list.ts'
 import type { VoterFileOptions } from '../../importing/voters/voters-file.ts'
 import type { SigningKey } from '../../network/session.ts'
+import { HISTORY_COLUMN, historyCell, type TracedPerson } from './history.ts'
 import { issueHere, issueOnThreads, type NewCredentials, pointAt, pointsFor } from './issue.ts'
 import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
@@ -81,7 +82,7 @@ type LinkOf = (credential: string) => string
 /** The voters on a list, and the headings of the list's extra columns. */
 export interface VoterTable extends Partial<Pick<VoterList, 'address' | 'paperColumns'>> {
   readonly mapping?: VoterMapping
-  readonly voters: readonly ListedVoter[]
+  readonly voters: readonly (ListedVoter & TracedPerson)[]
   readonly isWeighted: boolean
   /** The headings of the columns with voter numbers and e-mail addresses. */
   readonly headings: { readonly id?: string; readonly email?: string }
@@ -174,8 +175,8 @@ export function sparesFor(
 }
 
 /**
- * Writes the private files and the roll. The lines of the spares follow the voters in the table. The joint
- * set of several ballot papers (`isJoint`) gets no secret for return codes, because each paper has its own.
+ * Writes the private files and the roll. The table has the voters, then those with a proxy, then the spares.
+ * The joint set of several ballot papers (`isJoint`) gets no secret for return codes, because each paper has its own.
  */
 export async function writeCodeSet(
   directory: string,
@@ -191,10 +192,10 @@ export async function writeCodeSet(
   if (returnCodes && !options.isJoint) await writeReturnSecret(directory, election, encryptsWith)
 
   const entries = entriesOf(table.voters, made)
-  const first = countWhere(table.voters, isPerson)
-  const spares = new Set(entries.slice(first))
+  const spares = new Set(entries.slice(countWhere(table.voters, isPerson)))
+  const first = countWhere(table.voters, hasOwnCode)
   const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
-  if (spares.size > 0 && !options.omitsCodes)
+  if (rows.length > 0 && !options.omitsCodes)
     await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
   const sorted = spares.size > 0 ? entries.toSorted(byCredential) : []
   const indexes = indexesWhere(sorted, (entry) => spares.has(entry))
@@ -202,6 +203,11 @@ export async function writeCodeSet(
     ...files,
     roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters), indexes),
   }
+}
+
+/** Whether a line's code may go to the person of that line. */
+export function hasOwnCode(line: TracedPerson): boolean {
+  return isPerson(line) && line.history?.letter !== 'proxy'
 }
 
 /**
@@ -324,7 +330,7 @@ export async function writeIssued(
     name: string,
     lines: readonly ListedVoter[],
     heading: readonly string[],
-    rowOf: (voter: ListedVoter, i: number) => readonly string[],
+    rowOf: (voter: ListedVoter & TracedPerson, i: number) => readonly string[],
   ): Promise<string> => {
     const path = join(directory, `${name}.${format}`)
     // An iterator, so that the rows are never all in memory.
@@ -343,7 +349,7 @@ export async function writeIssued(
     ? join(directory, '..', `credentials.${format}`)
     : await write(
         'credentials',
-        voters.filter(isPerson),
+        voters.filter(hasOwnCode),
         // Letters find columns by their headings, so a copied column must not hide one of ours.
         [
           ...fixedHeadings,
@@ -364,15 +370,17 @@ export async function writeIssued(
 
   const writeRegister = (name: string, codes: NewCredentials, uuid?: string): Promise<string> => {
     const seal = uuid === undefined ? [] : [createSealCell(uuid, { voters, headings, isWeighted }, codes)]
+    const carried = voters.some(({ history }) => history) ? [HISTORY_COLUMN] : []
     return write(
       name,
       voters,
-      ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN)],
+      ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN), ...carried],
       (voter, i) => [
         voter.name,
         toHex(pointAt(codes.points, i)),
         ...personal(voter),
         ...seal.map((cell) => (i === 0 ? cell : '')),
+        ...carried.map(() => historyCell(voter)),
       ],
     )
   }
@@ -386,7 +394,7 @@ export async function writeIssued(
   if (listOnly || voters.length > LETTERS_MAX) return files
   return {
     ...files,
-    letters: await writeSingleFiles(join(directory, 'voters'), voters.filter(isPerson), credentials),
+    letters: await writeSingleFiles(join(directory, 'voters'), voters.filter(hasOwnCode), credentials),
   }
 }
 

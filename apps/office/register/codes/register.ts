@@ -22,7 +22,6 @@ import { createReadCache } from '../../base/files/read-cache.ts'
 import { readBytesAs, readInput } from '../../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../base/limits.ts'
 import { readList } from '../../importing/tables/read.ts'
-import type { ListedPerson } from '../../importing/voters/directory.ts'
 import {
   type CredentialHolder,
   convertHolders,
@@ -31,11 +30,12 @@ import {
   readCredentials,
 } from './credentials-file.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
+import { HISTORY_COLUMN, parseHistory, type TracedPerson } from './history.ts'
 import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine, uuidInSeal } from './seal.ts'
 import { isPerson, SPARE_CODES_FILE, type SpareCode, spareIn } from './spare-lines.ts'
 
 /** A voter in a register. */
-export interface RegisterEntry extends ListedPerson {
+export interface RegisterEntry extends TracedPerson {
   /**
    * Returns the public credential. If the file has the private credential, the public one is derived from it.
    * Deriving is slow, so it is put off until this method is called.
@@ -115,7 +115,13 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
     const entry = toRegisterEntry(uuid, holder)
     if (entry === undefined) badLine ??= holder.line
     seal ||= cells[heading.lastIndexOf(SEAL_COLUMN)]
-    return entry
+    // A file of secret codes has the columns of the list, under any heading.
+    const cell = entry && !entry.isSecret && cells[heading.lastIndexOf(HISTORY_COLUMN)]
+    if (!cell) return entry
+    const history = parseHistory(cell)
+    if (history === undefined)
+      throw invalid(`line ${holder.line}: its last cells are damaged; restore the file`)
+    return { ...entry, history }
   }
   const lines = convertHolders(bytes, convert, readList(bytes, {}, text))
   if (!lines.ok) throw invalid(lines.error.detail)
@@ -192,13 +198,13 @@ export async function requireUnbrokenSeal(uuid: string, file: string, read: Regi
     )
 }
 
-/** Reads the spares of a directory of credentials, with their secret codes. */
+/** Reads the spares of a directory of credentials, with their secret codes. Leaves out the codes of a copy's proxies. */
 export async function readSpareCodes(
   directory: string,
 ): Promise<readonly (Partial<SpareCode> & PrivateCredential)[]> {
   const path = join(directory, SPARE_CODES_FILE)
   const lines = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
-  return lines.map((line) => ({ ...line, ...spareIn(line) }))
+  return lines.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line) }))
 }
 
 export async function readSpares(file: string): Promise<readonly SpareLine[]> {

@@ -29,7 +29,7 @@ import {
   type SharedRegisters,
   tagOf,
 } from './changes/added.ts'
-import { finderOf, labelOf } from './compare.ts'
+import { labelOf, tracerOf } from './compare.ts'
 import { type RegisterEntry, readRegisterFile, readSpares, type SpareLine } from './register.ts'
 
 /** The codes of one election or ballot paper. */
@@ -92,7 +92,7 @@ export interface VoterRegister<P extends PaperRegister = PaperRegister> {
   boxes(): readonly (P & PaperPeople)[]
   /** Returns the tag by which the chain names an added voter. */
   tagOf(person: ListedPerson): Uint8Array
-  /** Finds the person of a line from another file. */
+  /** Finds the person of a line from another file, also by a former name. */
   find(person: ListedPerson): RegisterEntry | undefined
   /** Returns the public credential that is valid for a person. Default: in the first election. */
   currentCode(person: ListedPerson, election?: ElectionCodes): Uint8Array | undefined
@@ -189,7 +189,7 @@ function withAdded(people: People, added: People): People {
 }
 
 const indexPeople = memoize((everybody: People) => {
-  const find = finderOf(everybody)
+  const find = tracerOf(everybody)
   const mapCodes = memoize((people: People): Pick<ElectionCodes, 'firsts' | 'owners'> => {
     const firsts = new Map<string, Uint8Array>()
     const owners = new Map<string, ListedPerson>()
@@ -324,10 +324,16 @@ export function currentCodeIn(box: RegisterElection, registered: Uint8Array): Ui
   return first && currentCredential(box.read.record, first)
 }
 
+/** Whether a proxy has a person's code, in this election or since its original. A request counts, too. */
+export function hasProxy(register: VoterRegister, person: RegisterEntry): boolean {
+  return (
+    person.history?.letter === 'proxy' ||
+    register.changes.some((row) => row.kind === 'proxy' && row.person && register.find(row.person) === person)
+  )
+}
+
 /** Returns the spare code that is valid for a person, unless a proxy has it. */
 export function findOwnSpare(register: VoterRegister, person: RegisterEntry): RegisterEntry | undefined {
-  const isProxy = register.changes.some(
-    (row) => row.kind === 'proxy' && row.person && register.find(row.person) === person,
-  )
-  return isProxy ? undefined : register.spares.find(({ number }) => number === register.status(person).letter)
+  if (hasProxy(register, person)) return undefined
+  return register.spares.find(({ number }) => number === register.status(person).letter)
 }

@@ -2,7 +2,6 @@
  * Reads the lists of voters who have not enrolled. `psephos enrolment roll` writes these lists next to the
  * registers.
  */
-import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
 import { personKey } from '../../importing/voters/directory.ts'
@@ -31,20 +30,23 @@ export async function loadMissingVoters(registers: readonly string[]): Promise<r
 }
 
 /**
- * Returns the voters in other exchanges' registers. Looks for them in the directories next to the directories
+ * Returns the voters in the other registers of an election's `exchanges`. Looks for them in the directories next to the directories
  * that hold `registers`.
  *
  * A voter might have a ticket for the reserve exchange only. That voter is neither in the list of missing
  * voters nor in the register of the exchange that took place. Without the other registers, the voter could be
  * mistaken for another voter with the same name.
  */
-export async function loadEnrolledVoters(registers: readonly string[]): Promise<readonly ListedVoter[]> {
+export async function loadEnrolledVoters(
+  registers: readonly string[],
+  exchanges: readonly string[],
+): Promise<readonly ListedVoter[]> {
   const paths = registers.map((path) => resolve(path))
   const parents = paths.flatMap((path) => (isUuid(basename(dirname(path))) ? dirname(dirname(path)) : []))
 
   const voters = new Map<string, ListedVoter>()
   for (const parent of new Set(parents))
-    for (const uuid of (await readdir(parent)).filter(isUuid))
+    for (const uuid of exchanges)
       for (const path of await findExisting(join(parent, uuid), ['register.csv', 'register.xlsx'])) {
         if (paths.includes(path)) continue
         // The user did not ask for this file, so an error in it must not stop the command.

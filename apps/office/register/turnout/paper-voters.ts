@@ -110,6 +110,8 @@ export interface PaperOptions {
   readonly votersMapping?: string
   /** The voters who were added after the registers were made. */
   readonly added?: readonly RegisterEntry[]
+  /** The uuids of the election's exchanges, whose registers can lie beside the given ones. */
+  readonly exchanges?: readonly string[]
   /** The reader with which the registers were checked. */
   readonly readRegister?: RegisterReader
 }
@@ -153,7 +155,10 @@ export async function loadKnownVoters(
   const isWhole = listed.length > 0 || people.every(({ isSecret }) => isSecret)
   const electorate = list
     ? electorateOf(people, listed)
-    : electorateWithMissing(people, [...listed, ...(await loadEnrolledVoters(registers))])
+    : electorateWithMissing(people, [
+        ...listed,
+        ...(await loadEnrolledVoters(registers, options.exchanges ?? [])),
+      ])
   return { ...electorate, registers, isWhole, votersHash: list?.layout.mapping.fileHash }
 }
 

@@ -6,12 +6,12 @@ import { mailLogOf } from '../../../../apps/desk/store/mail.ts'
 import { readRecipients } from '../../../../apps/office/mail/recipients.ts'
 import { succeeded } from '../../../support/desk/ballot-papers.ts'
 import { type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
-import { dayIn } from '../../../support/desk/desk-drafts.ts'
+import { dayIn, formFields } from '../../../support/desk/desk-drafts.ts'
 import { saveStep } from '../../../support/desk/draft-editor.ts'
 import { visibleHtml } from '../../../support/desk/page-rules.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList } from '../../../support/desk/registrar.ts'
-import { LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
+import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 
 const file = (s: DeskScene, uuid: string, name = 'credentials.csv'): string =>
   plainCodes(s.folder, uuid, name)
@@ -78,6 +78,31 @@ describe('a corrected copy at the desk', () => {
       await bringList(browser, copy, LIST.replace('Dora,14', 'Dora Lee,14').replace('Fay,16,1\n', ''))
       const preview = await browser.open(`codes?election=${copy}`)
       assert.match(visibleHtml(preview.text), /Fay/)
+    }))
+
+  it('asks who a new name is, and keeps the code of that voter', () =>
+    withSpares(async (s) => {
+      await accepted(s, 'Name\nAda\nBen\nCy\n')
+      const codes = (uuid: string) => [...new Set(codesIn(file(s, uuid)))]
+      const before = codes(s.uuid)
+      const election = await s.correct()
+      const browser = await s.restart()
+      await bringList(browser, election, 'Name\nAda\nBenno\nDora\n')
+
+      const both = await browser.open(`codes?election=${election}`)
+      assert.match(visibleHtml(both.text), /Who are the new names.*Benno.*Dora/s)
+      const rest = await browser.send('codes', { ...formFields(both.text), 'who-0': '=Ben' })
+      assert.deepEqual(
+        [formFields(rest.text)['name-0'], formFields(rest.text)['name-1']],
+        ['Dora', undefined],
+      )
+      const preview = await browser.send('codes', { ...formFields(rest.text), 'who-0': 'new' })
+      assert.match(visibleHtml(preview.text), /Benno = Ben/)
+      await browser.sign(preview)
+      assert.deepEqual(
+        codes(election).map((code) => before.indexOf(code)),
+        [0, 1, -1],
+      )
     }))
 
   it('asks everywhere for new letters once the old codes are deleted', () =>

@@ -25,6 +25,7 @@ import { planExchanges } from '../../../../apps/office/importing/drafts/exchange
 import { identifyDrafts, readPollDraft } from '../../../../apps/office/importing/drafts/poll-file.ts'
 import { readCredentials } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { enrolmentLine, readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
+import { parseHistory } from '../../../../apps/office/register/codes/history.ts'
 import { openSeal, sealCell } from '../../../../apps/office/register/codes/seal.ts'
 import { concatAll, toHex, utf8 } from '../../../../core/base/index.ts'
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../../core/election/index.ts'
@@ -458,6 +459,15 @@ export function commandFiles(): readonly FuzzTarget[] {
         ],
       },
       (text) => readCredentials(utf8(text)),
+    ),
+    ofText(
+      {
+        name: 'history in a register',
+        covers: 'apps/office/register/codes/history.ts parseHistory',
+        form: 'json',
+        samples: ['{"formerly":[{"name":"Bo","id":"7"}],"letter":"proxy","removed":[{"name":"Cy"}]}'],
+      },
+      parseHistory,
     ),
     ofText(
       {

@@ -34,7 +34,10 @@ describe('forgetting the codes', () => {
           mkdirSync(dirname(join(directory, name)), { recursive: true })
           writeFileSync(join(directory, name), name === 'letters.html' ? `<html>${LETTERS_MARK}` : '<html>')
         }
-        writeFileSync(join(directory, 'spare-codes.csv'), `name,credential\nSpare,${SPARE}\n`)
+        writeFileSync(
+          join(directory, 'spare-codes.csv'),
+          `name,credential\n[spare 1 weight 1 key ${'0'.repeat(32)}],${SPARE}\n`,
+        )
         writeFileSync(join(directory, 'spares.html'), `<html>${LETTERS_MARK}<p>${SPARE}</p>`)
         assert.deepEqual(
           [...(await codesIn(directory))].sort(),

@@ -34,7 +34,8 @@ const ONE_ADA = `name,credential,number\nAda,${KEYS[0]},1\n`
 /** The second Ada has the credential that is Ben's in the other registers. */
 const TWO_ADAS = `${ONE_ADA}Ada,${KEYS[1]},2\n`
 const ONE_ADDRESS = `name,credential,email\nAda,${KEYS[0]},\nBen,${KEYS[1]},ben@town.example\n`
-const RESERVE = '../xVDErXArD7asnG/register.csv'
+const exchanges = [UUID, 'xVDErXArD7asnG']
+const RESERVE = `../${exchanges[1]}/register.csv`
 const BEN_IN_RESERVE = { [RESERVE]: `${REGISTER}\nBen,${'5'.repeat(64)},99,` }
 
 /** The voters 1 to 4, with the credentials of `NAMES`. */
@@ -64,7 +65,7 @@ function read(list: string, files: Files, columns = {}, user = {}): Promise<read
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
     const prompter = { show() {}, include() {}, confirms: async () => true, warn() {}, ...user }
     const { findVoters } = await openPaperFile(UUID, path('../list.csv'), columns, prompter)
-    return (await findVoters([path('register.csv')], options)).voters
+    return (await findVoters([path('register.csv')], { ...options, exchanges })).voters
   })
 }
 
@@ -114,6 +115,9 @@ const LISTS: Readonly<Record<string, readonly Row[]>> = {
   'do not strike off the namesake of a voter who is only in the register of a reserve': [
     ['name\nBen\n', BEN_IN_RESERVE, /line 2: "Ben" \(several/],
     ['name,number\nAda,\nBen,12\n', BEN_IN_RESERVE, 'Ada,Ben'],
+  ],
+  "find no namesake in another election's register": [
+    ['name\nBen\n', { '../AnotherVote234/register.csv': BEN_IN_RESERVE[RESERVE]! }, 'Ben'],
   ],
   'do not strike off a voter who is known only by name for a missing namesake with an address': [
     [OTHER_ADA, { 'register.csv': ONE_ADDRESS, '../missing.csv': OTHER_ADA }, /not enrolled.*--voters/],

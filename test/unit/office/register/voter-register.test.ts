@@ -112,6 +112,18 @@ describe('a spare letter', () => {
       assert.match(await both('change', 'replace', id, 'Eve', '--reason', 'Lost', ...files), /letter 3 to/)
     }))
 
+  it('reaches the copy of a paper that has respelt its voter', () =>
+    inTown(async (town) => {
+      const { id, both, zip, path, save, chain } = town
+      const south = town.records()[2]!.draft.uuid
+      const copy = await correct(town, south)
+      await save('voters.csv', readFileSync(path('../voters.csv'), 'utf8').replace('Cy,', 'Cyrus,'))
+      await acceptCopy(town, south, copy)
+      assert.match(readFileSync(path('copy/register.csv'), 'utf8'), /^Cyrus/m)
+      await both('change', 'replace', id, 'Cy', '--reason', 'Lost', ...zip, path('copy/register.csv'))
+      assert.equal(recordOf(chain, copy).changes?.made.length, 1)
+    }))
+
   it('is not signed for other papers than those that wait for the new voter', () =>
     inTown(async ({ id, as, zip }) => {
       const add = ['change', 'add', id, 'Eve', '--reason', 'New', '--yes', ...zip, '--paper']
@@ -286,8 +298,8 @@ describe('a corrected copy', () => {
       ]
       const copyWith = async (line: string): Promise<CommandRun> =>
         as('', ...copy, '--voters', await save('newer.csv', LIST + line))
-      assert.match((await copyWith('Eve Roe,20,1')).stderr, /"Eve Roe \(20\)".*"Eve \(20\)"/s)
-      assert.match(succeeded(await copyWith('Eve,20,1\nEve,21,1')), /6 of 7 voters keep their codes/)
+      assert.match((await copyWith('Eve Roe,21,1')).stderr, /"Eve Roe \(21\)".*"Eve \(20\)"/s)
+      assert.match(succeeded(await copyWith('Eve Roe,20,1\nEva,21,1')), /6 of 7 voters keep their codes/)
     }))
 
   it('keeps the codes of a withdrawn draft, whose register no other registrar can check', () =>
@@ -354,7 +366,7 @@ describe('a register that comes after the signing', () => {
       const list = ['--voters', path('list.csv')]
       const made = ['--election', copy, '--out', path('copy')]
       succeeded(await as('', 'credentials', 'copy', path('codes'), ...list, ...made))
-      assert.doesNotMatch(readFileSync(path('copy/register.csv'), 'utf8'), /Dora/)
+      assert.doesNotMatch(readFileSync(path('copy/register.csv'), 'utf8'), /^Dora/m)
       succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
       const files = [...list, '--register', path('copy/register.csv'), '--old-register', later]
       const { stderr } = await as('registrar 2', 'roll', 'sign', copy, path('copy/roll.json'), ...files)

@@ -4,18 +4,27 @@
  * A voter can test the old code with `credentials check`. If a copy ends without an accepted roll, the next
  * copy corrects the same original, so letters that were printed for the first copy do not lead to it.
  *
- * The copy of a copy, or of a single ballot paper, makes no codes for people who are new on the list.
+ * The copy's register carries who was removed, added, replaced or represented (`history.ts`), and `identity.ts`
+ * finds each person on the new list.
  */
 
 import { type Client, readOriginals } from '../../../../../client/index.ts'
-import { toHex, unique, without } from '../../../../../core/base/index.ts'
+import {
+  countWhere,
+  equalBytes,
+  flatMapAsync,
+  hasFields,
+  present,
+  toHex,
+  unique,
+} from '../../../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
-  isCorrectedElectionCopy,
+  madeChanges,
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
-import { say, warn } from '../../../base/diagnostics/message.ts'
+import { say, someOf, warn } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
@@ -23,20 +32,24 @@ import { type ListedPerson, personKey } from '../../../importing/voters/director
 import { requiredScale, rescale, scaleOf } from '../../../importing/voters/scale.ts'
 import type { ListedVoter } from '../../../importing/voters/voter-list.ts'
 import type { VotersFile } from '../../../importing/voters/voters-file.ts'
-import { finderOf, labelOf } from '../compare.ts'
+import { recordsIn } from '../../../network/queries/records.ts'
+import { labelOf, tracerOf } from '../compare.ts'
 import {
   type CredentialsOptions,
+  hasOwnCode,
   issueWithProgress,
   linksFor,
   tableOf,
   writeCodeSet,
 } from '../credentials.ts'
 import { loadAllCodes } from '../credentials-file.ts'
+import { formerNamesOf, type LineHistory, removedIn, type TracedPerson } from '../history.ts'
 import { codesByCredential, pointsFor } from '../issue.ts'
-import { readRegisterFile, readSealedUuid } from '../register.ts'
+import { type RegisterEntry, readRegister, readRegisterFile, readSealedUuid } from '../register.ts'
 import { fittingSpares, newSpares, spareLine } from '../spare-lines.ts'
-import { loadVoterRegister, type VoterRegister } from '../voter-register.ts'
-import { lookalikesIn, singleRegister, warnOfUnseen } from './added.ts'
+import { hasProxy, loadVoterRegister, type VoterRegister } from '../voter-register.ts'
+import { singleRegister, warnOfUnseen } from './added.ts'
+import { type FormerVoter, matchVoters, type VoterAnswers } from './identity.ts'
 import { type OtherRegisters, withLaterRevocations } from './later-changes.ts'
 
 /** The registrar's files of the election that a copy corrects. */
@@ -44,17 +57,90 @@ export interface OldFiles extends OtherRegisters {
   readonly oldRegister: string
 }
 
+/** The files of a copy's original, and who the new names on the list are. */
+export interface CopyFiles extends OldFiles {
+  /** The answers of a registrar who makes the codes. Default: those that the copy's `register` has recorded. */
+  readonly answers?: VoterAnswers | undefined
+  readonly register?: string | readonly string[] | undefined
+}
+
+/** A voter of a copy's original, or a person who was removed before it. */
+export interface OriginalVoter extends FormerVoter {
+  /** The credential that was valid last. */
+  readonly credential?: Uint8Array
+  readonly letter?: LineHistory['letter']
+  /** The weight of an added voter. It lacks its scale if only the list can tell that. */
+  readonly added?: Pick<ListedVoter, 'weight' | 'weightScale'>
+}
+
+export interface OriginalRegister extends VoterRegister {
+  readonly voters: readonly OriginalVoter[]
+  /** Whether new names get no code, because they can be voters of other ballot papers, or removed ones. */
+  readonly isClosed: boolean
+  readonly answers: VoterAnswers
+}
+
 /** Loads the register of the election that `copy` corrects, with the later revocations of its series. */
 export async function loadOriginalRegister(
   client: Client,
   copy: ElectionRecord,
-  files: OldFiles,
-): Promise<VoterRegister> {
-  const former = await loadEndedRegister(client, copy, files)
-  const record = await withLaterRevocations(client, former, files)
-  return record === former.elections[0]!.record
-    ? former
-    : loadVoterRegister(singleRegister(record, files.oldRegister))
+  files: CopyFiles,
+): Promise<OriginalRegister> {
+  const ended = await loadEndedRegister(client, copy, files)
+  const record = await withLaterRevocations(client, ended, files)
+  const former =
+    record === ended.elections[0]!.record
+      ? ended
+      : await loadVoterRegister(singleRegister(record, files.oldRegister))
+
+  const removed = removedIn(former.people).map((person) => ({ ...person, isRemoved: true }))
+  const voters = [...(await fetchOriginalVoters(client, former)), ...removed]
+
+  // A register of release 0.10 or earlier does not say who was removed before its election.
+  const originals = recordsIn(await readOriginals(client, copy))
+  const earlier = originals.slice(0, -1).flatMap(madeChanges)
+  const isClosed =
+    originals.some((original) => companionOf(original).series !== undefined) ||
+    countWhere(earlier, ({ request }) => request.change.kind === 'remove') > removed.length
+
+  const { answers = await loadRecordedAnswers(copy, [files.register ?? []].flat()) } = files
+  return { ...former, voters, isClosed, answers }
+}
+
+async function fetchOriginalVoters(client: Client, former: VoterRegister): Promise<readonly OriginalVoter[]> {
+  const { record, firsts } = former.elections[0]!
+  const weightScale = former.spares.length > 0 ? former.weightScale : requiredScale(record)
+  const additions = new Map<RegisterEntry, OriginalVoter['added']>(former.added.map((one) => [one, one]))
+  const changed = new Set(former.changes.map(({ person }) => person && former.find(person)))
+
+  const voters: OriginalVoter[] = []
+  for (const person of former.people) {
+    const credential = former.currentCode(person)
+    if (credential === undefined) {
+      voters.push({ ...person, isRemoved: true })
+      continue
+    }
+
+    const isRevoked = changed.has(person) && !equalBytes(credential, firsts.get(personKey(person))!)
+    const letter = isRevoked ? (hasProxy(former, person) ? 'proxy' : 'spare') : person.history?.letter
+    if (person.history?.isAdded) {
+      const entry = await client.voter(record.draft.uuid, credential)
+      if (entry.isOnRoll) additions.set(person, { weight: entry.weight, ...present({ weightScale }) })
+    }
+    voters.push({
+      ...person,
+      isRemoved: false,
+      credential,
+      ...present({ letter, added: additions.get(person) }),
+    })
+  }
+  return voters
+}
+
+/** A registrar who checks a roll is not asked. Its plan shows what the maker of the codes has answered. */
+async function loadRecordedAnswers(copy: ElectionRecord, files: readonly string[]): Promise<VoterAnswers> {
+  const people = await flatMapAsync(files, (file) => readRegister(copy.draft.uuid, file))
+  return { recorded: [...people, ...removedIn(people)], areOthersNew: true }
 }
 
 /** Loads the register of the election that `copy` corrects, as it was when that election ended. */
@@ -89,7 +175,7 @@ export async function findRevivedVoters(
 ): Promise<readonly ListedPerson[]> {
   const former = await loadOriginalRegister(client, copy, files)
   const { people, spares } = await readRegisterFile(copy.draft.uuid, files.register)
-  const find = finderOf(people)
+  const find = tracerOf(people)
   // A copy that keeps the letters has as spares only those that were unused when its codes were made.
   const unused = spares
     .filter(({ secret }) => secret === former.spares[0]?.secret)
@@ -102,69 +188,92 @@ export async function findRevivedVoters(
   return unique(revived)
 }
 
-/** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
-function matchFormerPeople(
-  list: readonly ListedVoter[],
-  former: VoterRegister,
-): ReadonlyMap<ListedVoter, ListedPerson> {
-  const find = finderOf(list)
-  const people = new Map<ListedVoter, ListedPerson>()
-  for (const person of former.people) {
-    const voter = find(person)
-    if (voter === undefined) continue
-    const rank = (candidate: ListedPerson): number =>
-      personKey(candidate) === personKey(voter) ? 2 : Number(former.currentCode(candidate) !== undefined)
-    if (!people.has(voter) || rank(person) > rank(people.get(voter)!)) people.set(voter, person)
-  }
-  return people
+/** A voter of a copy, with the credential that was valid last in its original. */
+export interface CopiedVoter extends ListedVoter, TracedPerson {
+  readonly oldCredential?: Uint8Array
 }
 
-/** Returns a list without the removed voters, and with the added ones, who keep their own scale. */
+/**
+ * Returns a list without the removed voters, and with the added ones, who keep their own scale. Fails with
+ * `voter-unclear` if a new name can be a former voter whom the list lacks. Its values have the labels of both.
+ */
 export function correctList(
   list: readonly ListedVoter[],
-  former: VoterRegister,
+  former: Pick<OriginalRegister, 'voters' | 'isClosed' | 'answers' | 'added'>,
   reporter: Reporter,
-): readonly ListedVoter[] {
-  const original = former.elections[0]!
-  // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
-  const isClosed =
-    companionOf(original.record).series !== undefined || isCorrectedElectionCopy(original.record)
+): readonly CopiedVoter[] {
+  const { isClosed } = former
+  const { pairs, renamed, newcomers, unanswered, missing } = matchVoters(list, former.voters, former.answers)
+  const lost = missing.filter(({ isRemoved, added }) => !isRemoved && !added)
+  if (unanswered.length > 0 && (isClosed ? lost : missing).length > 0) throw unclearError(unanswered, missing)
 
-  const before = matchFormerPeople(list, former)
-  const listed = new Set(before.values())
-  const remaining = list.filter((voter) =>
-    before.has(voter) ? former.currentCode(before.get(voter)!) : !isClosed,
-  )
-  const isUnlisted = (person: ListedPerson) => former.currentCode(person) && !listed.has(person)
-  const added = former.added.filter(isUnlisted)
-  const newcomers = without(remaining, before)
-  requireOnce(added, newcomers)
-
-  const lost = former.people.slice(0, former.people.length - former.added.length).filter(isUnlisted)
-  if (lost.length > 0)
-    warn(reporter, say.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
-  warnOfUnseen(added, reporter)
-
-  return [
-    ...remaining,
-    ...added.map(({ name, id = '', weight, weightScale }) => ({ name, id, weight, weightScale })),
-  ]
-}
-
-/** Fails if a list now has an added voter in another spelling. That voter would get a second code. */
-function requireOnce(added: readonly ListedPerson[], newcomers: readonly ListedVoter[]): void {
-  const lookalikeOf = lookalikesIn(newcomers)
-  for (const person of added) {
-    const listed = lookalikeOf(person)
-    if (listed === undefined) continue
-    throw new Refusal(
-      'voter-added-twice',
-      say.register.addedTwice({ name: labelOf(listed), added: labelOf(person) }),
-    )
+  // Name every person, because the maker of the codes could hide one in a part that is not shown.
+  const warnOf = (text: typeof say.spares.leftOut, labels: readonly string[]): void => {
+    if (labels.length > 0) warn(reporter, text({ count: labels.length, names: labels.join(', ') }))
   }
+  warnOf(say.spares.leftOut, lost.map(labelOf))
+  warnOf(
+    say.spares.renamed,
+    [...renamed].map((voter) => `${labelOf(voter)} = ${labelOf(pairs.get(voter)!)}`),
+  )
+  if (!isClosed && missing.length > 0) warnOf(say.spares.newcomers, newcomers.map(labelOf))
+  const unlisted = missing.filter(({ added }) => added)
+  warnOfUnseen(
+    former.added.filter((one) => unlisted.some(({ added }) => added === one)),
+    reporter,
+  )
+
+  const voters: CopiedVoter[] = []
+  const removed = missing.filter(({ isRemoved }) => isRemoved).map((person) => traceOf(person, person, false))
+  for (const voter of list) {
+    const person = pairs.get(voter)
+    if (person?.isRemoved) removed.push(traceOf(voter, person, renamed.has(voter)))
+    else if (person) voters.push(carryOver(voter, person, renamed.has(voter)))
+    else if (!isClosed) voters.push(voter)
+  }
+  for (const person of unlisted) {
+    const { weight, weightScale = scaleOf(list) } = person.added!
+    voters.push(carryOver({ id: '', ...marksOf(person), weight, weightScale }, person, false))
+  }
+
+  // A cell is short, so the lines share the removed people.
+  for (const [i, share] of Map.groupBy(removed, (_, k) => k % voters.length))
+    if (voters[i]) voters[i] = { ...voters[i], history: { ...voters[i].history, removed: share } }
+  return voters
 }
 
-export interface CopyOptions extends CredentialsOptions, OldFiles {
+function unclearError(unanswered: readonly ListedPerson[], missing: readonly ListedPerson[]): Refusal {
+  const [names, former] = [unanswered.map(labelOf), missing.map(labelOf)]
+  const some = (t: Parameters<typeof someOf>[0], labels: readonly string[]): string =>
+    someOf(t, labels, (text) => t.list.quoted({ text }))
+  return new Refusal(
+    'voter-unclear',
+    (t) => t.register.unclear({ names: some(t, names), former: some(t, former) }),
+    'identify-names',
+    { names, former },
+  )
+}
+
+function marksOf({ name, id, email }: ListedPerson): ListedPerson {
+  return { name, ...present({ id: id || undefined, email: email || undefined }) }
+}
+
+/** Returns a voter's marks, with all former ones. */
+function traceOf(voter: ListedPerson, person: TracedPerson, isRenamed: boolean): TracedPerson {
+  const formerly = [...(isRenamed ? [marksOf(person)] : []), ...formerNamesOf(person)]
+  return { ...marksOf(voter), ...(formerly.length > 0 && { history: { formerly } }) }
+}
+
+function carryOver(voter: ListedVoter, person: OriginalVoter, isRenamed: boolean): CopiedVoter {
+  const history: LineHistory = {
+    ...traceOf(voter, person, isRenamed).history,
+    ...(person.added && { isAdded: true }),
+    ...present({ letter: person.letter }),
+  }
+  return { ...voter, oldCredential: person.credential!, ...(hasFields(history) && { history }) }
+}
+
+export interface CopyOptions extends CredentialsOptions, OldFiles, Pick<CopyFiles, 'answers'> {
   /** The directory of the old codes. Without it, or with return codes, all voters get new codes. */
   readonly oldCodes?: string
 }
@@ -196,7 +305,7 @@ export async function copyCodes(
 ): Promise<CopiedCodes> {
   const { election, out } = options
   const { record } = await client.election(election)
-  const former = await loadOriginalRegister(client, record, options)
+  const former = await loadOriginalRegister(client, record, { ...options, answers: options.answers ?? {} })
   const original = former.elections[0]!
   const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
 
@@ -214,14 +323,22 @@ export async function copyCodes(
     ? fittingSpares(voters, rescale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
     : []
 
-  const current = new Map<ListedVoter, Uint8Array | undefined>()
-  for (const [voter, person] of matchFormerPeople(voters, former))
-    current.set(voter, former.currentCode(person))
-  for (const spare of unused) current.set(spare, spare.credentialOf())
-  const codeOf = (line: ListedVoter): string | undefined =>
-    codes.get(toHex(current.get(line) ?? new Uint8Array()))
-
-  const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
+  const codeOf = ({ oldCredential }: CopiedVoter): string | undefined =>
+    oldCredential && codes.get(toHex(oldCredential))
+  // No proxy has a new code. The voter gets it, but by e-mail only on request.
+  const people = voters.map(
+    (voter): CopiedVoter =>
+      hasOwnCode(voter) || codeOf(voter)
+        ? voter
+        : { ...voter, history: { ...voter.history, letter: 'spare' } },
+  )
+  const lines: readonly CopiedVoter[] = [
+    ...people.filter(hasOwnCode),
+    ...people.filter((voter) => !hasOwnCode(voter)),
+    ...(keepsSpares
+      ? unused.map((spare) => ({ ...spare, oldCredential: spare.credentialOf() }))
+      : newSpares(voters, most)),
+  ]
   const codeless = lines.filter((line) => !codeOf(line))
   const fresh = [...(await issueWithProgress(election, codeless, reporter)).credentials]
   const made = pointsFor(
@@ -229,7 +346,11 @@ export async function copyCodes(
     lines.map((line) => codeOf(line) ?? fresh.pop()!),
   )
 
-  const headings = { ...(voters.some(({ id }) => id) && { id: 'number' }), ...table.headings }
+  const headings = {
+    ...(voters.some(({ id }) => id) && { id: 'number' }),
+    ...(voters.some(({ email }) => email) && { email: 'email' }),
+    ...table.headings,
+  }
   const isWeighted = table.isWeighted || lines.some(({ weight }) => weight !== 1n)
   const { roll, register } = await writeCodeSet(
     out,

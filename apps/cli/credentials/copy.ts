@@ -1,6 +1,7 @@
 /** Implements `psephos credentials copy`. */
 
 import { joinLines, usageError } from '../../office/base/index.ts'
+import { carryMailAddresses } from '../../office/mail/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import {
   type CredentialsOptions,
@@ -44,6 +45,7 @@ export async function runCopy(
       { ...options, answers, encryptsWith, oldCodes, oldRegister: await registerIn(oldCodes) },
       context,
     )
+    await carryMailAddresses(oldCodes, options.out)
 
     context.say(
       copied.areAllNew

@@ -21,6 +21,7 @@ import { readBytesAs } from '../base/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../base/limits.ts'
 import { openColumns, openColumnWarning } from '../importing/voters/open-columns.ts'
 import { requiredScale, rescaleList } from '../importing/voters/scale.ts'
+import { carryMailAddresses } from '../mail/corrected-addresses.ts'
 import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../network/queries/papers.ts'
 import { fetchExchanges } from '../network/queries/records.ts'
 import { copyCodes } from '../register/codes/changes/copy.ts'
@@ -131,6 +132,7 @@ export function createCodeCopier(officer: Officer): Registrar['copyCodes'] {
       await fillAtomically(out, async (draft) => {
         labels = new Set((await copyCodes(client, list, { ...options, out: draft }, reporter)).newLetters)
       })
+      await carryMailAddresses(from, out)
 
       const holders = await readBytesAs(await credentialsIn(out), CREDENTIALS_BYTES_MAX, readCredentials)
       const files = { roll: join(out, 'roll.json'), register: await registerIn(out) }

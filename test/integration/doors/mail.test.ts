@@ -331,7 +331,7 @@ describe('a mailing by command and by program', () => {
   })
 
   it("sends no proxy's code after corrections, and a spare only on request", () =>
-    inClub({}, async ({ id, path, smtp, registrar, second, administrator, codesOf }) => {
+    inClub({}, async ({ id, path, smtp, registrar, second, administrator, codesOf, mail }) => {
       const signBoth = async (plan: (one: Registrar) => Promise<Plan<unknown>>): Promise<void> => {
         for (const one of [registrar, second]) await agree(await plan(one))
       }
@@ -344,6 +344,8 @@ describe('a mailing by command and by program', () => {
         one.planVoterChange(id, { kind: 'replace', voter: 'Ben' }, { registers, ...reason }),
       )
       const [proxy, spare] = codesIn(path('codes/spare-codes.csv'))
+
+      await mail('notice', '--voter', 'Cy', '--address', 'Cyrus@home.example')
 
       const respelt = voters.map((voter) => ({ ...voter, name: `${voter.name} Lee` }))
       let [corrects, from] = [id, path('codes')]
@@ -368,7 +370,7 @@ describe('a mailing by command and by program', () => {
       } as const
       const { skipped } = await (await registrar.planMailing(corrects, mailing)).send({ accept })
       assert.deepEqual(namesIn(skipped), ['Ben Lee spare-code', 'Dora Lee no-address', 'Ada Lee spare-code'])
-      assert.equal(receivers(smtp), 'Cy')
+      assert.equal(receivers(smtp), 'Cyrus,Cyrus')
       await assert.rejects(registrar.planMailing(corrects, { ...mailing, voter: 'Ada Lee' }), /has a proxy/)
       const single = await registrar.planMailing(corrects, { ...mailing, voter: 'Ben Lee' })
       await assert.rejects(single.send({ accept }), { message: /spare-to-old-address/ })

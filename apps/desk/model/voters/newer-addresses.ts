@@ -16,9 +16,8 @@ import {
   nameKey,
   personKey,
 } from '../../../office/importing/index.ts'
-import { readRecipients } from '../../../office/mail/index.ts'
+import { carryMailAddresses } from '../../../office/mail/index.ts'
 import {
-  formerNamesOf,
   HISTORY_COLUMN,
   readHolders,
   readRegister,
@@ -72,8 +71,7 @@ export async function inheritAddresses(
 ): Promise<void> {
   const lineOf = (voter: ListedVoter): string => JSON.stringify([personKey(voter), voter.others ?? []])
   // The list can still have a removed voter, whose name may now belong to an added one.
-  const people = await readRegister(folder.uuid, join(directory, 'register.csv'))
-  const holders = new Set(people.map(personKey))
+  const holders = new Set((await readRegister(folder.uuid, join(directory, 'register.csv'))).map(personKey))
   const lines = new Set(list.filter((voter) => holders.has(personKey(voter))).map(lineOf))
   const isDue = (before: ListedVoter, after: ListedVoter): boolean =>
     lines.has(lineOf(before)) && lineOf({ ...after, id: before.id ?? '' }) !== lineOf(before)
@@ -92,16 +90,9 @@ export async function inheritAddresses(
   }
 
   const last = originals.at(-1)!
-  const { addresses } = await mailLogOf(last).read()
-  if (addresses.size === 0) return
-  const former = await readRecipients(last.credentials)
-  const corrected = new Map(former.map((recipient) => [personKey(recipient), addresses.get(recipient.voter)]))
-  for (const [i, recipient] of (await readRecipients(directory)).entries()) {
-    const respelt = formerNamesOf(people[i]!).filter(({ email }) => email === recipient.email)
-    const address = [recipient, ...respelt].map((one) => corrected.get(personKey(one))).find(Boolean)
-    if (address !== undefined)
-      await mailLogOf(folder).note({ what: 'address', voter: recipient.voter, address })
-  }
+  await carryMailAddresses(last.credentials, directory, (codes) =>
+    mailLogOf(codes === directory ? folder : last),
+  )
 }
 
 /**

@@ -28,6 +28,7 @@ import {
   settingsPath,
 } from '../home/home.ts'
 import { readHttpToken } from '../home/keys/keys.ts'
+import { runAsRootIfPathNamed } from '../home/owner.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { FORGOTTEN_FOLDER, loadKeyForgettingRecord } from '../home/trustee-forgotten.ts'
 import { isPermanentTrusteeFile, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
@@ -70,6 +71,8 @@ const REFUSALS: readonly NodeErrorCode[] = [
 /** Reads a file of the home, and notes a fault if it is damaged. */
 type TryRead = <T>(path: string, read: () => Promise<T>) => Promise<T | undefined>
 
+type ReadFile = (path: string) => Promise<Uint8Array | undefined>
+
 /** Checks a home's files, and returns their faults. Rejects if the directory is no home, or is unreadable. */
 export async function inspectHomeFiles(
   directory: string,
@@ -88,15 +91,20 @@ export async function inspectHomeFiles(
       return undefined
     })
 
+  const read: ReadFile = (path) => {
+    const source = options.replaced?.get(relative(directory, path))
+    return source ? runAsRootIfPathNamed(source, () => readIfExists(source)) : readIfExists(path)
+  }
+
   const settings = await tryRead(settingsPath(directory), () => readSettings(directory))
-  const network = await tryRead(genesisPath(directory), () => loadGenesis(directory))
+  const network = await tryRead(genesisPath(directory), () => loadGenesis(directory, read))
   // With sound settings and genesis, only the peer id can make this reader fail.
   if (faults.length === 0) await tryRead(peerIdPath(directory), () => readHomeWithOptionalGenesis(directory))
 
-  const peerId = unicodeText((await readIfExists(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
+  const peerId = unicodeText((await read(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
   const claims = new Map<number, KeyClaims>()
   for (const set of await listKeySetNumbers(directory)) {
-    const card = await tryRead(cardPath(directory, set), () => loadKeyClaimsFromCard(directory, set))
+    const card = await tryRead(cardPath(directory, set), () => loadKeyClaimsFromCard(directory, set, read))
     claims.set(set, { ...inferKeyClaimsWithoutCard(peerId, set === 0 ? network : undefined), ...card })
   }
   const keys = await checkHomeKeys(directory, claims, {
@@ -110,7 +118,7 @@ export async function inspectHomeFiles(
   if (settings !== undefined) await checkHttpTokenContent(directory, settings, tryRead)
   faults.push(...(await checkTrusteeRecords(directory)))
   const compared = await findDamageAgainstBackup(options.original ?? directory)
-  faults.push(...compared.filter(({ path }) => !options.replaced?.paths.includes(path)))
+  faults.push(...compared.filter(({ path }) => !options.replaced?.has(path)))
 
   const hasValidatorKey = await pathExists(homeKeyFiles(directory).validator.path)
   const trust =
@@ -129,17 +137,22 @@ async function readIfExists(path: string): Promise<Uint8Array | undefined> {
 }
 
 /** Reads the genesis file. Returns undefined if the home has no network yet. */
-async function loadGenesis(directory: string): Promise<TrustRoot | undefined> {
+async function loadGenesis(directory: string, read: ReadFile): Promise<TrustRoot | undefined> {
   const path = genesisPath(directory)
-  const file = await readIfExists(path)
+  const file = await read(path)
   if (file !== undefined) return parseGenesisOrThrow(file, path)
   if (await pathExists(dataPaths(directory).database)) throw new NodeError('home-missing', path)
   return undefined
 }
 
-async function loadKeyClaimsFromCard(directory: string, set: number): Promise<Partial<KeyClaims>> {
+/** Returns the keys that a set's card names. Rejects if the card is damaged. */
+export async function loadKeyClaimsFromCard(
+  directory: string,
+  set: number,
+  read: ReadFile = readIfExists,
+): Promise<Partial<KeyClaims>> {
   const path = cardPath(directory, set)
-  const bytes = await readIfExists(path)
+  const bytes = await read(path)
   if (bytes === undefined && set > 0) throw new NodeError('home-missing', path)
   if (bytes === undefined) return {}
 

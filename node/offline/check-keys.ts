@@ -3,7 +3,7 @@
  * opening it finds any damage. A plain key has no checksum, so it is compared with the card and the peer id.
  */
 
-import { join, relative } from 'node:path'
+import { relative } from 'node:path'
 import { fromHex, hasErrorCode, toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import { derivePeerName } from '../../network/index.ts'
@@ -45,8 +45,8 @@ export type KeyClaims = { readonly [K in keyof NodeKeys]-?: KeyClaim | undefined
 export interface KeyCheckOptions {
   /** Without it, encrypted keys stay closed, and only their form is checked. */
   readonly ask?: PassphraseProvider | undefined
-  /** Key files to read from a backup, in place of the home's own. */
-  readonly replaced?: { readonly backup: string; readonly paths: readonly string[] }
+  /** For some paths in the home, the file of a backup to read in their place. */
+  readonly replaced?: ReadonlyMap<string, string>
 }
 
 export interface CheckedKeys {
@@ -76,7 +76,7 @@ export async function checkHomeKeys(
   const check = async (set: number, role: keyof NodeKeys): Promise<string | undefined> => {
     const file = homeKeyFiles(directory, set)[role]
     const [path, claim] = [relative(directory, file.path), claimsBySet.get(set)?.[role]]
-    const source = options.replaced?.paths.includes(path) ? join(options.replaced.backup, path) : file.path
+    const source = options.replaced?.get(path) ?? file.path
     const key = await runAsRootIfPathNamed(source, () =>
       tryDecryptKeyFile({ ...file, path: source }, options.ask),
     )
@@ -117,6 +117,20 @@ export async function checkHomeKeys(
     validators: validators.every((key) => key !== undefined) ? validators : [],
     peerId,
   }
+}
+
+/** Returns the public keys of those key files of a set that open, in hexadecimal. */
+export async function readPublicKeys(
+  directory: string,
+  set: number,
+  ask: PassphraseProvider | undefined,
+): Promise<readonly string[]> {
+  const names: string[] = []
+  for (const role of ['validator', 'trusteeSeed'] as const) {
+    const key = await tryDecryptKeyFile(homeKeyFiles(directory, set)[role], ask)
+    if ('secret' in key) names.push(PUBLIC_NAMES[role](key.secret))
+  }
+  return names
 }
 
 type KeyCondition =

@@ -98,21 +98,22 @@ export function decodeBackupManifest(
 export async function loadBackupManifest(backup: string): Promise<BackupManifest> {
   const path = join(backup, BACKUP_MANIFEST)
   await using file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
-    throw createInvalidBackupError(
+    throw new NodeError(
+      'backup-invalid',
       `there is no ${path}: a backup is the directory that psephos backup made`,
       error,
     )
   })
 
   if ((await file.stat()).size > MAX_BACKUP_MANIFEST_BYTES)
-    throw createInvalidBackupError(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
+    throw createDamagedBackupError(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
   const manifest = decodeBackupManifest(new Uint8Array(await file.readFile()))
-  if (!manifest.ok) throw createInvalidBackupError(manifest.error.detail)
+  if (!manifest.ok) throw createDamagedBackupError(manifest.error.detail)
   return manifest.value
 }
 
-export function createInvalidBackupError(what: string, cause?: unknown): NodeError {
-  return new NodeError('backup-invalid', `${what}; use an older backup`, cause)
+export function createDamagedBackupError(what: string): NodeError {
+  return new NodeError('backup-invalid', `${what}; use an older backup`)
 }
 
 /** Returns the SHA-256 that a manifest lists for a file, or undefined if the backup lacks the file. */

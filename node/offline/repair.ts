@@ -117,12 +117,15 @@ async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
     if (confirmBlock !== undefined) requireOperatorNamedLastBlock(confirmBlock, context.block)
 
     const giveUpAfter = confirmBlock === undefined ? undefined : checked.chain.height
-    const plan = planRepair(context, { ...choices, giveUpAfter })
+    let plan = planRepair(context, { ...choices, giveUpAfter })
     const paths = plan.ok ? plan.steps.flatMap((step) => (step.act === 'take-file' ? [step.path] : [])) : []
     let replacements: ReplacementFiles | undefined
     if (paths.length > 0) {
       assert(choices.backup !== undefined, 'a plan takes files only from a named backup')
-      replacements = await loadReplacementFiles({ home, backup: choices.backup }, paths, ask)
+      const { state } = checked.chain
+      replacements = await loadReplacementFiles({ home, backup: choices.backup, state }, paths, ask)
+      const steps = [...replacements.files.keys()].map((path) => ({ act: 'take-file', path }) as const)
+      plan = plan.ok ? { ...plan, steps } : plan
     }
 
     const advice = buildRepairAdvice(plan, context)

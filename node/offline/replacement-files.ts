@@ -2,15 +2,20 @@
 
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { compact, sha256Hex, toHex } from '../../core/base/index.ts'
+import { type State, validatorsAt } from '../../core/ledger/index.ts'
+import { cardPath, homeKeyFiles, listKeySetNumbers, pathExists } from '../home/home.ts'
 import type { PassphraseProvider } from '../home/keys/keys.ts'
 import { runAsRootIfPathNamed } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
+import { NodeError } from '../system/error.ts'
 import { listFolder } from '../system/files/folders.ts'
-import { inspectHomeFiles } from './check-files.ts'
+import { inspectHomeFiles, loadKeyClaimsFromCard } from './check-files.ts'
+import { readPublicKeys } from './check-keys.ts'
 import { isFileSameAsInBackup } from './compare-backup.ts'
 import {
   type BackupManifest,
-  createInvalidBackupError,
+  createDamagedBackupError,
   findFileHashInManifest,
   loadBackupManifest,
 } from './manifest.ts'
@@ -23,32 +28,52 @@ export interface ReplacementFiles {
   readonly lines: readonly string[]
 }
 
-/** Loads these files from a backup of the same home. Fails with `backup-invalid`. */
+interface Sources {
+  readonly home: string
+  readonly backup: string
+  /** The state of the home's chain, if that is sound. */
+  readonly state: State | undefined
+}
+
+/** Loads these files from a backup of the same home, and a missing card with its keys. Fails with `backup-invalid`. */
 export async function loadReplacementFiles(
-  { home, backup }: { readonly home: string; readonly backup: string },
+  sources: Sources,
   paths: readonly string[],
   ask: PassphraseProvider,
 ): Promise<ReplacementFiles> {
+  const { home, backup } = sources
   const manifest = await loadBackupManifest(backup)
   const comparisons = ['peer-id', 'card.json', 'keys/network.key'].map((path) =>
     isFileSameAsInBackup(home, manifest, path),
   )
-  if (!(await Promise.all(comparisons)).includes(true))
-    throw createInvalidBackupError(`${backup} is of another home`)
+  if (!(await Promise.all(comparisons)).includes(true)) throw unfit(`${backup} is of another home`)
 
-  const files = new Map<string, Uint8Array>()
-  for (const path of paths) {
-    if (!(await isFileSameAsInBackup(backup, manifest, path)))
-      throw createInvalidBackupError(`${join(backup, path)} is missing, or was changed after the backup`)
-    files.set(path, await runAsRootIfPathNamed(backup, () => readFile(join(backup, path))))
+  const places = new Map(paths.map((path) => [path, path]))
+  for (const set of await listKeySetNumbers(home)) {
+    const own = listSetPaths(set)
+    if (!own.some((path) => places.has(path))) continue
+    const theirs = listSetPaths(await findKeySet(sources, manifest, set, ask))
+    const needsCard = !(await pathExists(cardPath(home, set))) && findFileHashInManifest(manifest, theirs[0]!)
+    for (const [i, path] of own.entries())
+      if (places.has(path) || (i === 0 && needsCard)) places.set(path, theirs[i]!)
   }
 
-  const keys = paths.filter((path) => path.startsWith('keys/'))
-  if (keys.length > 0) {
-    const { faults } = await inspectHomeFiles(home, { ask, replaced: { backup, paths: keys } })
-    // If another file is taken as well, that one may be the cause. The next repair shows it.
-    const fault = keys.length === paths.length ? faults.find(({ path }) => keys.includes(path)) : undefined
-    if (fault !== undefined) throw createInvalidBackupError(fault.what)
+  const files = new Map<string, Uint8Array>()
+  const replaced = new Map<string, string>()
+  for (const [path, place] of places) {
+    const source = join(backup, place)
+    if (findFileHashInManifest(manifest, place) === undefined)
+      throw unfit(`the backup has no ${source}; use one that has it`)
+    if (!(await isFileSameAsInBackup(backup, manifest, place)))
+      throw createDamagedBackupError(`${source} is missing, or was changed after the backup`)
+    files.set(path, await runAsRootIfPathNamed(backup, () => readFile(source)))
+    replaced.set(path, source)
+  }
+
+  if (paths.some((path) => path.startsWith('keys/'))) {
+    const { faults } = await inspectHomeFiles(home, { ask, replaced })
+    const fault = faults.find(({ path }) => path.startsWith('keys/') && replaced.has(path))
+    if (fault !== undefined) throw unfit(fault.what)
   }
   if (paths.includes(SEED)) await requireNoForgottenKeysInBackup(home, manifest)
 
@@ -60,13 +85,70 @@ export async function loadReplacementFiles(
   return { files, lines }
 }
 
+const unfit = (what: string): NodeError => new NodeError('backup-invalid', what)
+
+/** Lists the card and the keys of a set, relative to its home. */
+function listSetPaths(set: number): readonly string[] {
+  const { validator, trusteeSeed } = homeKeyFiles('.', set)
+  return [cardPath('.', set), validator.path, trusteeSeed.path]
+}
+
+/**
+ * Returns the number under which a backup has a key set of the home. `keys retire` renumbers the sets, so the same
+ * number can stand for destroyed keys.
+ */
+async function findKeySet(
+  { home, backup, state }: Sources,
+  manifest: BackupManifest,
+  set: number,
+  ask: PassphraseProvider,
+): Promise<number> {
+  // Only a validator's home has several sets.
+  if (findFileHashInManifest(manifest, listSetPaths(0)[1]!) === undefined) return set
+
+  const isOnlySet = (await listKeySetNumbers(home)).length === 1
+  for (const opener of [undefined, ask]) {
+    const theirs = new Map<string, number>()
+    await runAsRootIfPathNamed(backup, async () => {
+      for (const number of await listKeySetNumbers(backup))
+        for (const mark of (await readSetMarks(backup, number, opener)).flat()) theirs.set(mark, number)
+    })
+
+    const [keys, hashes] = await readSetMarks(home, set, opener)
+    // If nothing is left of a home's only set, the chain says which key has the seat.
+    const isLost = opener !== undefined && keys.length === 0 && isOnlySet
+    const seated = isLost && state ? validatorsAt(state, state.head.height + 1).map(toHex) : []
+    const mark = [...keys, ...hashes, ...seated].find((own) => theirs.has(own))
+    if (mark !== undefined) return theirs.get(mark)!
+  }
+  throw unfit(
+    `no keys in ${backup} fit ${cardPath(home, set)}; use a backup that was made with these keys or later, ` +
+      'such as that of psephos keys rotate. If the card and both keys are lost, restore the newest backup',
+  )
+}
+
+/** Lists what identifies a key set: the public keys on its card and in its files, and the hashes of those files. */
+async function readSetMarks(
+  directory: string,
+  set: number,
+  ask: PassphraseProvider | undefined,
+): Promise<readonly [keys: readonly string[], hashes: readonly string[]]> {
+  const card = await loadKeyClaimsFromCard(directory, set).catch(() => undefined)
+  const hashes = listSetPaths(set).map((path) =>
+    readFile(join(directory, path)).then(sha256Hex, () => undefined),
+  )
+  const keys = await readPublicKeys(directory, set, ask)
+  return [
+    compact([card?.validator?.name, card?.trusteeSeed?.name, ...keys]),
+    compact(await Promise.all(hashes)),
+  ]
+}
+
 async function requireNoForgottenKeysInBackup(home: string, manifest: BackupManifest): Promise<void> {
   for (const name of await listFolder(join(home, FORGOTTEN_FOLDER)))
     if (
       /^\d+-\d+\.json$/.test(name) &&
       findFileHashInManifest(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined
     )
-      throw createInvalidBackupError(
-        'this backup has month keys that the trustee has forgotten since, so destroy it',
-      )
+      throw unfit('this backup has month keys that the trustee has forgotten since, so destroy it')
 }

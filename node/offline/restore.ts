@@ -23,7 +23,7 @@ import { type CheckedHome, checkHome, listBackupDamage, summariseChainHead } fro
 import {
   type BackupManifest,
   copyFileKeepingTimes,
-  createInvalidBackupError,
+  createDamagedBackupError,
   loadBackupManifest,
   requireDiskSpace,
   syncAndHashFiles,
@@ -135,7 +135,7 @@ export async function copyAndVerifyBackup(
 }
 
 function createRestoreError(what: string, isOnlyChain: boolean): NodeError {
-  const { code, message } = createInvalidBackupError(what)
+  const { code, message } = createDamagedBackupError(what)
   const keys = '. If there is none, psephos restore --without-chain saves the keys and settings'
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
 }

@@ -19,7 +19,16 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import type { CommandContext } from '../../../apps/cli/context.ts'
 import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { dataPaths, readHome } from '../../../node/home/home.ts'
+import {
+  addKeySet,
+  deriveTrusteeSigningKey,
+  destroyKeySets,
+  signCard,
+  type ValidatorCard,
+} from '../../../node/home/index.ts'
 import { loadHomeNote } from '../../../node/home/notes.ts'
 import { loadHomeFacts } from '../../../node/monitoring/health/home-facts.ts'
 import { listOperatorTasks } from '../../../node/monitoring/health/operator-tasks.ts'
@@ -30,6 +39,7 @@ import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.
 import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { memoize } from '../../support/basics/memoize.ts'
+import { privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { lastBlockOf } from '../../support/processes/last-block.ts'
@@ -255,6 +265,59 @@ describe('the check of a home', () => {
       rmSync(at('home/trustee/forgotten'), { recursive: true })
       assert.match((await done(take)).stdout, /Month keys made after/)
       assert.equal(readFileSync(at('home/keys/trustee.seed'), 'utf8'), key)
+    }))
+
+  it('takes a lost key from any set of a backup, and never one that keys retire has destroyed', () =>
+    withScene(4, async ({ at, run, done, write }) => {
+      await done('backup --home ./home --out ./early')
+      const [validator, trusteeSeed] = [privateKeyOf('new key'), privateKeyOf('new seed')]
+      const signers = [validator, deriveTrusteeSigningKey(trusteeSeed)]
+      const [publicKey, trustee] = signers.map((key) => toHex(publicKeyOf(key)))
+      const { office, name, addresses, made } = JSON.parse(readFileSync(at('home/card.json'), 'utf8'))
+      const card = signCard(
+        { office, name, addresses, made, publicKey: publicKey!, trustee: trustee! },
+        signers,
+      )
+      await addKeySet(at('home'), { validator, trusteeSeed }, card as ValidatorCard, undefined)
+      await done('backup --home ./home --out ./both')
+      await destroyKeySets(at('home'), [0])
+
+      const files = ['card.json', 'keys/validator.key', 'keys/trustee.seed']
+      const read = () => files.map((file) => readFileSync(at(`home/${file}`), 'utf8'))
+      const kept = read()
+      for (const damaged of [
+        ['keys/trustee.seed'],
+        ['keys/trustee.seed', 'node.yaml'],
+        ['keys/trustee.seed', 'card.json'],
+        ['keys/trustee.seed', 'keys/validator.key'],
+        ['card.json'],
+      ]) {
+        for (const file of damaged) write(`home/${file}`, '{')
+        const { stderr } = await run('repair --home ./home --backup ./early --yes')
+        assert.match(stderr, /^error: backup-invalid: no keys in /, damaged.join())
+        assert.doesNotMatch(stderr, /older/)
+        await done('repair --home ./home --backup ./both --yes')
+        assert.deepEqual(read(), kept, damaged.join())
+      }
+
+      rmSync(at('home/card.json'))
+      write('home/keys/trustee.seed', '{')
+      await done('repair --home ./home --backup ./both --yes')
+      assert.deepEqual(read(), kept, 'a missing card comes with its key')
+
+      rmSync(at('home/keys/trustee.seed'))
+      appendFileSync(at('both/keys/1/trustee.seed'), 'x')
+      assert.match((await run('repair --home ./home --backup ./both --yes')).stderr, /use an older backup/)
+    }))
+
+  it('takes the card and both keys of a home that has only ever had these', () =>
+    withScene(4, async ({ at, done, write }) => {
+      await done('backup --home ./home --out ./copy')
+      const files = ['card.json', 'keys/validator.key', 'keys/trustee.seed']
+      for (const file of files) write(`home/${file}`, '{')
+      await done('repair --home ./home --backup ./copy --yes')
+      for (const file of files)
+        assert.deepEqual(readFileSync(at(`home/${file}`)), readFileSync(at(`copy/${file}`)))
     }))
 
   it('T22 finds a deleted record of the trustee by the last backup, after which the trustee asks', () =>

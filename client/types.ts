@@ -14,6 +14,7 @@ import type {
   ElectionSummary,
   Genesis,
   Governance,
+  Institution,
   Office,
   Party,
 } from '../core/ledger/index.ts'
@@ -118,6 +119,10 @@ export interface CertifiedGenesis extends api.ReadAt {
    * most recent name. `height` defaults to the next block's height.
    */
   nameOf(office: Office, key: Uint8Array, height?: number): string | undefined
+  /** Returns the present trustee whose earlier, present or decided key this is. */
+  institutionOf(key: Uint8Array): Institution | undefined
+  /** Returns a trustee as a new draft must name it, which is with the newest key that is decided for it. */
+  renewTrustee(trustee: Party): Party
 }
 
 /** A block that a quorum certified. */

@@ -9,7 +9,7 @@ export interface KeyHolder {
   readonly name: string
   /** The trustee's public key, in hexadecimal. */
   readonly publicKey: string
-  /** Whether the key belongs to a trustee of the network, belonged to one earlier, or never did. */
+  /** Whether the key's institution is a trustee of the network, was one, or never was. New keys do not change that. */
   readonly standing: 'network' | 'former' | 'outside'
 }
 

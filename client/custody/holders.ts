@@ -3,7 +3,7 @@
  * draft prove nothing, because the administrator can write any name there. This module therefore compares the
  * draft's keys with the certified keys of the network's trustees, registrars and administrators.
  */
-import { countWhere, equalBytes, present, toHex, without } from '../../core/base/index.ts'
+import { countWhere, present, toHex, without } from '../../core/base/index.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -32,7 +32,7 @@ export interface CustodySubject {
 }
 
 /** The network's certified trustees, registrars and administrators. */
-export type CertifiedOffices = Pick<CertifiedGenesis, 'next' | 'nameOf' | 'lone'>
+export type CertifiedOffices = Pick<CertifiedGenesis, 'institutionOf' | 'nameOf' | 'lone'>
 
 /**
  * Works out who holds shares of an election's key, and which holders can decrypt without the others.
@@ -96,11 +96,11 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
  * name instead of the name in the draft.
  */
 export function keyHolder({ name, publicKey }: Party, offices: CertifiedOffices): KeyHolder {
-  const certified = offices.nameOf('trustee', publicKey)
+  const seated = offices.institutionOf(publicKey)?.holder.name
+  const certified = seated ?? offices.nameOf('trustee', publicKey)
   const key = toHex(publicKey)
   if (certified === undefined) return { name: sanitiseName(name), publicKey: key, standing: 'outside' }
-  const isCurrent = offices.next.trustees.some((trustee) => equalBytes(trustee.publicKey, publicKey))
-  return { name: certified, publicKey: key, standing: isCurrent ? 'network' : 'former' }
+  return { name: certified, publicKey: key, standing: seated === undefined ? 'former' : 'network' }
 }
 
 function isSameHolder(a: KeyHolder, b: KeyHolder): boolean {

@@ -7,11 +7,14 @@
 import { type CodedError, equalBytes, type Result } from '../../core/base/index.ts'
 import {
   amendedAt,
+  applies,
   type BlockHeader,
   decodeGovernanceProof,
   decodeValidatorsProof,
+  findInstitution,
   type Genesis,
   holdersOf,
+  type Institution,
   type Office,
   type Party,
   verifyGovernance,
@@ -72,8 +75,16 @@ export async function officesAfter(
 /** Applies certified amendments to the genesis file. */
 export function certifiedGenesis(
   genesis: Genesis,
-  { amendments, height, time }: Pick<CertifiedGovernance, 'amendments' | 'height' | 'time'>,
+  {
+    amendments,
+    height,
+    time,
+    governance,
+  }: Pick<CertifiedGovernance, 'amendments' | 'height' | 'time'> &
+    Partial<Pick<CertifiedGovernance, 'governance'>>,
 ): CertifiedGenesis {
+  const network = { genesis, inside: { amendments } }
+  const next = amendedAt(genesis, amendments, height + 1)
   const everyone = (office: Office, atHeight: number): readonly Party[] => {
     const joined = amendments
       .filter(({ measure, isAccepted }) => isAccepted && measure.from <= atHeight)
@@ -82,10 +93,28 @@ export function certifiedGenesis(
     return [...holdersOf(genesis, office), ...joined]
   }
 
+  const institutionOf = (key: Uint8Array): Institution | undefined => {
+    const found = findInstitution(network, key, height + 1) ?? findInstitution(network, key)
+    return next.trustees.some(({ name }) => name === found?.holder.name) ? found : undefined
+  }
+
+  const renewTrustee = (trustee: Party): Party => {
+    const present = institutionOf(trustee.publicKey)?.holder
+    if (present === undefined) return trustee
+    const { name, publicKey } = findInstitution(network, present.publicKey)?.holder ?? present
+    const isSeated = next.trustees.some((seated) => equalBytes(seated.publicKey, publicKey))
+    if (isSeated && equalBytes(publicKey, trustee.publicKey)) return trustee
+    // Before protocol version 7, the ledger keeps an institution's name for the key that holds its office.
+    const hasName = isSeated || (governance !== undefined && applies('rotations', governance.version))
+    return { name: hasName ? name : `${name} (new key)`, publicKey }
+  }
+
   return {
     height,
     time,
-    next: amendedAt(genesis, amendments, height + 1),
+    next,
+    institutionOf,
+    renewTrustee,
     lone: findLonePeriod(genesis, amendments, height),
     at: (atHeight) => amendedAt(genesis, amendments, atHeight),
     everyone: (office) => everyone(office, height + 1),

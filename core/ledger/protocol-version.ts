@@ -38,6 +38,8 @@ interface Version {
   readonly hasReconciliation?: boolean
   /** Whether the ledger keeps small subtotals secret, unless the registrars accept their disclosure. */
   readonly hasSecrecy?: boolean
+  /** Whether the ledger tells a trustee's routine change of keys from the removal of a key. */
+  readonly hasRotations?: boolean
   /** Present if the network rests while nothing is due (blocks/idle.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -67,7 +69,7 @@ export const VERSIONS: readonly Version[] = [
   VERSION_4,
   { ...VERSION_4, hasEndings: true },
   VERSION_6,
-  { ...VERSION_6, hasSecrecy: true },
+  { ...VERSION_6, hasSecrecy: true, hasRotations: true },
 ]
 
 assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
@@ -108,6 +110,8 @@ const BLOCK_RULES = {
   slowHeartbeat: 'hasReconciliation',
   /** The genesis file can have more than 512 amendments. */
   moreAmendments: 'hasReconciliation',
+  /** A trustee's change can be a rotation, and a draft may name a decided key before it takes office. */
+  rotations: 'hasRotations',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */
@@ -158,6 +162,8 @@ const DRAFT_RULES = {
   removals: 'hasReconciliation',
   /** Small subtotals stay sealed, unless the registrars accept their disclosure (record/secrecy.ts). */
   secrecy: 'hasSecrecy',
+  /** Each later change of a trustee's key says whether it is a rotation. */
+  markedRotations: 'hasRotations',
 } as const
 
 type RecordRule = keyof typeof ELECTION_RULES | keyof typeof DRAFT_RULES
@@ -182,7 +188,7 @@ export function applies(rule: ProtocolRule, where: number | VersionedBlock | Rec
   if ('versionRules' in where)
     return where.versionRules?.[flag] === true || (where.isPool === true && rule === 'limits')
   // A record does not state a version. It shows only which of the later fields it has, and since when.
-  if (flag === 'hasSecrecy') return where.secrecy !== undefined
+  if (flag === 'hasSecrecy' || flag === 'hasRotations') return where.secrecy !== undefined
   if (flag === 'hasReconciliation') return where.reconciliation !== undefined
   if (flag === 'hasEndings') return where.ending !== undefined
   assert(flag === 'hasSafeguards', 'a record shows whether the rule applies')

@@ -135,11 +135,11 @@ export async function runCopy(
     }
 
     const { record } = reads[0]!
-    const { next } = await client.genesis()
+    const offices = await client.genesis()
     const electorates = group.members.map(({ name, read }) => ({ name, record: read.record }))
     const hasExchange = (await client.exchanges(reads[0]!)).length > 0
     const copy = {
-      ...(poll === undefined ? copyOf(record, next) : pollCopyOf(poll.name, electorates, next)),
+      ...(poll === undefined ? copyOf(record, offices) : pollCopyOf(poll.name, electorates, offices)),
       ...(hasExchange && { exchange: true }),
     }
 

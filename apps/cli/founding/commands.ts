@@ -218,7 +218,7 @@ function defineRotation(keys: Command): void {
   define('rotate')
     .description('give a running institution new keys, in its home and at its address')
     .option('--backup <folder>', 'the folder for the backup (default: that of setup, or of the last backup)')
-    .number('--at <height>', 'the first height of the new keys, even during a key ceremony', {
+    .number('--at <height>', 'after a theft: the height from which the old keys make no election key', {
       max: HEIGHT_MAX,
     })
     .option('--trustee', "also replace a trustee's key that this home has lost")

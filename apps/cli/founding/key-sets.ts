@@ -3,6 +3,7 @@ import { equalBytes, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
+  canOpenOnlineBallots,
   type ElectionRecord,
   hasEnded,
   hasResult,
@@ -27,7 +28,7 @@ import {
   withKeyFilesLock,
 } from '../../../node/home/index.ts'
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
-import { oneLine } from '../../office/base/index.ts'
+import { OfficeError, oneLine } from '../../office/base/index.ts'
 import type { NetworkConnection } from '../../office/network/index.ts'
 import { fetchChainView } from '../../office/trustee/index.ts'
 import { withNetwork } from '../connect.ts'
@@ -117,22 +118,24 @@ export interface KeyNeed {
   readonly uuid: string
   /** Names the election, and says what it needs the key for. */
   readonly text: string
-  /** Whether a key ceremony is still to come or to end. A key that has lost its office cannot take part. */
+  /** Whether a key ceremony is still to come or to end. A removed key cannot take part. */
   readonly isCeremony: boolean
 }
 
 /** Lists the elections that need a trustee's key. `giveUp` has the ids of those that will never be held. */
 export async function fetchKeyNeeds(
-  { connection: { client }, home, context }: OpenedKeySets,
+  { connection: { client }, home, context }: Pick<OpenedKeySets, 'connection' | 'home' | 'context'>,
   trustee: Uint8Array,
   giveUp: readonly string[] = [],
 ): Promise<readonly KeyNeed[]> {
   const records = new Map<string, ElectionRecord>()
   const needs: KeyNeed[] = []
-  for await (const { record, ceremony } of (await fetchChainView(client, context)).elections()) {
+  const view = await fetchChainView(client, context)
+  for await (const { record, ceremony } of view.elections()) {
     const { uuid, name } = record.draft
     records.set(uuid, record)
-    if (hasEnded(record) || trusteePlace(record.draft, trustee) === undefined) continue
+    const isOver = hasEnded(record) && !canOpenOnlineBallots(record, view.time)
+    if (isOver || trusteePlace(record.draft, trustee) === undefined) continue
 
     const member = membershipOf(record)
     const isMeeting = member?.series.kind === 'meeting' && member.number === 0
@@ -157,4 +160,15 @@ export async function fetchKeyNeeds(
   for (const uuid of await openDecryptionRecords(home.directory).loadCeremonyElectionUuids(own))
     addAbsent(uuid, 'had a key ceremony, but the network lacks it', false)
   return needs
+}
+
+/** Fails if a change that is no rotation would shut a trustee out of a key ceremony. `remedy` is for urgent cases. */
+export function requireNoCeremony(needs: readonly KeyNeed[], remedy: string): void {
+  const ceremony = needs.find(({ isCeremony }) => isCeremony)
+  if (ceremony === undefined) return
+  throw new OfficeError(
+    'key-needed',
+    `the election ${ceremony.text}, and the old key could take no part after the change. Wait for it. ` +
+      `If the keys must go all the same, ${remedy}`,
+  )
 }

@@ -2,8 +2,9 @@
  * Implements `psephos keys retire`, which destroys the key sets that the network no longer needs
  * (`node/home/key-sets.ts`).
  *
- * A key that has lost its office gets no new election, and an ended election stays so. Any certified state can
- * therefore show that old keys are not needed. Only a recent one can show that for keys that were never used.
+ * A replaced key gets no new election, except in a group that still needs it, and an ended election stays so. Any
+ * certified state can therefore show that old keys are not needed. Only a recent one can show that for keys that
+ * were never used.
  */
 
 import { shell, toHex, without } from '../../../core/base/index.ts'

@@ -13,6 +13,8 @@ import { isSameChange, scheduleMeasure } from '../../../client/index.ts'
 import { compact, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
+  applies,
+  canMeasureTakeEffectEarly,
   type GenesisValidator,
   type Measure,
   noticeBlocks,
@@ -64,6 +66,7 @@ import {
   judgeKeySet,
   type KeySetsOptions,
   type OpenedKeySets,
+  requireNoCeremony,
   withKeySets,
 } from './key-sets.ts'
 
@@ -81,6 +84,8 @@ const SAME_ROTATION_MS = 2 * 86_400_000
 interface Offices {
   readonly seat: GenesisValidator
   readonly trustee: Party | undefined
+  /** Whether the trustee's old key finishes its key ceremonies. One that is stolen or lost does not. */
+  readonly isRotation: boolean
 }
 
 export async function runKeysRotate(options: RotateOptions, context: CommandContext): Promise<void> {
@@ -138,13 +143,19 @@ export async function runKeysRotate(options: RotateOptions, context: CommandCont
 function judgeByOwnMotions(
   set: JudgedKeySet,
   now: GovernanceState,
-  opened: OpenedKeySets,
+  opened: OpenedKeySets<RotateOptions>,
   seated: JudgedKeySet | undefined,
 ): JudgedKeySet {
   if (set.validator === undefined || set.trustee === undefined) return judgeKeySet(set, now, [])
-  const wishes = [false, true].map((isByName) => listChanges(findOffices(opened, seated, isByName), set))
-  const own = now.read.governance.motions.filter(({ measure }) =>
-    wishes.some((changes) => isSameChange(measure, { kind: 'offices', changes })),
+  const wishes = [false, true]
+    .map((isByName) => findOffices(opened, seated, isByName))
+    .flatMap((offices) => [offices, { ...offices, isRotation: false }])
+    .map((offices) => listChanges(offices, set))
+  // An urgent change does not wait for a routine one.
+  const own = now.read.governance.motions.filter(
+    ({ measure }) =>
+      (opened.options.at === undefined || !canMeasureTakeEffectEarly(measure)) &&
+      wishes.some((changes) => isSameChange(measure, { kind: 'offices', changes })),
   )
   return judgeKeySet(set, now, own)
 }
@@ -154,7 +165,7 @@ function judgeByOwnMotions(
  * office of a trustee with its name. Other validators do that with any card.
  */
 function findOffices(
-  { home, state, sets }: OpenedKeySets,
+  { home, state, sets, options }: OpenedKeySets<RotateOptions>,
   seated: JudgedKeySet | undefined,
   isByName: boolean,
 ): Offices {
@@ -172,7 +183,9 @@ function findOffices(
 
   const held = trustees.find(({ publicKey }) => sets.some(({ trustee }) => isSameKey(trustee, publicKey)))
   const trustee = held ?? (isByName ? trustees.find(({ name }) => name === seat.name) : undefined)
-  return { seat, trustee }
+  const isConvicted = state.convictions.some(({ validator }) => isSameKey(validator, seat.publicKey))
+  const isRoutine = held !== undefined && options.at === undefined && !isConvicted
+  return { seat, trustee, isRotation: isRoutine && applies('rotations', state.read.governance.version) }
 }
 
 /** The first decision would end the other motion, whose keys and backup would be made in vain. */
@@ -215,13 +228,14 @@ async function saveKeySet({ home, ask }: OpenedKeySets, keys: KeySet, seat: Gene
   await addKeySet(home.directory, keys, card, protection)
 }
 
-function listChanges({ seat, trustee }: Offices, next: JudgedKeySet): readonly OfficeChange[] {
+function listChanges({ seat, trustee, isRotation }: Offices, next: JudgedKeySet): readonly OfficeChange[] {
   return compact<OfficeChange>([
     { office: 'validator', leaving: seat.publicKey, joining: { ...seat, publicKey: next.validator! } },
     trustee && {
       office: 'trustee',
       leaving: trustee.publicKey,
       joining: { name: trustee.name, publicKey: next.trustee!, addresses: [] },
+      ...(isRotation && { isRotation }),
     },
   ])
 }
@@ -256,20 +270,15 @@ async function findBackupFolder({ home, backup }: RotateOptions): Promise<string
 /** Describes the rotation. Refuses one that would shut the trustee out of a key ceremony, unless it is urgent. */
 async function previewRotation(
   opened: OpenedKeySets<RotateOptions>,
-  { seat, trustee }: Offices,
+  { seat, trustee, isRotation }: Offices,
   measure: Measure,
   folder: string,
 ): Promise<readonly string[]> {
   const { state, sets, options } = opened
   const needs = trustee ? await fetchKeyNeeds(opened, trustee.publicKey) : []
-  const ceremony = needs.find(({ isCeremony }) => isCeremony)
   const { next, height } = state.genesis
-  if (ceremony !== undefined && options.at === undefined)
-    throw new OfficeError(
-      'key-needed',
-      `the election ${ceremony.text}, and the old key could take no part after the change. Wait for it. ` +
-        `If the keys must go all the same, give a height such as --at ${height + 3 * noticeBlocks(next)}`,
-    )
+  const urgently = `give a height such as --at ${height + 3 * noticeBlocks(next)}`
+  if (!isRotation && options.at === undefined) requireNoCeremony(needs, urgently)
 
   const blocks = 'isLatest' in measure ? noticeBlocks(next) : measure.from - height
   const time = blocksText(blocks, state)
@@ -286,8 +295,10 @@ async function previewRotation(
     !trustee && "This home lacks the trustee's key, so that one stays. If it is lost, add --trustee.",
     `The home is backed up into ${folder} first. The node changes keys by itself, about ${when}.`,
     'After a theft, first change the passphrase with psephos keys protect, and choose another --backup.',
+    isRotation && `The trustee's old key finishes the elections that name it. If it was stolen, ${urgently}.`,
     ...needs.map(
-      ({ text, isCeremony }) => `The election ${text}. ${isCeremony ? 'It may lose this trustee' : fate}.`,
+      ({ text, isCeremony }) =>
+        `The election ${text}. ${isCeremony && !isRotation ? 'It may lose this trustee' : fate}.`,
     ),
     ...overtakenLines(measure, state),
   ])

@@ -168,9 +168,13 @@ function measureView(measure: Measure, state: GovernanceState) {
   }
 }
 
-function changeView({ office, leaving, joining }: OfficeChange, { genesis }: GovernanceState): object {
+function changeView(
+  { office, leaving, joining, isRotation }: OfficeChange,
+  { genesis }: GovernanceState,
+): object {
   return {
     office,
+    isRotation,
     leaving: leaving && { name: nameOf(genesis, office, leaving), publicKey: toHex(leaving) },
     joining: joining && {
       name: joining.name,
@@ -220,14 +224,15 @@ function whoText({ office, leaving, joining }: OfficeChange, { genesis }: Govern
 }
 
 /**
- * Returns a note if a leaving validator was convicted of signing conflicting messages. The note names the
- * evidence, so that anybody can check it.
+ * Returns a note on a rotation, or if a leaving validator was convicted of signing conflicting messages. That
+ * note names the evidence, so that anybody can check it.
  */
 function reasonText(changes: readonly OfficeChange[], { convictions }: GovernanceState): string {
   const conviction = convictions.find(({ validator }) =>
     changes.some(({ leaving }) => leaving !== undefined && equalBytes(leaving, validator)),
   )
-  if (conviction === undefined) return ''
+  if (conviction === undefined)
+    return changes.some(({ isRotation }) => isRotation) ? ' (the old key finishes its elections)' : ''
   const evidence = toHex(conviction.evidence)
   return ` (the old key contradicted itself at height ${conviction.slot.height}: evidence ${evidence})`
 }

@@ -6,13 +6,14 @@
 import { defaultHeight } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import type { Measure, OpenMotion } from '../../../core/ledger/index.ts'
+import { canMeasureTakeEffectEarly, type Measure, type OpenMotion } from '../../../core/ledger/index.ts'
 import { listKeySets, loadHomeWithKeys } from '../../../node/home/index.ts'
 import { includesBytes, OfficeError, usageError } from '../../office/base/index.ts'
 import { type ConnectionOptions, pollUntil } from '../../office/network/index.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
+import { fetchKeyNeeds, requireNoCeremony } from '../founding/key-sets.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { requireYes } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
@@ -20,6 +21,7 @@ import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import {
   blocksText,
+  changesIn,
   type GovernanceState,
   governanceJson,
   governanceText,
@@ -82,10 +84,23 @@ export async function runGovernanceApprove(
     else for (const line of addressLines(measure)) context.show(line)
     await requireCallForNewKeys(measure, state.genesis.next, options.check, context)
     const now = { ...session, state }
+    await requireHarmlessNewKeys(now, measure)
     await confirmEffects(now, measure)
     await confirmDelay(measure, state, context)
     await sendMotion(now, { measure, timing: 'open' })
   })
+}
+
+/** Repeats the check of `keys rotate`, because a key ceremony may have begun since the motion. */
+async function requireHarmlessNewKeys(session: ValidatorSession, measure: Measure): Promise<void> {
+  // Only `keys rotate` replaces a validator without an exact height.
+  const changes = canMeasureTakeEffectEarly(measure) ? changesIn({ measure }) : []
+  if (!changes.some(({ office, leaving, joining }) => office === 'validator' && leaving && joining)) return
+
+  const remedy = 'their operator must run psephos keys rotate with --at'
+  for (const { office, leaving, isRotation } of changes)
+    if (office === 'trustee' && leaving && !isRotation)
+      requireNoCeremony(await fetchKeyNeeds(session, leaving), remedy)
 }
 
 /**

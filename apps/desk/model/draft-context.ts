@@ -15,8 +15,8 @@ import { draftProblems } from './draft.ts'
 
 /** Returns what the desk needs to read a draft as `psephos election draft` does. */
 export async function fetchDraftContext({ network, now }: Desk): Promise<DraftFileContext> {
-  const genesis = (await network!.offices()).value?.next ?? network!.trust.genesis
-  return { genesis, now, newUuid: () => createUuid(systemRandom) }
+  const { next: genesis, renewTrustee } = await network!.knownOffices()
+  return { genesis, renewTrustee, now, newUuid: () => createUuid(systemRandom) }
 }
 
 /** Returns the problems of a draft, including those with the network's officers. */

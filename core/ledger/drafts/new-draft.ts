@@ -29,7 +29,10 @@ import { findCodeMakerError, findDraftedPaper } from './maker.ts'
 import {
   checkDraftRegistrarsInOffice,
   findCopyOfficersError,
+  findInstitutionName,
   findRemovedTrusteeKeyError,
+  findRepeatedInstitutionError,
+  findRotatedTrusteeKeyError,
   findSeriesMembershipError,
   listNonInheritedTrustees,
 } from './officers.ts'
@@ -79,11 +82,16 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   if (!applies('limits', at)) return PASSED
 
   const pieces = findReusableFilePieces(state, find, transaction)
+  const chosen = listNonInheritedTrustees(transaction, at).filter(
+    (party) => findInstitutionName(party, at) !== party.name,
+  )
   const error =
     findClosingYearError(draft) ??
     cachedQuestionsError(draft) ??
     findRemovedTrusteeKeyError(transaction, at) ??
-    findMisleadingTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??
+    findRotatedTrusteeKeyError(transaction, at) ??
+    findRepeatedInstitutionError(transaction, at) ??
+    findMisleadingTrusteeNameError(chosen, genesis) ??
     findQuotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
     findExchangeWithCompanionError(transaction) ??
     findCompanionError(transaction) ??

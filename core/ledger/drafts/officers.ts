@@ -7,14 +7,18 @@ import { equalBytes, refuse, toHex } from '../../base/index.ts'
 import { PASSED } from '../checks.ts'
 import { applies, type VersionedBlock } from '../protocol-version.ts'
 import { findCorrectedElection } from '../record/group.ts'
+import { electorateUuid } from '../record/poll.ts'
+import { pollIdIn } from '../record/poll-id.ts'
 import { administratorOf, buildDraftWithCurrentOfficers } from '../record/registrars.ts'
 import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
-import { allTrustees } from '../record/trustees.ts'
-import { isKeyRemovedFromOffice } from '../state/offices.ts'
-import { isKeyAmongParties, nextGenesisOf } from '../state/state.ts'
+import { hasEnded } from '../record/status.ts'
+import { allTrustees, trusteePlace } from '../record/trustees.ts'
+import { findInstitution, isKeyRemovedFromOffice } from '../state/offices.ts'
+import { isKeyAmongParties, nextGenesisOf, nextHeightOf } from '../state/state.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Party } from '../types.ts'
+import { findDraftedPaper } from './maker.ts'
 
 type Drafted = TransactionOf<'draft'>
 type Staffed = Pick<Drafted, 'administrator' | 'draft'>
@@ -71,6 +75,40 @@ export function findRemovedTrusteeKeyError(drafted: Drafted, at: CheckContext): 
     removed &&
     `the validators have removed the key of the trustee "${removed.name}"; its seat needs a successor`
   )
+}
+
+/**
+ * Describes why a draft cannot name a key that a rotation has replaced. It can only continue a meeting, series or
+ * poll that names the key and has not ended, because the trustee destroys the key after that.
+ */
+export function findRotatedTrusteeKeyError(drafted: Drafted, at: CheckContext): string | undefined {
+  const poll = pollIdIn(drafted.draft.uuid)
+  const first =
+    findMeetingRosterOfMotion(drafted, at) ??
+    (poll === undefined ? findDraftedPaper(drafted, at.find) : at.find(electorateUuid(poll, 0)))?.record
+  const begun = first && !hasEnded(first) ? buildDraftWithCurrentOfficers(first) : undefined
+
+  const rotated = allTrustees(drafted.draft).find(({ publicKey }) => {
+    const institution = findInstitution(at.state, publicKey, nextHeightOf(at.state))
+    if (institution?.isRevoked !== false || equalBytes(institution.holder.publicKey, publicKey)) return false
+    return begun === undefined || trusteePlace(begun, publicKey) === undefined
+  })
+  return rotated && `the trustee "${rotated.name}" has a new key; name that one`
+}
+
+/** Returns the name of the institution whose earlier, present or decided key a trustee has, from version 7 on. */
+export function findInstitutionName({ publicKey }: Party, at: CheckContext): string | undefined {
+  if (!applies('rotations', at)) return undefined
+  const { state } = at
+  return (findInstitution(state, publicKey, nextHeightOf(state)) ?? findInstitution(state, publicKey))?.holder
+    .name
+}
+
+/** Refuses two keys of one institution, because it would count twice towards the threshold. */
+export function findRepeatedInstitutionError({ draft }: Drafted, at: CheckContext): string | undefined {
+  const names = allTrustees(draft).flatMap((trustee) => findInstitutionName(trustee, at) ?? [])
+  const repeated = names.find((name, i) => names.indexOf(name) !== i)
+  return repeated && `the trustee "${repeated}" is named with two of its keys; name it once`
 }
 
 /** Describes why a draft does not fit the series in its uuid or companion; undefined if it does. */

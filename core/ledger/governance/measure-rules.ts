@@ -15,6 +15,7 @@
  *   *overtakes* the decided changes of later heights: those that then break M2 or M3 are dropped.
  * - M7: A change of offices takes effect within `maxOfficeChangeLeadBlocks`, or together with a decided one, so that it can
  *   undo an older distant admission. Mempools apply this rule in every protocol version.
+ * - M8: A rotation needs protocol version 7. It replaces a trustee's key, and keeps the trustee's name.
  *
  * Validators that run different releases of Node.js must reach the same result, so the rules must not depend
  * on the JavaScript engine. For example, they must not use \p{...} in regular expressions.
@@ -132,6 +133,9 @@ function checkOfficesMeasure(state: State, measure: Offices): Checked {
   if (changes.filter(({ office }) => office === 'validator').length > 1)
     return refuseMeasure('one seat of a validator changes at a time')
 
+  if (changes.some(({ isRotation }) => isRotation) && !applies('rotations', nextBlockVersionContextOf(state)))
+    return refuse('wrong-version', "the rotation of a trustee's key needs protocol version 7")
+
   const nextHeight = nextHeightOf(state)
   const until = applies('overtaking', nextBlockVersionContextOf(state))
     ? measure.from
@@ -168,13 +172,16 @@ function findOfficesMeasureError(
 
 function findOfficeChangeError(
   decided: Genesis,
-  { office, leaving, joining }: OfficeChange,
+  { office, leaving, joining, isRotation }: OfficeChange,
   isConvicted: IsConvicted,
 ): string | undefined {
   const holders = holdersOf(decided, office)
   if (leaving === undefined && joining === undefined) return 'a change in which nobody leaves or joins'
   if (leaving !== undefined && !isKeyAmongParties(holders, leaving))
     return `no ${office} has the key ${toHex(leaving)}`
+  const namesake = holders.find(({ name }) => name === joining?.name)
+  if (isRotation && !(leaving && namesake && equalBytes(namesake.publicKey, leaving)))
+    return "a rotation replaces a trustee's key, and keeps its name"
   if (joining === undefined)
     return holders.length === 1 && office !== 'trustee' ? `the last ${office} cannot leave` : undefined
 

@@ -99,6 +99,7 @@ function checkTransactionAgainstElection(
 
 /**
  * Refuses a removed key. A removed trustee makes no new keys, but still decrypts with the shares that it has.
+ * A rotated key is not removed.
  */
 function checkAuthorInOffice(transaction: Transaction, { state }: CheckContext): Checked {
   if ('registrar' in transaction)

@@ -28,6 +28,8 @@ export interface OfficeChange {
   readonly leaving?: Uint8Array
   /** The new holder. It has network addresses only if the office is that of validator. */
   readonly joining?: GenesisValidator
+  /** Set if a trustee only gets a new key, so that the old one finishes the elections that name it. */
+  readonly isRotation?: true
 }
 
 export type Measure =
@@ -54,15 +56,23 @@ export type Amending =
 
 const ADDRESSES = ssz.listOf(ssz.textUpTo(limits.MAX_ADDRESS_LENGTH), limits.MAX_ADDRESSES)
 
-const CHANGE: ssz.SszSchema<OfficeChange> = ssz.container({
-  office: ssz.oneOf('office', OFFICES),
-  leaving: ssz.optional(ssz.BYTES32),
-  joining: optionalRecord({
-    name: ssz.textUpTo(limits.MAX_NAME_BYTES),
-    publicKey: ssz.BYTES32,
-    addresses: ADDRESSES,
+type EncodedChange = Pick<OfficeChange, 'leaving' | 'joining'> & { readonly office: Office | 'rotation' }
+
+/** A trustee's rotation is encoded like a further office. */
+const CHANGE: ssz.SszSchema<OfficeChange> = ssz.converted(
+  ssz.container<EncodedChange>({
+    office: ssz.oneOf('office', [...OFFICES, 'rotation']),
+    leaving: ssz.optional(ssz.BYTES32),
+    joining: optionalRecord({
+      name: ssz.textUpTo(limits.MAX_NAME_BYTES),
+      publicKey: ssz.BYTES32,
+      addresses: ADDRESSES,
+    }),
   }),
-})
+  ({ isRotation, ...change }): EncodedChange => (isRotation ? { ...change, office: 'rotation' } : change),
+  ({ office, ...seat }): OfficeChange =>
+    office === 'rotation' ? { office: 'trustee', ...seat, isRotation: true } : { office, ...seat },
+)
 
 /** Parameters are encoded as a list of pairs (index in `PARAMETER_NAMES`, value), ascending by index. */
 const PARAMETERS: ssz.SszSchema<Partial<Parameters>> = ssz.converted(

@@ -1,4 +1,4 @@
-/** Says which keys still hold their office, for the rule that a removed key signs nothing. */
+/** Says which keys still hold their office, for the rule that a removed key signs nothing, and whose they are. */
 import { equalBytes } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'
 import { registrarsOf } from '../record/registrars.ts'
@@ -7,9 +7,42 @@ import { type Amended, genesisAt, holdersOf } from './amendments.ts'
 import type { OfficeChange } from './measure.ts'
 import { isKeyAmongParties, nextBlockVersionContextOf, nextHeightOf, type State } from './state.ts'
 
+/** The trustee of the network to which a key belongs. */
+export interface Institution {
+  /** Its name and its newest key. */
+  readonly holder: Party
+  /** Whether this key or a later one was replaced by anything but a rotation, as a stolen key is. */
+  readonly isRevoked: boolean
+}
+
+/**
+ * Finds the institution that holds a trustee's key at `height`, or once all decisions are in force. It stays the
+ * same through each replacement that keeps its name. Returns undefined for an outside key, and if the institution
+ * has left.
+ */
+export function findInstitution(
+  network: Amended,
+  key: Uint8Array,
+  height: number = Number.POSITIVE_INFINITY,
+): Institution | undefined {
+  let holder = network.genesis.trustees.find(({ publicKey }) => equalBytes(publicKey, key))
+  let isRevoked = false
+  for (const change of listTrusteeOfficeChanges(network, height)) {
+    const { joining, isRotation } = change
+    if (joining !== undefined && equalBytes(joining.publicKey, key)) {
+      holder = joining
+      isRevoked = false
+    } else if (holder !== undefined && isKeyLeavingInOfficeChange(change, holder.publicKey)) {
+      holder = joining?.name === holder.name ? joining : undefined
+      isRevoked ||= !isRotation
+    }
+  }
+  return holder && { holder: { name: holder.name, publicKey: holder.publicKey }, isRevoked }
+}
+
 /**
  * Whether a key has lost its office by `height`. Trustees from outside the network hold no office, so only a
- * trustee that the validators have removed counts.
+ * trustee that the validators have removed counts. A key that was only rotated does not.
  */
 export function hasLeftOffice(
   network: Amended,
@@ -18,9 +51,10 @@ export function hasLeftOffice(
   height: number,
 ): boolean {
   if (isKeyAmongParties(holdersOf(genesisAt(network, height), office), key)) return false
+  if (office !== 'trustee') return true
   return (
-    office !== 'trustee' ||
-    listTrusteeOfficeChanges(network, height).some((change) => isKeyLeavingInOfficeChange(change, key))
+    listTrusteeOfficeChanges(network, height).some((change) => isKeyLeavingInOfficeChange(change, key)) &&
+    findInstitution(network, key, height)?.isRevoked !== false
   )
 }
 

@@ -215,7 +215,8 @@ export function createClientBoard(
     hasLeft: async (key) => {
       const read = await asResult(client.genesis())
       const isOwn = (party: Party): boolean => equalBytes(party.publicKey, key)
-      return read.ok && read.value.everyone('trustee').some(isOwn) && !read.value.next.trustees.some(isOwn)
+      if (!read.ok || !read.value.everyone('trustee').some(isOwn)) return false
+      return read.value.institutionOf(key)?.isRevoked ?? true
     },
   }
 }

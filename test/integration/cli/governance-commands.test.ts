@@ -10,16 +10,24 @@ import {
   governance,
   NEWEST_VERSION,
   OLDEST_VERSION,
+  type Party,
   type RejectionCode,
   transactionId,
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
 import { watchHandOvers } from '../../../node/home/key-sets.ts'
-import { createHome, encodeCard, loadHomeWithKeys, SILENT } from '../../../node/index.ts'
+import {
+  createHome,
+  deriveTrusteePublicKey,
+  encodeCard,
+  loadHomeWithKeys,
+  SILENT,
+} from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { draftBy } from '../../support/ledger/companions.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aChange,
@@ -30,6 +38,7 @@ import {
 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
+  aDraft,
   aGenesis,
   anOpenElection,
   extend,
@@ -59,10 +68,14 @@ const peerOf = (name: string): string => `/p2p/${derivePeerName(privateKeyOf(`ne
 const ADDRESSES = ['7000', '443/https'].map((port) => `/dns4/old.example/tcp/${port}${peerOf('validator 1')}`)
 
 /** Four validators with homes, and two peers; what these take is in the next block. */
-function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VERSION): Promise<void> {
+function inTown(
+  use: (town: Town) => Promise<void>,
+  protocolVersion = NEWEST_VERSION,
+  trustees: readonly Party[] = [],
+): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const chain = aChain(
-      withAddresses(aGenesis({ validators: 4, noticeBlocks: 10, protocolVersion }), ADDRESSES),
+      withAddresses(aGenesis({ validators: 4, noticeBlocks: 10, protocolVersion, trustees }), ADDRESSES),
     )
     extend(chain, [])
     const { networkId } = chain
@@ -87,7 +100,10 @@ function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VER
     for (const name of ['validator 1', 'validator 2', 'validator 3', 'stranger']) {
       const home = join(directory, name.replace(' ', '-'))
       const settings = { name, listen: ['/ip4/127.0.0.1/tcp/0'], peers: [], logLevel: 'info' } as const
-      const keys = { network: privateKeyOf(`network of ${name}`), validator: privateKeyOf(name) }
+      const seed = trustees.some((trustee) => trustee.name === name) && {
+        trusteeSeed: privateKeyOf(`seed of ${name}`),
+      }
+      const keys = { network: privateKeyOf(`network of ${name}`), validator: privateKeyOf(name), ...seed }
       await createHome(home, { genesisFile: file, settings, keys })
       homes.set(name, home)
     }
@@ -166,6 +182,51 @@ describe('psephos governance', () => {
       }
       assert.equal((await run('validator 2', 'approve', own!, '--check', outcomes[0].check)).exitCode, 0)
     }))
+
+  for (const version of [6, 7])
+    it(`shuts no trustee out of a key ceremony that began after keys rotate, except with --at: version ${version}`, () => {
+      const trustee = {
+        name: 'validator 1',
+        publicKey: deriveTrusteePublicKey(privateKeyOf('seed of validator 1')),
+      }
+      return inTown(
+        async ({ chain, homes, peers, run }) => {
+          const home = homes.get('validator 1')!
+          const stop = watchHandOvers(await loadHomeWithKeys(home), async () => {}, SILENT)
+          await using _ = { [Symbol.asyncDispose]: stop }
+          const words = [
+            'keys',
+            'rotate',
+            '--home',
+            home,
+            '--backup',
+            `${home}-backups`,
+            '--yes',
+            '--json',
+            ...peers,
+          ]
+          const rotate = async (...more: string[]) =>
+            JSON.parse((await runCommand([...words, ...more])).stdout)
+          const approve = ({ motion, check }: Record<string, string>) =>
+            run('validator 2', 'approve', motion!, '--check', check!)
+
+          const routine = await rotate()
+          extend(chain, [draftBy(chain, aDraft({ mandatoryTrustees: [trustee] }))])
+          const approved = await approve(routine)
+          if (version === 6) assert.match(approved.stderr, /^error: key-needed: .* is making its key/m)
+          else assert.equal(approved.exitCode, 0, approved.stderr)
+
+          const urgent = await approve(await rotate('--at', '60'))
+          assert.equal(urgent.exitCode, 0, urgent.stderr)
+          const marks = governance(chain.state).motions.map(
+            ({ measure }) => 'changes' in measure && measure.changes[1]!.isRotation === true,
+          )
+          assert.deepEqual(marks, [version === 7, false])
+        },
+        version,
+        [trustee],
+      )
+    })
 
   it('shows the addresses in a motion, and approves none that nodes cannot use', () =>
     inTown(async ({ chain, run }) => {

@@ -155,3 +155,28 @@ function putInForce(chain: TestChain, measure: Measure): void {
   extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
   extend(chain, [])
 }
+
+/** Gives a trustee the key of the party `joining`, under its own name. `leaving` names its present key. */
+export function aNewTrusteeKey(
+  name: string,
+  joining: string,
+  isRotation: boolean,
+  leaving = name,
+): OfficeChange {
+  return {
+    office: 'trustee',
+    leaving: keyOf(leaving),
+    joining: { name, publicKey: keyOf(joining), addresses: [] },
+    ...(isRotation && { isRotation }),
+  }
+}
+
+/** Decides changes of offices on a chain with two validators. They take effect `blocks` after its head. */
+export function decideOffices(chain: TestChain, blocks: number, ...changes: readonly OfficeChange[]): void {
+  const motion = aMotionFor(chain, 'validator 1', {
+    kind: 'offices',
+    changes,
+    from: chain.state.head.height + blocks,
+  })
+  extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
+}

@@ -17,12 +17,17 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 
 const [A, B, C, X, Y] = ['A', 'B', 'C', 'X', 'Y'].map(aTrustee) as [Party, Party, Party, Party, Party]
+const GONE = aTrustee('gone')
 const NEW_C = { name: 'C', publicKey: keyOf('new key of C') }
 const change = { office: 'trustee', leaving: C.publicKey, joining: { ...NEW_C, addresses: [] } } as const
 const amendments: readonly Amendment[] = [
-  { measure: { kind: 'offices', changes: [change], from: 10 }, decided: 5, isAccepted: true },
+  {
+    measure: { kind: 'offices', changes: [change, { office: 'trustee', leaving: GONE.publicKey }], from: 10 },
+    decided: 5,
+    isAccepted: true,
+  },
 ]
-const offices = certifiedGenesis(aGenesis({ trustees: [A, B, C] }), { amendments, height: 20, time: 0 })
+const offices = certifiedGenesis(aGenesis({ trustees: [A, B, C, GONE] }), { amendments, height: 20, time: 0 })
 
 const custody = (
   mandatoryTrustees: readonly Party[],
@@ -34,10 +39,10 @@ const aloneIn = ({ alone }: Custody): readonly string[] => alone.map(({ name }) 
 
 describe('the custody of a key', () => {
   it('tells present, former and outside trustees apart by their keys', () => {
-    const { members } = custody([], [A, C, { ...X, name: 'B' }], 2)
+    const { members } = custody([], [A, C, GONE, { ...X, name: 'B' }], 2)
     assert.deepEqual(
       members.map(({ standing }) => standing),
-      ['network', 'former', 'outside'],
+      ['network', 'network', 'former', 'outside'],
     )
   })
 

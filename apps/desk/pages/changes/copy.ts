@@ -23,7 +23,7 @@ import { isTooOld } from '../../../office/network/index.ts'
 import { loadOwnCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
 import { folderOf } from '../../model/desk.ts'
-import { asIfCancelled, fetchDraftContext } from '../../model/draft-context.ts'
+import { asIfCancelled } from '../../model/draft-context.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
@@ -136,7 +136,7 @@ function withKeptTerms(draft: DraftContent, record: ElectionRecord): DraftConten
 
 /** The desk's own draft leaves the officers to the network's defaults, which can have changed since. */
 async function loadOfficers(request: DeskPageRequest, record: ElectionRecord): Promise<object> {
-  const copy = copyOf(record, (await fetchDraftContext(request)).genesis)
+  const copy = copyOf(record, await request.network!.knownOffices())
   // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
   const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
   return { ...objectFrom(OFFICERS, (key) => copy[key]), ...maker }

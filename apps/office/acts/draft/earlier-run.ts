@@ -4,12 +4,14 @@ import { asResult, readOriginals } from '../../../../client/index.ts'
 import { equalBytes, ok, toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import {
+  allTrustees,
   draftedAt,
   type ElectionRecord,
   type Genesis,
   hasEndedWithoutResult,
   isBeforeCount,
   missingPieces,
+  type Party,
   provisionsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
@@ -59,6 +61,7 @@ export async function planDraftOnce(
       const plan = await planWith({
         now,
         genesis: await fetchDraftGenesis(record, session),
+        renewTrustee: (trustee) => findDraftedTrustee(record, trustee, session),
         newUuid: () => record.draft.uuid,
       })
       if (
@@ -93,6 +96,13 @@ async function fetchDraftGenesis(
   const read = await asResult(client.records(draft.uuid))
   const drafted = read.ok ? read.value.acts.find(({ kind }) => kind === 'draft') : undefined
   return drafted ? genesis.at(drafted.height) : genesis.next
+}
+
+/** Returns a trustee with the key that its institution has in an election. */
+function findDraftedTrustee({ draft }: ElectionRecord, trustee: Party, { genesis }: SigningSession): Party {
+  const nameOf = ({ publicKey }: Party): string =>
+    genesis.institutionOf(publicKey)?.holder.name ?? toHex(publicKey)
+  return allTrustees(draft).find((drafted) => nameOf(drafted) === nameOf(trustee)) ?? trustee
 }
 
 /**

@@ -48,6 +48,7 @@ export async function fetchPlanContext(
     administrator: key.publicKey,
     offices: genesis,
     genesis: genesis.next,
+    renewTrustee: genesis.renewTrustee,
     liveElections: elections,
     drafted: total,
     list,

@@ -7,11 +7,13 @@
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { equalBytes, mapAsync } from '../../../../core/base/index.ts'
 import {
+  applies,
   buildDraftWithCurrentOfficers,
   type ElectionRecord,
   hasEndedWithoutResult,
   isDraft,
   lacksReturnKey,
+  type Party,
   printerOf,
   provisionsOf,
   returnKeyBody,
@@ -82,7 +84,16 @@ export function awaitsReturnKey(record: ElectionRecord): boolean {
 /** Fails if an election has return codes, but its draft would not keep their promise. */
 export async function requireFitForReturnCodes(client: Client, record: ElectionRecord): Promise<void> {
   if (!provisionsOf(record).returnCodes || record.roll !== undefined) return
-  const fault = returnCodesError(record.draft, (await client.genesis()).next.trustees)
+  const { institutionOf } = await client.genesis()
+  const byInstitution = new Map<string, Party>()
+  for (const trustee of record.draft.trustees) {
+    const institution = institutionOf(trustee.publicKey)
+    // Before protocol version 7, the chain does not tell a stolen key from a rotated one.
+    if (institution !== undefined && !(institution.isRevoked && applies('markedRotations', record)))
+      byInstitution.set(institution.holder.name, trustee)
+  }
+
+  const fault = returnCodesError(record.draft, [...byInstitution.values()])
   if (fault === undefined) return
   throw new OfficeError('return-codes-unfit', `do not sign; ask for a new draft. ${textOf(fault)}`)
 }

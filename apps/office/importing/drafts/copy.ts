@@ -5,6 +5,7 @@
  * original does not cancel its exchanges of credentials.
  */
 
+import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { readDescription, splitTelephone, withoutTelephone } from '../../../../client/index.ts'
 import { equalBytes, isoTime, objectFrom, present, toHex } from '../../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
@@ -24,7 +25,6 @@ import {
   doesCopyKeepOfficers,
   type ElectionRecord,
   findNamedCodeMaker,
-  type Genesis,
   hasEndedWithoutResult,
   hasFinalTally,
   haveSameTexts,
@@ -42,7 +42,7 @@ import { COMPARISON_WORDS, QUORUM_WORDS, writtenBase, writtenVotes } from './sha
 import { selectTranslations, shortTexts } from './translations.ts'
 
 type Fields = Readonly<Record<string, unknown>>
-type Parties = Pick<Genesis, 'registrars' | 'trustees'>
+type Parties = Pick<CertifiedGenesis, 'next' | 'institutionOf'>
 
 /** Returns the uuid that a copy of `record` must correct. A copy without a roll never replaced its original. */
 export function originalOf(record: ElectionRecord): string {
@@ -191,14 +191,13 @@ function closingFields(record: ElectionRecord): Fields {
   }
 }
 
-function officerFields(record: ElectionRecord, { registrars, trustees }: Parties): Fields {
+function officerFields(record: ElectionRecord, { next, institutionOf }: Parties): Fields {
   const draft = buildDraftWithCurrentOfficers(record)
   const maker = findNamedCodeMaker(record)
-  const nameIn = (parties: readonly Party[], key: Uint8Array): string | undefined =>
-    parties.find(({ publicKey }) => equalBytes(publicKey, key))?.name
-  const registrar = (key: Uint8Array): string => nameIn(registrars, key) ?? toHex(key)
+  const registrar = (key: Uint8Array): string =>
+    next.registrars.find(({ publicKey }) => equalBytes(publicKey, key))?.name ?? toHex(key)
   const trustee = ({ name, publicKey }: Party): unknown =>
-    nameIn(trustees, publicKey) ?? { name, publicKey: toHex(publicKey) }
+    institutionOf(publicKey)?.holder.name ?? { name, publicKey: toHex(publicKey) }
   return present({
     credentialAuthority: draft.credentialAuthorityName,
     registrars: draft.registrars.map(registrar),

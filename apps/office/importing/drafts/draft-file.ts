@@ -53,6 +53,8 @@ const FILE = ELECTION.extend({
 /** The context that is needed to read a draft file. */
 export interface DraftFileContext {
   readonly genesis: Genesis
+  /** Chooses among the keys of a trustee's institution. Default: the key in `genesis` or on the card. */
+  readonly renewTrustee?: ((trustee: Party) => Party) | undefined
   /**
    * The current time in milliseconds since 1970. Relative times such as "+10m" count from it, and the
    * election must open after it.
@@ -84,6 +86,7 @@ function parseDraft(
   json: unknown,
   {
     genesis,
+    renewTrustee = (trustee) => trustee,
     now,
     newUuid,
     series,
@@ -115,7 +118,7 @@ function parseDraft(
   const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
   const registrars = findRegistrars(file, [...genesis.registrars, ...vacant])
 
-  const trustees = orReject(readTrustees(file, genesis))
+  const trustees = orReject(readTrustees(file, genesis, renewTrustee))
 
   if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
     rejectDraft('"timeZone": there is no such zone; write for example Europe/Athens')
@@ -134,7 +137,7 @@ function parseDraft(
   }
 
   const allProvisions = { ...stated, ...added }
-  const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees)
+  const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees.map(renewTrustee))
   if (unfit) rejectDraft(`"returnCodes": ${textOf(unfit)}`)
   const provisions = hasFields(allProvisions) ? allProvisions : undefined
   const { timeZone, corrects } = file

@@ -33,19 +33,27 @@ type DraftRefusal = CodedError<'draft-invalid'>
 
 /**
  * Reads the trustees in a draft file and fills in defaults. Checking the ledger's limits is left to
- * `checkDraft`.
+ * `checkDraft`. `renew` chooses among the keys of an institution.
  */
-export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<DraftTrustees, DraftRefusal> {
-  return catchRejection(() => chooseTrustees(file, genesis))
+export function readTrustees(
+  file: TrusteeFields,
+  genesis: Genesis,
+  renew: (trustee: Party) => Party = (trustee) => trustee,
+): Result<DraftTrustees, DraftRefusal> {
+  return catchRejection(() => chooseTrustees(file, genesis, renew))
 }
 
-function chooseTrustees(file: TrusteeFields, genesis: Genesis): DraftTrustees {
-  const mandatoryTrustees = findParties('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
+function chooseTrustees(
+  file: TrusteeFields,
+  genesis: Genesis,
+  renew: (trustee: Party) => Party,
+): DraftTrustees {
+  const mandatoryTrustees = findParties('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis).map(renew)
   const isOther = ({ publicKey }: Party): boolean =>
     !mandatoryTrustees.some((mandatory) => equalBytes(mandatory.publicKey, publicKey))
   const trustees = file.trustees
-    ? findParties('trustees', file.trustees, genesis)
-    : genesis.trustees.filter(isOther)
+    ? findParties('trustees', file.trustees, genesis).map(renew)
+    : genesis.trustees.map(renew).filter(isOther)
   const twice = describeRepeat([...mandatoryTrustees, ...trustees])
   if (twice !== undefined) rejectDraft(`"trustees": ${twice}; do not list mandatory trustees again`)
   if (mandatoryTrustees.length + trustees.length === 0) {

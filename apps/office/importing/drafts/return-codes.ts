@@ -18,7 +18,7 @@ const RETURN_KEY_LEAD_MS = 7 * 86_400_000
 
 type Trustees = Pick<ElectionDraft, 'trustees' | 'trusteeThreshold'>
 
-/** Returns why a draft cannot have return codes, with the remedy. `ofNetwork` are the network's trustees. */
+/** Returns why a draft cannot have return codes, with the remedy. `ofNetwork` has one key of each institution. */
 export function returnCodesError(
   draft: Trustees & Pick<ElectionDraft, 'name' | 'questions'>,
   ofNetwork: readonly Party[],
@@ -48,7 +48,6 @@ export function trusteesError(
 ): TranslatableMessage | undefined {
   if (trusteeThreshold < 2) return say.returnCodes.threshold
   if (trustees.length > MAX_HOSTS) return say.returnCodes.many({ most: MAX_HOSTS })
-  // The network has one current key for each institution, so this also bars a second key of one institution.
   const outside = trustees.filter(
     (trustee) => !ofNetwork.some((known) => equalBytes(known.publicKey, trustee.publicKey)),
   )

@@ -1,4 +1,5 @@
 /** The table of default terms: how a draft departs from it, what a copy keeps, and which id a repeated file has. */
+
 import { strict as assert } from 'node:assert'
 import { type PlanContext, planPublication } from '../../../../apps/office/acts/draft/plan.ts'
 import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
@@ -7,6 +8,7 @@ import { readDraft } from '../../../../apps/office/importing/drafts/draft-file.t
 import { deriveUuid } from '../../../../apps/office/importing/drafts/exchange-drafts.ts'
 import { planPapers } from '../../../../apps/office/importing/drafts/papers-file.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
+import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { countUsualSpares } from '../../../../apps/office/register/codes/spare-lines.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
@@ -146,7 +148,7 @@ describe('the default terms of a draft', () => {
       const electorates = ['North', 'South'].map((name) => ({ name, record }))
       const copies = [
         { ...FILE, uuid: 'Second1Bridge2', corrects: uuid },
-        pollCopyOf('Club', electorates, chain.genesis),
+        pollCopyOf('Club', electorates, foundersOf(chain)),
       ]
       for (const copy of copies) {
         const copied = await draftsOf(copy, contextOf(chain, [record]))

@@ -1,12 +1,13 @@
 /** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
-import type { Result } from '../../core/base/index.ts'
+import { present, type Result } from '../../core/base/index.ts'
 import type { PaperSeries } from '../../core/election/rules/index.ts'
 import { keepHeapSmall } from '../../node/system/index.ts'
 import {
   count,
   indent,
   ofFile,
+  offerEncoding,
   oneLine,
   Refusal,
   readInput,
@@ -98,14 +99,17 @@ export interface ListSource {
   readonly options: VoterOptions
 }
 
-/** Reads a list's file, and its mapping. */
-export async function loadListSource(path: string, listOptions: VoterListOption): Promise<ListSource> {
+/** Reads a list's file, and its mapping. A person gets the best guess of its encoding, which the preview shows. */
+export async function loadListSource(
+  path: string,
+  listOptions: VoterListOption,
+  { ask }: Pick<ListPrompter, 'ask'>,
+): Promise<ListSource> {
   keepHeapSmall()
-  return {
-    path,
-    bytes: await readInput(path, VOTERS_BYTES_MAX),
-    options: await loadVoterOptions(path, listOptions),
-  }
+  const bytes = await readInput(path, VOTERS_BYTES_MAX)
+  const options = await loadVoterOptions(path, listOptions)
+  const encoding = options.encoding ?? (ask && !options.mapping?.encoding ? offerEncoding(bytes) : undefined)
+  return { path, bytes, options: { ...options, ...present({ encoding }) } }
 }
 
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
@@ -114,7 +118,7 @@ export async function confirmVoters(
   listOptions: VoterListOption,
   prompter: ListPrompter,
 ): Promise<VotersFile> {
-  const source = await loadListSource(path, listOptions)
+  const source = await loadListSource(path, listOptions, prompter)
   const read = await readForRegisters(source.bytes, source.options, listOptions.register ?? [])
   return confirmReading(source, read, listOptions, prompter)
 }

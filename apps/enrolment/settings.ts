@@ -3,7 +3,6 @@
  * the settings to registrars.
  */
 import { dirname, resolve } from 'node:path'
-import type { Document } from 'yaml'
 import * as z from 'zod'
 import { hasFields } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
@@ -11,7 +10,7 @@ import { normaliseWebAddress } from '../../network/index.ts'
 import { parseYaml } from '../../node/home/index.ts'
 import { LOG_FORMATS } from '../../node/system/index.ts'
 import { findPagesSettingErrors, parseListenAddress } from '../../node/web/index.ts'
-import { OfficeError, oneLine, readText } from '../office/base/index.ts'
+import { OfficeError, oneLine, readBytesAs, readUnicode } from '../office/base/index.ts'
 import { readTime } from '../office/importing/index.ts'
 import { isThisMachine } from '../office/mail/index.ts'
 import { SETTINGS_BYTES_MAX } from './limits.ts'
@@ -162,7 +161,7 @@ export interface EnrolmentSettings extends Omit<Written, 'opens' | 'closes' | 't
 
 /** Reads a settings file. An error names the line or the setting that is wrong. */
 export async function readSettings(path: string, warn?: (line: string) => void): Promise<EnrolmentSettings> {
-  return parseSettings(await readText(path, SETTINGS_BYTES_MAX), path, warn)
+  return parseSettings(await readBytesAs(path, SETTINGS_BYTES_MAX, readUnicode), path, warn)
 }
 
 /** Parses the text of a settings file. Relative paths are resolved against the file's directory. */
@@ -175,11 +174,11 @@ export function parseSettings(text: string, path: string, warn?: (line: string) 
   if (text.length > SETTINGS_BYTES_MAX)
     throw invalidSetting(`the file has ${text.length} characters, at most ${SETTINGS_BYTES_MAX}`)
   // An empty entry of `person` has no default. Leaving it out would weaken the check of identities.
-  const { document, fault, slips } = parseYaml(text, { verbatim: 'person' })
-  if (fault !== undefined) throw invalidSetting(fault.reason, fault.line)
-  for (const { line, reason } of slips) warn?.(oneLine(`${path}:${line}: ${reason}`))
+  const read = parseYaml(text, { verbatim: 'person', isFreeText: (fields) => fields.at(-1) === 'name' })
+  if (read.fault !== undefined) throw invalidSetting(read.fault.reason, read.fault.line)
+  for (const { line, reason } of read.slips) warn?.(oneLine(`${path}:${line}: ${reason}`))
 
-  const written = readYamlValue(document, () => invalidSetting('it has an alias (*name): repeat the value'))
+  const written: unknown = read.document.toJS()
   const parsed = ENROLMENT_SETTINGS.safeParse(written)
   if (!parsed.success)
     throw invalidSetting(parsed.error.issues.map((issue) => describeIssue(issue, written)).join('; '))
@@ -213,14 +212,6 @@ export function parseSettings(text: string, path: string, warn?: (line: string) 
   }
 
   return resolvePaths({ ...settings, provider, opensAt, closesAt }, dirname(resolve(path)))
-}
-
-function readYamlValue(document: Document, refused: () => OfficeError): unknown {
-  try {
-    return document.toJS({ maxAliasCount: 0 })
-  } catch {
-    throw refused()
-  }
 }
 
 function describeIssue(issue: z.core.$ZodIssue, written: unknown): string {

@@ -159,17 +159,10 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   if (text.length > MAX_SETTINGS_CHARACTERS)
     return refuseFile({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
 
-  const { document, fault, slips, lineAt } = parseYaml(dropOverriddenTestnetPages(text))
-  if (fault !== undefined) return refuseFile({ ...fault, reason: `not YAML: ${fault.reason}` })
+  const read = parseYaml(dropOverriddenTestnetPages(text))
+  if (read.fault !== undefined) return refuseFile({ ...read.fault, reason: `not YAML: ${read.fault.reason}` })
 
-  let value: unknown
-  try {
-    value = document.toJS({ maxAliasCount: 0 })
-  } catch {
-    return refuseFile({ reason: 'it has an alias (*name), which is not allowed: repeat the value' })
-  }
-
-  const warnings = slips.map(({ line, reason }) => ({ line, reason }))
+  const { document, slips: warnings, lineAt } = read
   const lineOf: CheckedSettings['lineOf'] = (path) => {
     const start = findYamlNode(document.contents, path)?.range?.[0]
     return start === undefined ? undefined : lineAt(start)
@@ -178,7 +171,7 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   const errorAt = (path: readonly PropertyKey[], reason: string): SettingError =>
     present({ setting: path.join('.') || undefined, line: lineOf(path), reason })
   // For a single file, generating a parser would take longer than it saves.
-  const parsed = NODE_SETTINGS.safeParse(value, { jitless: true })
+  const parsed = NODE_SETTINGS.safeParse(document.toJS(), { jitless: true })
   if (!parsed.success) {
     const faults = parsed.error.issues.flatMap((issue) => {
       if (issue.code === 'unrecognized_keys')

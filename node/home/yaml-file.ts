@@ -2,7 +2,17 @@
  * Parses hand-written YAML 1.2 (including JSON) and explains syntax errors to the author. Used for
  * every YAML file: the settings of servers, and the files that clerks write.
  */
-import { type Document, isScalar, LineCounter, parseDocument, type Scalar, visit } from 'yaml'
+import {
+  type Alias,
+  type Document,
+  isScalar,
+  Lexer,
+  LineCounter,
+  Parser,
+  parseDocument,
+  type Scalar,
+  visit,
+} from 'yaml'
 import { findSlips, type YamlFields, type YamlSlip } from './yaml-slips.ts'
 
 export interface YamlError {
@@ -10,21 +20,32 @@ export interface YamlError {
   readonly reason: string
 }
 
-export interface YamlDocument {
-  readonly document: Document
-  readonly fault?: YamlError
-  /** The values that YAML may read otherwise than their author meant. */
-  readonly slips: readonly (Required<YamlError> & Pick<YamlSlip, 'isPlausible'>)[]
-  lineAt(offset: number): number
-}
+export type YamlDocument =
+  | { readonly fault: YamlError }
+  | {
+      readonly fault?: undefined
+      /** It has no aliases. */
+      readonly document: Document
+      /** The values that YAML may read otherwise than their author meant. */
+      readonly slips: readonly Required<YamlError>[]
+      lineAt(offset: number): number
+    }
+
+/** Maximum depth of lists and fields. The library recurses, and a draft has about ten levels. */
+const MAX_YAML_DEPTH = 100
+/** Maximum number of words and signs. Each takes up to a kilobyte of memory, and a full draft has far fewer. */
+const MAX_YAML_TOKENS = 300_000
 
 /**
  * Parses YAML with \n line endings. Unusual whitespace in the indentation or after a field's colon is treated
  * as plain spaces. A file that is indented with tabs alone is also accepted. A field without a value is left out,
- * so that it has its default.
+ * so that it has its default. A free text that YAML has surely cut or split is a fault.
  */
 export function parseYaml(typed: string, fields: YamlFields = {}): YamlDocument {
   const text = normaliseYamlWhitespace(typed)
+  const excess = findExcess(text)
+  if (excess !== undefined) return { fault: excess }
+
   const lines = new LineCounter()
   // The library compares each key with all earlier ones, which takes a minute for 60,000 keys.
   const options = { version: '1.2', prettyErrors: false, lineCounter: lines, uniqueKeys: false } as const
@@ -35,21 +56,55 @@ export function parseYaml(typed: string, fields: YamlFields = {}): YamlDocument 
   if (error !== undefined) {
     const line = lineAt(error.pos[0])
     const reason = EXPLAINED[error.code]?.(text.split('\n')[line - 1]?.trim() ?? '') ?? error.message
-    return { document, lineAt, slips: [], fault: { line, reason } }
+    return { fault: { line, reason } }
   }
 
   const repeated = findRepeatedKey(document)
   if (repeated !== undefined) {
     const reason = `"${repeated.source?.slice(0, 60)}" is given twice; keep only one`
-    return { document, lineAt, slips: [], fault: { line: lineAt(repeated.range![0]), reason } }
+    return { fault: { line: lineAt(repeated.range![0]), reason } }
   }
 
-  const slips = findSlips(document, text, fields).map(({ offset, ...slip }) => ({
-    line: lineAt(offset),
-    ...slip,
-  }))
+  const alias = findAlias(document)
+  if (alias !== undefined) {
+    const reason = 'it has an alias (*name); repeat the value, or put a text with * in quotation marks'
+    return { fault: { line: lineAt(alias.range![0]), reason } }
+  }
+
+  const found = findSlips(document, text, fields)
+  const withLine = ({ offset, reason }: YamlSlip): Required<YamlError> => ({ line: lineAt(offset), reason })
+  const sure = found.find(({ isPlausible }) => !isPlausible)
+  if (sure !== undefined) return { fault: withLine(sure) }
+
   dropEmptyFields(document, fields)
-  return { document, lineAt, slips }
+  return { document, lineAt, slips: found.map(withLine) }
+}
+
+/** Checks the limits before the library builds a document. */
+function findExcess(text: string): YamlError | undefined {
+  const parser = new Parser()
+  let tokens = 0
+  for (const token of new Lexer().lex(text)) {
+    Array.from(parser.next(token))
+    const isDeep = parser.stack.length > MAX_YAML_DEPTH
+    if (!isDeep && ++tokens <= MAX_YAML_TOKENS) continue
+
+    const excess = isDeep ? `it has more than ${MAX_YAML_DEPTH} levels` : 'it has too many fields and values'
+    const line = text.slice(0, parser.offset).split('\n').length
+    return { line, reason: `${excess}; is it the right file?` }
+  }
+  return undefined
+}
+
+function findAlias(document: Document): Alias | undefined {
+  let alias: Alias | undefined
+  visit(document, {
+    Alias(_, node) {
+      alias = node
+      return visit.BREAK
+    },
+  })
+  return alias
 }
 
 function findRepeatedKey(document: Document): Scalar | undefined {
@@ -83,7 +138,7 @@ function dropEmptyFields(document: Document, { verbatim }: YamlFields): void {
 }
 
 const explainMalformedYamlLine = (line: string): string =>
-  `"${line.slice(0, 60)}" is not a field; write it as "name: value", and a comment after #`
+  `"${line.slice(0, 60)}" is not a field; write it as "name: value". Put a text with ": " in quotation marks, and a comment after #`
 const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
   MULTILINE_IMPLICIT_KEY: explainMalformedYamlLine,
   BLOCK_AS_IMPLICIT_KEY: explainMalformedYamlLine,

@@ -60,7 +60,8 @@ export async function runCount(
   }
 
   const mapping = mappingFile === undefined ? undefined : await loadMapping(mappingFile, BALLOT_MAPPING)
-  const counted = await countFiles(files, { ...rest, ...(mapping && { mapping }) })
+  const isPreviewed = context.ask !== undefined
+  const counted = await countFiles(files, { ...rest, ...(mapping && { mapping }), isPreviewed })
   await confirmFiles(counted.files, context)
   if (savedFile !== undefined) await saveMapping(savedFile, requireOneMapping(counted))
 

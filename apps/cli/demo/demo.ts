@@ -21,10 +21,10 @@ import {
   ofFile,
   writeNewFile,
 } from '../../office/base/index.ts'
+import { loadStructured } from '../../office/importing/index.ts'
 import { withClient } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
-import { loadDraftFile } from '../election/publish.ts'
 import { createTestnet } from '../founding/testnet.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { holdOpenElection } from './open.ts'
@@ -235,7 +235,7 @@ function relativePath(path: string): string {
 
 async function loadDemoElection(path: string | undefined, context: CommandContext): Promise<DemoElection> {
   if (path === undefined) return DEFAULT_DEMO_ELECTION
-  return ofFile(path, readDemoElection(await loadDraftFile(path, context)))
+  return ofFile(path, readDemoElection(await loadStructured(path, context)))
 }
 
 /**

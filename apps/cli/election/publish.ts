@@ -13,8 +13,8 @@ import {
   storeTranslations,
   viewerOf,
 } from '../../office/acts/index.ts'
-import { DRAFT_BYTES_MAX, ofFile, oneLine, readBytesAs } from '../../office/base/index.ts'
-import { loadDraftFiles, readStructured, type VoterFileOptions } from '../../office/importing/index.ts'
+import { ofFile } from '../../office/base/index.ts'
+import { loadDraftFiles, loadStructured, type VoterFileOptions } from '../../office/importing/index.ts'
 import { requireAllotment, type WeightReport, weightReport } from '../../office/register/index.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
@@ -28,13 +28,6 @@ export interface DraftOptions extends OfficeKeyOptions, VoterFileOptions {
   readonly dryRun?: boolean
 }
 
-/** Reads a file of YAML or JSON, and warns of doubtful lines. */
-export function loadDraftFile(file: string, { warn }: CommandContext): Promise<unknown> {
-  return readBytesAs(file, DRAFT_BYTES_MAX, (bytes) =>
-    readStructured(bytes, (line) => warn(`${file}: ${oneLine(line)}`)),
-  )
-}
-
 /** Returns the plan with its first election; undefined after a dry run. */
 export async function publishFile(
   file: string,
@@ -44,7 +37,7 @@ export async function publishFile(
 ): Promise<
   { plan: PublicationPlan; election: CertifiedElection; weights: WeightReport | undefined } | undefined
 > {
-  const json = await loadDraftFile(file, context)
+  const json = await loadStructured(file, context)
   const files = await loadDraftFiles(json, dirname(file), context)
   const list =
     options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)

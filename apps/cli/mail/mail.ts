@@ -1,7 +1,6 @@
 /** Implements `psephos mail`. */
 
 import { dirname, resolve } from 'node:path'
-import { parseDocument } from 'yaml'
 import { present } from '../../../core/base/index.ts'
 import { viewLines } from '../../office/acts/index.ts'
 import {
@@ -12,6 +11,7 @@ import {
   readText,
   usageError,
 } from '../../office/base/index.ts'
+import { loadStructured } from '../../office/importing/index.ts'
 import {
   loadSecretFile,
   MAILING_SERVER,
@@ -38,8 +38,7 @@ export async function runMail(
   options: Options,
   context: CommandContext,
 ): Promise<void> {
-  const document = parseDocument(await readText(options.server, DRAFT_BYTES_MAX))
-  const { data: server, error } = MAILING_SERVER.safeParse(document.errors.length === 0 && document.toJS())
+  const { data: server, error } = MAILING_SERVER.safeParse(await loadStructured(options.server, context))
   if (server === undefined) throw usageError(`correct ${options.server}: ${oneLine(describeIssue(error))}`)
   const text = options.text && (await readText(options.text, DRAFT_BYTES_MAX))
   const stored = await loadSecretFile(

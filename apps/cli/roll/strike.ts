@@ -94,7 +94,7 @@ export async function openPaperFile(
     }
   }
 
-  const source = await loadListSource(file, options)
+  const source = await loadListSource(file, options, prompter)
   ofFile(file, mapVoters(source.bytes, source.options))
   // A saved mapping does not count as stated, because it can be a proposal that no clerk has checked.
   const stated = (['name', 'id', 'email'] as const).filter((role) => options[`${role}Column`] !== undefined)

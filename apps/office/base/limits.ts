@@ -34,6 +34,8 @@ export const PAPER_ERRORS_MAX = 10
 export const PAPER_DIFFERENCES_MAX = 100
 /** Maximum size of a file with the totals of paper ballots: 512 answers with ten digits each. */
 export const PAPER_COUNT_BYTES_MAX: number = 64 * 1024
+/** Maximum size of a text or workbook with ballots. Node.js has no texts of 512 MiB. */
+export const BALLOTS_BYTES_MAX: number = 500 * 1024 * 1024
 /** Maximum size of an archive that is read into one buffer. */
 export const ARCHIVE_BYTES_MAX: number = 2 * 1024 * 1024 * 1024
 /**
@@ -87,7 +89,7 @@ export const REGISTERS_BYTES_MAX: number = 1024 * 1024 * 1024
  * Maximum size of a file of voters' enrolments: 1,048,576 entries in JSON, each with a name of 100
  * characters, a public credential and a proof.
  */
-export const ENROLMENTS_BYTES_MAX: number = 512 * 1024 * 1024
+export const ENROLMENTS_BYTES_MAX: number = 511 * 1024 * 1024
 /** Maximum number of faulty entries that one run lists. Further faulty entries are only counted. */
 export const ENROLMENT_ERRORS_MAX = 100
 /** Maximum size of an unpacked workbook: a list of a million voters with three columns. */

@@ -44,7 +44,7 @@ import { type MailRecipient, RecipientCodes } from './recipients.ts'
 import type { MailRecord } from './record.ts'
 import { type MailingJob, sendPatiently, waitingAmong } from './send.ts'
 import type { MailServer } from './server.ts'
-import { isInvitation, type Mailing, type MailText, mailTextErrors } from './text.ts'
+import { isInvitation, listMailFaults, type Mailing, type MailText } from './text.ts'
 
 const MISSES: Readonly<Record<MissedVoter['state'], string>> = {
   waiting: 'not sent yet',
@@ -310,13 +310,12 @@ function readContent({ group, record }: Audience, input: MailingInput): Omit<Mai
     throw usageError(`psephos has no e-mails in "${language}"; give your own subject and text`)
 
   const name = group.series?.name ?? record.draft.name
-  const faults = mailTextErrors(
+  const faults = listMailFaults(
     mailing,
     { subject: subject ?? '-', text: text ?? (mailing === 'codes' ? '{code}' : '-') },
     name,
   )
-  for (const [part, fault] of Object.entries(faults))
-    throw usageError(`correct the ${part}: ${textOf(say.mail.faults[fault])}`)
+  for (const [part, fault] of faults) throw usageError(`correct the ${part}: ${textOf(fault)}`)
 
   const papers = currentRecords(group).map((one) => ({
     election: one.draft.uuid,

@@ -5,6 +5,7 @@
  */
 
 import { present, without } from '../../../core/base/index.ts'
+import { say, type TranslatableMessage } from '../base/diagnostics/message.ts'
 import { cleanName } from '../importing/voters/names.ts'
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from './limits.ts'
 
@@ -42,6 +43,7 @@ export interface MailFields {
 /** An error in a text that a clerk has written. */
 export type MailTextError = 'missing' | 'long' | 'code-missing' | 'code-outside' | 'unknown-field'
 
+const FIELDS = ['voter', 'code', 'link', 'papers']
 const FIELD = /\{(voter|code|link|papers)\}/g
 
 /**
@@ -71,6 +73,21 @@ export function mailTextErrors(
   return present(faults)
 }
 
+/** Words the errors of {@link mailTextErrors}, each with the part that has it. */
+export function listMailFaults(
+  mailing: Mailing,
+  mail: MailText,
+  quoted: string,
+): readonly (readonly [string, TranslatableMessage])[] {
+  return Object.entries(mailTextErrors(mailing, mail, quoted)).map(([part, fault]) => {
+    if (fault !== 'unknown-field') return [part, say.mail.faults[fault]]
+    const known = part === 'subject' ? ['voter'] : FIELDS
+    const [word] = without(listFields(part === 'subject' ? mail.subject : mail.text, quoted), known)
+    const message = mailing === 'cast' ? say.mail.castUnknownField : say.mail.faults[fault]
+    return [part, message({ word: `{${word}}` })]
+  })
+}
+
 function checkSubject(subject: string, quoted: string): MailTextError | undefined {
   if (subject.trim() === '') return 'missing'
   if (subject.length > SUBJECT_LENGTH_MAX) return 'long'
@@ -86,7 +103,7 @@ function checkBody(mailing: Mailing, text: string, quoted: string): MailTextErro
   if (text.length > TEXT_LENGTH_MAX) return 'long'
 
   const fields = listFields(text, quoted)
-  if (without(fields, ['voter', 'code', 'link', 'papers']).length > 0) return 'unknown-field'
+  if (without(fields, FIELDS).length > 0) return 'unknown-field'
   if (mailing === 'codes') return fields.includes('code') ? undefined : 'code-missing'
   return fields.some(isSecret) ? 'code-outside' : undefined
 }

@@ -7,11 +7,11 @@ import { unique } from '../../../../core/base/index.ts'
 import { wordParts } from '../../../office/acts/index.ts'
 import { type Html, say } from '../../../office/base/index.ts'
 import {
+  listMailFaults,
   loadMailText,
   type Mailing,
   type MailRecipient,
   type MailText,
-  mailTextErrors,
   viewMailing,
   waitingAmong,
 } from '../../../office/mail/index.ts'
@@ -238,14 +238,8 @@ async function submit(
       return goOn
     case 'text': {
       const text = { subject: form.text('subject'), text: `${form.text('text')}\n` }
-      const errors = Object.entries(mailTextErrors(mailing, text, mails.election.name)).map(
-        ([name, fault]) => {
-          const words =
-            mailing === 'cast' && fault === 'unknown-field'
-              ? say.mail.castUnknownField
-              : say.mail.faults[fault]
-          return [name, translate(words, request.texts.tag)] as const
-        },
+      const errors = listMailFaults(mailing, text, mails.election.name).map(
+        ([name, words]) => [name, translate(words, request.texts.tag)] as const,
       )
       if (errors.length > 0) return drawMailing(request, mails, mailing, Object.fromEntries(errors), form)
       if (isOutdated(form, mails.settings.texts[mailing] ?? null, text))

@@ -1,19 +1,17 @@
 /**
  * Decodes the text files that users supply. `jschardet` names the code page of a file that is not Unicode.
- * Names are too short for a sure guess, so previews show {@link describeEncoding}, and the desk always asks.
+ * Names are too short for a sure guess, so a person confirms it by some cells, and a script needs a minimum score.
  */
 
 import iconv from 'iconv-lite'
-import { chardet, detectAll } from 'jschardet'
+import { detectAll } from 'jschardet'
 import {
   type CodedError,
-  countWhere,
-  includesAll,
+  countDistinct,
   ok,
   type Result,
   refuse,
   unicodeText,
-  unique,
   withPlainLineEnds,
 } from '../../../../core/base/index.ts'
 import { say, type TranslatableMessage } from '../diagnostics/message.ts'
@@ -36,6 +34,9 @@ const WINDOWS_PAGES = [
 ]
 const CODE_PAGES = [...WINDOWS_PAGES, 'macintosh', 'koi8-r', 'ibm866', 'cp850', 'cp852']
 
+/** Minimum score of a guess that no person confirms. `jschardet` often gives a right one less than 0.1. */
+const CONFIDENCE_MIN = 0.03
+
 /** Maximum number of readings in an error, and of cells that show a reading. */
 const EXAMPLES_MAX = 3
 
@@ -49,9 +50,23 @@ export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<Deco
   if (unicode !== undefined) return refuseGarbled({ ...unicode, text: unicode.text.replaceAll('\0', '') })
 
   const [best] = guessCodePages(bytes)
-  if (best === undefined || best.confidence < chardet.MINIMUM_THRESHOLD) return refuseUnclear(bytes)
+  if (best === undefined || best.confidence < CONFIDENCE_MIN) return refuseUnclear(bytes)
   const decoded = decodeAs(bytes, best.encoding)
   return decoded.ok ? refuseGarbled(decoded.value) : refuseUnclear(bytes)
+}
+
+/** Decodes a text that must not rest on a guess, such as a draft, which cannot be corrected once it is published. */
+export function readUnicode(bytes: Uint8Array): Result<string, TextRejection> {
+  if (hasCodePage(bytes)) return refusal('file-unreadable', say.lists.notUnicode)
+  const read = readTextBytes(bytes)
+  return read.ok ? ok(read.value.text) : read
+}
+
+/** Returns the best guess for a person to confirm; undefined if the text is Unicode, or damaged Unicode. */
+export function offerEncoding(bytes: Uint8Array): string | undefined {
+  const [best] = hasCodePage(bytes) ? listSpellings(bytes) : []
+  const decoded = best && decodeAs(bytes, best.encoding)
+  return decoded?.ok && refuseGarbled(decoded.value).ok ? decoded.value.encoding : undefined
 }
 
 /** Whether a file is a text in a code page, unlike a workbook or a text in Unicode. */
@@ -99,40 +114,61 @@ export interface Spelling {
   readonly cells: readonly string[]
 }
 
-/**
- * Returns the different readings of a text that is not Unicode, the likeliest first. Each shows the cells that
- * the fewest other readings share.
- */
+/** Returns the different readings of a text that is not Unicode, the likeliest first. All show the same cells. */
 export function listSpellings(bytes: Uint8Array): readonly Spelling[] {
   const likeliest = [...guessCodePages(bytes).map(({ encoding }) => encoding), ...CODE_PAGES]
-  const lines = latin1(bytes)
-    .split(/[\r\n]/)
-    .filter(isAffected)
-  const sample = Buffer.from(lines.slice(0, SAMPLE_LINES).join('\n'), 'latin1')
-  const readings: { encoding: string; cells: ReadonlySet<string>; place: number }[] = []
+  // A bar can also be the second byte of a character.
+  const cells = latin1(bytes)
+    .matchAll(/(?:[^\r\n,;\t"|]|(?<=[\x80-\xff])\|){1,1000}/g)
+    .map(([cell]) => cell)
+  const sample = Buffer.from([...cells.filter(isAffected).take(SAMPLE_CELLS)].join('\n'), 'latin1')
+  const readings = new Map<string, { encoding: string; place: number }>()
   for (const encoding of CODE_PAGES) {
     const decoded = decodeAs(sample, encoding)
     if (!decoded.ok) continue
-    const cells = decoded.value.text.split(/[\n,;\t"|]/).filter(isAffected)
     const place = likeliest.indexOf(encoding)
-    const same = readings.find((earlier) => includesAll(earlier.cells, cells))
-    if (same === undefined) readings.push({ encoding, cells: new Set(cells), place })
-    else same.place = Math.min(same.place, place)
+    const same = readings.get(decoded.value.text)
+    readings.set(decoded.value.text, {
+      encoding: same?.encoding ?? encoding,
+      place: Math.min(place, same?.place ?? place),
+    })
   }
 
-  readings.sort((a, b) => a.place - b.place)
-  return readings.map(({ encoding, cells }) => {
-    const shared = [...cells].map((cell) => ({
-      cell,
-      by: countWhere(readings, (one) => one.cells.has(cell)),
-    }))
-    const telling = shared.sort((a, b) => a.by - b.by).slice(0, EXAMPLES_MAX)
-    return { encoding, cells: telling.map(({ cell }) => cell.trim().slice(0, EXAMPLE_LENGTH_MAX)) }
+  const all = [...readings]
+    .sort(([, a], [, b]) => a.place - b.place)
+    .map(([text, { encoding }]) => ({ encoding, cells: text.split('\n').map(shorten) }))
+  // The likeliest readings must differ in sight, and as many of the others as possible.
+  const shown = chooseCells(all[0]?.cells.length ?? 0, (indexes) => {
+    const countLooks = (some: readonly Spelling[]): number =>
+      countDistinct(some, ({ cells }) => indexes.map((i) => cells[i]).join('\n'))
+    const letters = countLetters(indexes.map((i) => all[0]!.cells[i]!))
+    return countLooks(all.slice(0, EXAMPLES_MAX)) * 1e6 + countLooks(all) * 1e3 + letters
   })
+  return all.map(({ encoding, cells }) => ({ encoding, cells: shown.map((i) => cells[i]!) }))
 }
 
-/** Maximum number of affected lines in which readings are compared, so that a long list is quick. */
-const SAMPLE_LINES = 5000
+/** Picks the indexes of a few cells, one after the other, as long as one raises the score. */
+function chooseCells(count: number, score: (indexes: readonly number[]) => number): readonly number[] {
+  let best: readonly number[] = []
+  for (let round = 0, most = 0; round < EXAMPLES_MAX; round++)
+    for (let i = 0, chosen = best; i < count; i++) {
+      const points = score([...chosen, i])
+      if (points > most) [best, most] = [[...chosen, i], points]
+    }
+  return best
+}
+
+/** Counts the different characters that depend on the encoding. */
+function countLetters(cells: readonly string[]): number {
+  return new Set(cells.join('').match(/[^\0-\x7f]/gu)).size
+}
+
+function shorten(cell: string): string {
+  return cell.trim().slice(0, EXAMPLE_LENGTH_MAX)
+}
+
+/** Maximum number of affected cells in which readings are compared, so that a long list is quick. */
+const SAMPLE_CELLS = 5000
 
 /** Maximum number of characters of a cell that shows a reading. */
 const EXAMPLE_LENGTH_MAX = 60
@@ -148,11 +184,12 @@ function refuseUnclear(bytes: Uint8Array): Result<never, TextRejection> {
   })
 }
 
-/** Names an encoding for a preview, with the first cells that would look wrong if it were the wrong one. */
+/** Names an encoding for a preview, with the cells that show most of the letters that depend on it. */
 export function describeEncoding(encoding: string, cells: readonly string[], option = '--encoding'): string {
-  const affected = unique(cells.filter(isAffected))
-    .slice(0, EXAMPLES_MAX)
-    .map((cell) => `"${cell.slice(0, EXAMPLE_LENGTH_MAX)}"`)
+  const sample = [...cells.values().filter(isAffected).take(SAMPLE_CELLS).map(shorten)]
+  const affected = chooseCells(sample.length, (indexes) => countLetters(indexes.map((i) => sample[i]!))).map(
+    (i) => `"${sample[i]}"`,
+  )
   return affected.length === 0 || encoding.startsWith('utf')
     ? `encoding ${encoding}`
     : `encoding ${encoding}, which reads ${affected.join(', ')} (if that is misspelt, give ${option})`

@@ -1,12 +1,13 @@
 /** Reads the files of one count, such as an archive and a list of paper ballots. */
 
-import { realpath } from 'node:fs/promises'
+import { realpath, stat } from 'node:fs/promises'
 import { archivedElectorate, missingVotes } from '../../../../client/archive/index.ts'
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
 import {
   compact,
   countWhere,
+  ignoreError,
   includesAny,
   present,
   setOf,
@@ -18,12 +19,13 @@ import type { MistakeRule } from '../../../../core/election/counting/index.ts'
 import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { loadArchiveStatus } from '../../audit/archive-status.ts'
 import { companionNote, readCompanion } from '../../audit/companion.ts'
-import { requireUnpacked, sourceOfShared } from '../../audit/file-source.ts'
+import { requireUnpacked, sourceOfShared, withFile } from '../../audit/file-source.ts'
 import { loadPollSize } from '../../audit/poll-size.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { OfficeError, ofFile, usageError } from '../../base/error.ts'
+import { offerEncoding } from '../../base/files/decode-text.ts'
 import { readInput } from '../../base/files/read-write.ts'
-import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
+import { ARCHIVE_BYTES_MAX, BALLOTS_BYTES_MAX } from '../../base/limits.ts'
 import { listText } from '../../base/terminal/figures.ts'
 import { isZip } from '../../importing/tables/workbook.ts'
 import { findArchivedElection, isArchive } from './archive.ts'
@@ -43,6 +45,8 @@ export interface BallotLoadOptions extends ReadRankingsOptions {
   readonly noPaper?: boolean
   /** States the number of a poll's electorates, which its archives cannot show. */
   readonly electorates?: number
+  /** Whether a person confirms how the files were read, and so gets the best guess of each encoding. */
+  readonly isPreviewed?: boolean
 }
 
 export interface LoadedFile extends FileRankings {
@@ -68,7 +72,7 @@ export async function loadFiles(
 ): Promise<readonly LoadedFile[]> {
   const opened: Input[] = []
   for (const file of files) {
-    const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
+    const bytes = await readInput(file, await findBytesMax(file))
     requireUnpacked(file, sourceOfShared(bytes))
     const path = await realpath(file).catch(() => file)
     if (opened.some((input) => input.path === path))
@@ -87,7 +91,10 @@ export async function loadFiles(
   }
   for (const input of inputs) {
     const { file, bytes } = input
-    const bare = ofFile(file, readRankings(bytes, known))
+    const isGuessed =
+      options.isPreviewed && !isArchive(bytes) && !(options.encoding ?? options.mapping?.encoding)
+    const encoding = isGuessed ? offerEncoding(bytes) : undefined
+    const bare = ofFile(file, readRankings(bytes, { ...known, ...present({ encoding }) }))
     const read = bare.archived
       ? await addRules(input, bare, options, options.noPaper === true || !hasOnlyArchives)
       : addNote(file, bare, loaded[0]?.archived !== undefined)
@@ -104,6 +111,7 @@ export async function loadFiles(
       ...read,
       file,
       isWorkbook: isZip(bytes),
+      ...(encoding && { isDoubtful: true }),
       answers,
       account:
         read.table && !known.answers && !isMapped ? [...read.account, inferredText(answers)] : read.account,
@@ -118,6 +126,14 @@ export async function loadFiles(
   )
   for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, loaded)
   return loaded
+}
+
+/** Returns the limit of a file's format. A pipe can be read only once, so it counts as a text. */
+async function findBytesMax(file: string): Promise<number> {
+  const isLarge = ((await stat(file).catch(ignoreError))?.size ?? 0) > BALLOTS_BYTES_MAX
+  return isLarge && withFile(file, ({ read }) => isArchive(read(0, 16)))
+    ? ARCHIVE_BYTES_MAX
+    : BALLOTS_BYTES_MAX
 }
 
 /** Adds what a file's note states. Beside an archive, the archive's rules apply instead. */

@@ -56,9 +56,7 @@ export function readTallySheet(text: string): FileRankings {
   let size: number | undefined
 
   for (const line of splitLines(text)) {
-    // A sheet explains itself in a line such as `"V: ranking CODE"`, which has a word in place of a ballot.
-    const isLegend = entries.length === 0 && /^\s*"V:\s+[a-z]{2}/.test(line.text)
-    const [, places] = isLegend ? [] : (/(?:^[Vv]:|(?<![A-Z])V:\s)\s*(\S*)/.exec(line.text) ?? [])
+    const [, places] = /^\s*V:\s*(\S*)/i.exec(line.text) ?? []
     const [, option, name = ''] = /Option\s+(\w)-*>:(.+)$/i.exec(line.text) ?? []
     if (places !== undefined && option === undefined) {
       size ??= names.size || places.length

@@ -11,7 +11,7 @@ import {
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
 import { refusal } from '../../base/diagnostics/refusal.ts'
-import { readTextBytes } from '../../base/files/decode-text.ts'
+import { readUnicode } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { DRAFT_BYTES_MAX, SHOWN_BYTES_MAX } from '../../base/limits.ts'
@@ -35,7 +35,7 @@ export function loadShown(path: string, warn?: (line: string) => void): Promise<
 }
 
 function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<object, CodedError> {
-  const text = readTextBytes(bytes)
+  const text = readUnicode(bytes)
   if (!text.ok) return text
 
   const json = unicodeJson(bytes)

@@ -3,7 +3,11 @@
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { type CodedError, isObject, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { parseYaml } from '../../../../node/home/index.ts'
-import { readTextBytes } from '../../base/files/decode-text.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { readUnicode } from '../../base/files/decode-text.ts'
+import { readBytesAs } from '../../base/files/read-write.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { DRAFT_BYTES_MAX } from '../../base/limits.ts'
 
 type FieldsRefusal = CodedError<'file-malformed' | 'file-unreadable'>
 
@@ -26,6 +30,8 @@ const NO_TEXTS: ReadonlySet<string> = new Set([
   'points',
   'exchange',
   'randomOrder',
+  'port',
+  'pace',
 ])
 
 /** The fields whose texts voters read. A slip in any other field only gets a warning. */
@@ -41,23 +47,21 @@ const FIELDS = {
 }
 
 /**
- * Parses a YAML or JSON file. An error names the line. A text that YAML cuts, joins or splits is refused, or
+ * Parses a YAML or JSON file in Unicode. An error names the line. A text that YAML cuts, joins or splits is refused, or
  * reported to `warn` if the author may have meant it so.
  */
 export function readStructured(
   bytes: Uint8Array,
   warn?: (line: string) => void,
 ): Result<unknown, FieldsRefusal> {
-  const text = readTextBytes(bytes)
+  const text = readUnicode(bytes)
   if (!text.ok) return text
 
-  const { document, fault, slips } = parseYaml(straightenQuotes(text.value.text), FIELDS)
-  if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
-  for (const { line, reason, isPlausible } of slips) {
-    const detail = `line ${line}: ${reason}`
-    if (!isPlausible) return refuse('file-malformed', detail)
-    warn?.(detail)
-  }
+  const read = parseYaml(straightenQuotes(text.value), FIELDS)
+  if (read.fault !== undefined)
+    return refuse('file-malformed', `line ${read.fault.line}: ${read.fault.reason}`)
+  const { document, slips } = read
+  for (const { line, reason } of slips) warn?.(`line ${line}: ${reason}`)
 
   visit(document, {
     Pair(_, { key, value }) {
@@ -78,18 +82,20 @@ export function readStructured(
     },
   })
 
-  let value: unknown
-  try {
-    value = document.toJS({ maxAliasCount: 0 })
-  } catch {
-    return refuse('file-malformed', 'it has an alias (*name); write the value again instead')
-  }
+  const value: unknown = document.toJS()
   return isObject(value)
     ? ok(value)
     : refuse(
         'file-malformed',
         'it has no fields; write them as "name: The town pool", one a line, or as JSON',
       )
+}
+
+/** Reads a file of YAML or JSON, and warns of doubtful lines. */
+export function loadStructured(path: string, { warn }: Pick<Reporter, 'warn'>): Promise<unknown> {
+  return readBytesAs(path, DRAFT_BYTES_MAX, (bytes) =>
+    readStructured(bytes, (line) => warn(`${path}: ${oneLine(line)}`)),
+  )
 }
 
 /**

@@ -1,10 +1,12 @@
 /** The texts of e-mails, and the addresses in lists and returned messages. */
+
 import { strict as assert } from 'node:assert'
+import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
 import {
   extractAddress,
   extractAddresses,
 } from '../../../../apps/office/importing/voters/addresses/mail-addresses.ts'
-import { mailTextErrors, quotedName, writeMail } from '../../../../apps/office/mail/text.ts'
+import { listMailFaults, mailTextErrors, quotedName, writeMail } from '../../../../apps/office/mail/text.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../../support/desk/mail-desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
 
@@ -115,5 +117,15 @@ describe('the name of an election', () => {
         {},
         name,
       )
+  })
+})
+
+describe('an unknown word in curly brackets', () => {
+  it('is named', () => {
+    const faults = listMailFaults('codes', { subject: '{papers}', text: '{voter} {surname} {code}' }, '')
+    assert.deepEqual(
+      faults.map(([, message]) => /\{\w+\}/.exec(textOf(message))?.[0]),
+      ['{papers}', '{surname}'],
+    )
   })
 })

@@ -192,7 +192,8 @@ describe('files of counting programs', () => {
   })
 
   it('a tally sheet that explains its lines, but none with a ballot of another length', () => {
-    const head = 'The format is:\n  "V: vote \t\tMD5SUM"\n  Option 1--->: Ann\n /  Option 2-->: None\n'
+    const head =
+      'Lines have the form "V: places  HASH"\n  "V: vote \t\tMD5SUM"\n  Option 1--->: Ann\n /  Option 2-->: None\n'
     assert.deepEqual(read(`${head}V: 21 \t\ta0b1\n`).ballots, [[2, 1]])
     assert.match(faultOf(`${head}V: 213 \t\ta0b1\n`), /line 5.*each of the 2 answers/)
   })

@@ -145,3 +145,25 @@ describe('a file with fields', () => {
     })
   })
 })
+
+describe('a YAML file that is no draft', () => {
+  const faultOf = (text: string): string | undefined => {
+    const read = readStructured(new TextEncoder().encode(text))
+    return read.ok ? undefined : read.error.detail
+  }
+
+  it('is refused by its line if it is too deep or too long, or has an alias', () => {
+    const nested = (depth: number): string => `a: 1\nb: ${'['.repeat(depth)}${']'.repeat(depth)}`
+    assert.equal(faultOf(nested(98)), undefined)
+    for (const depth of [99, 200_000]) assert.match(faultOf(nested(depth))!, /^line 2: .*100 levels/)
+    assert.match(faultOf(`a: [${'1,'.repeat(100_000)}]`)!, /^line 1: .*too many/)
+    assert.match(faultOf('a: [1]\nb: *a')!, /^line 2: .*alias/)
+  })
+
+  it('has the same checks if it names a mail server', () => {
+    assert.match(faultOf('port: 25\nname: Union Local #12')!, /^line 2: "#12" is a comment/)
+    assert.match(faultOf('port: 25\nname: Elections: Town')!, /^line 2: .*quotation marks/)
+    const read = readStructured(new TextEncoder().encode('port: "25"\nuser: 007'))
+    assert.deepEqual(read.ok && read.value, { port: 25, user: '007' })
+  })
+})

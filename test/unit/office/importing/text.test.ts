@@ -2,7 +2,12 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { strToU8, zipSync } from 'fflate'
 import iconv from 'iconv-lite'
-import { listSpellings, readTextBytes } from '../../../../apps/office/base/files/decode-text.ts'
+import {
+  listSpellings,
+  offerEncoding,
+  readTextBytes,
+} from '../../../../apps/office/base/files/decode-text.ts'
+import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
 import { describeLayout } from '../../../../apps/office/importing/voters/list-summary.ts'
 import { readVoterList } from '../../../../apps/office/importing/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -50,6 +55,26 @@ describe('the text of a file', () => {
     const names = '志明 万俟\n开慧 望\n刚 姬\n佳琪 贡\n文韬 牢\n梓豪 兰\n波 沈'
     const read = readTextBytes(iconv.encode(names, 'cp936'))
     assert.match(read.ok ? '' : terminalLine(read.error), /--encoding gb18030 reads "志明 万俟"/)
+  })
+
+  it('shows the same cells in each spelling, and those that tell the likeliest apart', () => {
+    const names = ['1 Müller', '2 Jürgen', '3 Möller', '4 Bär', '5 Dvořák', '6 Šťastný']
+    const spellings = listSpellings(iconv.encode(names.join('\n'), 'windows-1250'))
+    const distinct = (show: (cell: string) => string): number =>
+      new Set(spellings.map(({ cells }) => cells.map(show).join())).size
+    assert.equal(
+      distinct((cell) => cell[0]!),
+      1,
+    )
+    assert.equal(distinct(String), spellings.length)
+  })
+
+  it('is read by a script from a low score on, but never guessed in a draft', () => {
+    const names = 'Łukasz Wiśniewski, Paweł Wójcik, Małgorzata Dąbrowska, Michał Woźniak, Elżbieta Król'
+    const bytes = iconv.encode(`name: ${names}`, 'windows-1250')
+    assert.equal(unwrap(readTextBytes(bytes)).text, `name: ${names}`)
+    const draft = readStructured(bytes)
+    assert.match(draft.ok ? '' : draft.error.detail, /not in UTF-8/)
   })
 
   it('is read in each encoding that a stored mapping can name', () => {
@@ -113,6 +138,7 @@ describe('the text of a file', () => {
     bytes[bytes.length - 2] = 0x20
     const read = readTextBytes(bytes)
     assert.equal(read.ok || read.error.code, 'file-unreadable')
+    assert.equal(offerEncoding(bytes), undefined)
   })
 
   it('is refused by its kind if it is a document with formats', () => {

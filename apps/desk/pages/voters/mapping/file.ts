@@ -39,7 +39,7 @@ export function listFileQuestions(
     spellings.length > 0 &&
       question(
         'encoding',
-        encoding,
+        encoding ?? spellings[0]!.encoding,
         spellings.map((spelling) => ({
           value: spelling.encoding,
           text: listed(spelling.cells),

@@ -108,7 +108,8 @@ export { ElectionWatch } from './queries/watch.ts'
 export { type ArchiveStatus, archiveStatusOf, statusFileOf } from './records/archive-status.ts'
 export * from './records/compare-audit.ts'
 export * from './records/condense.ts'
-export { type ActLocale, actSentence } from './records/phrases.ts'
+export { type ActLocale, actSentence, withPhraseText } from './records/phrases.ts'
+export { provingBlock } from './records/proving-block.ts'
 export { signatureIn } from './records/registrars.ts'
 export {
   isCountHeld,

@@ -9,6 +9,7 @@
 import { collect, equalBytes, maxOf, ok, type Result, refuse } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, objectShape, type Shape } from '../../core/election/index.ts'
 import {
+  type Ceremony,
   decodeElectionProof,
   decodeGovernanceProof,
   decodeTransaction,
@@ -19,6 +20,7 @@ import {
   type GovernanceProof,
   MAX_TRANSACTION_BYTES,
   transactionId,
+  verifyElection,
   verifyGovernance,
   verifyRecord,
 } from '../../core/ledger/index.ts'
@@ -65,6 +67,10 @@ export const DECLARATION_PROOF: Shape<DeclarationProof> = objectShape({
 export interface ProvedElection {
   readonly record: ElectionRecord
   readonly block: ProvingBlock
+  /** The position in the list of all elections. */
+  readonly position?: number
+  /** Only the proof in a report has it. */
+  readonly ceremony?: Ceremony | undefined
 }
 
 export interface ProvedElections {
@@ -78,6 +84,7 @@ type Verified<T> = Result<T, CertifiedPartRejection<'declaration-malformed'>>
 export async function readDeclarationProof(
   reader: ChainReader,
   uuids: readonly string[],
+  hasCeremonies = false,
 ): Promise<DeclarationProof> {
   const certifyPart = async (proof: Uint8Array, head: SignedHead): Promise<CertifiedPart> =>
     partWith(proof, head, orThrow(await reader.light.fetchCompleteHeaderProof(head)), reader.trust)
@@ -87,7 +94,8 @@ export async function readDeclarationProof(
   for (const uuid of uuids) {
     const proved = await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
     const { record } = requireElection(uuid, proved)
-    elections.push(await certifyPart(encodeElectionProof({ record: proved.proof.record! }), proved.head))
+    const proof = hasCeremonies ? proved.proof : { record: proved.proof.record! }
+    elections.push(await certifyPart(encodeElectionProof(proof), proved.head))
     for (const id of votesPiecesOf(record)) {
       const piece = await readTransaction(reader, id)
       if (piece === undefined)
@@ -121,7 +129,15 @@ export function verifyDeclarationProof(proof: DeclarationProof, trust: TrustRoot
 
     const record = withVotesFrom(proof.votes, bare.value)
     if (!record.ok) return record
-    elections.push({ record: record.value, block: provingBlock(head.value, genesis.value) })
+    const whole =
+      decoded.value.ceremony &&
+      verifyElection(head.value.header.stateRoot, bare.value.draft.uuid, decoded.value)
+    elections.push({
+      record: record.value,
+      block: provingBlock(head.value, genesis.value),
+      position: decoded.value.record.index,
+      ceremony: whole?.ok ? whole.value?.ceremony : undefined,
+    })
   }
 
   const declaredAt = maxOf(elections, ({ record }) => record.ending?.declaration?.time ?? 0)

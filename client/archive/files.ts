@@ -1,11 +1,15 @@
-/**
- * Tells the kinds of files that the end of a vote leaves, and reads the desk's dossier. All input is hostile.
- *
- * Remaining risks: a crafted zip can give another program other files than those that its directory lists here.
- * So only the result that `psephos verify` prints is proved, and an unpacked declaration needs its own check.
- */
-import { type CodedError, ok, type Result, reasonOf, refuse, sortBy } from '../../core/base/index.ts'
+/** Tells the kinds of files that the end of a vote leaves, and reads the desk's dossier. All input is hostile. */
+import {
+  type CodedError,
+  mapAsync,
+  ok,
+  type Result,
+  reasonOf,
+  refuse,
+  sortBy,
+} from '../../core/base/index.ts'
 import type { ByteSource } from '../../core/election/index.ts'
+import { listZip, type ZipEntry } from './zip.ts'
 
 /** `archive` also stands for any unknown file, because only an audit tells it from a damaged archive. */
 export type FileKind = 'dossier' | 'declaration' | 'report' | 'gzip' | 'archive'
@@ -44,49 +48,45 @@ export interface Dossier {
   /** That of the whole vote comes first. Release 0.9 added one for each ballot paper. */
   readonly declarations: readonly DossierFile[]
   readonly archives: readonly DossierArchive[]
-  /** The names of all other files. */
-  readonly others: readonly string[]
+  /** All other files, with the proofs and companions. The report of the whole vote is the first of its name. */
+  readonly others: readonly ZipEntry[]
 }
 
-const PROVING = /(^|[/\\])(declaration\.html|election\.(bel|proofs|companion))$/i
+const DECLARATION = /(^|\/)(superseded-)?declaration\.html$/
+const ARCHIVE = /(^|\/)election\.bel$/
 
-/** Unpacks a dossier. Refuses a zip that has neither declaration nor archive, or two files of one name. */
-export async function readDossier(zip: Uint8Array): Promise<Result<Dossier, CodedError<'file-malformed'>>> {
-  const { unzipSync } = await import('fflate')
-  const names = new Set<string>()
-  const others: string[] = []
-  let bytes = 0
-  let unpacked: Record<string, Uint8Array>
+/** Unpacks the declarations and archives of a dossier. Refuses a zip that has neither. */
+export async function readDossier(zip: ByteSource): Promise<Result<Dossier, CodedError<'file-malformed'>>> {
   try {
-    unpacked = unzipSync(zip, {
-      filter: ({ name, size, originalSize }) => {
-        if (!PROVING.test(name)) {
-          others.push(name)
-          return false
-        }
-        if (names.has(name)) throw new Error('two of its files have one name')
-        names.add(name)
-        bytes += Math.max(size, originalSize)
-        if (bytes > DOSSIER_BYTES_MAX) throw new Error('its files are too large')
-        return true
-      },
+    const entries = sortBy(
+      listZip(zip),
+      ({ name }) => name.split('/').length * 2 + Number(name.includes('superseded-')),
+    )
+    let total = 0
+    for (const { name, size, start } of entries) {
+      total += size
+      if (total > DOSSIER_BYTES_MAX || (size > DECLARATION_BYTES_MAX && !ARCHIVE.test(name)))
+        throw new Error(`"${name}" is too large`)
+      if (start && ARCHIVE.test(name) && !String.fromCharCode(...start).startsWith('BELENIOS'))
+        throw new Error(`"${name}" is no archive`)
+    }
+
+    const unpack = (kind: RegExp): Promise<readonly DossierFile[]> =>
+      mapAsync(
+        entries.filter(({ name }) => kind.test(name)),
+        async ({ name, read }) => ({ name, content: await read() }),
+      )
+    const declarations = await unpack(DECLARATION)
+    const archives = await mapAsync(await unpack(ARCHIVE), async (file) => {
+      const beside = (ending: string) =>
+        entries.find(({ name }) => name === file.name.replace(/bel$/, ending))?.read()
+      return { ...file, proofs: await beside('proofs'), companion: await beside('companion') }
     })
+    const others = entries.filter(({ name }) => !DECLARATION.test(name) && !ARCHIVE.test(name))
+    return declarations.length + archives.length > 0
+      ? ok({ declarations, archives, others })
+      : refuse('file-malformed', 'the zip is not a dossier: it has neither declaration.html nor election.bel')
   } catch (error) {
     return refuse('file-malformed', `the zip cannot be unpacked (${reasonOf(error)}); get the file again`)
   }
-
-  const files = [...names].map((name) => ({ name, content: unpacked[name]! }))
-  const declarations = sortBy(
-    files.filter(({ name }) => /html$/i.test(name)),
-    ({ name }) => name.length,
-  )
-  const archives = files
-    .filter(({ name }) => /bel$/i.test(name))
-    .map((file) => {
-      const stem = file.name.slice(0, -'bel'.length)
-      return { ...file, proofs: unpacked[`${stem}proofs`], companion: unpacked[`${stem}companion`] }
-    })
-  return declarations.length + archives.length > 0
-    ? ok({ declarations, archives, others })
-    : refuse('file-malformed', 'the zip is not a dossier: it has neither declaration.html nor election.bel')
 }

@@ -3,3 +3,4 @@
 export { archivedElectorate, auditFigures, type MissingVotes, missingVotes } from './audit-figures.ts'
 export { type CheckedCompanion, checkCompanion } from './companion.ts'
 export * from './files.ts'
+export * from './zip.ts'

@@ -75,7 +75,7 @@ and no other party has to be trusted. An archive alone does not fully prove its 
     .network()
     .argument(
       '<uuid>',
-      'the election; a poll or series for all its parts; or a dossier, declaration or archive',
+      'the election; a poll or series for all its parts; or a dossier, declaration, report or archive',
     )
     .option(
       '--archive <path>',
@@ -84,8 +84,8 @@ and no other party has to be trusted. An archive alone does not fully prove its 
     .number('--threads <n>', 'number of cores that verify (default: all)', { max: THREADS_MAX })
     .explain(`
 A declaration is verified without a network: the validators' signatures in the file, against the genesis file,
-and every word and figure of its pages. In the desk's dossier (.zip), each archive is also matched with the
-declaration, and audited. Without a declaration, the command asks the network about an archive.
+and every word and figure of its pages. So is the report of a declared result. In the desk's dossier (.zip), each
+archive is also audited, and every other file is checked. Without a declaration, the command asks the network.
 
 If validators have joined or left, the command needs the network's checkpoint.json.`)
     .examples(

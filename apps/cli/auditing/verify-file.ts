@@ -1,8 +1,15 @@
-/** Implements `psephos verify FILE`, for a dossier, a declaration or an archive. */
+/** Implements `psephos verify FILE`, for a dossier, a declaration, a report or an archive. */
 
+import { basename } from 'node:path'
 import { DECLARATION_BYTES_MAX, type DossierFile, type FileKind } from '../../../client/archive/index.ts'
-import type { ElectionFigures } from '../../../client/index.ts'
-import { companionFileOf, proofsFileOf, recordFigures } from '../../../client/index.ts'
+import {
+  allRecords,
+  companionFileOf,
+  decodeSignedHead,
+  type ElectionFigures,
+  proofsFileOf,
+  type TrustRoot,
+} from '../../../client/index.ts'
 import {
   type DecidedElection,
   decide,
@@ -10,8 +17,8 @@ import {
   openTies,
   resultView,
 } from '../../../client/verdict/index.ts'
-import { compact, isoTime, mapAsync, minOf, shell, unique } from '../../../core/base/index.ts'
-import { hasResult } from '../../../core/ledger/index.ts'
+import { compact, isoTime, mapAsync, maxOf, minOf, shell, unique } from '../../../core/base/index.ts'
+import { hasResult, statusOf } from '../../../core/ledger/index.ts'
 import {
   auditFailure,
   describeFailure,
@@ -26,22 +33,33 @@ import {
   unpackDossier,
   type VerifyOptions,
 } from '../../office/audit/index.ts'
-import { ENGLISH_VERDICTS, joinLines, OfficeError, oneLine, resultText } from '../../office/base/index.ts'
+import {
+  ENGLISH_VERDICTS,
+  joinLines,
+  OfficeError,
+  oneLine,
+  orFail,
+  resultText,
+} from '../../office/base/index.ts'
 import {
   type DeclaredResult,
   declaredFigures,
   isDirectory,
+  loadArchiveFacts,
   type MatchedArchive,
   matchArchives,
   openArchivesAt,
+  type ReportContent,
   readElectionId,
   soundDecision,
   type VerifiedDeclaration,
+  type VerifiedReport,
   verifyDeclaration,
 } from '../../office/documents/index.ts'
 import { trustOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import type { OutputPassage } from '../layout/layout.ts'
+import { type CertifiedVote, checkFiles, listResults, proveReport } from './dossier.ts'
 import { describeSigners, requireKnownValidators, withKnownValidators } from './known-validators.ts'
 
 export interface FileOptions extends VerifyOptions {
@@ -58,13 +76,21 @@ export async function runVerifyFile(
   options: FileOptions,
   context: CommandContext,
 ): Promise<void> {
-  const { kind, declarations, archives: own, others: unchecked } = await openFile(file)
+  const { kind, declarations, archives: own, others } = await openFile(file)
   const [first, ...further] = declarations
   const { archive: path = file } = options
   const archives = [...own, ...(options.archive === undefined ? [] : await openArchivesAt(path))]
-  if (first === undefined) return verifyByNetwork(path, archives, unchecked, options, context)
-
   const trust = await trustOf(options)
+  const report = others.find(({ name }) => kind === 'report' || name.endsWith('/report.html'))
+  const proved = report && (await proveReport(report, trust))
+  const papers = { path, archives, others, report, proved, trust }
+  if (kind === 'report' && proved === undefined)
+    throw new OfficeError(
+      'wrong-file',
+      `${file} is a report or another web page without a proof; name a dossier (.zip) or a declaration`,
+    )
+  if (first === undefined) return verifyUndeclared(papers, kind, options, context)
+
   const verify = async ({ name, content }: DossierFile): Promise<VerifiedDeclaration & { name: string }> => {
     const verified = await verifyDeclaration(new TextDecoder().decode(content), trust)
     const { results, genesis } = verified
@@ -73,21 +99,25 @@ export async function runVerifyFile(
     return { ...verified, name }
   }
   const main = await verify(first)
-  const others = await mapAsync(further, verify)
+  const lesser = await mapAsync(further, verify)
   const { id, results, genesis } = main
-  const forged = [main, ...others].find(({ difference }) => difference !== undefined)
+  const forged = [main, ...lesser].find(({ difference }) => difference !== undefined)
   const parts = results.flatMap((result) => result.parts)
   const records = parts.map(({ record }) => record).filter(hasResult)
 
   // One archive may stand alone, as in the dossier that release 0.9 made for one electorate of a poll.
   const isAlone =
     archives.length === 1 && [path, `${path}/election.bel`].includes(archives[0]!.name) && !isDirectory(path)
-  const matched =
+  const declared =
     kind === 'declaration' && options.archive === undefined
       ? []
       : matchArchives(path, archives, records, !isAlone)
   const isAudited = kind === 'dossier'
-  if (isAudited && !forged) await auditArchives(matched, options, context)
+  const all = [main, ...lesser].flatMap((declaration) => declaration.results)
+  const { matched, notes, partly } =
+    isAudited && !forged
+      ? await checkDeclared(papers, id, all, declared, options, context)
+      : { matched: declared, notes: [], partly: [] }
 
   const views = results.map((result) => {
     const figures = declaredFigures(result)
@@ -123,21 +153,22 @@ export async function runVerifyFile(
             ...corrections.flatMap(({ lines }) => lines),
             `To print the corrected declaration: ${shell`psephos records ${id} --declaration NEW.html --home DIR`}`,
           ),
-      ...matched.map(({ name, record }) =>
-        record
-          ? `${name} belongs to it${isAudited ? ', and passes the audit' : ''}.`
-          : isAudited && `${name} is no part of the declaration, and is not certified here.`,
-      ),
+      ...matched.map(({ name, record }) => {
+        if (record === undefined) return undefined
+        if (!records.includes(record))
+          return `${name} is certified and passes the audit, but is not declared here.`
+        return `${name} belongs to it${isAudited ? ', and passes the audit' : ''}.`
+      }),
       matched.length > 0 &&
         !isAudited &&
         `To recount: ${shell`psephos audit ${isDirectory(path) ? matched[0]!.name : path}`}`,
       ...records
         .filter((record) => !matched.some((archive) => archive.record === record))
         .map(({ draft }) => `No archive was checked for ${oneLine(draft.name)}; name one with --archive.`),
-      describeUnchecked(unchecked),
+      ...notes,
     )
 
-  const unproved = [...unchecked, ...matched.flatMap(({ name, record }) => (record ? [] : name))]
+  const unproved = matched.flatMap(({ name, record }) => (record ? [] : name))
   context.end({
     ok: !forged,
     declaration: main.name,
@@ -146,6 +177,7 @@ export async function runVerifyFile(
     results: views,
     archives: archivesJson(matched),
     ...(unproved.length > 0 && { unchecked: unproved }),
+    ...(partly.length > 0 && { onlyFigures: partly }),
   })
   if (forged)
     throw new OfficeError(
@@ -154,17 +186,127 @@ export async function runVerifyFile(
     )
 }
 
-/** Opens a dossier. A declaration or an archive counts as a dossier with nothing else. */
-async function openFile(name: string): Promise<OpenDossier & { readonly kind: FileKind }> {
+type OpenFile = Omit<OpenDossier, 'others'> & {
+  readonly kind: FileKind
+  readonly others: readonly DossierFile[]
+}
+
+/** The files that a desk puts into a dossier. Each election of a group has a numbered folder. */
+const KNOWN =
+  /^(?:README\.txt|genesis\.json|(?:\d+\/)?(?:(?:superseded-)?declaration\.html|report\.html|result\.xlsx|roll\.json|election\.(?:bel|proofs|companion|status)|question-\d+\.(?:blt|csv|pb)|genesis\.json))$/
+
+/** Opens a dossier. Any other file counts as a dossier with nothing else. */
+async function openFile(name: string): Promise<OpenFile> {
   const input = await openInput(name)
   const source = sourceOfShared(input)
-  const kind = requireKind(name, source, 'dossier', 'declaration', 'archive')
+  const kind = requireKind(name, source, 'dossier', 'declaration', 'report', 'archive')
   const empty = { kind, declarations: [], archives: [], others: [] }
-  if (kind === 'dossier') return { kind, ...(await unpackDossier(name, input)) }
   if (kind === 'archive') return { ...empty, archives: [{ name, archive: input }] }
-  if (source.length > DECLARATION_BYTES_MAX)
-    throw new OfficeError('file-too-large', `${name} is too large for a declaration`)
-  return { ...empty, declarations: [{ name, content: source.read(0, source.length) }] }
+  if (kind !== 'dossier') {
+    if (source.length > DECLARATION_BYTES_MAX)
+      throw new OfficeError('file-too-large', `${name} is too large for a declaration or report`)
+    return {
+      ...empty,
+      [kind === 'report' ? 'others' : 'declarations']: [{ name, content: source.read(0, source.length) }],
+    }
+  }
+
+  const { declarations, archives, others } = await unpackDossier(name, input)
+  const paths = [...declarations, ...archives, ...others].map((file) => file.name.slice(name.length + 1))
+  // A person who packs the files again often packs their folder.
+  const [top = ''] = /^(?!\d+\/|\.\.)[^/]+\//.exec(paths[0]!) ?? []
+  const unknown = paths.find((path) => !path.startsWith(top) || !KNOWN.test(path.slice(top.length)))
+  if (unknown !== undefined)
+    throw new OfficeError(
+      'dossier-differs',
+      `${name} has "${unknown}", which no desk writes, and which cannot be checked. Verify the dossier as it was saved`,
+    )
+  const read = async ({ name, read }: (typeof others)[number]): Promise<DossierFile> => ({
+    name,
+    content: await read().catch((error: unknown) => {
+      throw new OfficeError('file-malformed', `${name} cannot be unpacked; get the file again`, error)
+    }),
+  })
+  return { kind, declarations, archives, others: await mapAsync(others, read) }
+}
+
+/** The files to check, apart from declarations. `report` is that of the whole vote, and `proved` its proof. */
+interface Papers {
+  readonly path: string
+  readonly archives: readonly NamedArchive[]
+  readonly others: readonly DossierFile[]
+  readonly report: DossierFile | undefined
+  readonly proved: VerifiedReport | undefined
+  readonly trust: TrustRoot
+}
+
+interface Checked {
+  readonly matched: readonly MatchedArchive[]
+  readonly notes: readonly OutputPassage[]
+  /** The files whose words were not compared. */
+  readonly partly: readonly string[]
+}
+
+/** Checks all that a dossier has beside its declaration. */
+async function checkDeclared(
+  papers: Papers,
+  id: string,
+  results: readonly DeclaredResult[],
+  declared: readonly MatchedArchive[],
+  options: FileOptions,
+  context: CommandContext,
+): Promise<Checked> {
+  const parts = results.flatMap((result) => result.parts)
+  const records = parts.map(({ record }) => record)
+  const figures = results.flatMap((result) => {
+    const own = { ...declaredFigures(result), uuid: result.id, name: result.name }
+    return result.misprint ? [own, { ...own, hasQuorumByStrikes: true as const }] : [own]
+  })
+
+  // A result that is voided or provisional has no part in the declaration.
+  const isWhole = declared.every(({ record }) => record !== undefined)
+  const { proved } = papers
+  let group = proved?.group?.id === id ? proved.group : undefined
+  if (!isWhole && proved === undefined)
+    group = await withKnownValidators(options, context, ({ client }) => client.group(id))
+  const further = (group ? allRecords(group) : []).filter(
+    ({ draft }) => !records.some((record) => record.draft.uuid === draft.uuid),
+  )
+
+  const all = [...records, ...further]
+  const matched = isWhole ? declared : matchArchives(papers.path, papers.archives, all, false)
+  const version = maxOf(parts, ({ block }) => orFail(decodeSignedHead(block.head)).header.version ?? 1)
+  return checkVote(
+    papers,
+    { records: all, results: [...figures, ...listResults(all)], archives: matched, version },
+    options,
+    context,
+  )
+}
+
+/** Audits the archives, and checks the other files. */
+async function checkVote(
+  { others, report, trust }: Papers,
+  vote: Omit<CertifiedVote, 'trust' | 'boards'>,
+  options: FileOptions,
+  context: CommandContext,
+): Promise<Checked> {
+  const stranger = vote.archives.find(({ record }) => record === undefined)
+  if (stranger)
+    throw new OfficeError('other-board', `${stranger.name} is the archive of no election of this vote`)
+  const boards = await auditArchives(vote.archives, options, context)
+  const partly = await checkFiles(others, report, { ...vote, trust, boards })
+
+  const whole = others.map(({ name }) => name).filter((name) => !partly.includes(name))
+  const list = (names: readonly string[]): string => unique(names.map((name) => basename(name))).join(', ')
+  const notes = [
+    whole.length > 0 && `Checked against the certified record: ${list(whole)}.`,
+    partly.length > 0 &&
+      `An earlier release wrote ${list(partly)}. Their names and votes are the certified ones, but their words were not compared.`,
+    report &&
+      `A report has no proof of its list of steps${boards.size === 0 ? ', nor of its audit' : ''}; psephos records shows the certified steps.`,
+  ]
+  return { matched: vote.archives, notes, partly }
 }
 
 /** Prints a result, and returns it for `--json`. */
@@ -173,21 +315,14 @@ function printResult(id: string, name: string, figures: ElectionFigures, context
   return { id, name, ...soundDecision(figures) }
 }
 
-function describeUnchecked(names: readonly string[]): OutputPassage {
-  return (
-    names.length > 0 &&
-    `Not checked, because they have no proof: ${names.join(', ')}. Compare them with the result above.`
-  )
-}
-
-/** Checks archives against the records that the network certifies now. */
-async function verifyByNetwork(
-  path: string,
-  archives: readonly NamedArchive[],
-  unchecked: readonly string[],
+/** Checks files without a declaration. Only a report that proves final results needs no network. */
+async function verifyUndeclared(
+  papers: Papers,
+  kind: FileKind,
   options: FileOptions,
   context: CommandContext,
 ): Promise<void> {
+  const { path, archives, proved } = papers
   const uuids = archives.map((archive) => {
     const uuid = readElectionId(archive)
     if (uuid !== undefined) return uuid
@@ -196,32 +331,46 @@ async function verifyByNetwork(
       `${archive.name} is damaged, or is no dossier (.zip), declaration or archive (.bel)`,
     )
   })
-  context.progress('without a declaration, only the network can certify an archive; asking it')
-  const records = await withKnownValidators(options, context, ({ client }) =>
-    mapAsync(unique(uuids), async (uuid) => (await client.election(uuid)).record),
-  )
-  const open = records.find(({ result }) => result === undefined)?.draft.uuid
+  const own = proved?.members.map(({ read }) => read.record) ?? []
+  const isFinal =
+    kind === 'report' && own.every((record) => !hasResult(record) || statusOf(record) === 'declared')
+  const named = unique([...own.map(({ draft }) => draft.uuid), ...uuids])
+  if (!isFinal) context.progress('without a declaration, only the network can certify a result; asking it')
+  const { records, group } = isFinal
+    ? { records: own, group: proved?.group }
+    : await withKnownValidators(options, context, async ({ client }) => {
+        if (kind === 'archive')
+          return {
+            records: await mapAsync(named, async (uuid) => (await client.election(uuid)).record),
+            group: undefined,
+          }
+        const group = await client.wholeGroup(named[0]!)
+        return { records: allRecords(group), group }
+      })
+
+  const shown = records.filter(({ draft }) => (archives.length > 0 ? uuids : named).includes(draft.uuid))
+  const open = shown.find(({ result, draft }) => result === undefined && uuids.includes(draft.uuid))?.draft
+    .uuid
   if (open !== undefined)
     throw new OfficeError(
       'wrong-phase',
       `${open} has no result; to check its ballots so far: ${shell`psephos verify ${open} ${context.given.network}`}`,
     )
 
-  const matched = matchArchives(path, archives, records, true)
-  await auditArchives(matched, options, context)
-  const results = records.map((record) => {
-    const figures = recordFigures(record)
-    return printResult(figures.uuid, figures.name, figures, context)
-  })
+  const matched = archives.length > 0 ? matchArchives(path, archives, shown, true) : []
+  const vote = { records, results: listResults(records, group), archives: matched }
+  const { notes, partly } = await checkVote(papers, vote, options, context)
+  const sums = kind === 'report' ? listResults([], proved?.group && group) : []
+  const results = [...sums, ...listResults(shown.filter(hasResult))].map((figures) =>
+    printResult(figures.uuid, figures.name, figures, context),
+  )
+  const { genesis, read } = proved?.members[0] ?? {}
   context.say(
     ...matched.map(({ name }) => `${name} is the archive that a quorum certified, and passes the audit.`),
-    describeUnchecked(unchecked),
+    ...notes,
+    isFinal && describeSigners(papers.trust, genesis!, read!.height),
   )
-  context.end({
-    results,
-    archives: archivesJson(matched),
-    ...(unchecked.length > 0 && { unchecked }),
-  })
+  context.end({ results, archives: archivesJson(matched), ...(partly.length > 0 && { onlyFigures: partly }) })
 }
 
 /** Audits each archive, with the files that came with it or else those of its record. */
@@ -229,7 +378,8 @@ async function auditArchives(
   archives: readonly MatchedArchive[],
   { threads }: FileOptions,
   context: CommandContext,
-): Promise<void> {
+): Promise<CertifiedVote['boards']> {
+  const boards = new Map<string, ReportContent['board']>()
   for (const { name, archive, record, ...own } of archives) {
     const { proofs = record && proofsFileOf(record), companion = record && companionFileOf(record) } = own
     const workers = startAuditThreads(archive.length, threads)
@@ -243,7 +393,12 @@ async function auditArchives(
       throw new OfficeError('audit-failed', `the companion beside ${name} is not that of its election`)
     const problem = record && describeFailure({ record }, audit)
     if (problem !== undefined) throw auditFailure(problem)
+    boards.set(audit.report.election, {
+      facts: loadArchiveFacts(sourceOfShared(archive)),
+      audit: audit.report,
+    })
   }
+  return boards
 }
 
 function archivesJson(matched: readonly MatchedArchive[]): readonly object[] {

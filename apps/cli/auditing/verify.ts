@@ -42,7 +42,7 @@ import { descriptionMessages, requireAddable } from '../../office/network/index.
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { describePresentValidators, withKnownValidators } from './known-validators.ts'
-import { type FileOptions, runVerifyFile } from './verify-file.ts'
+import type { FileOptions } from './verify-file.ts'
 
 /** The JSON of a verification, and the first problem that it found. */
 interface Verified {
@@ -54,7 +54,7 @@ interface Verified {
 
 export async function runVerify(id: string, options: FileOptions, context: CommandContext): Promise<void> {
   // Ids have only letters and digits, unlike the path of a file.
-  if (/[./\\]/.test(id)) return runVerifyFile(id, options, context)
+  if (/[./\\]/.test(id)) return (await import('./verify-file.ts')).runVerifyFile(id, options, context)
   if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
 
   const group = await withNetwork(options, context, ({ client }) => client.group(id))

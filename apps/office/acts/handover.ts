@@ -130,7 +130,9 @@ export function openHandover(file: Uint8Array, handover: HandoverStep, recipient
   if (!isExpected || step !== handover.step || wrapped === undefined)
     throw new OfficeError('handover-misplaced', 'the file is for another election, step or person')
 
+  const bytes = sumOf(header.lengths, ([, length]) => length)
   return orDamaged(() => {
+    if (bytes > HANDOVER_BYTES_MAX) throw new Error('its files are too large')
     const sender = handover.registrars.find((registrar) => toHex(registrar) === header.sender)
     if (!sender || !verifySignature(signedBytes(body), file.subarray(-SIGNATURE_BYTES), sender))
       throw new Error('no registrar has signed the file')
@@ -142,7 +144,7 @@ export function openHandover(file: Uint8Array, handover: HandoverStep, recipient
     const key = deriveCipher(shared, oneTimeKey, recipient.publicKey).decrypt(fromHex(wrapped)!)
     const packed = gcm(key, NONCE, head).decrypt(body.subarray(head.length))
 
-    let rest: Uint8Array = gunzipSync(packed, { maxOutputLength: HANDOVER_BYTES_MAX })
+    let rest: Uint8Array = gunzipSync(packed, { maxOutputLength: bytes + 1 })
     const parts = header.lengths.map(([name, length]) => {
       const part = new Uint8Array(rest.subarray(0, length))
       rest = rest.subarray(length)

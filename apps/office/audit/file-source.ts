@@ -35,14 +35,9 @@ export function requireKind(path: string, file: ByteSource, ...wanted: readonly 
   if (wanted.includes(kind)) return kind
 
   const names = wanted.map((one) => KIND_NAMES[one]).join(' or ')
-  const advice = {
-    dossier: '. Unpack the dossier to get its election.bel',
-    declaration: '',
-    report: '. A report has no proof of its own',
-    archive: '',
-  }
+  const advice = kind === 'dossier' ? '. Unpack the dossier to get its election.bel' : ''
   const remedy = kind === 'declaration' ? 'verify-declaration' : undefined
-  throw new Refusal('wrong-file', `${path} is ${KIND_NAMES[kind]}; name ${names}${advice[kind]}`, remedy, {
+  throw new Refusal('wrong-file', `${path} is ${KIND_NAMES[kind]}; name ${names}${advice}`, remedy, {
     path,
   })
 }
@@ -67,13 +62,10 @@ export type OpenDossier = Omit<Dossier, 'archives'> & { readonly archives: reado
 export async function unpackDossier(path: string, zip: SharedArchive): Promise<OpenDossier> {
   if (zip.length > DOSSIER_BYTES_MAX)
     throw new OfficeError('file-too-large', `${path} has over 2 GiB; unpack it, and name its files`)
-  const { declarations, archives, others } = ofFile(
-    path,
-    await readDossier(sourceOfShared(zip).read(0, zip.length)),
-  )
+  const { declarations, archives, others } = ofFile(path, await readDossier(sourceOfShared(zip)))
   const named = (name: string): string => `${path}/${oneLine(name)}`
   return {
-    others: others.map((name) => oneLine(name)),
+    others: others.map((entry) => ({ ...entry, name: named(entry.name) })),
     declarations: declarations.map(({ name, content }) => ({ name: named(name), content })),
     archives: archives.map(({ name, content, ...beside }) => ({
       ...beside,

@@ -2,6 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { compareResults } from '../../../apps/office/documents/report/result-facts.ts'
+import { recordFigures } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile, memberUuid, pollDrafts, statusOf } from '../../../core/ledger/index.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
@@ -320,6 +322,57 @@ function replaceRegistrar(chain: TestChain, uuids: readonly string[]): void {
   for (const uuid of uuids)
     for (const name of ['registrar 1', 'registrar 3']) extend(chain, [anAct(chain, uuid, name, act)])
 }
+
+describe('a report', () => {
+  it('is verified offline, and fails if a word, a winner or its proof is changed', () => {
+    const { chain, uuid } = aDeclaredMayor()
+    return withChainCommands(chain, async (commands) => {
+      const file = commands.path('report.html')
+      await succeeds(commands.run('records', uuid, '--html', file, '--language', 'de'))
+      assert.match(await succeeds(offline(commands, file)), /The lot decides for Ben.*Checked against/s)
+
+      const page = readFileSync(file, 'utf8')
+      const swapped = page.replace(/>(Ada|Ben)</g, (_, name) => (name === 'Ada' ? '>Ben<' : '>Ada<'))
+      for (const [forged, message] of [
+        [swapped, /report-differs: .*it says .*Ada.*its proof gives .*Ben/],
+        [page.replace('</main>', '<p>Ada</p></main>'), /report-differs/],
+        [page.replace('"members":[', '"members":[7,'), /report-differs: the proof .* is damaged/],
+        [page.replace(/"release":"[^"]*/, '"release":"99.0.0'), /upgrade-needed/],
+        [swapped.replace(PROOF, ''), /wrong-file/],
+      ] as const)
+        await fails(offline(commands, commands.write('forged.html', forged)), message)
+    })
+  })
+
+  it('is compared with the network while its result is provisional', () => {
+    const { chain, uuid } = aClosedMayor()
+    countMayor(chain, uuid)
+    return withChainCommands(chain, async ({ run, path }) => {
+      await succeeds(run('records', uuid, '--html', path('report.html')))
+      await succeeds(run('verify', path('report.html')))
+      declareMayor(chain, uuid)
+      await fails(run('verify', path('report.html')), /report-differs: .*genuine, but superseded/)
+    })
+  })
+
+  it('keeps its results for a later release with other words', () => {
+    const { chain, uuid } = aDeclaredMayor()
+    return withChainCommands(chain, async ({ run, path }) => {
+      await succeeds(run('records', uuid, '--html', path('report.html')))
+      const page = readFileSync(path('report.html'), 'utf8').replaceAll('elected', 'chosen')
+      const results = [recordFigures(recordOf(chain, uuid))]
+      assert.equal(await compareResults(page, results), undefined)
+      for (const [from, to] of [
+        [/(headline"><p><strong><bdi>)Ben/, '$1Ada'],
+        [/(class="call"><strong><bdi>)Ben/, '$1Ada'],
+        [/(class="number"[^>]*>)2/, '$13'],
+        [' is-winner"', '"'],
+        ['is chosen.', 'The motion has failed.'],
+      ] as const)
+        assert.match((await compareResults(page.replace(from, to), results))!, /^it says/, to)
+    })
+  })
+})
 
 describe('a failed count', () => {
   for (const [cause, provisions, said] of [

@@ -1,4 +1,5 @@
 /** A quorum of people whose paper ballots differ from the strikes, in new declarations and in those of 0.7. */
+
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -18,6 +19,7 @@ import { MOTION } from '../../support/client/ending-scenes.ts'
 import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { aCountedMotion } from '../../support/client/uncertain-scenes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
+import { assertVerifies } from '../../support/desk/dossier.ts'
 import { duePages, paperTotals, soon, voted } from '../../support/desk/ending.ts'
 import { stageCeremony } from '../../support/ledger/ceremony-stage.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
@@ -183,7 +185,7 @@ describe('a desk with the files of release 0.7', () => {
   })
 
   it('keeps the declaration and the report that it corrects, and has the new one printed', () =>
-    atADesk(async ({ browser, chain, folder }) => {
+    atADesk(async ({ browser, chain, folder, peer }) => {
       const election = aCountedMotion(chain, [2, 0], [3, 0], 0, 5)
       agreeOn(chain, election, ACCEPT)
       await browser.send('declaration', { election })
@@ -207,7 +209,9 @@ describe('a desk with the files of release 0.7', () => {
         )
       }
       assert.deepEqual(await duePages(browser, election), ['declaration'])
-      const zipped = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
+      const { bytes } = await browser.open(`kept?election=${election}&file=all`)
+      await assertVerifies({ folder, peer }, bytes)
+      const zipped = unzipSync(bytes)
       assert.equal(Buffer.from(zipped['superseded-declaration.html']!).toString(), former)
     }))
 

@@ -20,6 +20,7 @@ import { auditArchive } from '../../../core/election/audit/index.ts'
 import { compareCredentials, publicCredentialsJson, sourceOf } from '../../../core/election/index.ts'
 import { agreedTotals, type ElectionDraft, wholeRequest } from '../../../core/ledger/index.ts'
 import { atADesk, type DeskBrowser, type DeskScene } from '../../support/desk/desk.ts'
+import { assertVerifies } from '../../support/desk/dossier.ts'
 import { soon } from '../../support/desk/ending.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import {
@@ -316,7 +317,9 @@ describe('an election at the desk', () => {
       const browser = await scene.restart()
       assert.match((await browser.open(place)).text, /Recount all electronic ballots/)
       await browser.send('result', { election, does: 'recount' })
-      await checkZip(await browser.open(`kept?election=${election}&file=all`), own)
+      const zip = await browser.open(`kept?election=${election}&file=all`)
+      await checkZip(zip, own)
+      await assertVerifies(scene, zip.bytes)
       await browser.send('put-away', { election, does: 'archived' })
       const parties = (await browser.open(place)).text.split('What each party keeps and destroys').at(-1)!
       const next = new Date(recordOf(chain, election).draft.closesAt)

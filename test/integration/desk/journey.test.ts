@@ -236,14 +236,17 @@ async function verifyDownloads(
   const declaration = save(desk, await browser.open(`declaration-file?election=${election}`))
 
   for (const args of [[dossier], [declaration, '--archive', dossier]]) {
-    const { archives, unchecked } = JSON.parse(succeeded(await offline(desk, 'verify', ...args, '--json')))
-    assert.equal(unchecked?.includes('report.html'), args.length === 1 || undefined)
+    const { archives, onlyFigures } = JSON.parse(succeeded(await offline(desk, 'verify', ...args, '--json')))
+    assert.equal(onlyFigures, undefined)
     assert.deepEqual(archives.map((one: { election: string }) => one.election).sort(), uuids.toSorted())
   }
   const audited = succeeded(await runCommand(['audit', dossier]))
   assert.equal(audited.match(/All checks passed: 3 ballots/g)?.length, uuids.length)
   assert.match(audited, /Only the archives were checked/)
-  assert.match((await offline(desk, 'verify', report)).stderr, /wrong-file: .* is a report.*name a dossier/)
+  assert.match(
+    succeeded(await offline(desk, 'verify', report)),
+    /Checked against the certified record: .*report\.html/,
+  )
   assert.match(
     (await runCommand(['audit', declaration])).stderr,
     /wrong-file: .* is a declaration.*psephos verify/,
@@ -262,6 +265,18 @@ async function deleteData({ folder }: DeskScene, browser: DeskBrowser, { lists }
       [],
     )
   }
+}
+
+/** Changes one digit or letter in the middle of a file's visible content. */
+function alter(name: string, content: Uint8Array): Uint8Array {
+  if (name.endsWith('.xlsx')) {
+    const parts = unzipSync(content)
+    return zipSync({ ...parts, 'xl/sharedStrings.xml': alter('', parts['xl/sharedStrings.xml']!) })
+  }
+  const text = Buffer.from(content).toString('latin1')
+  const from = name.endsWith('.html') ? text.indexOf('<p class="verdict">') + 30 : text.length >> 1
+  const rest = text.slice(from).replace(/[\da-z]/, (sign) => (sign === '1' ? '2' : '1'))
+  return Buffer.from(text.slice(0, from) + rest, 'latin1')
 }
 
 /** Checks changed copies of a dossier with several archives. `other` is the dossier of another vote. */
@@ -299,9 +314,26 @@ async function verifyForgeries(desk: DeskScene, dossier: string, other: string):
     [{ 'declaration.html': declaration!, 'election.bel': files['2/election.bel']! }, undefined],
   ] as const)
     assert.equal(await codeOf(content), code)
-  assert.equal(await codeOf({ ...files, '9/election.bel': stranger }), undefined)
-  const added = JSON.parse((await offline(desk, 'verify', pathIn(desk, 'copy.zip'), '--json')).stdout)
-  assert.match(added.unchecked.at(-1), /9\/election\.bel$/)
+  for (const [name, content] of Object.entries(files)) {
+    assert.ok(await codeOf({ ...files, [name]: alter(name, content) }), `${name} is altered`)
+    const twin = files[name.replace(/^1\//, '2/')]!
+    if (Buffer.compare(twin, content) !== 0)
+      assert.ok(await codeOf({ ...files, [name]: twin }), `${name} is swapped`)
+  }
+  assert.equal(await codeOf({ ...files, 'winner.txt': Buffer.from('No') }), 'dossier-differs')
+  assert.equal(await codeOf({ ...files, '9/election.bel': stranger }), 'other-board')
+  assert.equal(
+    await codeOf({ ...files, 'report.html': unzipSync(readFileSync(other))['report.html']! }),
+    'report-differs',
+  )
+  assert.equal(
+    await codeOf({ ...files, 'report.html': changed('report.html', /<!--\{.*/, '') }),
+    'report-differs',
+  )
+  assert.equal(
+    await codeOf({ ...undeclared, '9/election.bel': stranger }, '--peer', desk.peer),
+    'other-board',
+  )
   assert.equal(await codeOf(undeclared, '--peer', desk.peer), undefined)
   assert.equal(await codeOf({ ...undeclared, '2/election.bel': archive }, '--peer', desk.peer), 'other-board')
   assert.match(

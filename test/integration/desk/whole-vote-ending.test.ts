@@ -6,6 +6,7 @@ import { verifyDeclaration } from '../../../apps/office/documents/report/declara
 import { aClosedTown, aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { atADesk, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
+import { assertVerifies } from '../../support/desk/dossier.ts'
 import { agreeOnTotals, duePages } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { problemCodes } from '../../support/desk/signing.ts'
@@ -74,7 +75,7 @@ describe('the end of several ballot papers', () => {
     }))
 
   it("prints every candidate's votes with lines to sign on, and then writes the report", () =>
-    atADesk(async ({ browser, chain }) => {
+    atADesk(async ({ browser, chain, ...scene }) => {
       const town = aCountedTown(chain)
       const election = town.id
       declareTown(chain, town)
@@ -92,7 +93,9 @@ describe('the end of several ballot papers', () => {
       assert.match(report, /4 of 4\. The vote at a glance.*Katherine Voss Elected A lot decided/)
       for (const shared of [/If plans change/g, /Declaration of the result\./g, /It is final/g])
         assert.equal(report.match(shared)?.length, 1, shared.source)
-      const archive = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
+      const { bytes } = await browser.open(`kept?election=${election}&file=all`)
+      await assertVerifies(scene, bytes)
+      const archive = unzipSync(bytes)
       assert.equal(Buffer.from(archive['declaration.html']!).toString(), file.text)
     }))
 })

@@ -244,12 +244,12 @@ describe('a list that is not Unicode', () => {
   const NORWEGIAN = Buffer.from('Name\nBjørn Sæter\nHåkon Løken\n', 'latin1')
   const RUSSIAN = iconv.encode('Name\nИван Петров\nОльга Смирнова\nСергей Кузнецов\n', 'windows-1251')
 
-  it('is not read before the clerk has chosen its spelling, even if the library is sure', () =>
+  it('is not read before the clerk has confirmed its spelling, even if the library is sure', () =>
     atADesk(async (scene) => {
       publish(scene)
       assert.ok(readTextBytes(RUSSIAN).ok)
       const { text } = await scene.browser.send('voters', { election, does: 'bring', list: RUSSIAN })
-      assert.match(text, /Which spelling.*Иван Петров.*Ольга Смирнова/s)
+      assert.match(text, /Which spelling.*"windows-1251" checked.*Иван Петров.*Ольга Смирнова/s)
       assert.doesNotMatch(text, /What does each column|value="take"/)
     }))
 

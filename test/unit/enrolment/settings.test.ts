@@ -40,12 +40,16 @@ describe('the settings of an enrolment server', () => {
     assert.equal(parseSettings(example, 'enrolment.yaml', assert.fail).provider.clientId, 'enrolment-athens')
   })
 
-  it('have the default of a field without a value, and a warning about a cut text', () => {
+  it('have the default of a field without a value, and a warning about a text that may be cut', () => {
     const warnings: string[] = []
-    const file = `${FILE.replace('University account', 'University account #2')}logFormat:\n`
+    const file = `${FILE.replace('University account', 'University account # two')}logFormat:\n`
     const settings = parseSettings(file, 'enrolment.yaml', (line) => warnings.push(line))
     assert.deepEqual(settings, parseSettings(FILE, 'enrolment.yaml'))
-    assert.match(warnings.join(), /^enrolment\.yaml:12: "#2" is a comment/)
+    assert.match(warnings.join(), /^enrolment\.yaml:12: "# two" is a comment/)
+    assert.throws(
+      () => parseSettings(file.replace('# two', '#2'), 'enrolment.yaml'),
+      /:12: "#2" is a comment/,
+    )
   })
 
   it('are refused with the name of what is wrong', () => {

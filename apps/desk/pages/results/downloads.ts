@@ -6,10 +6,12 @@ import {
   currentRecords,
   type ElectionFigures,
   type ElectionGroup,
+  type GroupResult,
 } from '../../../../client/index.ts'
-import { maxOf, utf8, without } from '../../../../core/base/index.ts'
-import { closingOf, membershipOf } from '../../../../core/ledger/index.ts'
+import { utf8, without } from '../../../../core/base/index.ts'
+import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
 import { streamZip } from '../../../office/base/index.ts'
+import { reportZoneOf } from '../../../office/documents/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {
   downloadName,
@@ -29,9 +31,7 @@ import { actions, link, linkButton, list, NEW_TAB, type PageContent, paragraph }
 import { printable, savedFile } from '../frame/downloads.ts'
 import { goToPage } from '../frame/patterns.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
-import { timeText } from '../phrases.ts'
-import { writeRecountFiles } from './recount-files.ts'
-import { describeGaps, resultTable } from './tables.ts'
+import { writeDossierTables } from './dossier-tables.ts'
 
 /** Downloads the dossier (`file=all`), or one of its files. */
 export const publicFilePage: DeskPage = electionPage({
@@ -47,14 +47,10 @@ export const publicFilePage: DeskPage = electionPage({
     const files = await collectFiles(request, vote)
     if (query.file === 'all') {
       const { result, putAway } = texts.afterwards
-      const ended = timeText(
-        texts,
-        maxOf(vote.counted, ({ record }) => closingOf(record)),
-      )
       const saveAs = downloadName(vote, '.zip')
       const story = problem
         ? [result.isNotSound, result.isNotSoundStory, problem].join('\n\n')
-        : putAway.readMe({ election: vote.name, ended, file: saveAs })
+        : putAway.readMe
       const apart = oversizedFiles(files)
       const zipped = [fileOf('README.txt', utf8(story.replaceAll('\n', '\r\n'))), ...files]
       return savedFile(saveAs, streamZip(without(zipped, apart)), 'zip')
@@ -94,16 +90,14 @@ export async function drawDownloads(
 /** Collects the public files. Each election of a poll or series has a numbered folder, and a motion keeps its number. */
 async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<readonly PublicFile[]> {
   const { group, counted } = vote
-  const tablesOf = async (figures: ElectionFigures, gaps?: readonly string[]): Promise<PublicFile[]> => [
-    fileOf('result.xlsx', await resultTable(request.texts, figures, gaps)),
-    ...writeRecountFiles(figures),
-  ]
+  const tablesOf = (figures: ElectionFigures, record: ElectionRecord, poll?: GroupResult) =>
+    writeDossierTables(figures, request.texts.tag, reportZoneOf(record), poll)
 
   const files = [...(await listVoteFiles(request, vote))]
   for (const [i, part] of counted.entries()) {
     const own = [
       ...(await listElectionFiles(part)),
-      ...(await tablesOf(await loadFigures(part.folder, part.record))),
+      ...(await tablesOf(await loadFigures(part.folder, part.record), part.record)),
       ...(group ? await findOnDisk({ 'report.html': fileIn(part.folder.path, 'report.html') }) : []),
     ]
     const number = group?.kind === 'meeting' ? membershipOf(part.record)!.number : i + 1
@@ -113,7 +107,7 @@ async function collectFiles(request: DeskPageRequest, vote: WholeVote): Promise<
 
   const sum = await loadPollFigures(request, group)
   return sum
-    ? [...files, ...(await tablesOf(sum, describeGaps(request.texts, await countGroup(group))))]
+    ? [...files, ...(await tablesOf(sum, currentRecords(group)[0]!, await countGroup(group)))]
     : files
 }
 

@@ -27,12 +27,14 @@ export interface DecodedText {
 
 export type TextRejection = CodedError<'file-unreadable'>
 
-/** The code pages in which Windows saves text. With the others, `jschardet` would misread Danish and French. */
+/** The code pages in which Windows saves text. `jschardet` confuses the others, so they need a person's yes. */
 const WINDOWS_PAGES = [
   ...[1252, 1250, 1251, 1253, 1254, 1255, 1256, 1257].map((number) => `windows-${number}`),
   ...['cp874', 'cp932', 'gb18030', 'big5', 'cp949'],
 ]
 const CODE_PAGES = [...WINDOWS_PAGES, 'macintosh', 'koi8-r', 'ibm866', 'cp850', 'cp852']
+
+const OWN_NAMES: Readonly<Record<string, string>> = { macroman: 'macintosh', cp866: 'ibm866' }
 
 /** Minimum score of a guess that no person confirms. `jschardet` often gives a right one less than 0.1. */
 const CONFIDENCE_MIN = 0.03
@@ -44,15 +46,33 @@ const EXAMPLES_MAX = 3
 export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<DecodedText, TextRejection> {
   const binary = detectBinaryKind(bytes)
   if (binary !== undefined) return refusal('file-unreadable', binaryMessage(binary, say.lists.notText))
+  if (isTooDeep(bytes))
+    return refuse('file-unreadable', `it has more than ${JSON_DEPTH_MAX} levels; is it the right file?`)
   if (encoding !== undefined) return decodeAs(bytes, encoding.toLowerCase())
 
   const unicode = unicodeText(bytes)
   if (unicode !== undefined) return refuseGarbled({ ...unicode, text: unicode.text.replaceAll('\0', '') })
 
   const [best] = guessCodePages(bytes)
-  if (best === undefined || best.confidence < CONFIDENCE_MIN) return refuseUnclear(bytes)
+  if (best === undefined || best.confidence < CONFIDENCE_MIN || !WINDOWS_PAGES.includes(best.encoding))
+    return refuseUnclear(bytes)
   const decoded = decodeAs(bytes, best.encoding)
   return decoded.ok ? refuseGarbled(decoded.value) : refuseUnclear(bytes)
+}
+
+/** Maximum depth of a file of JSON. `JSON.parse` has no limit, and needs gigabytes for a large file of brackets. */
+const JSON_DEPTH_MAX = 1000
+
+function isTooDeep(bytes: Uint8Array): boolean {
+  if (!/^[\s\xef\xbb\xbf]*[[{]/.test(latin1(bytes.subarray(0, 64)))) return false
+  for (let at = 0, depth = 0, isText = false; at < bytes.length; at++) {
+    const sign = String.fromCharCode(bytes[at]!)
+    if (sign === '"') isText = !isText
+    else if (isText) at += Number(sign === '\\')
+    else if (sign === ']' || sign === '}') depth--
+    else if ((sign === '[' || sign === '{') && ++depth > JSON_DEPTH_MAX) return true
+  }
+  return false
 }
 
 /** Decodes a text that must not rest on a guess, such as a draft, which cannot be corrected once it is published. */
@@ -75,8 +95,11 @@ export function hasCodePage(bytes: Uint8Array): boolean {
 }
 
 function guessCodePages(bytes: Uint8Array): readonly { encoding: string; confidence: number }[] {
-  return detectAll(bytes, { detectEncodings: WINDOWS_PAGES, minimumThreshold: 0 }).flatMap(
-    ({ encoding, confidence }) => (encoding === null ? [] : { encoding: encoding.toLowerCase(), confidence }),
+  return detectAll(bytes, { detectEncodings: CODE_PAGES, minimumThreshold: 0 }).flatMap(
+    ({ encoding, confidence }) =>
+      encoding === null
+        ? []
+        : { encoding: OWN_NAMES[encoding.toLowerCase()] ?? encoding.toLowerCase(), confidence },
   )
 }
 
@@ -155,7 +178,7 @@ function chooseCells(count: number, score: (indexes: readonly number[]) => numbe
       const points = score([...chosen, i])
       if (points > most) [best, most] = [[...chosen, i], points]
     }
-  return best
+  return best.toSorted((a, b) => a - b)
 }
 
 /** Counts the different characters that depend on the encoding. */

@@ -8,7 +8,7 @@
  *   forged the file. With close to 30 answers, altered rankings may leave no trace in the archive itself.
  * - The supplier of an archive can change replaced ballots, the order of ballots and non-voters' credentials.
  * - An archive does not prove who the validators were, or who shuffled. Records can omit superseded acts, and
- *   a report proves nothing.
+ *   the report of an archive has no proof.
  * - Even `psephos verify` trusts the validators about the time of each change, and misses requests that they
  *   ignored.
  */

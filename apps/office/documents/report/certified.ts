@@ -11,16 +11,18 @@ import {
   type Client,
   companionFileOf,
   currentRecords,
+  type DeclarationProof,
   type ElectionFigures,
   type ElectionGroup,
   type ElectionRecords,
   pollDifferences,
   proofsFileOf,
   recordFigures,
+  verifyDeclarationProof,
 } from '../../../../client/index.ts'
 import { sumOf } from '../../../../core/base/index.ts'
 import type { ByteSource } from '../../../../core/election/index.ts'
-import { companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import type { Language } from '../../../locales/index.ts'
 import { writeCompanion } from '../../audit/companion.ts'
 import { fetchArchive } from '../../audit/export.ts'
@@ -35,14 +37,10 @@ import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../../bas
 import type { NetworkConnection } from '../../network/connection.ts'
 import { requireAddable } from '../../network/queries/other-questions.ts'
 import { loadArchiveFacts, piecesOf } from './archive.ts'
-import type { ReportContent } from './figures.ts'
 import { recordOf } from './figures.ts'
-import { groupPage } from './group-page.ts'
-import { loadReportLocale, type ReportLocale } from './locale.ts'
-import { reportPage } from './page.ts'
+import { drawReport, type ProvedContent } from './proof.ts'
 
-export interface CertifiedContent extends ReportContent {
-  readonly chain: NonNullable<ReportContent['chain']>
+export interface CertifiedContent extends ProvedContent {
   /** The summary of the audit. Undefined before the election opens. */
   readonly summary?: AuditSummary
 }
@@ -59,7 +57,7 @@ export async function reportElection(
 ): Promise<CertifiedContent> {
   await requireFree(file)
   const content = await contentOf(uuid, network, reporter)
-  await writeNewFile(file, reportPage(content, await wordsFor(content, language)), 0o644)
+  await writeNewFile(file, await drawReport([content], { language }, network.client), 0o644)
   return content
 }
 
@@ -76,12 +74,8 @@ export async function savePublicRecord(
   const record = recordOf(content.chain)
   await writeProofs(files.archive, proofsFileOf(record))
   await writeCompanion(files.archive, record)
-  await replaceFile(files.report, reportPage({ ...content, calls }, await wordsFor(content, language)))
+  await replaceFile(files.report, await drawReport([content], { language, calls }, network.client))
   return content
-}
-
-function wordsFor(content: CertifiedContent | undefined, language?: Language): Promise<ReportLocale> {
-  return loadReportLocale(language, content && companionOf(recordOf(content.chain)).timeZone)
 }
 
 async function copyTo(path: string, archive: ByteSource): Promise<void> {
@@ -106,8 +100,7 @@ export async function groupReport(
   readonly sum: ElectionFigures | undefined
   readonly problem: string | undefined
 }> {
-  const differences = pollDifferences(group)
-  requireAddable(differences)
+  requireAddable(pollDifferences(group))
   const isPoll = group.kind === 'poll'
   const records = isPoll ? currentRecords(group) : allRecords(group)
 
@@ -122,7 +115,7 @@ export async function groupReport(
     contents.push(content)
   }
 
-  const page = groupPage({ ...group, ...differences }, contents, await wordsFor(contents[0], language), calls)
+  const page = await drawReport(contents, { language, calls, group }, network.client)
   const electorates = isPoll ? contents.map(({ chain }) => recordFigures(recordOf(chain))) : []
   return { page, sum: addFigures(electorates), problem }
 }
@@ -151,12 +144,17 @@ function contentOf(
 ): Promise<CertifiedContent> {
   return withTemporaryFile(async (archive) => {
     reporter.progress('fetching the acts and the public record of the election, and verifying them')
-    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(reporter, 0, 0.5))
+    const { records, proof, certified } = await readAtOnce(
+      { client, trust },
+      uuid,
+      archive,
+      partOf(reporter, 0, 0.5),
+    )
     const chain = { records, trust }
     // An administrator must not be able to prevent a report with a missing or damaged logo.
     const fetched = await asResult(client.logo(records.read.record))
     const logo = fetched.ok ? fetched.value : undefined
-    if (certified === undefined) return { chain, logo }
+    if (certified === undefined) return { chain, proof, logo }
 
     const { record } = certified
     const audit = await runTimedAudit(
@@ -176,7 +174,7 @@ function contentOf(
     const facts = loadArchiveFacts(source)
     await keep?.(source)
     const board = { facts, audit: audit.report }
-    return { chain, logo, board, summary: audit.summary, problem }
+    return { chain, proof, logo, board, summary: audit.summary, problem }
   })
 }
 
@@ -191,23 +189,24 @@ const TRIES_MAX = 5
  * Before the election opens, there is no archive, and only the acts are returned.
  */
 async function readAtOnce(
-  client: Client,
+  { client, trust }: Network,
   uuid: string,
   archive: TemporaryFile,
   reporter: Reporter,
-): Promise<{ readonly records: ElectionRecords; readonly certified?: CertifiedExport }> {
+): Promise<{
+  readonly records: ElectionRecords
+  readonly proof: DeclarationProof
+  readonly certified?: CertifiedExport
+}> {
   for (let tries = 0; tries < TRIES_MAX; tries++) {
     const records = await client.records(uuid)
     const { record } = records.read
-    if (record.board === undefined) return { records }
     await archive.restart()
-    const certified = await fetchArchive(client, uuid, archive, reporter)
-    if (progressOf(certified.record) !== progressOf(record)) continue
-    // More ballots may have arrived between the two reads, so use the record that was certified with the
-    // archive.
-    const { height, time } = certified
-    const read = { ...records.read, record: certified.record, height, time }
-    return { records: { ...records, read }, certified }
+    const certified = record.board && (await fetchArchive(client, uuid, archive, reporter))
+    const proof = await client.declarationProof([uuid], true)
+    const proved = orFail(verifyDeclarationProof(proof, trust)).elections[0]!
+    if ([certified ?? proved, proved].every((other) => progressOf(other.record) === progressOf(record)))
+      return { records, proof, ...(certified && { certified }) }
   }
   throw new OfficeError('untrusted-answer', 'the peers have different states; try again, or name others')
 }

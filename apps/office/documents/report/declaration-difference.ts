@@ -1,5 +1,5 @@
 /**
- * Compares a declaration with the pages that its proof gives. It only excuses differences that come from the
+ * Compares a declaration or report with the pages that its proof gives. It only excuses differences that come from the
  * machine that wrote the file.
  *
  * Remaining risks (docs/security/risks.md):
@@ -30,7 +30,7 @@ export function describeDifference(file: string, drawn: string, timeZone: string
   const at = [...right, ''].findIndex((passage, i) => passage !== (shown[i] ?? ''))
   if (at < 0)
     return (
-      'its markup or style differs from that of a declaration. A browser also changes the markup when it saves ' +
+      'its markup or style differs from the original. A browser also changes the markup when it saves ' +
       'a complete page, so verify the dossier (.zip) if you have it'
     )
   const quoted = (passage = ''): string => `"${oneLine(passage).slice(0, 200)}"`

@@ -32,7 +32,6 @@ import {
 } from '../../../../core/election/index.ts'
 import {
   applies,
-  companionOf,
   type ElectionRecord,
   type FindRecord,
   findFirstOriginalElection,
@@ -51,7 +50,7 @@ import type { Language } from '../../../locales/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
-import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
+import { canShowTimesIn } from '../../base/format/local-time.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { requireAddable, requireSameQuestions } from '../../network/queries/other-questions.ts'
@@ -61,6 +60,7 @@ import { type DeclarationLayout, type DeclaredResult, decisionByStrikes } from '
 import { DIRECTION_MARK } from './layout-1/markup.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
 import { LAYOUT_2 } from './layout-2/page.ts'
+import { reportZoneOf } from './proof.ts'
 
 /** The layouts in the order of their numbers, from 1. */
 const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2, LAYOUT_2, LAYOUT_2]
@@ -107,8 +107,7 @@ export async function fetchDeclarationPage(
   )
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
 
-  const statedZone = companionOf(first).timeZone
-  const timeZone = statedZone !== undefined && canShowTimesIn(statedZone) ? statedZone : machineTimeZone()
+  const timeZone = reportZoneOf(first)
   const version = canBeUncertain(needed) ? QUORUM_BY_BALLOTS : 1
   const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
   const stated: Stated = {

@@ -5,8 +5,9 @@
  *
  * With spare codes, the file wraps the roll: `{"spares":[positions],"roll":[credentials]}`.
  */
-import { toHex } from '../../../../core/base/index.ts'
+import { includesAll, toHex } from '../../../../core/base/index.ts'
 import { payloadHash } from '../../../../core/election/index.ts'
+import { companionOf, type ElectionRecord, madeChanges } from '../../../../core/ledger/index.ts'
 
 /**
  * Returns the hash of a roll file in hexadecimal. If `wanted` is the hash of the same roll in its other form
@@ -26,6 +27,21 @@ export function formHash(text: string, wanted?: string): string {
 /** Whether a roll file has the same credentials and weights as the roll whose hash is `hash`. */
 export function isRollOf(text: string, hash: string): boolean {
   return formHash(text, hash) === hash
+}
+
+/** Whether a file is an election's accepted roll, and states no spares or scale that contradict the record. */
+export function isRollFileOf(text: string, record: ElectionRecord): boolean {
+  const { spares, weightScale } = rollParts(text)
+  const unused = record.changes?.unusedSpares ?? []
+  const fitsSpares =
+    includesAll(new Set(spares), unused) && spares.length <= unused.length + madeChanges(record).length
+  const scale = companionOf(record).rules?.weightScale
+  return (
+    record.roll !== undefined &&
+    isRollOf(text, toHex(record.roll.hash)) &&
+    (spares.length === 0 || fitsSpares) &&
+    (weightScale === undefined || scale === undefined || weightScale === BigInt(scale))
+  )
 }
 
 /** Splits a roll file into Belenios' list, the places of the spares, and the scale of its list (`scale.ts`). */

@@ -25,7 +25,7 @@ export async function openFile(file: Blob, beside: ExtraFiles): Promise<OpenedFi
   if (kind === 'report') return kindOf(DECLARATION_BYTES_MAX)
   if (kind !== 'dossier') return kind
 
-  const dossier = await readDossier(await read(DOSSIER_BYTES_MAX))
+  const dossier = await readDossier(sourceOf(await read(DOSSIER_BYTES_MAX)))
   if (!dossier.ok || dossier.value.archives.length === 0) return kind
   const blobOf = (bytes: Uint8Array): Blob => new Blob([bytes as BlobPart])
   return dossier.value.archives.map(({ name, content, proofs, companion }) => ({

@@ -49,7 +49,7 @@ export function archives(): readonly FuzzTarget[] {
       samples: [zipSync({ 'README.txt': small.subarray(0, 9), '1/election.bel': small }, { mtime: 1e12 })],
       take: (input) =>
         declaredLater(OfficeError, async () => {
-          orFail(await readDossier(input))
+          orFail(await readDossier(election.sourceOf(input)))
           return undefined
         }),
     },

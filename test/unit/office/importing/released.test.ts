@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
 import { brotliDecompressSync } from 'node:zlib'
 import { unzipSync } from 'fflate'
-import { hasCodePage, listSpellings, readTextBytes } from '../../../../apps/office/base/files/decode-text.ts'
+import { hasCodePage, listSpellings } from '../../../../apps/office/base/files/decode-text.ts'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
@@ -59,11 +59,10 @@ function wasMisread({ bytes, options, outcome }: RecordedReading): boolean {
   )
 }
 
-/** Adds the encoding that a user would choose, if today's reader asks for one and an earlier one did not. */
+/** Adds the encoding that a user would choose, if today's reader asks for one, or guesses another from a few names. */
 function withSpelling(one: RecordedReading): RecordedReading {
   const bytes = Buffer.from(one.bytes, 'latin1')
-  if (!hasCodePage(bytes) || readTextBytes(bytes).ok || isDeepStrictEqual(outcomeToday(one), one.outcome))
-    return one
+  if (!hasCodePage(bytes) || isDeepStrictEqual(outcomeToday(one), one.outcome)) return one
   const answers = listSpellings(bytes).map(({ encoding }) => ({
     ...one,
     options: { ...one.options, encoding },

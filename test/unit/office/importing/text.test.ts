@@ -109,11 +109,13 @@ describe('the text of a file', () => {
       assert.equal(unwrap(readTextBytes(bytes)).text, text.replaceAll('\r', ''))
   })
 
-  it('is refused with its readings if the library is unsure', () => {
-    const read = readTextBytes(new Uint8Array(Buffer.from('name\nS\xf8ren', 'latin1')))
+  it('is offered to a person, but refused with its readings in a script, if Windows has not saved it', () => {
+    const bytes = Buffer.from(LISTS.find(({ encoding }) => encoding === 'macintosh')!.bytes, 'base64')
+    assert.equal(offerEncoding(bytes), 'macintosh')
+    const read = readTextBytes(bytes)
     assert.match(
       read.ok ? '' : terminalLine(read.error),
-      /not in UTF-8.*--encoding windows-1252 reads "Søren"/,
+      /not in UTF-8.*--encoding macintosh reads "Jörg Weiß"/,
     )
     assert.equal(
       unwrap(readTextBytes(new Uint8Array(Buffer.from('S\xf8ren', 'latin1')), 'cp1252')).text,
@@ -138,7 +140,14 @@ describe('the text of a file', () => {
     bytes[bytes.length - 2] = 0x20
     const read = readTextBytes(bytes)
     assert.equal(read.ok || read.error.code, 'file-unreadable')
-    assert.equal(offerEncoding(bytes), undefined)
+  })
+
+  it('is refused if it is JSON with too many levels', () => {
+    const nested = (depth: number): Uint8Array => bytesOf('["\\"[",'.repeat(depth))
+    assert.deepEqual(
+      [1000, 1001].map((depth) => readTextBytes(nested(depth)).ok),
+      [true, false],
+    )
   })
 
   it('is refused by its kind if it is a document with formats', () => {

@@ -1,0 +1,288 @@
+/**
+ * Checks each file of a dossier that is neither a declaration nor an archive. The files of this release are written
+ * again, and compared whole. Those of an earlier release have other words, so only names and figures are compared.
+ */
+import { type DossierFile, listZip } from '../../../client/archive/index.ts'
+import {
+  archiveStatusOf,
+  companionFileOf,
+  currentRecords,
+  type ElectionFigures,
+  type ElectionGroup,
+  pollFigures,
+  proofsFileOf,
+  recordFigures,
+  statusFileOf,
+  sumGroup,
+  type TrustRoot,
+} from '../../../client/index.ts'
+import {
+  collect,
+  concatAll,
+  equalBytes,
+  fromJson,
+  ignoreError,
+  isSameValue,
+  mapAsync,
+  toBase64,
+  toHex,
+  unique,
+  utf8,
+} from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { sourceOf } from '../../../core/election/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { writeDossierTables } from '../../desk/index.ts'
+import { OfficeError } from '../../office/base/index.ts'
+import {
+  compareResults,
+  type MatchedArchive,
+  REPORT_LANGUAGES,
+  REPORT_RELEASES,
+  type ReportContent,
+  releaseOfReport,
+  reportZoneOf,
+  THIS_RELEASE,
+  type VerifiedReport,
+  verifyReport,
+} from '../../office/documents/index.ts'
+import { readList } from '../../office/importing/index.ts'
+import { isRollFileOf } from '../../office/register/index.ts'
+import { requireKnownValidators } from './known-validators.ts'
+import { FORMER_README_HASHES, README_HASHES } from './readme-hashes.ts'
+
+/** What the validators have certified about a vote. */
+export interface CertifiedVote {
+  readonly trust: TrustRoot
+  readonly records: readonly ElectionRecord[]
+  /** The figures of all records, and any sum of them. */
+  readonly results: readonly ElectionFigures[]
+  readonly archives: readonly MatchedArchive[]
+  /** What the audit of each archive has found, by its election. */
+  readonly boards: ReadonlyMap<string, ReportContent['board']>
+  /** The protocol version under which the declaration was written. */
+  readonly version?: number | undefined
+}
+
+const textOf = ({ content }: DossierFile): string => new TextDecoder().decode(content)
+const folderOf = ({ name }: { readonly name: string }): string => name.replace(/[^/]*$/, '')
+const baseOf = ({ name }: { readonly name: string }): string => name.replace(/.*\//, '')
+
+/** Verifies the proof in a report, and its page if this release wrote it. Undefined if it has no proof. */
+export async function proveReport(
+  file: DossierFile,
+  trust: TrustRoot,
+  boards?: CertifiedVote['boards'],
+): Promise<VerifiedReport | undefined> {
+  const release = releaseOfReport(textOf(file))
+  if (release === undefined) return undefined
+  if (!REPORT_RELEASES.has(release))
+    throw new OfficeError(
+      'upgrade-needed',
+      `${file.name} names release ${release}, which this psephos does not know, so nothing was verified. ` +
+        'Install a newer release',
+    )
+
+  const report = await verifyReport(textOf(file), trust, boards)
+  for (const { read, genesis } of report.members)
+    for (const { height } of [read, genesis]) requireKnownValidators(trust, genesis, height)
+  if (report.difference !== undefined) throw differs(file, report.difference)
+  return report
+}
+
+/** Returns the figures of each record, and the sum if they are those of a poll. */
+export function listResults(records: readonly ElectionRecord[], group?: ElectionGroup): ElectionFigures[] {
+  return [...records.map((record) => recordFigures(record)), ...collect([group], sumOfPoll)]
+}
+
+function sumOfPoll(group: ElectionGroup | undefined): ElectionFigures | undefined {
+  const sum = group?.kind === 'poll' ? pollFigures(sumGroup(group)) : undefined
+  return sum && { ...sum, uuid: group!.id, name: group!.name }
+}
+
+function differs(file: DossierFile, how?: string): OfficeError {
+  return new OfficeError(
+    baseOf(file).endsWith('.html') ? 'report-differs' : 'dossier-differs',
+    `${file.name} differs from the certified record${how ? `: ${how}` : ''}. Do not rely on it, and get the original again`,
+  )
+}
+
+/**
+ * Fails unless each file follows from the vote. Returns the names of those that an earlier release wrote. `main` is
+ * the report of the whole vote.
+ */
+export async function checkFiles(
+  files: readonly DossierFile[],
+  main: DossierFile | undefined,
+  vote: CertifiedVote,
+): Promise<readonly string[]> {
+  const release = main && releaseOfReport(textOf(main))
+  // The first protocol version that only releases with proofs in their reports know is 7.
+  if (main && (vote.version ?? 0) > (REPORT_RELEASES.get(release ?? '') ?? 6))
+    throw differs(main, 'it lacks the proof that the reports of its time have')
+  const isCurrent = release === THIS_RELEASE
+  const proved = main && (await checkReport(main, vote.archives, vote))
+
+  const isGenuine = async (file: DossierFile): Promise<boolean> => {
+    const beside = vote.archives.filter((archive) => folderOf(archive) === folderOf(file))
+    const records = beside.length > 0 ? collect(beside, ({ record }) => record) : vote.records
+    const base = baseOf(file)
+    if (base === 'genesis.json') return equalBytes(sha256(file.content), vote.trust.networkId)
+    if (base === 'README.txt') return isReadMe(textOf(file), release === undefined)
+    if (!WORDED.test(base)) return records.some((record) => isFileOf(file, record, isCurrent))
+    // Without the main report, nothing tells which release has written a table.
+    if (base !== 'report.html')
+      return (
+        main !== undefined &&
+        isTableOf(
+          file,
+          records,
+          isCurrent ? proved : undefined,
+          beside.length === 0 && folderOf(file) === folderOf(main) ? vote.results : [],
+        )
+      )
+
+    await checkReport(file, beside, vote)
+    return !isCurrent || releaseOfReport(textOf(file)) === release
+  }
+  for (const file of files) if (file !== main && !(await isGenuine(file))) throw differs(file)
+
+  return isCurrent
+    ? []
+    : files.filter((file) => file === main || WORDED.test(baseOf(file))).map(({ name }) => name)
+}
+
+/** The files whose words depend on the release. */
+const WORDED = /^(?:report|result|question)/
+
+/** Checks a report, which must be about the elections of these archives. */
+async function checkReport(
+  file: DossierFile,
+  archives: readonly MatchedArchive[],
+  { trust, boards, results }: CertifiedVote,
+): Promise<VerifiedReport | undefined> {
+  const report = await proveReport(file, trust, boards)
+  const uuids = report?.members.map(({ read }) => read.record.draft.uuid)
+  if (uuids && archives.some(({ record }) => !uuids.includes(record!.draft.uuid)))
+    throw differs(file, 'it is about other elections')
+
+  const difference = await compareResults(textOf(file), results)
+  if (difference === undefined) return report
+  if (releaseOfReport(textOf(file)) !== THIS_RELEASE) throw differs(file, difference)
+  throw new OfficeError(
+    'report-differs',
+    `${file.name} is genuine, but superseded: ${difference}, and the result has changed since. Get a new report`,
+  )
+}
+
+/** Whether a file is the roll, the status, the proofs or the companion of an election. */
+function isFileOf(file: DossierFile, record: ElectionRecord, isCurrent: boolean): boolean {
+  const base = baseOf(file)
+  if (base === 'roll.json') return isRollFileOf(textOf(file), record)
+
+  const write = { 'election.status': statusFileOf, 'election.proofs': proofsFileOf }[base] ?? companionFileOf
+  const right = write(record)
+  if (right !== undefined && equalBytes(right, file.content)) return true
+  if (isCurrent || write !== statusFileOf) return false
+  // An earlier status may lack the later fields.
+  const { electorates: _, ...status } = archiveStatusOf(record)
+  return isSameValue(fromJson(file.content), status)
+}
+
+/** Hashes a text for `readme-hashes.ts`. */
+export function hashReadMe(text: string): string {
+  return toBase64(sha256(utf8(text.replaceAll('\r\n', '\n')))).slice(0, 16)
+}
+
+function isReadMe(text: string, mayBeFormer: boolean): boolean {
+  // Up to release 0.10, it began with the name and the closing time, and could end with the dossier's name.
+  const fixed = text.replace(/^.{1,1100}\r?\n.{1,200}\r?\n/, '').replace(/psephos audit \S+/, '')
+  return (
+    README_HASHES.includes(hashReadMe(text)) ||
+    (mayBeFormer && FORMER_README_HASHES.includes(hashReadMe(fixed)))
+  )
+}
+
+/**
+ * Whether a workbook or a file of ballots is that of one of the records, or of one of the `sums`. With the `report`
+ * of this release, whose records are those of the same moment, the whole content is compared.
+ */
+async function isTableOf(
+  file: DossierFile,
+  records: readonly ElectionRecord[],
+  report: VerifiedReport | undefined,
+  sums: readonly ElectionFigures[],
+): Promise<boolean> {
+  const isWorkbook = file.name.endsWith('.xlsx')
+  const uuids = records.map(({ draft }) => draft.uuid)
+  const then = report?.members
+    .map(({ read }) => read.record)
+    .filter(({ draft }) => uuids.includes(draft.uuid))
+  const poll = sums.length > 0 && report?.group?.kind === 'poll' ? report.group : undefined
+  const sum = sumOfPoll(poll)
+  const tables = [
+    ...(sum ? [{ figures: sum, record: currentRecords(poll!)[0], poll: sumGroup(poll!) }] : []),
+    ...(sum ? [] : (then ?? records)).map((record) => ({
+      figures: recordFigures(record),
+      record,
+      poll: undefined,
+    })),
+    ...(report ? [] : sums).map((figures) => ({ figures, record: undefined, poll: undefined })),
+  ]
+
+  // The clerk may have changed the desk's language after the report was written.
+  const languages = report && isWorkbook ? unique([report.language, ...REPORT_LANGUAGES]) : ['en']
+  for (const language of languages)
+    for (const { figures, record, poll } of tables) {
+      const zone = record && report ? reportZoneOf(record, report.timeZone) : 'UTC'
+      const written = await writeDossierTables(figures, language, zone, poll)
+      const chunks = written.find(({ name }) => name === baseOf(file))?.content as Uint8Array[] | undefined
+      if (chunks === undefined) continue
+
+      const read = async (bytes: Uint8Array): Promise<unknown> => {
+        const parts = isWorkbook ? await unpack(bytes) : { hash: toHex(sha256(bytes)) }
+        return report
+          ? parts
+          : [
+              Object.keys(parts).filter((name) => isWorkbook && isUnusualPart(name)),
+              listFigures(bytes, isWorkbook, figures),
+            ]
+      }
+      if (isSameValue(await read(file.content).catch(ignoreError), await read(concatAll(chunks)))) return true
+    }
+  return false
+}
+
+async function unpack(workbook: Uint8Array): Promise<object> {
+  const parts = await mapAsync(listZip(sourceOf(workbook)), async ({ name, read }) => [
+    name,
+    toHex(sha256(await read())),
+  ])
+  return Object.fromEntries(parts)
+}
+
+function isUnusualPart(name: string): boolean {
+  return !/^(?:\[Content_Types\]\.xml|_rels\/\.rels|xl\/(?:_rels\/)?\w+\.xml(?:\.rels)?|xl\/worksheets\/(?:_rels\/)?sheet[12]\.xml(?:\.rels)?)$/.test(
+    name,
+  )
+}
+
+/** Returns the lines that have nothing but numbers and the election's own texts. A workbook has them in its last sheet. */
+function listFigures(
+  bytes: Uint8Array,
+  isWorkbook: boolean,
+  { questions }: ElectionFigures,
+): readonly string[] {
+  const sheets = isWorkbook ? readList(bytes) : undefined
+  const rows = sheets?.ok ? (sheets.value.sheets.at(-1)?.rows ?? []).map(({ cells }) => cells.join(' ')) : []
+  const names = questions.flatMap(({ question, answers }) => [question, ...answers.flat()]).filter(Boolean)
+  const known = new RegExp(
+    names
+      .sort((a, b) => b.length - a.length)
+      .map((name) => RegExp.escape(name))
+      .join('|'),
+    'g',
+  )
+  const lines = isWorkbook ? rows : new TextDecoder().decode(bytes).split(/\r?\n/)
+  return lines.filter((line) => !/\p{L}/u.test(line.replace(known, '')))
+}

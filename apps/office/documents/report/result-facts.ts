@@ -1,0 +1,66 @@
+/**
+ * Compares the results in a report with certified ones, whatever its release. It reads only what no rewording changes:
+ * the names in each verdict, and the names, figures and winners in each table of votes. Reports have had this markup
+ * since release 0.6, and must keep it.
+ */
+import type { ElectionFigures } from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
+import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { loadReportLocale, type ReportLocale } from './locale.ts'
+import { overviewHtml } from './overview.ts'
+import { resultSections } from './result.ts'
+
+/** Describes the first result in a report that is none of `results`; undefined if all are. */
+export async function compareResults(
+  file: string,
+  results: readonly ElectionFigures[],
+): Promise<string | undefined> {
+  const tag = /<html lang="(\w+)"/.exec(file)?.[1] ?? ''
+  const locale = await loadReportLocale(Object.hasOwn(LANGUAGES, tag) ? (tag as Language) : 'en')
+  const drawn = results.map(
+    (figures) =>
+      overviewHtml([{ decision: decide(figures) }], locale).text +
+      resultSections(figures, locale).questions.text,
+  )
+
+  const certified = new Set(drawn.flatMap((page) => listFacts(page, locale).map(({ fact }) => fact)))
+  const found = listFacts(file, locale)
+  if (found.length === 0)
+    return certified.size === 0 ? undefined : 'it shows no result that this release can read'
+  const wrong = found.find(({ fact }) => !certified.has(fact))
+  return wrong && `it says "${oneLine(textIn(wrong.passage)).slice(0, 200)}"`
+}
+
+/** Matches a question, a verdict or a row of votes, and a verdict or a bar of the overview. Each part is limited. */
+const PASSAGE =
+  /<h3><bdi>[^<]*|<div class="(?:headline|call)">.{0,99999}?<\/div>|<tr class="is-(?:answer|list|candidate|blank|invalid)\b.{0,9999}?<\/tr>|<div(?: class="is-ahead")?><span translate="no">.{0,9999}?<\/b>/gs
+
+function listFacts(page: string, { verdicts }: ReportLocale): readonly { fact: string; passage: string }[] {
+  const { carried, failed, nobody, noQuorum } = verdicts.verdict
+  let question = ''
+  return [...page.matchAll(PASSAGE)].flatMap(([passage]) => {
+    const names = [...passage.matchAll(/<bdi>([^<]*)/g)].map(([, name]) => name)
+    if (passage.startsWith('<h3>')) {
+      question = names.join()
+      return []
+    }
+
+    const cells = [...passage.matchAll(/(?:<td[^<>]*>|<b>)([^<%٪]*)</g)]
+    const figures = cells.map(([, cell]) => cell!.replace(/\P{Nd}/gu, ''))
+    const isWinner = /^<[^>]*is-(?:winner|ahead)/.test(passage)
+    const isInOverview = !/^<(?:tr|div class="headline)/.test(passage)
+    const place = [isInOverview ? '' : question, passage.slice(0, 3), figures.length > 0]
+    // A verdict without names has only its words. Those of another release say nothing here.
+    const said = [carried, failed, nobody, noQuorum].filter((sentence) => textIn(passage).includes(sentence))
+    const facts = [[names, figures, isWinner], ...said]
+    return facts.map((fact) => ({ fact: JSON.stringify([place, fact]), passage }))
+  })
+}
+
+function textIn(markup: string): string {
+  return markup
+    .replace(/<\/?bdi>/g, '')
+    .replace(/(?:<[^<>]*>|\s)+/g, ' ')
+    .trim()
+}

@@ -10,6 +10,7 @@ import type { RollEntry } from '../../core/election/index.ts'
 import {
   agreedTotals,
   applies,
+  areSameTotals,
   CLOSING_NOTICE_MS,
   closingOf,
   countMissingSignatures,
@@ -135,11 +136,15 @@ async function verifyAgreement(
   if (time >= expiresAt) throw urnError(`${name} was made after its request had expired`)
 
   const supporters = new Map<number, RegistrarSignature>()
+  let isShown = act.kind !== 'totals'
   // A poll's request can also have the signatures of registrars who sit only in other electorates.
   for (const signingAct of acts.filter((candidate) => seatOfAuthor(record, candidate) >= 0)) {
     const transaction = (await fetchSignedAct(reader, record, signingAct)) as SignatureTransaction
     const signature = signatureIn(transaction, record.draft.uuid)
-    const isAlike = act.kind === 'release' || isSameRegistrarAct(act, signature.act)
+    // Hidden totals have the request's id, which ties them to the totals that another signature shows.
+    const shown = signature.act.kind === 'totals' ? signature.act.totals : undefined
+    if (act.kind === 'totals' && shown !== undefined) isShown = areSameTotals(act.totals, shown)
+    const isAlike = act.kind === 'release' || act.kind === 'totals' || isSameRegistrarAct(act, signature.act)
     const seat = seatOfAuthor(record, signingAct)
     if (signature.isRetraction) supporters.delete(seat)
     else if (isAlike) supporters.set(seat, signature)
@@ -148,6 +153,7 @@ async function verifyAgreement(
   const signed = [...supporters.values()][0]?.act
 
   const areEnough = (vacant: readonly number[]): boolean =>
+    isShown &&
     signed !== undefined &&
     isActAgreedAsWhole(signed) &&
     countMissingSignatures(then, { act: signed, signers: [...supporters.keys()], retracted: [] }, vacant) ===

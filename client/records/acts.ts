@@ -160,7 +160,7 @@ function describeRegistrarAct(
   const values = { elections, request: requestPhrase(meaningOf(act, isMeeting), reason, draft) }
 
   if (isRetraction) return [phrase('retraction', values), { kind: 'retraction', ...request }]
-  if (act.kind === 'totals') {
+  if (act.kind === 'totals' && act.totals !== undefined) {
     const stated = phrase('paperTotals', { ballots: act.totals.ballots })
     const wording = isDisclosureReason(reason)
       ? phrase('withReason', { request: stated, reason: { statedReason: reason } })

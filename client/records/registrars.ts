@@ -8,6 +8,7 @@ import {
   agreedTotals,
   currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
+  type HiddenTotalsAct,
   isPlanChange,
   type Act as LedgerAct,
   madeChanges,
@@ -63,9 +64,9 @@ export function signatureIn(transaction: SignatureTransaction, uuid: string): Re
   }
 }
 
-/** Returns the fields of an act as plain data. Paper totals keep only their number of ballots. */
+/** Returns the fields of an act as plain data. Paper totals keep only their number of ballots, if it is public. */
 export function actFields(act: LedgerAct): Pick<ActRequest, 'kind'> {
-  const fields = act.kind === 'totals' ? { kind: act.kind, ballots: act.totals.ballots } : act
+  const fields = act.kind === 'totals' ? present({ kind: act.kind, ballots: act.totals?.ballots }) : act
   const plain = (value: unknown): unknown => {
     if (value instanceof Uint8Array) return toHex(value)
     return Array.isArray(value) ? value.map(plain) : value
@@ -96,7 +97,9 @@ export interface RegistrarAgreement {
   /** Names the act in error messages. */
   readonly name: string
   /** A release has no `figures`, because the count changes the board that they cover. */
-  readonly act: Exclude<WholeAct, { readonly kind: 'release' }> | { readonly kind: 'release' }
+  readonly act:
+    | Exclude<WholeAct, HiddenTotalsAct | { readonly kind: 'release' }>
+    | { readonly kind: 'release' }
   /** The terms of the request, as far as the record keeps them. */
   readonly terms: Partial<Terms>
   readonly signers: readonly number[]
@@ -115,7 +118,7 @@ export function agreementsIn(
   const requests = new Map<string, number[]>()
   for (const [index, { request, by }] of acts.entries()) {
     if (request === undefined || by === undefined) continue
-    appendTo(requests, JSON.stringify(request), index)
+    appendTo(requests, request.id ?? JSON.stringify(request), index)
   }
 
   const byKind = (kind: string): readonly (readonly number[])[] =>
@@ -123,8 +126,8 @@ export function agreementsIn(
   return [...listStatedActs(record), ...listUnstrikes(record, acts)].map((stated) => {
     const { act, terms, signers, time } = stated
     const wanted = Object.entries({ ...(act.kind === 'release' ? act : actFields(act)), ...terms })
-    const alike = byKind(act.kind).filter(([first]) =>
-      wanted.every(([field, value]) => isSameValue(acts[first!]!.request![field], value)),
+    const alike = byKind(act.kind).filter((places) =>
+      wanted.every(([field, value]) => isSameValue(acts[places.at(-1)!]!.request![field], value)),
     )
 
     // Requests can look alike in the record, for example if they differ only in their other elections.

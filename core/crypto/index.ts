@@ -60,9 +60,11 @@ export {
   isStrictSignature,
   PRIVATE_KEY_BYTES,
   PUBLIC_KEY_BYTES,
+  pointOfKey,
   publicKeyOf,
   SIGNATURE_BYTES,
   type Signer,
+  secretScalarOf,
   sign,
   verifySignature,
 } from './signatures.ts'

@@ -44,6 +44,14 @@ export function publicKeyOf(privateKey: Uint8Array): Uint8Array {
   return OPENSSL?.publicKeyOf(privateKey) ?? ed25519.getPublicKey(privateKey)
 }
 
+/** Returns the secret scalar of a private key: the logarithm of its public key's point. */
+export function secretScalarOf(privateKey: Uint8Array): bigint {
+  const clamped = sha512(privateKey).slice(0, 32)
+  clamped[0]! &= 248
+  clamped[31] = (clamped[31]! & 127) | 64
+  return modOrder(littleEndian(clamped))
+}
+
 /** Signs messages with one private key, without revealing that key. */
 export interface Signer {
   readonly publicKey: Uint8Array
@@ -68,7 +76,7 @@ export function sign(message: Uint8Array, privateKey: Uint8Array): Uint8Array {
  * identity. Never throws.
  */
 export function isStrictPublicKey(publicKey: Uint8Array): boolean {
-  return decodeKey(publicKey) !== undefined
+  return pointOfKey(publicKey) !== undefined
 }
 
 /**
@@ -78,7 +86,7 @@ export function isStrictPublicKey(publicKey: Uint8Array): boolean {
 export function isStrictSignature(signature: Uint8Array, publicKey: Uint8Array): boolean {
   if (signature.length !== SIGNATURE_BYTES) return false
   if (littleEndian(signature.subarray(32)) >= ORDER) return false
-  return !equalBytes(signature.subarray(0, 32), IDENTITY_BYTES) && decodeKey(publicKey) !== undefined
+  return !equalBytes(signature.subarray(0, 32), IDENTITY_BYTES) && pointOfKey(publicKey) !== undefined
 }
 
 export function verifySignature(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
@@ -91,7 +99,7 @@ export function verifySignature(message: Uint8Array, signature: Uint8Array, publ
  * this only for signatures that have passed rules 1 to 3.
  */
 export function verifyEquation(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
-  const key = decodeKey(publicKey)
+  const key = pointOfKey(publicKey)
   if (key === undefined) return false
 
   const R = signature.subarray(0, 32)
@@ -111,7 +119,8 @@ const IDENTITY_BYTES = IDENTITY.toBytes()
  */
 const cachedKeys = new Map<string, Point | undefined>()
 
-function decodeKey(publicKey: Uint8Array): Point | undefined {
+/** Returns the point of a public key; undefined if the key is refused. */
+export function pointOfKey(publicKey: Uint8Array): Point | undefined {
   if (publicKey.length !== PUBLIC_KEY_BYTES) return undefined
   const name = toHex(publicKey)
   if (cachedKeys.has(name)) return cachedKeys.get(name)

@@ -11,6 +11,7 @@ export {
 } from './ballots/create-ballot.ts'
 export { formatPlace } from './ballots/rejection.ts'
 export { listBallotFaults } from './ballots/verify-ballot.ts'
+export { decryptMessage, encryptMessage } from './dkg/share.ts'
 export { createExchangeBallot } from './exchange/ballot.ts'
 export {
   checkedExchangesAmong,

@@ -15,7 +15,7 @@ import { rejectionSites } from './rejection-sites.ts'
 /** Code that judges no transaction, block or genesis file. */
 const ELSEWHERE = [
   /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#parseDraftFields$/,
-  /^record\/(annex|ending-ssz|exchange|poll|record|trustees)#|#AMENDMENT$|#WHOLE_ACT$/,
+  /^record\/(annex|ending-ssz|exchange|poll|record|trustees)#|#AMENDMENT$|#WHOLE_ACT$|#DISCLOSURE_ACCEPTED$/,
 ]
 
 /** Texts that are only a part of another place's sentence. */

@@ -196,8 +196,8 @@ export const STEPS: readonly ClerkStep[] = [
     check: async ({ chain, closed }, { text }) => {
       assert.match(text, /You have signed these totals/)
       const { requests, changes } = recordOf(chain, closed)
-      const stated = requests?.waiting.map(({ act }) => act.kind === 'totals' && act.totals.ballots)
-      assert.deepEqual([stated, changes?.acts], [[2], [0, 1]])
+      const stated = requests?.waiting.map(({ act }) => act.kind)
+      assert.deepEqual([stated, changes?.acts], [['totals'], [0, 1]])
     },
   },
   {

@@ -1,4 +1,4 @@
-/** Declares `totals.json`, which holds the paper totals that are typed at this desk. */
+/** Declares `totals.json`, which holds the paper totals that are typed at this desk, and the keys of hidden totals. */
 
 import * as z from 'zod'
 import {
@@ -41,3 +41,13 @@ export type BroughtFile = Readonly<z.infer<typeof BROUGHT>>
 export type TypedTotals = Readonly<z.infer<typeof TYPED>>
 
 export const typedFile = electionFile('totals.json', TYPED)
+
+/** What this desk has learnt about hidden totals while its key was unlocked. Both lists are in hexadecimal. */
+const ENVELOPES = fileSchema({
+  /** The keys that open waiting totals. */
+  keys: STRINGS.default([]),
+  /** The ids of the requests that waited then. */
+  tried: STRINGS.default([]),
+})
+
+export const envelopesFile = electionFile('paper-envelopes.json', ENVELOPES)

@@ -10,8 +10,10 @@ import {
 } from '../../../core/ledger/index.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
+import { withReadTotals } from '../network/queries/hidden-totals.ts'
 import { recordsIn } from '../network/queries/records.ts'
 import { isChange } from '../network/queries/request-status.ts'
+import type { SigningKey } from '../network/session.ts'
 import { contestsOf, type DeclaredContest } from './declaration/contests.ts'
 import { type DeclarationInput, declarationProblems, requireOpened } from './declaration/declaration.ts'
 import { viewDeclaration } from './declaration/view.ts'
@@ -23,6 +25,9 @@ import type { RequestSigner } from './requests/requests.ts'
 import { narrowGroup, selectedRecords } from './requests/subjects.ts'
 import { viewSuccession } from './succession.ts'
 
+const UNREADABLE =
+  'Your key does not open the totals of this request. State your own totals, which your colleagues can then sign.'
+
 export interface CosigningPlan extends ReleasePlan {
   /** The results that a declaration fixes, with its lots. */
   readonly contests?: readonly DeclaredContest[]
@@ -32,12 +37,13 @@ export interface CosigningPlan extends ReleasePlan {
 export function planSignature(
   group: ElectionGroup,
   id: string,
-  signer: RequestSigner,
+  signer: RequestSigner | SigningKey,
   options: Omit<ReleaseOptions, 'reason'> & Pick<DeclarationInput, 'castMail'> = {},
 ): CosigningPlan {
   const current = currentRecords(group)
   const { missed = [], now = Date.now() } = options
-  const statuses = requestsCalled(id, current, now)
+  const readable = 'privateKey' in signer ? current.map((record) => withReadTotals(record, signer)) : current
+  const statuses = requestsCalled(id, readable, now)
   if (statuses.some(isChange)) return planCosigning(group, id, signer)
 
   const parts = signable(statuses, signer)
@@ -54,26 +60,23 @@ export function planSignature(
     return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
 
   if (act.kind === 'totals') {
-    // One request can state the totals of several ballot papers.
-    const stated = parts.flatMap(({ record, request: { change } }) =>
-      change.kind === 'totals'
-        ? planTotals(record, signer.publicKey, change.totals, now, options.group ?? current)
-        : [],
+    if (act.totals === undefined) throw new Refusal('totals-invalid', UNREADABLE)
+    const { record } = parts[0]!
+    const { problems, warnings = [] } = planTotals(
+      record,
+      signer.publicKey,
+      act.totals,
+      now,
+      options.group ?? current,
     )
-    return {
-      ...plan,
-      problems: stated.flatMap(({ problems }) => problems),
-      warnings: stated.flatMap(({ warnings = [] }) => warnings),
-      view: () => ({
-        title: say.totals.title,
-        action: stated.length > 1 ? say.totals.signAll : say.totals.sign({ ballots: act.totals.ballots }),
-        parts: stated.map(({ record, content }) => [
-          stated.length > 1 && { heading: record.draft.name },
-          listTotals(record, content.totals),
-        ]),
-        canBeUndone: true,
-      }),
+    const action = say.totals.sign({ ballots: act.totals.ballots })
+    const view = {
+      title: say.totals.title,
+      action,
+      parts: [listTotals(record, act.totals)],
+      canBeUndone: true,
     }
+    return { ...plan, problems, warnings, view: () => view }
   }
 
   if (act.kind !== 'declare') return plan

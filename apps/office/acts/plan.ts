@@ -5,7 +5,7 @@
 
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
-import type { ElectionRecord, PaperTotals, WholeAct } from '../../../core/ledger/index.ts'
+import type { ElectionRecord, HiddenTotalsAct, PaperTotals, WholeAct } from '../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../base/diagnostics/problem.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
@@ -52,7 +52,7 @@ export interface Disclosure {
 export interface PlannedAct {
   readonly record: ElectionRecord
   readonly act:
-    | WholeAct
+    | Exclude<WholeAct, HiddenTotalsAct>
     | {
         readonly kind: 'strike'
         readonly voters: readonly { readonly name: string; readonly key: Uint8Array }[]

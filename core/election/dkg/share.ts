@@ -146,7 +146,11 @@ export function sendMessage(
     message: channel,
     signature: signMessage(signing, channel, random),
   })
+  return encryptMessage(recipient, utf8(signed), random)
+}
 
+/** Encrypts up to 65,535 bytes for the owner of a key (4.6.1). The result does not prove its sender. */
+export function encryptMessage(recipient: Point, bytes: Uint8Array, random: Random): EncryptedMessage {
   // alpha = g^r and beta = ek^r g^s encrypt the point g^s, from which the AES key is derived (4.6.1).
   const r = randomScalar(random)
   const s = randomScalar(random)
@@ -158,7 +162,15 @@ export function sendMessage(
       [GENERATOR, s],
     ],
   ]) as [Point, Point, Point]
-  return { alpha, beta, data: encryptCcm(deriveAesKey(keyPoint), deriveNonce(alpha), utf8(signed)) }
+  return { alpha, beta, data: encryptCcm(deriveAesKey(keyPoint), deriveNonce(alpha), bytes) }
+}
+
+/** Decrypts the result of {@link encryptMessage} with the shared secret alpha^dk; undefined if that fails. */
+export function decryptMessage(
+  { alpha, beta, data }: EncryptedMessage,
+  sharedSecret: Point,
+): Uint8Array | undefined {
+  return decryptCcm(deriveAesKey(beta.subtract(sharedSecret)), deriveNonce(alpha), data)
 }
 
 /**
@@ -168,10 +180,10 @@ export function sendMessage(
 export function openMessage(
   sender: Point,
   recipient: Point,
-  { alpha, beta, data }: EncryptedMessage,
+  message: EncryptedMessage,
   sharedSecret: Point,
 ): string | undefined {
-  const bytes = decryptCcm(deriveAesKey(beta.subtract(sharedSecret)), deriveNonce(alpha), data)
+  const bytes = decryptMessage(message, sharedSecret)
   const text = bytes === undefined ? undefined : fromUtf8(bytes)
   if (text === undefined) return undefined
 

@@ -11,10 +11,14 @@ import { CHANGE_REASON, decodePlanChange, encodePlanChange, isPlanChange, REGIST
 import { COUNTS, PAPER_DETAILS } from './paper-details.ts'
 
 const ID_DOMAIN = utf8('psephos/request/1')
+const TOTALS_DOMAIN = utf8('psephos/totals/1')
 /** The first byte of the first act that is no change of plans. Those have the bytes from 1 on. */
 const FIRST_NUMBER = 32
 /** The first byte of a declaration with `acceptsDifference`. */
 const ACCEPTING_NUMBER = 64
+/** The first bytes of hidden paper totals, and of those with an opening. */
+const HIDDEN_TOTALS_NUMBER = 65
+const OPEN_TOTALS_NUMBER = 66
 
 export const LOTS: ssz.SszSchema<readonly types.Lot[]> = recordsUpTo<types.Lot>(limits.MAX_QUESTIONS, {
   question: ssz.UINT16,
@@ -31,6 +35,27 @@ const createActBodyCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kin
 const VOTERS = hashesUpTo(limits.MAX_STRIKES)
 const STRIKE = createActBodyCodec<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
 
+const TOTALS_FIELDS = { ballots: ssz.UINT32, counts: COUNTS, details: ssz.optional(PAPER_DETAILS) }
+const SEALABLE_TOTALS = ssz.container<PaperTotals>({
+  ...TOTALS_FIELDS,
+  sealed: ssz.optional(ssz.container({ ballots: ssz.UINT32, weight: ssz.BIG_UINT64 })),
+})
+/** The bytes of paper totals in hashes and envelopes, from protocol version 7 on. */
+export const TOTALS_CODEC: ssz.SszCodec<PaperTotals> = ssz.codecOf(
+  SEALABLE_TOTALS,
+  limits.MAX_TRANSACTION_BYTES,
+)
+const HIDDEN_TOTALS = createActBodyCodec<Omit<types.HiddenTotalsAct, 'totals'>>({
+  hash: ssz.BYTES32,
+  envelope: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES),
+})
+const OPEN_TOTALS = createActBodyCodec<Required<types.TotalsAct>>({
+  opening: ssz.container({ salt: ssz.BYTES32, envelopeHash: ssz.BYTES32 }),
+  totals: SEALABLE_TOTALS,
+})
+/** Stands in if totals with sealed ballots are only compared, because the older form lacks that field. */
+const NO_OPENING = { salt: new Uint8Array(32), envelopeHash: new Uint8Array(32) }
+
 type OtherKind = Exclude<types.Act, PlanChange>['kind']
 
 /** The body of each other act. The order gives the first byte, so never change it. */
@@ -38,12 +63,8 @@ const BODIES: Readonly<Record<OtherKind, ssz.SszCodec<object>>> = {
   roll: createActBodyCodec<types.RollAct>({ step: ssz.UINT32 }),
   strike: STRIKE,
   ticketStrike: STRIKE,
-  totals: createActBodyCodec<types.TotalsAct>({
-    totals: ssz.container<Omit<PaperTotals, 'sealed'>>({
-      ballots: ssz.UINT32,
-      counts: COUNTS,
-      details: ssz.optional(PAPER_DETAILS),
-    }),
+  totals: createActBodyCodec<Omit<types.TotalsAct, 'opening'>>({
+    totals: ssz.container<Omit<PaperTotals, 'sealed'>>(TOTALS_FIELDS),
   }),
   release: createActBodyCodec<types.CountRelease>({ figures: ssz.BYTES32 }),
   declare: createActBodyCodec<Omit<types.DeclarationAct, 'acceptsDifference'>>({
@@ -57,6 +78,13 @@ const KINDS = Object.keys(BODIES) as readonly OtherKind[]
 
 export function encodeRegistrarAct(act: types.Act): Uint8Array {
   if (isPlanChange(act)) return encodePlanChange(act)
+  if (act.kind === 'totals') {
+    if (act.totals === undefined)
+      return concat(Uint8Array.of(HIDDEN_TOTALS_NUMBER), HIDDEN_TOTALS.encode(act))
+    if (act.opening ?? act.totals.sealed)
+      return concat(Uint8Array.of(OPEN_TOTALS_NUMBER), OPEN_TOTALS.encode({ opening: NO_OPENING, ...act }))
+  }
+
   const number = isDeclarationAcceptingDifference(act)
     ? ACCEPTING_NUMBER
     : FIRST_NUMBER + KINDS.indexOf(act.kind)
@@ -65,10 +93,11 @@ export function encodeRegistrarAct(act: types.Act): Uint8Array {
 
 function decodeRegistrarAct(bytes: Uint8Array): types.Act {
   const acceptsDifference = bytes[0] === ACCEPTING_NUMBER
-  const kind = acceptsDifference ? 'declare' : KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
+  const totals = { [HIDDEN_TOTALS_NUMBER]: HIDDEN_TOTALS, [OPEN_TOTALS_NUMBER]: OPEN_TOTALS }[bytes[0] ?? 0]
+  const kind = acceptsDifference ? 'declare' : totals ? 'totals' : KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
   if (kind === undefined) return decodePlanChange(bytes)
 
-  const body = BODIES[kind].decode(bytes.slice(1))
+  const body = (totals ?? BODIES[kind]).decode(bytes.slice(1))
   if (!body.ok) throw new ssz.SszDecodeError(body.error.detail)
   const act = { kind, ...body.value }
   return (acceptsDifference ? { ...act, acceptsDifference } : act) as types.Act
@@ -118,8 +147,24 @@ const { encode } = ssz.codecOf(WHOLE_REQUEST, limits.MAX_TRANSACTION_BYTES)
 
 /** Computes the 32 bytes that identify a request in the records of all its elections. */
 export const requestId: (request: types.Request) => Uint8Array = memoize((request) =>
-  sha256(concat(ID_DOMAIN, encode(request))),
+  sha256(concat(ID_DOMAIN, encode({ ...request, parts: request.parts.map(reduceToHashes) }))),
 )
+
+/** Gives hidden and open totals one form, so that their signatures add up only if the totals fit the hash. */
+function reduceToHashes(part: types.RequestPart): types.RequestPart {
+  const { uuid, act } = part
+  if (act.kind !== 'totals') return part
+  if (act.totals === undefined) return { uuid, act: { ...act, envelope: sha256(act.envelope) } }
+  if (act.opening === undefined) return part
+
+  const { salt, envelopeHash } = act.opening
+  return { uuid, act: { kind: act.kind, hash: hashTotals(uuid, salt, act.totals), envelope: envelopeHash } }
+}
+
+/** Computes the salted hash of an election's paper totals. */
+export function hashTotals(uuid: string, salt: Uint8Array, totals: PaperTotals): Uint8Array {
+  return sha256(concat(TOTALS_DOMAIN, sha256(uuid), salt, TOTALS_CODEC.encode(totals)))
+}
 
 export const REQUESTS: ssz.SszSchema<types.Requests> = ssz.constant({
   waiting: ssz.listOf(

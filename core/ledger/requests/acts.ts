@@ -86,7 +86,11 @@ export function findRegistrarActError(
   }
 }
 
-function findNewTotalsError(record: ElectionRecord, totals: PaperTotals, time: number): string | undefined {
+function findNewTotalsError(
+  record: ElectionRecord,
+  totals: PaperTotals | undefined,
+  time: number,
+): string | undefined {
   if (provisionsOf(record).paper === false) return NO_PAPER
 
   const { awaits, count } = record.ending!
@@ -95,6 +99,9 @@ function findNewTotalsError(record: ElectionRecord, totals: PaperTotals, time: n
   if (count !== undefined && time >= count.begunAt + MAX_TOTALS_MS)
     return 'the count is more than 180 days ago, so its paper totals can no longer change'
 
+  if (totals === undefined) return undefined
+  if (totals.sealed && !applies('secrecy', record))
+    return 'the election was drafted before protocol version 7, so its totals cannot have sealed ballots'
   const agreed = agreedTotals(record)
   if (agreed !== undefined && areSameTotals(agreed, totals)) return 'these totals are agreed already'
   return faultOfTotals(record, totals)

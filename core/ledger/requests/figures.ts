@@ -6,7 +6,8 @@
 import { concat, toBigEndian, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { agreedTotals } from '../paper/paper-totals.ts'
-import { encodeRegistrarAct } from '../record/requests-ssz.ts'
+import { applies } from '../protocol-version.ts'
+import { encodeRegistrarAct, TOTALS_CODEC } from '../record/requests-ssz.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -19,6 +20,10 @@ export function releaseFigures({ board, ending }: ElectionRecord): Uint8Array {
 /** Also covers the agreed paper totals. By then the board ends with the result. */
 export function resultFigures(record: ElectionRecord): Uint8Array {
   const totals = agreedTotals(record)
-  const paper = totals === undefined ? [] : [encodeRegistrarAct({ kind: 'totals', totals })]
+  const isPlain = !applies('secrecy', record)
+  const paper =
+    totals === undefined
+      ? []
+      : [isPlain ? encodeRegistrarAct({ kind: 'totals', totals }) : TOTALS_CODEC.encode(totals)]
   return sha256(concat(utf8('psephos/declaration/1'), releaseFigures(record), ...paper))
 }

@@ -11,6 +11,8 @@
  *       afterwards its id until it expires.
  *   R5  A registrar supports one set of paper totals at a time. Once a set is agreed, all others lose their
  *       signatures, so that no registrar can replace it alone by joining an old mistake.
+ *   R6  From protocol version 7 on, a signature shows paper totals exactly if it makes the act. All others have
+ *       only their salted hash, so no block has totals on which too few registrars agree.
  *
  * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to
  * the roll's steps and lapses at the opening; a request only retracts that signature.
@@ -183,14 +185,41 @@ function checkRegistrarRequest(state: State, signature: Signature, at: CheckCont
   const { election, act } = parts[0]!
   // A signature can be retracted even if its act has become impossible.
   if (signature.isRetraction && isActAgreedAsWhole(act))
-    return checkRequestSignatureRetraction(parts, requestId(request))
+    return thenCheckTotalsForm(
+      checkRequestSignatureRetraction(parts, requestId(request)),
+      parts[0]!,
+      signature,
+    )
 
   const possible = checkActIsPossible(parts, request, at)
   if (!possible.ok) return possible
   if (isStrikeOffAct(act)) return checkStrikes(requireLiveElection(election), act, signature, at)
   return act.kind === 'roll'
     ? checkRollSignatureRetraction(parts[0]!, act, signature)
-    : checkRegistrarMaySignRequest(parts, signature)
+    : thenCheckTotalsForm(checkRegistrarMaySignRequest(parts, signature), parts[0]!, signature)
+}
+
+/** Checks that a signature which has passed the other checks shows paper totals exactly if it must [R6]. */
+function thenCheckTotalsForm(checked: Checked, { act, ...part }: Part, signature: Signature): Checked {
+  if (!checked.ok || act.kind !== 'totals') return checked
+  const { record } = part.election
+  const isPlain = act.totals !== undefined && act.opening === undefined
+  if (!applies('secrecy', record))
+    return isPlain
+      ? PASSED
+      : refuse(
+          'totals-invalid',
+          'the election was drafted before protocol version 7, so its totals have no hash',
+        )
+
+  const signed = addOrRetractRequestSignature({ ...part, act }, signature)
+  if (!signature.isRetraction && countMissingSignatures(record, signed) === 0)
+    return act.totals !== undefined && !isPlain
+      ? PASSED
+      : refuse('totals-invalid', 'this signature makes the act, so it must show the totals and their salt')
+  return act.totals === undefined
+    ? PASSED
+    : refuse('totals-invalid', 'too few registrars have signed these totals, so they must stay hidden')
 }
 
 function isSignedByStandInAdmin(signature: Signature, at: CheckContext): boolean {
@@ -415,7 +444,7 @@ function addOrRetractRequestSignature(
 
   const before = findWaitingRequestById(election.record, id) ?? unsigned
   if (isRetraction) return retractSeatSignature(before, seat)
-  return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
+  return seat < 0 ? before : { ...before, act, signers: [...before.signers, seat] }
 }
 
 function executeAgreedAct(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
@@ -428,6 +457,7 @@ function executeAgreedAct(election: ElectionEntry, made: WaitingRequest, block: 
     case 'unstrike':
       return applyUnstrike(requireLiveElection(election), act, { id: made.id, ...agreed }, block)
     case 'totals':
+      assert(act.totals !== undefined, 'the signature that makes the act shows the totals')
       return withAgreedTotals(election, act.totals, agreed)
     case 'release':
       // The next block begins the count, if the other members of a poll or series are ready, too.

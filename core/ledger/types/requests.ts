@@ -6,7 +6,8 @@ import type { PaperTotals } from './paper.ts'
 export type Act = WholeAct | Strike | RollAct
 
 /** An act that is made as a whole, once enough registrars have signed one request for it. */
-export type WholeAct = PlanChange | TotalsAct | CountRelease | DeclarationAct | SuccessionAct | Unstrike
+export type WholeAct =
+  PlanChange | TotalsAct | HiddenTotalsAct | CountRelease | DeclarationAct | SuccessionAct | Unstrike
 
 /** Strikes off voters who voted on paper. The signatures add up for each voter, whichever list has them. */
 export interface Strike {
@@ -38,6 +39,18 @@ export interface RollAct {
 export interface TotalsAct {
   readonly kind: 'totals'
   readonly totals: PaperTotals
+  /** From protocol version 7 on, only the signature that makes the act has totals. This ties them to its request. */
+  readonly opening?: { readonly salt: Uint8Array; readonly envelopeHash: Uint8Array }
+}
+
+/** Paper totals that too few registrars have signed, from protocol version 7 on. */
+export interface HiddenTotalsAct {
+  readonly kind: 'totals'
+  readonly totals?: undefined
+  /** The salted hash of the totals. */
+  readonly hash: Uint8Array
+  /** The totals, encrypted for the registrars. The ledger does not read it. */
+  readonly envelope: Uint8Array
 }
 
 /** Lets the count of a closed election begin. */

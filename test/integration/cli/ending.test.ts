@@ -199,7 +199,7 @@ describe('psephos election declare', () => {
         run('election', 'show', uuid, '--json'),
         /"kind":"totals","id":"\w{40}","signed":\["registrar 1"\]/,
       )
-      const id = idIn(await says(run('change', 'list', uuid), /Paper ballots: 0/))
+      const id = idIn(await says(run('change', 'list', uuid), /Only the registrars can read its figures/))
       await says(as(2, 'change', 'sign', uuid, id), /Yes: 0.*is made/s)
       await says(run('election', 'show', uuid, '--json'), /"kind":"declare"/)
       for (const registrar of [1, 2] as const) await as(registrar, 'election', 'declare', uuid)

@@ -359,7 +359,7 @@ describe('psephos election paper', () => {
       assert.match((await run(['election', 'show', VOTERS_UUID])).stdout, /1 paper ballots were counted/)
       const records = await run(['records', VOTERS_UUID])
       assert.match(records.stdout, /registrar 2 \(registrar\) struck off 1 voter who voted on paper/)
-      assert.match(records.stdout, /registrar 1 \(registrar\) stated the count of 1 paper ballot\n/)
+      assert.match(records.stdout, /registrar 2 \(registrar\) stated the count of 1 paper ballot\n/)
     }))
 
   it('says what is wrong with a file', () =>

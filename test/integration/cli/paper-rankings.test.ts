@@ -9,7 +9,7 @@ import { agreedTotals, type Changes, maxPaperPiles } from '../../../core/ledger/
 import { saveKey } from '../../../node/home/keys/keys.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../support/desk/desk.ts'
-import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
+import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS, readAs } from '../../support/desk/paper-ballots.ts'
 import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
@@ -88,7 +88,11 @@ describe('psephos election paper, with details', () => {
       const invalid = DETAILED_TOTALS.details!.invalid.map(Number)
       const scanned = 'Rank 1,Rank 2\nGreen,Blue\nRed,undervote\novervote,Red\nGreen,Blue\n'
       const { stderr } = await state({ ballots: 4, result, invalid, rankings: { 3: 'ballots.csv' } }, scanned)
-      assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0)[0]?.totals, DETAILED_TOTALS, stderr)
+      assert.deepEqual(
+        statedTotals(readAs(b.recordOf(chain, uuid), 'registrar 1'), 0)[0]?.totals,
+        DETAILED_TOTALS,
+        stderr,
+      )
     }))
 
   it('asks for a weight, and for invalid ballots if votes are missing', () => {

@@ -149,7 +149,7 @@ describe('the paper ballots at the desk', () => {
       page = await type(browser, page.text, election, ['2', '0', '1', '0'])
       assert.match(page.text, /do not fit the total in the box \(2\)/)
       page = await type(browser, page.text, election, ['2', '0', '1', '0', '1'])
-      assert.deepEqual(problemCodes(page), ['totals-revealing', 'too-few'])
+      assert.deepEqual(problemCodes(page), ['too-few'])
       const retype = async (...numbers: string[]): Promise<void> => {
         const form = await browser.send('totals', { election, does: 'restart' })
         await type(browser, form.text, election, numbers)

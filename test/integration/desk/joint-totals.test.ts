@@ -4,8 +4,11 @@ import { agreedTotals, type PaperTotals } from '../../../core/ledger/index.ts'
 import { withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskBrowser, type DeskReply } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
+import { soon } from '../../support/desk/ending.ts'
 import { aPaperElection } from '../../support/desk/paper-ballots.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import { strikeOff } from '../../support/ledger/endings.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 
 const TOTALS: PaperTotals = { ballots: 170, counts: [[97n, 73n]] }
@@ -45,8 +48,14 @@ describe('paper totals that two registrars sign', () => {
         assert.equal((await type(browser, form, {})).status, 422)
         assert.equal((await type(browser, form, { ...sheet('p1-', 97, 73), 'p2-ballots': '3' })).status, 422)
         const preview = await type(browser, form, { ...sheet('p1-', 97, 73), ...sheet('p2-', 73, 97) })
-        assert.match(words(preview), /Not counted yet: South.*different numbers here.* Yes 73 97 /)
-        assert.match(words(await browser.sign(preview)), /South Paper ballots.*North.* Yes 73 97 /)
+        assert.match(
+          words(preview),
+          /Not counted yet: South.*registrar 2 has signed totals that cannot be read/,
+        )
+        assert.match(
+          words(await browser.sign(preview)),
+          /South Paper ballots.*North.*different numbers here.* Yes 73 97 /,
+        )
         assert.deepEqual(records().map(agreedTotals), [TOTALS, undefined, undefined])
         const again = await browser.send('totals', { election, does: 'restart', paper: 'p2-' })
         const mended = { 'p2-votes-1-1': '97', 'p2-votes-1-2': '73', ...sheet('p3-', 97, 73) }
@@ -55,6 +64,35 @@ describe('paper totals that two registrars sign', () => {
       },
       { paper: true, reconcile: true },
     ))
+
+  for (const isSame of [true, false])
+    it(`are compared when a locked desk signs, which then ${isSame ? 'releases the count' : 'shows the difference'}`, () =>
+      atADesk(async ({ browser, chain }) => {
+        const draft = aDraftWith({ provisions: { paper: true, release: true, reconcile: true } }, soon(chain))
+        const election = b.anOpenElection(chain, { voters: 24, draft })
+        strikeOff(chain, election, ...Array(12).keys())
+        b.extend(chain, [], b.recordOf(chain, election).draft.closesAt)
+        const totals = { ballots: 12, counts: [[5n, 7n]] }
+        b.extend(chain, [b.aPaperCount(chain, election, 'registrar 2', totals)])
+
+        const page = `totals?election=${election}`
+        const preview = await type(
+          browser,
+          await browser.open(page),
+          isSame ? sheet('', 5, 7) : sheet('', 7, 5),
+        )
+        assert.match(words(preview), /cannot be read here.*release the count/)
+        assert.equal(/signed different totals/.test(words(await browser.sign(preview))), !isSame)
+
+        const record = b.recordOf(chain, election)
+        const waiting = record.requests!.waiting.map(({ act }) => act.kind)
+        assert.deepEqual(
+          [agreedTotals(record), waiting],
+          isSame ? [totals, ['release']] : [undefined, ['totals', 'totals']],
+        )
+        await browser.send('lock', {})
+        assert.equal(/different numbers here.* Yes 7 5 /.test(words(await browser.open(page))), !isSame)
+      }))
 
   it('are agreed although both registrars have made a request at the same time', () =>
     atADesk(async ({ browser, chain, restart }) => {

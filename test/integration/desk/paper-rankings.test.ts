@@ -18,6 +18,7 @@ import {
   MAYOR_CSV,
   MAYOR_TOTALS,
   ONE_SIGNER,
+  readAs,
 } from '../../support/desk/paper-ballots.ts'
 import { aDraftWith, COMPANION, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { aDraft, aPaperCount, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -140,7 +141,7 @@ describe('paper rankings at the desk', () => {
       assert.match(words(await type('4 x 5 4 1')), /Ada: 5, Ben: 4, &\S+Cy\S+: 1 4 /)
     }))
 
-  it('come from a file, and are compared with another registrar’s before signing', () =>
+  it('come from a file, and are compared with another registrar’s once the key is unlocked', () =>
     atADesk(async ({ browser, chain }) => {
       aPaperElection(chain)
       extend(chain, [aPaperCount(chain, election, 'registrar 2', MAYOR_TOTALS)])
@@ -148,11 +149,13 @@ describe('paper rankings at the desk', () => {
       assert.match(await bring(MAYOR_CSV.replace('Ben', 'Bob')), /cannot be used.*Bob.*value="5"/s)
       assert.doesNotMatch(await bring(MAYOR_CSV.replace('1,2,', '2,1,')), /<textarea/)
       const preview = words(await send(browser, NUMBERS))
+      assert.match(preview, /not typed twice.*registrar 2 has signed totals that cannot be read here/)
+      await send(browser, SIGN)
+      await browser.send('lock', {})
       assert.match(
-        preview,
-        /not typed twice.*registrar 2 has different.*1\. Ben, 2\. Ada 1 2 .*1\. Ada, 2\. Ben 1 0 /,
+        words((await browser.open(`totals?election=${election}`)).text),
+        /You have signed.*registrar 2 has different.*1\. Ben, 2\. Ada 1 2 .*1\. Ada, 2\. Ben 1 0 /,
       )
-      assert.match(await send(browser, SIGN), /You have signed.*registrar 2 has different/s)
       assert.equal(agreedTotals(recordOf(chain, election)), undefined)
     }))
 
@@ -178,7 +181,8 @@ describe('paper totals of a weighted election with rules', () => {
       assert.match(await send(browser, { ...typed, weight: '4', 'invalid-1': '0' }), /cannot have this total/)
       await send(browser, { ...typed, 'invalid-1': '6' })
       await send(browser, SIGN)
-      const { details } = statedTotals(recordOf(chain, election), Date.now())[0]!.totals
+      const { details } = statedTotals(readAs(recordOf(chain, election), 'registrar 1'), Date.now())[0]!
+        .totals!
       assert.deepEqual(details, { weight: 10n, invalid: [6n], numbers: [[]] })
     }))
 })

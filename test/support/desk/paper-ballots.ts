@@ -1,7 +1,9 @@
 /** Builds closed elections whose paper ballots wait to be counted. */
 
+import { withReadTotals } from '../../../apps/office/network/index.ts'
 import type { NumbersQuestion } from '../../../core/election/index.ts'
-import type { PaperTotals } from '../../../core/ledger/index.ts'
+import type { ElectionRecord, PaperTotals } from '../../../core/ledger/index.ts'
+import { privateKeyOf, keyOf as publicKeyOf } from '../basics/parties.ts'
 import * as b from '../ledger/ledger-builders.ts'
 import { soon } from './ending.ts'
 
@@ -51,4 +53,9 @@ export function aPaperElection(chain: b.TestChain, options: b.ChainElectionOptio
   b.closeElection(chain, uuid)
   while (b.recordOf(chain, uuid).phase === 'sorting') b.extend(chain, [])
   return uuid
+}
+
+/** Returns a record with the hidden totals that the named registrar can read. */
+export function readAs(record: ElectionRecord, name: string): ElectionRecord {
+  return withReadTotals(record, { publicKey: publicKeyOf(name), privateKey: privateKeyOf(name) })
 }

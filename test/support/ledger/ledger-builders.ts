@@ -69,6 +69,7 @@ import { IS_DEEP } from '../basics/depth.ts'
 import { keyOf, privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
 import { assertAgendaHidesNothing } from './agenda.ts'
 import { aCeremonyRun, shareOf } from './ceremony-builders.ts'
+import { openIfLast } from './hidden-totals.ts'
 import { pieceBodies } from './pieces.ts'
 import { buildBlock, splitRoll, splitStrikes } from './plain-transactions.ts'
 import { named, secretOf } from './replacements.ts'
@@ -513,11 +514,12 @@ export function aRequestFor(
 
 /** Signs a request, or retracts the signature. */
 export function aRequestSignature(
-  { networkId }: Pick<TestChain, 'networkId'>,
+  { networkId, state }: Pick<TestChain, 'networkId'> & Partial<Pick<TestChain, 'state'>>,
   name: string,
-  request: Request,
+  asked: Request,
   isRetraction = false,
 ): Transaction {
+  const request = state && !isRetraction ? openIfLast(state, name, asked, true) : asked
   return signed(networkId, { kind: 'request', registrar: keyOf(name), request, isRetraction }, name)
 }
 

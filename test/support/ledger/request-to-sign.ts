@@ -9,6 +9,7 @@ import {
   sortPartsByUuid,
 } from '../../../core/ledger/requests/waiting.ts'
 import type { ElectionRecord, Request } from '../../../core/ledger/types.ts'
+import { hideIfNeeded } from './hidden-totals.ts'
 
 /**
  * Returns the request that a registrar should sign for these acts: an equal one that waits, or else `wanted`
@@ -21,7 +22,14 @@ export function findOrCreateRequestToSign(
   registrar: Uint8Array,
   time: number,
 ): Request {
-  const parts = sortPartsByUuid(wanted.parts)
+  const parts = sortPartsByUuid(wanted.parts).map(({ uuid, act }) => ({
+    uuid,
+    act: hideIfNeeded(
+      records.find(({ draft }) => draft.uuid === uuid),
+      act,
+      time,
+    ),
+  }))
   const isUsedUp = (request: Request): boolean =>
     records.some((record) => {
       const id = requestId(request)

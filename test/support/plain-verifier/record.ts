@@ -141,6 +141,18 @@ export const TOTALS_ACT: PlainSszType<Omit<PlainPaperTotals, 'details'> & { deta
     details: optional(details),
   })
 
+export const SEALABLE_TOTALS: PlainSszType<
+  Omit<PlainPaperTotals, 'details'> & {
+    details: List<PaperDetails>
+    sealed: List<{ ballots: number; weight: number }>
+  }
+> = container({
+  ballots: u32,
+  counts,
+  details: optional(details),
+  sealed: optional(container({ ballots: u32, weight: u64 })),
+})
+
 export const DRAFT: PlainSszType<PlainDraft> = container({
   uuid: text(64),
   name: text(1024),

@@ -6,17 +6,18 @@
  */
 import { hexToBytes } from '@noble/hashes/utils.js'
 import { ROLL_RETRACTION, SUCCESSION } from './acts.ts'
-import { demand, type Hex } from './basics.ts'
+import { demand, type Hex, hash, hashHex, hexOf } from './basics.ts'
 import { provisionsOf } from './provisions.ts'
 import {
   type PlainAgreed,
   type PlainChangeRequest,
   type PlainPaperTotals,
   type PlainRecord,
+  SEALABLE_TOTALS,
   TOTALS_ACT,
   WHOLE_REQUEST,
 } from './record.ts'
-import { bytes, container, list, type PlainSszType, uint } from './ssz.ts'
+import { bytes, container, hexList, list, type PlainSszType, uint } from './ssz.ts'
 import { isStandIn, type PlainAct, REGISTRAR } from './transactions.ts'
 import { credentialsIn, type PlainDecided } from './voters.ts'
 
@@ -25,6 +26,8 @@ const [CANCEL, CLOSE, MOVE] = ['01', '03', '04']
 const [ROLL, STRIKE, TOTALS, RELEASE, DECLARE, SUCCEED] = ['20', '21', '23', '24', '25', '26']
 const UNSTRIKE = '27'
 export const ACCEPT = '40'
+const [HIDDEN_TOTALS, OPEN_TOTALS] = ['41', '42']
+const isTotals = (act: Hex): boolean => [TOTALS, HIDDEN_TOTALS, OPEN_TOTALS].includes(act.slice(0, 2))
 
 const HOUR_MS = 3_600_000
 const LAPSE_MS = 96 * HOUR_MS
@@ -38,6 +41,20 @@ const SUCCESSION_BODY = container({ office: uint(1), leaving: bytes(32), joining
 
 /** Decodes the body of an act. */
 export const bodyOf = <T>(type: PlainSszType<T>, act: Hex): T => type.decode(hexToBytes(act.slice(2)))
+
+const HIDDEN_BODY = container({ hash: bytes(32), envelope: hexList(262_144) })
+const OPEN_BODY = container({ salt: bytes(32), envelopeHash: bytes(32), totals: hexList(262_144) })
+
+/** Returns what stands for an act in its request's id. Hidden totals and open ones that fit them have the same. */
+function identify(uuid: string, act: Hex): Hex {
+  if (act.startsWith(HIDDEN_TOTALS)) {
+    const hidden = bodyOf(HIDDEN_BODY, act)
+    return `${HIDDEN_TOTALS}${hidden.hash}24000000${hashHex(hidden.envelope)}`
+  }
+  if (!act.startsWith(OPEN_TOTALS)) return act
+  const { salt, envelopeHash, totals } = bodyOf(OPEN_BODY, act)
+  return `${HIDDEN_TOTALS}${hashHex(hexOf('psephos/totals/1') + hash(uuid) + salt + totals)}24000000${envelopeHash}`
+}
 
 /** A request with enough signatures. */
 export interface PlainMadeRequest {
@@ -55,6 +72,7 @@ export interface PlainRequested extends PlainDecided {
   readonly revision: number
   readonly struck: number
   readonly isVoided: boolean
+  /** The bytes of the agreed totals that a declaration covers. */
   readonly totalsAct: Hex | undefined
   /** The release that the record names. Later strikes or changes have dropped any other. */
   readonly release: PlainMadeRequest | undefined
@@ -66,6 +84,7 @@ class Progress implements PlainRequested {
   readonly acts: PlainAct[] = []
   readonly changes: PlainChangeRequest[] = []
   totalsAct: Hex | undefined
+  totals: PlainPaperTotals | undefined
   release: PlainMadeRequest | undefined
   declaration: PlainMadeRequest | undefined
   successions = 0
@@ -93,12 +112,6 @@ class Progress implements PlainRequested {
 
   get struck(): number {
     return this.#struck.size
-  }
-
-  get totals(): PlainPaperTotals | undefined {
-    if (this.totalsAct === undefined) return undefined
-    const { details, ...totals } = bodyOf(container({ totals: TOTALS_ACT }), this.totalsAct).totals
-    return { ...totals, ...(details[0] && { details: details[0] }) }
   }
 
   isOnPaper([first]: readonly Hex[]): boolean {
@@ -155,12 +168,15 @@ class Progress implements PlainRequested {
 
   #sign(signed: PlainAct, act: Hex, isSeated: boolean): void {
     const { seat, whole, isRetraction } = signed
-    const id = WHOLE_REQUEST.root(whole!)
+    const id = WHOLE_REQUEST.root({
+      ...whole!,
+      parts: whole!.parts.map(({ uuid, act }) => ({ uuid, act: identify(uuid, act) })),
+    })
     const request = this.#waiting.get(id) ?? { act, seats: new Set<number>(), isMade: false }
     this.#waiting.set(id, request)
     // A registrar supports one set of paper totals at a time.
-    if (act.startsWith(TOTALS) && !isRetraction)
-      for (const other of this.#waiting.values()) if (other.act.startsWith(TOTALS)) other.seats.delete(seat)
+    if (isTotals(act) && !isRetraction)
+      for (const other of this.#waiting.values()) if (isTotals(other.act)) other.seats.delete(seat)
     if (isSeated && isRetraction) request.seats.delete(seat)
     else if (isSeated) request.seats.add(seat)
     if (!isRetraction && !request.isMade) request.isMade = this.#make(signed, act, request.seats)
@@ -178,11 +194,13 @@ class Progress implements PlainRequested {
     const isCertain = parts.length === 1 && seats.size >= draft.registrarThreshold
     const made = { act, reason, last, revision: this.revision }
     if (kind === SUCCEED) return this.#makeSuccession(last, act, isListed)
-    if (kind === TOTALS) {
-      if (!isCertain) return false
-      this.totalsAct = act
+    if (isTotals(act)) {
+      // A removed key's signature is void, so only the open form shows that hidden totals are made.
+      if (kind === HIDDEN_TOTALS || (kind === TOTALS && !isCertain)) return false
+      demand(isCertain, 'too few registrars have signed the totals that a signature shows')
+      this.#agreeOnTotals(act)
       if (provisionsOf(this.#record).reconcile && last.time < ending![0]!.count[0]!.begunAt) this.revision++
-      for (const other of this.#waiting.values()) if (other.act.startsWith(TOTALS)) other.seats.clear()
+      for (const other of this.#waiting.values()) if (isTotals(other.act)) other.seats.clear()
     } else if (kind === UNSTRIKE) {
       if (!isCertain) return false
       this.#unstrike(act)
@@ -204,6 +222,15 @@ class Progress implements PlainRequested {
       this.#change(request)
     }
     return true
+  }
+
+  #agreeOnTotals(act: Hex): void {
+    const isOpen = act.startsWith(OPEN_TOTALS)
+    this.totalsAct = isOpen ? bodyOf(OPEN_BODY, act).totals : act
+    const { ballots, counts, details } = isOpen
+      ? SEALABLE_TOTALS.decode(hexToBytes(this.totalsAct))
+      : bodyOf(container({ totals: TOTALS_ACT }), act).totals
+    this.totals = { ballots, counts, ...(details[0] && { details: details[0] }) }
   }
 
   #makeSuccession(

@@ -1,18 +1,31 @@
 /** Reads how far this registrar is with the paper totals of each ballot paper of a vote. */
 
-import { flatMapAsync } from '../../../../core/base/index.ts'
+import { collect, flatMapAsync, fromHex, toHex, unique } from '../../../../core/base/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { planTotals } from '../../../office/acts/index.ts'
 import { type CountingSheet, sheetOf } from '../../../office/counting/index.ts'
-import { lastTotals, totalsOutcome } from '../../../office/network/index.ts'
+import {
+  decryptTotalsKeys,
+  idOf,
+  isHiddenTotals,
+  isReadTotals,
+  lastTotals,
+  pendingIn,
+  type SigningKey,
+  standsFor,
+  totalsOutcome,
+  waitingActs,
+  withReadTotals,
+} from '../../../office/network/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'
-import { type TypedTotals, typedFile } from '../../store/totals.ts'
+import { envelopesFile, type TypedTotals, typedFile } from '../../store/totals.ts'
+import type { Desk } from '../desk.ts'
 import { singleMember } from '../members.ts'
 import { totalsTask } from '../tasks/after.ts'
 import { type ElectionSnapshot, isRegistrar } from '../tasks/task.ts'
-import { areBlank, hasEntries, progressOf, stepOf, type TotalsStep } from './double-entry.ts'
+import { areBlank, hasEntries, progressOf, stepOf, type TotalsStep, totalsOf } from './double-entry.ts'
 
 /** This registrar's progress in typing and signing the totals of one ballot paper. */
 export interface TotalsProgress {
@@ -30,28 +43,38 @@ export interface TotalsProgress {
 
 /** Returns the papers whose totals this desk can state now. */
 export async function loadCountings(
-  desk: DeskFolder,
+  desk: Pick<Desk, 'folder' | 'keyring'>,
   snapshot: ElectionSnapshot,
 ): Promise<readonly TotalsProgress[]> {
   const { members, registrar, now } = snapshot
   return flatMapAsync(members, async (member, i): Promise<TotalsProgress[]> => {
-    const { record } = member
     const single = { ...snapshot, ...singleMember(member) }
     const { state = 'blocked' } = totalsTask(single) ?? {}
-    if (!registrar || !isRegistrar(single) || state === 'blocked' || statusOf(record) === 'declared')
+    if (!registrar || !isRegistrar(single) || state === 'blocked' || statusOf(member.record) === 'declared')
       return []
 
-    const file = typedFile(new ElectionFolder(desk, record.draft.uuid))
+    const key = await desk.keyring.key('registrar')
+    const folder = new ElectionFolder(desk.folder, member.record.draft.uuid)
+    const { keys, tried } = await envelopesFile(folder).read()
+    const record = withReadTotals(member.record, key ?? collect(keys, (hex) => fromHex(hex)))
+    const file = typedFile(folder)
     const typed = await file.read()
     const sheet = sheetOf(record)
     const stated = lastTotals(record, registrar, now)
     const fate = stated && totalsOutcome(record, stated)
-    let step = stepOf(sheet, typed, stated?.totals)
+    const own = totalsOf(sheet, typed)
+    const isSigned = own && stated?.totals && standsFor(record, stated.totals, own)
+    let step = stepOf(sheet, typed, isSigned ? own : stated?.totals)
     // Registrars who sign at the same moment can make two requests with equal totals. One must join the other.
+    const hasUntried =
+      key === undefined &&
+      waitingActs([record], now).some(
+        (waiting) => isHiddenTotals(waiting.request.change) && !tried.includes(idOf(waiting)),
+      )
     if (
       step === 'stated' &&
       fate === 'waiting' &&
-      !planTotals(record, registrar, stated!.totals, now).isStated
+      (hasUntried || !planTotals(record, registrar, stated!.totals!, now).isStated)
     )
       step = stepOf(sheet, typed, undefined)
 
@@ -61,6 +84,26 @@ export async function loadCountings(
       { record, sheet, registrar, file, typed, step, isOnce, prefix: members.length > 1 ? `p${i + 1}-` : '' },
     ]
   })
+}
+
+/** Keeps the keys of the totals that wait in a record, so that the desk can compare them without its passphrase. */
+export async function saveTotalsKeys(
+  desk: DeskFolder,
+  record: ElectionRecord,
+  key: SigningKey,
+): Promise<void> {
+  const waiting = pendingIn(record).filter(
+    ({ request: { change } }) => isHiddenTotals(change) || isReadTotals(change),
+  )
+  if (waiting.length === 0) return
+
+  const keys = unique(decryptTotalsKeys(record, key).map(toHex))
+  const tried = waiting.map(idOf)
+  await envelopesFile(new ElectionFolder(desk, record.draft.uuid)).change((saved) => ({
+    ...saved,
+    keys,
+    tried,
+  }))
 }
 
 /** Returns the papers that the form asks for now. Papers that were left empty wait until the others are signed. */

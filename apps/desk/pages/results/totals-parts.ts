@@ -81,8 +81,8 @@ export async function totalsStatusHtml(
   const parts = papers.map((one) => {
     const own = lastTotals(one.record, one.registrar, snapshot.now)!
     const fate = totalsOutcome(one.record, own)
-    const plan = planTotals(one.record, one.registrar, own.totals, snapshot.now)
-    return { one, totals: own.totals, fate, plan, isDisputed: fate !== 'agreed' && plan.rivals.length > 0 }
+    const plan = planTotals(one.record, one.registrar, own.totals!, snapshot.now)
+    return { one, totals: own.totals!, fate, plan, isDisputed: fate !== 'agreed' && plan.rivals.length > 0 }
   })
 
   const isUniform = parts.every(({ fate }) => fate === parts[0]!.fate)

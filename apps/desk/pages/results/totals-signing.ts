@@ -1,6 +1,6 @@
 /** The page that signs the typed paper totals, with the strikes and the release if they can join (`joined-acts.ts`). */
 
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { agreedTotals, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import {
   type ActPlan,
   type AnyPlan,
@@ -17,7 +17,7 @@ import {
 } from '../../../office/acts/index.ts'
 import { html, listed, warn } from '../../../office/base/index.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
-import type { TotalsProgress } from '../../model/paper/counting.ts'
+import { saveTotalsKeys, type TotalsProgress } from '../../model/paper/counting.ts'
 import { totalsOf } from '../../model/paper/double-entry.ts'
 import {
   canJoinActs,
@@ -116,7 +116,7 @@ async function planPaperActs(
   })
   const totals = joinTotals(parts)
 
-  const isLast = parts.every(({ signatures, isStated }) => signatures.missing === 1 && !isStated)
+  const isLast = parts.every(({ mayBeLast }) => mayBeLast)
   const expect = (record: ElectionRecord): ElectionRecord =>
     expectTotals(expectStrikes(record, strikes), byId.get(record.draft.uuid))
   const release =
@@ -136,8 +136,11 @@ async function signPaperActs(
   session: ApprovedSession,
 ): Promise<void> {
   if (plan.strikes) await signWaitingStrikes(election, coveredBy(plan, plan.strikes), session)
-  await TOTALS.sign(coveredBy(plan, plan.totals), session)
+  const records = await TOTALS.sign(coveredBy(plan, plan.totals), session)
+  for (const record of records) await saveTotalsKeys(request.folder, record, session.key)
   if (plan.release === undefined) return
+  if (records.some((record) => agreedTotals(record) === undefined))
+    warn(session.reporter, (t) => t.totals.differ)
 
   request.network!.forgetAll()
   const desk = { ...request, now: Date.now() }

@@ -71,7 +71,7 @@ async function showTotals(
 ): Promise<PageResponse> {
   const { texts } = request
   const t = texts.paperTotals
-  const papers = await loadCountings(request.folder, election.snapshot)
+  const papers = await loadCountings(request, election.snapshot)
   if (papers.length === 0) {
     const task = findTask(election.snapshot, 'totals')
     const other = describeObstacle(texts, task) ?? t.ofOthers
@@ -118,9 +118,9 @@ function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElect
   )
 }
 
-function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
-  return inTurn(folder.path, async () => {
-    const counting = (await loadCountings(folder, snapshot)).find(
+function restart(request: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
+  return inTurn(request.folder.path, async () => {
+    const counting = (await loadCountings(request, snapshot)).find(
       ({ prefix }) => prefix === form.text('paper'),
     )
     if (counting === undefined) return undefined
@@ -132,11 +132,11 @@ function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: 
 
 /** Returns the papers of a form; none if another window has taken a step since the form was drawn. */
 async function loadSeenPapers(
-  { folder }: DeskPageRequest,
+  request: DeskPageRequest,
   { snapshot }: DeskElection,
   form: SubmittedForm,
 ): Promise<readonly TotalsProgress[]> {
-  const open = papersToType(await loadCountings(folder, snapshot))
+  const open = papersToType(await loadCountings(request, snapshot))
   return form.text('seen') === versionOfStep(open) ? open : []
 }
 
@@ -219,7 +219,7 @@ async function sign(request: DeskPageRequest, election: DeskElection, form: Subm
   const goTo = pages.find((page) => request.work.isRunningAt(page))
   if (goTo !== undefined) return { goTo }
 
-  const papers = await loadCountings(request.folder, election.snapshot)
+  const papers = await loadCountings(request, election.snapshot)
   return papers.some(({ step }) => step === 'sign')
     ? answerSigning(request, election, papers, form)
     : undefined

@@ -34,6 +34,7 @@ import type { Texts } from '../../../locales/compiled/office.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { isHiddenTotals } from '../../network/queries/hidden-totals.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { waitingActs } from '../../network/queries/request-status.ts'
 import { hasOpenedPaper } from '../../network/queries/sealed-totals.ts'
@@ -108,7 +109,11 @@ function addDisclosure(
 /** Finds the reason with which the planned request, or a waiting one for the same act, accepts a disclosure. */
 function findAcceptingReason({ record, act, reason }: PlannedAct): string | undefined {
   const waiting = waitingActs([record])
-    .filter(({ request }) => act.kind !== 'strike' && isSameRegistrarAct(request.change, act))
+    .filter(
+      ({ request }) =>
+        act.kind !== 'strike' &&
+        (isHiddenTotals(request.change) ? act.kind === 'totals' : isSameRegistrarAct(request.change, act)),
+    )
     .map(({ request }) => request.reason)
   return [reason, ...waiting].find(isDisclosureReason)
 }

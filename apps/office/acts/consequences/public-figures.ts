@@ -71,7 +71,7 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
 function extractTotals(transaction: Transaction, uuid: string): PaperTotals {
   const isSignature = transaction.kind === 'request' || transaction.kind === 'paperTotals'
   const act = isSignature ? signatureIn(transaction, uuid).act : undefined
-  if (act?.kind === 'totals') return act.totals
+  if (act?.kind === 'totals' && act.totals) return act.totals
   throw new OfficeError(
     'untrusted-answer',
     `the peers show other paper totals of ${uuid} than its blocks have`,

@@ -3,13 +3,20 @@
 import { currentRecords } from '../../../../client/index.ts'
 import {
   agreedTotals,
+  applies,
   areSameTotals,
   type ElectionRecord,
+  ENVELOPE_KEY_BYTES,
   faultOfTotals,
   findRegistrarActError,
+  hideTotals,
+  isDisclosureReason,
   type PaperTotals,
   registrarSeatOf,
+  registrarsOf,
+  successionsOf,
 } from '../../../../core/ledger/index.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
@@ -17,8 +24,16 @@ import { oneLine } from '../../base/format/text.ts'
 import { FOR_PERSON } from '../../base/format/wording.ts'
 import { sheetOf } from '../../counting/ballots/paper-figures.ts'
 import { loadTotalsDetails, readPaperCount } from '../../counting/ballots/paper-files.ts'
+import {
+  decryptTotals,
+  decryptTotalsKeys,
+  fetchVacantSeats,
+  isHiddenTotals,
+  withReadTotals,
+} from '../../network/queries/hidden-totals.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
-import { type AnyRequested, idOf, waitingActs } from '../../network/queries/request-status.ts'
+import { type AnyRequested, idOf, pendingOf, waitingActs } from '../../network/queries/request-status.ts'
+import { standsFor } from '../../network/queries/sealed-totals.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import {
   lastTotals,
@@ -27,11 +42,11 @@ import {
   totalsWarnings,
 } from '../../network/queries/totals-status.ts'
 import { requireCurrent } from '../../network/require-version.ts'
-import type { SigningSession } from '../../network/session.ts'
+import type { SigningKey, SigningSession } from '../../network/session.ts'
 import { joinProblems } from '../draft/plan.ts'
 import type { Disclosure } from '../plan.ts'
 import { reopeningProblems } from '../requests/reopening.ts'
-import { planRequests } from '../requests/requests.ts'
+import { newRequest, planRequests } from '../requests/requests.ts'
 import { sendRequests, timeAfter } from '../requests/send.ts'
 import { readGroupForActs } from '../requests/subjects.ts'
 import type { Act } from '../view.ts'
@@ -48,7 +63,7 @@ const WITHOUT_RANKINGS: Problem = {
 
 /**
  * Plans the statement of the registrar with this public key. Each ballot paper has totals of its own. `group` has
- * all elections of the poll or series.
+ * all elections of the poll or series. Hidden totals are compared as far as `withReadTotals` has opened them.
  */
 export function planTotals(
   record: ElectionRecord,
@@ -62,20 +77,27 @@ export function planTotals(
   if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
 
   const last = lastTotals(record, registrar, time)
-  const standing = statedTotals(record, time)
-  const same = standing.filter((stated) => areSameTotals(stated.totals, totals))
+  const standing = statedTotals(record, time).flatMap(({ totals, ...rest }) =>
+    totals ? { ...rest, totals } : [],
+  )
+  const same = standing.filter((stated) => standsFor(record, stated.totals, totals))
   const rivals = standing.filter((stated) => stated.registrar !== last?.registrar && !same.includes(stated))
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
-    other && !areSameTotals(other, totals) ? other : undefined
+    other && !standsFor(record, other, totals) ? other : undefined
 
   const problems = [...totalsWarnings(record, totals), ...findUnusualShares(record, totals)]
   // A registrar who changes totals that the others share, as for a late letter, has no dispute with them.
-  if (rivals.some((stated) => last === undefined || !areSameTotals(stated.totals, last.totals)))
+  if (rivals.some((stated) => last?.totals === undefined || !areSameTotals(stated.totals, last.totals)))
     problems.push({ code: 'totals-differ', message: say.totals.differ, isAdvisory: true })
   const warnings = [...reopeningProblems(group, time)]
   if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
 
   const signers = same.map((stated) => stated.registrar)
+  const signatures = signaturesOf(record, signers)
+  const seat = registrarSeatOf(record, registrar)
+  const unread = waitingActs([record], time).filter(
+    ({ request, signers }) => isHiddenTotals(request.change) && !signers.includes(seat),
+  )
   const next = findNextSignature(record, registrar, totals, time)
   const reason = next && 'asked' in next && !next.isRetraction ? next.asked.request.reason : ''
   return {
@@ -91,7 +113,9 @@ export function planTotals(
     replaced: ifOther(last?.totals),
     agreed: ifOther(agreedTotals(record)),
     rivals,
-    signatures: signaturesOf(record, signers),
+    unread: unread.flatMap(({ signers }) => signers),
+    mayBeLast: next !== undefined && [signatures, ...unread].some(({ missing }) => missing === 1),
+    signatures,
   }
 }
 
@@ -134,7 +158,8 @@ export async function planCountedTotals(
   const { totals, account } = await loadTotalsDetails(name, stated, record, reporter)
 
   const group = currentRecords(await readGroupForActs(client, uuid))
-  return { ...joinTotals([planTotals(record, key.publicKey, totals, timeAfter(time), group)]), account }
+  const plan = planTotals(withReadTotals(record, key), key.publicKey, totals, timeAfter(time), group)
+  return { ...joinTotals([plan]), account }
 }
 
 /** Joins the plans of ballot papers. A warning that all of them share appears once. */
@@ -193,10 +218,57 @@ export const TOTALS: Act<JointTotalsPlan, readonly ElectionRecord[]> = {
   },
 }
 
+/** Signs the totals, and returns the record with the hidden totals that this registrar can read. */
 async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
-  const { record, time } = await session.client.election(plan.elections[0]!)
-  const reason = plan.disclosure?.elections.includes(record.draft.uuid) ? plan.disclosure.reason : undefined
-  const next = findNextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time), reason)
-  if (next && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
-  return next ? (await sendRequests(session, [next.asked], next.isRetraction))[0]!.record : record
+  const { key } = session
+  const read = await session.client.election(plan.elections[0]!)
+  const reason = plan.disclosure?.elections.includes(plan.elections[0]!) ? plan.disclosure.reason : undefined
+  const record = withoutOtherAcceptances(
+    withReadTotals(read.record, key),
+    reason ?? plan.acts?.[0]?.reason,
+    key,
+  )
+
+  const next = findNextSignature(record, key.publicKey, plan.content.totals, timeAfter(read.time), reason)
+  if (next === undefined) return withReadTotals(read.record, key)
+  if ('fault' in next) throw new OfficeError('totals-invalid', next.fault)
+
+  const isNew = applies('secrecy', record) && pendingOf(next.asked) === undefined
+  const asked = isNew ? await hideRequest(next.asked, plan.content.totals, session) : next.asked
+  return withReadTotals((await sendRequests(session, [asked], next.isRetraction))[0]!.record, key)
+}
+
+/** Leaves out the requests that accept a disclosure which the signer has not seen, so that it joins none of them. */
+function withoutOtherAcceptances(
+  record: ElectionRecord,
+  shown: string | undefined,
+  { publicKey }: SigningKey,
+): ElectionRecord {
+  const { requests } = record
+  const waiting = requests?.waiting.filter(
+    ({ reason, signers }) =>
+      reason === shown || !isDisclosureReason(reason) || signers.includes(registrarSeatOf(record, publicKey)),
+  )
+  return requests && waiting ? { ...record, requests: { ...requests, waiting } } : record
+}
+
+/**
+ * Hides the totals of a new request. It takes the key of waiting totals, because then a colleague's desk can compare
+ * both without its passphrase. A removed registrar may know that key, so it gets a new one after a removal.
+ */
+async function hideRequest(
+  { record, request }: AnyRequested,
+  totals: PaperTotals,
+  session: SigningSession,
+): Promise<AnyRequested> {
+  const { uuid } = record.draft
+  const vacant = await fetchVacantSeats(session, record)
+  const [known] =
+    vacant.length + successionsOf(record).length > 0 ? [] : decryptTotalsKeys(record, session.key)
+  const key = known ?? systemRandom(ENVELOPE_KEY_BYTES)
+
+  const seats = registrarsOf(record).map((publicKey, seat) => (vacant.includes(seat) ? undefined : publicKey))
+  const hidden = hideTotals(uuid, totals, key, seats, systemRandom)
+  const asked = newRequest([{ record, change: hidden }], request.reason, request.expiresAt)[0]!
+  return { ...asked, request: { ...asked.request, change: decryptTotals(uuid, hidden, [key]) } }
 }

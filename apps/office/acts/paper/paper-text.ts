@@ -39,6 +39,7 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
 
   const totals = agreedTotals(record)
   const registrars = namesOf(genesis, 'registrar', registrarsOf(record))
+  const hidden = stated.flatMap(({ registrar, totals }) => (totals ? [] : [registrars[registrar]]))
   return {
     named: paper?.named ?? 0,
     struck: paper?.struck ?? 0,
@@ -46,12 +47,11 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
     leftOut: (paper?.leftOut ?? 0) - (record.changes?.leftOut ?? 0),
     ...opening,
     ...(totals && totalsView(totals)),
-    stated: stated.map((statement) => ({
-      registrar: registrars[statement.registrar],
-      number: statement.number,
-      ...totalsView(statement.totals),
-      fate: totalsOutcome(record, statement),
-    })),
+    stated: stated.flatMap(({ registrar, number, totals }) => {
+      const fate = totalsOutcome(record, { registrar, totals })
+      return totals ? { registrar: registrars[registrar], number, ...totalsView(totals), fate } : []
+    }),
+    ...(hidden.length > 0 && { hidden }),
   }
 }
 

@@ -13,7 +13,11 @@ export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; read
   readonly replaced: PaperTotals | undefined
   /** The totals that count now, if they differ. */
   readonly agreed: PaperTotals | undefined
-  readonly rivals: readonly StatedTotals[]
+  readonly rivals: readonly (StatedTotals & { readonly totals: PaperTotals })[]
+  /** The other seats that have signed hidden totals which the record does not show. They may equal these. */
+  readonly unread: readonly number[]
+  /** Whether this signature makes the act, or would do so if unread totals equal these. */
+  readonly mayBeLast: boolean
   readonly signatures: SignatureProgress
 }
 

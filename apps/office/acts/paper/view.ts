@@ -52,10 +52,13 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
     ],
     // Below the button, so that the clerk does not take these totals for the ones to sign.
     details: parts.map((plan) => plan.agreed && headed(plan, listAgreed(plan))),
-    signatures: sortDescending(
-      parts.map(({ signatures }) => signatures),
-      ({ missing }) => missing,
-    )[0],
+    // Unread totals may be the same, so the missing signatures are unknown.
+    signatures: parts.some(({ unread }) => unread.length > 0)
+      ? undefined
+      : sortDescending(
+          parts.map(({ signatures }) => signatures),
+          ({ missing }) => missing,
+        )[0],
     canBeUndone: true,
   }
 }
@@ -82,14 +85,15 @@ export function listAgreed({ record, agreed }: TotalsPlan): Part {
   return agreed && [say.totals.othersAgreed, listTotals(record, agreed)]
 }
 
-/** Lists the first figures in which the totals of other registrars differ from this registrar's. */
+/** Lists the first figures in which the totals of other registrars differ from this registrar's, and the unread totals. */
 export function listRivals(
-  { record, content, rivals }: TotalsPlan,
+  { record, content, rivals, unread }: TotalsPlan,
   { genesis }: Pick<Viewer, 'genesis'>,
 ): Part {
   const sheet = sheetOf(record)
-  return rivals.map(({ registrar, totals }) => {
-    const name = nameOf(genesis, 'registrar', registrarsOf(record)[registrar]!)
+  const nameOfSeat = (seat: number): string => nameOf(genesis, 'registrar', registrarsOf(record)[seat]!)
+  const tables = rivals.map(({ registrar, totals }): Part => {
+    const name = nameOfSeat(registrar)
     const rows = comparePaperTotals(sheet, content.totals, totals).map((row) => [
       joinTexts([sheet.questions[row.question ?? -1]?.question, sayLabel(sheet, row)]),
       sayFigure(sheet, row, row.value),
@@ -102,6 +106,7 @@ export function listRivals(
       count > 0 && say.totals.moreDifferences({ count }),
     ]
   })
+  return [tables, unread.map((seat) => say.totals.unread({ registrar: nameOfSeat(seat) }))]
 }
 
 function sayLabel(sheet: CountingSheet, row: TotalsRow): Text {

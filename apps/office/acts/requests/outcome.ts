@@ -36,7 +36,9 @@ function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: 
     case 'unstrike':
       return [`Voters: ${act.voters.length + act.tickets.length}`]
     case 'totals':
-      return [`Paper ballots: ${act.totals.ballots}`]
+      return [
+        act.totals ? `Paper ballots: ${act.totals.ballots}` : 'Only the registrars can read its figures.',
+      ]
     case 'declare': {
       const lots = act.lots.map(
         (lot) =>
@@ -115,7 +117,10 @@ function changeJson(change: WholeAct): { readonly kind: string; readonly [field:
   const { kind } = change
   if (kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
   if (kind === 'totals')
-    return { kind, ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }
+    return {
+      kind,
+      ...(change.totals && { ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }),
+    }
   if (kind === 'unstrike')
     return { kind, voters: change.voters.map(toHex), tickets: change.tickets.map(toHex) }
   const plain = Object.entries(change).map(([key, value]) => [

@@ -33,6 +33,7 @@ import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { isHiddenTotals } from '../../network/queries/hidden-totals.ts'
 import { describeDecisions } from '../../network/queries/later-decisions.ts'
 import { canHaveResult, recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import {
@@ -108,7 +109,9 @@ export function changePlan<A extends WholeAct = PlanChange>(
       ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
     ]),
     problems: hasCallers ? [{ code: 'earlier-end', message: say.returnCodes.earlierEnd }] : [],
-    acts: signed.map(({ record, request }) => ({ record, act: request.change, reason: request.reason })),
+    acts: signed.flatMap(({ record, request: { change, reason } }: AnyRequested) =>
+      isHiddenTotals(change) ? [] : { record, act: change, reason },
+    ),
     requests,
     leftOut: [],
     fulfilled: [],

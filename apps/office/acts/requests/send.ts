@@ -4,7 +4,7 @@
  * A call can be repeated after an interruption, because it sends only the signatures that are missing.
  */
 
-import { clamp, includesAny } from '../../../../core/base/index.ts'
+import { clamp, compact, includesAny, without } from '../../../../core/base/index.ts'
 import {
   type Act,
   type ElectionRecord,
@@ -15,10 +15,12 @@ import {
   type Strike,
   supportersOf,
   type Transaction,
+  type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { isFailure } from '../../base/error.ts'
 import { PROMPT_REQUEST_MS } from '../../base/limits.ts'
+import { fetchVacantSeats, isReadTotals, type ReadTotalsAct } from '../../network/queries/hidden-totals.ts'
 import {
   type AnyRequested,
   agreementOn,
@@ -32,7 +34,7 @@ import {
 } from '../../network/queries/request-status.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { awaitElection, signAs } from '../../network/session.ts'
-import { send } from '../../network/transactions.ts'
+import { pollRecord, send } from '../../network/transactions.ts'
 import { partsOf, registrarIndex, rejectionError, toWish } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
@@ -78,6 +80,10 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
     if (!isRetraction && retractorsOf(signing).includes(registrarIndex(signing.record, session.key)))
       throw rejectionError(signing.record, 'you have retracted from this request; ask for the change again')
 
+  const [first] = signings
+  const forms = first && findTotalsForms(first)
+  if (forms && !isRetraction) return [await sendHiddenTotals(session, first, forms)]
+
   const open = signings.filter((signing) => !isDone(signing, session, isRetraction))
   const transactions = groupByRequest(signings)
     .filter((parts) => includesAny(open, parts))
@@ -92,9 +98,48 @@ export async function sendRequests<A extends AnyRequested['request']['change']>(
   return signings.map((signing) => outcomes.get(signing)!)
 }
 
-function joinParts(parts: readonly AnyRequested[]): Request {
+function joinParts(
+  parts: readonly AnyRequested[],
+  totals: WholeAct | undefined = findTotalsForms(parts[0]!)?.hidden,
+): Request {
   const { reason, expiresAt } = parts[0]!.request
-  return { parts: partsOf(parts.map(toWish)), reason, expiresAt }
+  const wishes = parts.map(toWish).map((wish) => ({ ...wish, change: totals ?? wish.change }))
+  return { parts: partsOf(wishes), reason, expiresAt }
+}
+
+function findTotalsForms(signing: AnyRequested): ReadTotalsAct['forms'] | undefined {
+  return compact([pendingOf(signing)?.request.change, signing.request.change]).find(isReadTotals)?.forms
+}
+
+/**
+ * Signs totals that must stay hidden until the signature that makes the act. If another registrar's signature or
+ * retraction comes first, the ledger refuses the form that was sent, and this sends the other one.
+ */
+async function sendHiddenTotals<A extends WholeAct>(
+  session: SigningSession,
+  signing: RequestedChange<A>,
+  { hidden, open }: ReadTotalsAct['forms'],
+): Promise<ChangeStatus<A>> {
+  const { uuid, registrarThreshold } = signing.record.draft
+  const vacant = await fetchVacantSeats(session, signing.record)
+  const isOver = (record: ElectionRecord): boolean => isSettled({ ...signing, record }, session, false)
+  const isLast = (record: ElectionRecord): boolean => {
+    const pending = pendingOf({ ...signing, record })
+    return without(pending ? supportersOf(pending) : [], vacant).length + 1 >= registrarThreshold
+  }
+
+  let { record, time } = await session.client.election(uuid)
+  while (!isOver(record)) {
+    const wasLast = isLast(record)
+    const hasMoved = (now: ElectionRecord): boolean => isOver(now) || isLast(now) !== wasLast
+    try {
+      await send(session, [signRequest(session, joinParts([signing], wasLast ? open : hidden), false)])
+    } catch (error) {
+      if (!hasMoved(await pollRecord(session.client, uuid, hasMoved))) throw error
+    }
+    ;({ record, time } = await awaitElection(session, uuid, hasMoved))
+  }
+  return outcomeOf({ ...signing, record }, time)
 }
 
 /** Whether the registrar has nothing to send for this election. */
@@ -112,19 +157,22 @@ function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): 
   return isRetraction ? !supportersOf(pending).includes(seat) : pending.signers.includes(seat)
 }
 
+/** The count can begin, or another request can make the same change, before the signature is in a block. */
+function isSettled(signing: AnyRequested, session: SigningSession, isRetraction: boolean): boolean {
+  if (isDone(signing, session, isRetraction)) return true
+  return (
+    !isRetraction &&
+    obstacleTo(signing.record, signing.request.change, timeAfter(session.genesis.time)) !== undefined
+  )
+}
+
 async function awaitOutcome<A extends AnyRequested['request']['change']>(
   session: SigningSession,
   signing: RequestedChange<A>,
   isRetraction: boolean,
 ): Promise<ChangeStatus<A>> {
-  // The count can begin, or another request can make the same change, before the signature is in a block.
-  const isOvertaken = (record: ElectionRecord): boolean =>
-    !isRetraction && obstacleTo(record, signing.request.change, timeAfter(session.genesis.time)) !== undefined
-
-  const { record, time } = await awaitElection(
-    session,
-    signing.record.draft.uuid,
-    (now) => isDone({ ...signing, record: now }, session, isRetraction) || isOvertaken(now),
+  const { record, time } = await awaitElection(session, signing.record.draft.uuid, (now) =>
+    isSettled({ ...signing, record: now }, session, isRetraction),
   )
   return outcomeOf({ ...signing, record }, time)
 }

@@ -46,12 +46,12 @@ export function sheetOf(record: ElectionRecord): CountingSheet {
 
 /** Returns the scale of a row's number. Numbers of ballots have none. */
 export function rowScale({ weightScale }: CountingSheet, { kind }: TotalsRow): bigint | undefined {
-  return kind === 'ballots' || kind === 'pile' ? undefined : weightScale
+  return kind === 'ballots' || kind === 'sealed' || kind === 'pile' ? undefined : weightScale
 }
 
 /** One number of the totals. `question` and `choice` count from 0, as in the election's result. */
 export type TotalsRow = { readonly key: string } & (
-  | { readonly kind: 'ballots' | 'weight'; readonly question?: undefined }
+  | { readonly kind: 'ballots' | 'weight' | 'sealed'; readonly question?: undefined }
   | { readonly kind: 'votes'; readonly question: number; readonly choice: number }
   | { readonly kind: 'invalid'; readonly question: number }
   | { readonly kind: 'pile'; readonly question: number; readonly numbers: readonly number[] }
@@ -74,6 +74,15 @@ export function listTotalsRows(
   return rows
 }
 
+/** Returns the rows of the ballots that these totals leave sealed. No clerk types them. */
+function listSealedRows({ isWeighted }: CountingSheet, ...all: readonly PaperTotals[]): readonly TotalsRow[] {
+  const rows = [
+    { key: 'sealed', kind: 'sealed' },
+    { key: 'sealed-weight', kind: 'weight' },
+  ] as const
+  return all.some(({ sealed }) => sealed) ? rows.slice(0, isWeighted ? 2 : 1) : []
+}
+
 function pileKey(question: number, numbers: readonly number[]): string {
   return `pile-${question + 1}-${numbers.join()}`
 }
@@ -86,7 +95,7 @@ export function listPaperFigures(sheet: CountingSheet, totals: PaperTotals): rea
   const { details } = totals
   const valueAt = indexTotals(totals)
   const rows = listTotalsRows({ ...sheet, hasDetails: details !== undefined }, details?.numbers)
-  return rows.map((row) => ({ ...row, value: valueAt(row) }))
+  return [...rows, ...listSealedRows(sheet, totals)].map((row) => ({ ...row, value: valueAt(row) }))
 }
 
 /** A figure of one count, and the different value of another. */
@@ -103,11 +112,17 @@ export function comparePaperTotals(
   const ownAt = indexTotals(own)
   const otherAt = indexTotals(other)
   return listTotalsRows({ ...sheet, hasDetails: details.length > 0 }, piles)
+    .concat(listSealedRows(sheet, own, other))
     .map((row) => ({ ...row, value: ownAt(row), other: otherAt(row) }))
     .filter((row) => row.value !== row.other)
 }
 
-function indexTotals({ ballots, counts, details }: PaperTotals): (row: TotalsRow) => bigint | undefined {
+function indexTotals({
+  ballots,
+  counts,
+  details,
+  sealed,
+}: PaperTotals): (row: TotalsRow) => bigint | undefined {
   const piles = new Map<string, number>()
   for (const [question, row] of details?.numbers.entries() ?? [])
     for (const { numbers, count } of row) piles.set(pileKey(question, numbers), count)
@@ -117,7 +132,9 @@ function indexTotals({ ballots, counts, details }: PaperTotals): (row: TotalsRow
       case 'ballots':
         return BigInt(ballots)
       case 'weight':
-        return details?.weight
+        return row.key === 'weight' ? details?.weight : (sealed?.weight ?? 0n)
+      case 'sealed':
+        return BigInt(sealed?.ballots ?? 0)
       case 'votes':
         return counts[row.question]?.[row.choice]
       case 'invalid':

@@ -8,6 +8,7 @@ import { equalBytes, groupBy, sha256Hex, toHex } from '../../../../core/base/ind
 import {
   agreedTotals,
   applies,
+  areSameTotals,
   type ChangeRequest,
   closingOf,
   countMissingSignatures,
@@ -137,7 +138,7 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
     }
     case 'totals': {
       const totals = agreedTotals(record)
-      return totals && isSameRegistrarAct(act, { ...act, totals }) ? ending?.totals : undefined
+      return totals && act.totals && areSameTotals(act.totals, totals) ? ending?.totals : undefined
     }
     case 'succeed':
       return successionsOf(record).find((succession) =>

@@ -33,7 +33,8 @@ export interface StatedTotals {
   readonly registrar: number
   /** Grows with each statement of this registrar. From protocol version 5 on, its other requests count, too. */
   readonly number: number
-  readonly totals: PaperTotals
+  /** Undefined if they are hidden, and the record's reader has not opened them. */
+  readonly totals: PaperTotals | undefined
 }
 
 /**
@@ -43,7 +44,7 @@ export interface StatedTotals {
 export function statedTotals(record: ElectionRecord, time: number): readonly StatedTotals[] {
   if (!applies('requests', record)) return record.paper?.totals ?? []
 
-  const bySeat = new Map((record.ending?.totals?.signers ?? []).map((seat) => [seat, agreedTotals(record)!]))
+  const bySeat = new Map((record.ending?.totals?.signers ?? []).map((seat) => [seat, agreedTotals(record)]))
   for (const {
     request: { change },
     signers,
@@ -84,8 +85,8 @@ export function totalsOutcome(
   { registrar, totals }: Omit<StatedTotals, 'number'>,
 ): TotalsOutcome {
   const agreed = agreedTotals(record)
-  if (agreed && areSameTotals(agreed, totals)) return 'agreed'
-  if (excessOverRoll(record, totals) !== undefined) return 'over-roll'
+  if (agreed && totals && areSameTotals(agreed, totals)) return 'agreed'
+  if (totals && excessOverRoll(record, totals) !== undefined) return 'over-roll'
   if (agreed === undefined) return 'waiting'
   if (applies('requests', record)) return 'challenging'
   return unspentStatements(record).some((open) => open.registrar === registrar) ? 'challenging' : 'overruled'

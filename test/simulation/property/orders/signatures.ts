@@ -14,6 +14,7 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { credentialOf } from '../../../support/ledger/changes.ts'
+import { hideIfNeeded, openIfLast } from '../../../support/ledger/hidden-totals.ts'
 import { keyOf, strikeStepOf } from '../../../support/ledger/ledger-builders.ts'
 import { findOrCreateRequestToSign } from '../../../support/ledger/request-to-sign.ts'
 import { FIRST_NEWCOMER, type ModelSignature, type ModelSubject } from './model.ts'
@@ -119,13 +120,17 @@ export function retracting(world: OrderWorld, signed: ModelSignature): readonly 
 export function correcting(world: OrderWorld, signer: number): readonly SentTransaction[] {
   const act = { kind: 'totals', totals: paperTotals(2) } as const
   return Object.values(world.poll.uuids).flatMap((uuid) => {
-    const request = { ...termsAt(world), parts: [{ uuid, act }] }
+    const parts = [{ uuid, act: hideIfNeeded(electionRecord(world.state, uuid), act, world.state.head.time) }]
+    const request = { ...termsAt(world), parts }
     return sent(world, { signer, subject: 'totals', id: uuid, request, effects: [], isRetraction: false })
   })
 }
 
 function sent(world: OrderWorld, signed: ModelSignature): readonly SentTransaction[] {
-  const { signer, request, isRetraction } = signed
+  const { signer, isRetraction } = signed
+  const request = isRetraction
+    ? signed.request
+    : openIfLast(world.state, `registrar ${signer}`, signed.request)
   const transaction: Transaction | undefined =
     world.poll.version < 5
       ? olderForm(world, signed)
@@ -147,5 +152,5 @@ function olderForm(
   if (act.kind === 'strike') return { kind: 'rollStrike', ...common, credentials: act.voters }
   if (act.kind !== 'totals') return undefined
   const last = electionRecord(world.state, uuid)!.paper?.totals.find((one) => one.registrar === signer - 1)
-  return { kind: 'paperTotals', ...common, number: (last?.number ?? 0) + 1, totals: act.totals }
+  return { kind: 'paperTotals', ...common, number: (last?.number ?? 0) + 1, totals: act.totals! }
 }

@@ -35,8 +35,9 @@ const RULES: ElectionRules = {
 
 export function companions(): readonly FuzzTarget[] {
   const questions = [...RULED_QUESTIONS, ...QUESTIONS, ...QUESTIONS]
-  const [vectors, changes, returnKey] = ['annex', 'changes', 'return-key'].map((name) =>
-    JSON.parse(readFileSync(new URL(`../../../vectors/ledger/${name}.json`, import.meta.url), 'utf8')),
+  const [vectors, changes, returnKey, hiddenTotals] = ['annex', 'changes', 'return-key', 'hidden-totals'].map(
+    (name) =>
+      JSON.parse(readFileSync(new URL(`../../../vectors/ledger/${name}.json`, import.meta.url), 'utf8')),
   )
   const changed = unwrap(ledger.decodeRecord(fromHex(changes.record)!))
   const pinned = (...names: readonly string[]): readonly Uint8Array[] =>
@@ -80,6 +81,24 @@ export function companions(): readonly FuzzTarget[] {
         const decoded = ledger.decodeTransaction(bytes)
         if (decoded.ok && decoded.value.kind === 'paperTotals')
           ledger.faultOfTotals(record, decoded.value.totals)
+        return decoded
+      },
+      ledger.encodeTransaction,
+    ),
+    ofBytes(
+      {
+        name: 'signature under hidden or open totals',
+        covers: ['core/ledger/paper/totals-envelope.ts openTotals'],
+        samples: hiddenTotals.transactions.map((hex: string) => fromHex(hex)),
+      },
+      (bytes) => {
+        const decoded = ledger.decodeTransaction(bytes)
+        const { uuid = '', act } =
+          (decoded.ok && decoded.value.kind === 'request' && decoded.value.request.parts[0]) || {}
+        if (act?.kind === 'totals' && act.totals === undefined) {
+          ledger.decryptEnvelopeKey(act, 0, fromHex(hiddenTotals.privateKey)!)
+          ledger.openTotals(uuid, act, fromHex(hiddenTotals.key)!)
+        }
         return decoded
       },
       ledger.encodeTransaction,

@@ -64,7 +64,7 @@ describe('the records of an election with an end', () => {
     assert.equal(
       await story(scene),
       'rollStrike strikeRetraction held rollStrike request request released countBegun ' +
-        'partialDecryption partialDecryption tallied paperTotals paperTotals totalsAgreed ' +
+        'partialDecryption partialDecryption tallied request paperTotals totalsAgreed ' +
         'request request succeeded request request declared',
     )
     const text = acts.map((act) => act.text).join('\n')

@@ -26,6 +26,7 @@ import {
   strikeOff,
   unstriking,
 } from '../../../support/ledger/endings.ts'
+import { hideIfNeeded } from '../../../support/ledger/hidden-totals.ts'
 import { aChain, aDraft, extend, recordOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { atTimeOf } from '../../../support/office/chain-time.ts'
 import { registrar, signPlan } from '../../../support/office/plans.ts'
@@ -34,7 +35,9 @@ const LATER_MS = 60_000
 
 /** Lets a registrar ask for an act as the office does, and returns the request's id. */
 function ask(chain: TestChain, uuids: readonly string[], change: WholeAct, number = 1): string {
-  const wishes = uuids.map((uuid) => ({ record: recordOf(chain, uuid), change }))
+  const wishes = uuids
+    .map((uuid) => recordOf(chain, uuid))
+    .map((record) => ({ record, change: hideIfNeeded(record, change, chain.state.head.time) as WholeAct }))
   const requests = planRequests(wishes, 'Too few ballots', registrar(number), chain.state.head.time)
   signPlan(chain, changePlan(requests), number)
   return idOf(requests[0]!)

@@ -15,6 +15,7 @@ import {
   settledOutcomes,
 } from '../../../../apps/office/acts/requests/plan.ts'
 import { checkedReason } from '../../../../apps/office/acts/requests/requests.ts'
+import { withReadTotals } from '../../../../apps/office/network/queries/hidden-totals.ts'
 import { idOf, waitingActs } from '../../../../apps/office/network/queries/request-status.ts'
 import { MAX_CHANGE_REASON_BYTES, statusOf } from '../../../../core/ledger/index.ts'
 import { aClosedMayor, countMayor } from '../../../support/client/declared.ts'
@@ -32,6 +33,7 @@ import { aGroup } from '../../../support/groups.ts'
 import { agreed, frozenPoll, frozenWith, published, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { electorateDrafts, strikeOff } from '../../../support/ledger/endings.ts'
+import { ENVELOPE_KEY } from '../../../support/ledger/hidden-totals.ts'
 import { aChain, closeElection, extend, keyOf, recordOf } from '../../../support/ledger/ledger-builders.ts'
 import { atTimeOf } from '../../../support/office/chain-time.ts'
 import { registrar, signPlan } from '../../../support/office/plans.ts'
@@ -229,7 +231,7 @@ describe('the plan of paper totals', () => {
     extend(chain, [], terms.closesAt)
     const asksForRecount = (): boolean =>
       planTotals(
-        recordOf(chain, scene.uuid),
+        withReadTotals(recordOf(chain, scene.uuid), [ENVELOPE_KEY]),
         keyOf('registrar 1'),
         yesOnPaper(2),
         chain.state.head.time,
@@ -257,7 +259,7 @@ describe('the plan of paper totals', () => {
     const first = planTotals(recordOf(chain, scene.uuid), keyOf('registrar 1'), totals, terms.closesAt!)
     agree(scene, { kind: 'totals', totals }, [1])
     return atTimeOf(chain, () => {
-      const all = recordsOf(scene)
+      const all = recordsOf(scene).map((record) => withReadTotals(record, [ENVELOPE_KEY]))
       const second = planSignature(aGroup(all), idOf(waitingActs(all)[0]!), registrar(2))
       for (const { warnings } of [first, second]) assert.equal(warnings?.[0]?.code, 'last-reopening')
     })

@@ -60,7 +60,7 @@ function valueFault(transaction: Transaction, final: Final, { institutions }: Tr
   if (transaction.kind === 'paperTotals') return totalsFault(transaction.uuid, transaction.totals, final)
   if (transaction.kind === 'request') {
     const { uuid, act } = transaction.request.parts[0]!
-    return act.kind === 'totals' ? totalsFault(uuid, act.totals, final) : undefined
+    return act.kind === 'totals' && act.totals ? totalsFault(uuid, act.totals, final) : undefined
   }
   if (transaction.kind !== 'draft') return undefined
   const { uuid, closesAt, mandatoryTrustees, trustees } = transaction.draft

@@ -1,5 +1,6 @@
 /** Signs the registrars' acts in the form that the run's elections take. */
 import * as ledger from '../../../../../core/ledger/index.ts'
+import { openIfLast } from '../../../../support/ledger/hidden-totals.ts'
 import { GENESIS_TIME, keyOf } from '../../../../support/ledger/ledger-builders.ts'
 import { splitStrikes, splitTicketStrikes } from '../../../../support/ledger/plain-transactions.ts'
 import { findOrCreateRequestToSign } from '../../../../support/ledger/request-to-sign.ts'
@@ -25,9 +26,10 @@ export function requestFor(
 export function signedRequest(
   world: ElectionWorld,
   name: string,
-  request: ledger.Request,
+  asked: ledger.Request,
   isRetraction = false,
 ): ledger.Transaction {
+  const request = isRetraction ? asked : openIfLast(world.state, name, asked)
   return world.sign(name, { kind: 'request', registrar: keyOf(name), request, isRetraction })
 }
 

@@ -113,7 +113,7 @@ export class Command extends Base {
       this.option('--reason <text>', 'the public reason for --accept-disclosure')
     return this.option(
       '--accept-disclosure',
-      'sign although the figures can show how somebody voted; the first registrar also needs --reason',
+      'publish a count of under ten voters; the first registrar also needs --reason',
     )
   }
 

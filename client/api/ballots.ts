@@ -229,7 +229,7 @@ export interface Standing extends ReadAt {
   readonly isOnBoard: boolean
   /** Whether this ballot counts. At most one counts per credential, and none after a cancellation. */
   readonly counts: boolean
-  /** Set if the ballot is never decrypted, because fewer than `provisions.leastBallots` ballots were left. */
+  /** Set if the ballot stays sealed, because the count would show how too few voters voted. */
   readonly isSealed?: true
   /** Set if the registrars revoked the ballot's credential. */
   readonly whyInvalid?: WhyInvalid
@@ -263,6 +263,6 @@ export interface VoterStatus extends ReadAt {
   readonly isStruckOff: boolean
   /** The tracker of the ballot that counts for this credential. Missing if no ballot counts. */
   readonly tracker?: string
-  /** Set instead of `tracker` if the last ballot is never decrypted, because there were too few ballots. */
+  /** Set instead of `tracker` if the last ballot stays sealed. */
   readonly isSealed?: true
 }

@@ -77,9 +77,10 @@ export function markArchived(
   }
   if (figures.gap !== undefined || exchangeIn(figures.questions) !== undefined) return figures
 
-  // Too few ballots stay sealed if people voted on paper. The archive then has none.
-  const mayBeSealed = figures.mayLackPaper && leastBallots !== undefined && figures.voted === 0
-  if (missing.includes('paper') || mayBeSealed) return { ...figures, gap: 'paper' }
+  // An archive has no ballot if they stay sealed, as they can beside paper or with weights.
+  const isEmpty = leastBallots !== undefined && figures.voted === 0
+  if (missing.includes('paper') || (isEmpty && figures.mayLackPaper)) return { ...figures, gap: 'paper' }
+  if (isEmpty && figures.roll?.isWeighted) return { ...figures, gap: 'uncertain' }
 
   const hurdles = findUnknownHurdles(figures)
   if (hurdles.some(({ question }) => question === undefined)) return { ...figures, gap: 'changes' }

@@ -153,6 +153,8 @@ function listStatedActs(record: ElectionRecord): readonly Omit<RegistrarAgreemen
 
   const { release, totals, declaration } = record.ending ?? {}
   if (release) stated.push({ name: 'the release', act: { kind: 'release' }, terms: {}, ...release })
+  const { opened } = record.secrecy ?? {}
+  if (opened) stated.push({ name: 'the opening', act: { kind: 'release' }, terms: {}, ...opened })
   if (totals) {
     const act = { kind: 'totals', totals: agreedTotals(record)! } as const
     stated.push({ name: 'the paper totals', act, terms: {}, ...totals })

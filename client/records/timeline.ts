@@ -196,7 +196,8 @@ function listUndecryptedEvents(
   acts: readonly RecordedAct[],
   count: number | undefined,
 ): readonly OrderedAct[] {
-  const { sealed } = record.reconciliation ?? {}
+  const wasSealed = record.secrecy?.emptyResultAt !== undefined
+  const { sealed = wasSealed ? { ballots: record.voted } : undefined } = record.reconciliation ?? {}
   if (sealed === undefined) return []
 
   const wording = phrase('sealed', { ballots: sealed.ballots })

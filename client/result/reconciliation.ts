@@ -31,7 +31,7 @@ export interface ReconciliationFigures {
   readonly leastBallots?: number
   /** The ballots of a closed election that are fewer than the minimum, and that its count would seal. */
   readonly toBeSealed?: number
-  /** The ballots that would count, but are never decrypted because they are fewer than that minimum. */
+  /** The ballots that would count, but stay sealed because they are too few. */
   readonly sealed?: number
   /** The voters who are struck off, including `waitingTickets`. */
   readonly struckOff: number

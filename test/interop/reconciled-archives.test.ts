@@ -1,4 +1,5 @@
 /** Shows sealed ballots, reversed strikes and voided results to the verifiers that are not the product's. */
+
 import { strict as assert } from 'node:assert'
 import type { Reconciliation } from '../../core/ledger/index.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
@@ -14,6 +15,7 @@ import {
 } from '../support/ledger/ledger-builders.ts'
 import { type HeldElection, queryPeer, withRecord } from '../support/ledger/plain-evidence.ts'
 import { RECONCILED, type ReconciledElection, SEALED, UNSTRUCK } from '../support/ledger/reconciled.ts'
+import { DISCLOSED } from '../support/ledger/secrecy.ts'
 import { verify } from '../support/plain-verifier/verify.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
@@ -23,7 +25,7 @@ function hold({ play }: ReconciledElection): Promise<HeldElection> {
   return queryPeer(chain, aDraft().uuid)
 }
 
-for (const one of RECONCILED)
+for (const one of [...RECONCILED, ...DISCLOSED])
   describe(`an election in which ${one.name}`, () => {
     let held: HeldElection
     before(async () => {

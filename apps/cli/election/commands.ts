@@ -149,17 +149,17 @@ with your own lists. The count begins when as many registrars as must sign the r
 else at the deadline. With "reconcile" there is no deadline, and the paper totals come first. If a voter is
 struck off or anything changes in between, all must sign again.
 
-With paper ballots or in a poll, fewer electronic ballots than the draft's leastBallots stay sealed. In other
-elections, such a count cannot be released.`
+Ballots stay sealed if their count would show how under ten voters voted. --accept-disclosure counts them. It also
+opens them after the count, until the result is declared.`
 
 const DECLARE_HELP = `
 A result is provisional until as many registrars as must sign the roll have declared it. Afterwards nothing can
 change it. If people voted on paper, the registrars must first agree on the totals (\`psephos election paper\`).
 A poll is declared as a whole. For a series or meeting, all results that are ready are declared.
 
-Ballots are uncertain if paper ballots and struck-off voters differ, or if too few electronic ballots stay
-sealed. If they could change a verdict, give --accept-difference with a public --reason, or void the result
-with \`psephos change cancel\`.
+Ballots are uncertain if paper ballots and struck-off voters differ, or if they stay sealed. Sealed ballots that
+could decide must be opened with \`psephos election release\`. If others could change a verdict, give
+--accept-difference with a public --reason, or void the result with \`psephos change cancel\`.
 
 If the rules leave a tie open, draw a lot and give it with --lot, or give --leave-tie. For several ties, write
 the names of one tie after those of the other. All registrars must give the same lot.`

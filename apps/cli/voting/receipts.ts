@@ -166,8 +166,8 @@ function explainUncounted(
   if (isSealed)
     return new OfficeError(
       'ballot-sealed',
-      `the ballot stays sealed and is not counted, because fewer than ${provisionsOf(record).leastBallots} ` +
-        'electronic ballots would reveal their votes. The result says whether they could change the outcome',
+      'the ballot stays sealed and is not counted, because the count would show how too few voters voted. ' +
+        'The result says whether they could change the outcome',
     )
   if (isOnBoard && whyInvalid !== undefined) return new OfficeError('code-invalid', invalidText(whyInvalid))
   if (isOnBoard && isStruckOff)

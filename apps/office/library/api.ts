@@ -169,8 +169,8 @@ export interface VoterChange {
 export interface RequestOptions {
   readonly reason?: string
   /**
-   * Lifts the refusal `reveals-votes`. Each registrar must set it, and the first also needs a `reason`. It changes
-   * nothing in a plan that reveals no vote.
+   * Publishes subtotals of under ten voters, which otherwise stay sealed or fail with `reveals-votes`. A release also
+   * opens sealed ballots. Each registrar must set it, and the first also needs a `reason`.
    */
   readonly acceptDisclosure?: boolean
 }

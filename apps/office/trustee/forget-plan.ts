@@ -12,6 +12,7 @@ import { shell, unique, without } from '../../../core/base/index.ts'
 import { fewestToBlock } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
+  canOpenOnlineBallots,
   type ElectionStatus,
   hasEnded,
   hasResult,
@@ -94,6 +95,8 @@ interface Share extends Omit<PlannedElection, 'month' | 'fate' | 'need'> {
   readonly source: 'month' | 'seed' | 'unknown'
   /** For an exchange with a result, the uuid of the election whose tickets its key opens. */
   readonly serves: string | undefined
+  /** Whether the registrars can still open its sealed ballots. */
+  readonly isSealed?: boolean
 }
 
 const ELSEWHERE =
@@ -113,7 +116,7 @@ export async function planForgetting(
     statuses.set(election.record.draft.uuid, { status: statusOf(election.record) })
     const index = trusteePlace(election.record.draft, publicKey)
     const part = index === undefined ? undefined : findShare(holder, index, election)
-    if (part) shares.push(part)
+    if (part) shares.push({ ...part, isSealed: canOpenOnlineBallots(election.record, view.time) })
   }
 
   const isGivenUp = (uuid: string): boolean => !statuses.has(uuid) && wish.giveUp.includes(uuid)
@@ -132,7 +135,7 @@ export async function planForgetting(
   const latest = unexplained.length + elsewhere.length > 0 ? from : Math.max(from, limit)
 
   const { before = latest } = wish
-  const elections = shares.map(({ source, serves: _, ...share }, i): PlannedElection => {
+  const elections = shares.map(({ source, serves: _, isSealed: __, ...share }, i): PlannedElection => {
     const affected = needs[i] === undefined ? 'forgotten' : 'needed'
     const fate = source !== 'month' ? source : share.month < before ? affected : 'later'
     return { ...share, month: formatMonth(share.month), fate, need: needs[i] }
@@ -195,6 +198,7 @@ function explainNeed(
   const { source, status, serves } = share
   if (source === 'seed') return undefined
   if (!hasEnded(share)) return `it is not counted yet (${status})`
+  if (share.isSealed) return 'its sealed ballots can be opened until its result is declared'
   if (serves === undefined || hasEnded(statuses.get(serves)) || isGivenUp(serves)) return undefined
   // An exchange can be over before its election is drafted.
   const state = statuses.has(serves) ? 'is not counted yet' : `is not drafted yet. ${giveUp(serves)}`

@@ -13,7 +13,7 @@ export interface UncertainBallots {
   readonly surplus: number
   /** The number of strikes without a paper ballot. */
   readonly missing: number
-  /** The number of online ballots that are never decrypted. */
+  /** The number of online ballots that stay sealed. */
   readonly sealed: number
   readonly sealedWeight: bigint
   /** The weight of the paper ballots minus that of the struck-off voters; undefined if one is unknown. */

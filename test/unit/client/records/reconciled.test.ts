@@ -1,4 +1,5 @@
 /** What clients and trustees verify about sealed ballots, reversed strikes and voided results. */
+
 import { strict as assert } from 'node:assert'
 import { asResult, createRecount, differenceOf, proofsFileOf } from '../../../../client/index.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
@@ -9,6 +10,7 @@ import { aClientOn } from '../../../support/client/ending-scenes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aChain, aDraft, aGenesis, restart } from '../../../support/ledger/ledger-builders.ts'
 import { RECONCILED, type ReconciledElection, SEALED, UNSTRUCK } from '../../../support/ledger/reconciled.ts'
+import { DISCLOSED } from '../../../support/ledger/secrecy.ts'
 import { createInlineVerifier } from '../../../support/node/inline-verifier.ts'
 
 const { uuid } = aDraft()
@@ -28,7 +30,7 @@ async function played({ play }: ReconciledElection) {
 }
 
 describe('a reconciled election', () => {
-  for (const one of RECONCILED)
+  for (const one of [...RECONCILED, ...DISCLOSED])
     it(`is verified and told after a restart, if ${one.name}`, async () => {
       const { client, archive, record, story } = await played(one)
       const report = auditArchive(archive, undefined, undefined, proofsFileOf(record))
@@ -39,7 +41,7 @@ describe('a reconciled election', () => {
       const { sealedCredentials, ...figures } = { ...(await client.urn({ archive, record })) }
       assert.deepEqual([figures, sealedCredentials?.length], [one.urn ?? {}, one.urn?.sealed])
       assert.equal((await client.struckOff(uuid)).size, one.urn?.struck ?? 0)
-      assert.equal(/stayed sealed.*: 1 of the 2/.test(story), one.urn?.sealed === 1)
+      assert.equal(/stayed sealed.*: 1\b/.test(story), one.urn?.sealed === 1)
       assert.equal(/released the count.*voided the result/s.test(story), one.isVoided === true)
     })
 

@@ -39,6 +39,7 @@ import {
   decodeTransaction,
   type ElectionRecord,
   hasFinalTally,
+  countsEveryBallot,
   leastToDecrypt,
   madeChanges,
   provisionsOf,
@@ -179,7 +180,7 @@ function verifyWeights(
 /** Paper totals can change after the count, so the record does not show whether the ballots were a whole result. */
 function couldStaySealed(record: ElectionRecord, voters: readonly WeightGroup[]): boolean {
   const isFew = (record.reconciliation?.sealed?.ballots ?? 0) < leastToDecrypt(record)
-  return isFew || (applies('secrecy', record) && isDisclosure(voters, false))
+  return isFew || (applies('secrecy', record) && !countsEveryBallot(record) && isDisclosure(voters, false))
 }
 
 function requireRoll(archive: ByteSource): readonly RollEntry[] {

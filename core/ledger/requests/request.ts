@@ -460,8 +460,9 @@ function executeAgreedAct(election: ElectionEntry, made: WaitingRequest, block: 
       assert(act.totals !== undefined, 'the signature that makes the act shows the totals')
       return withAgreedTotals(election, act.totals, agreed)
     case 'release':
-      // The next block begins the count, if the other members of a poll or series are ready, too.
-      return withElectionEndingFields(election, { release: agreed })
+      // The next block begins the count, if the other members of a poll or series are ready, too. A release after
+      // the count only opens sealed ballots (acceptance.ts).
+      return hasEnded(election.record) ? election : withElectionEndingFields(election, { release: agreed })
     case 'declare':
       return declareResultFinal(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
     case 'succeed':

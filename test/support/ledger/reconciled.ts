@@ -10,18 +10,20 @@ import * as tickets from './ticket-builders.ts'
 
 export const RECONCILING: Provisions = { paper: true, release: true, reconcile: true, leastBallots: 2 }
 
+const EVERY_BALLOT: Provisions = { paper: true, release: true, reconcile: true }
+
 const { uuid } = aDraft()
 
 /** Voter n weighs 2^n, so a sum names its voters. Spare 6 fits voter 0. */
-function openWeighted(chain: TestChain): void {
+function openWeighted(chain: TestChain, provisions: Provisions): void {
   const weights = [1n, 2n, 4n, 8n, 16n, 32n, 1n]
-  frozenWith(chain, aDraftWith({ provisions: { ...RECONCILING, spares: 1 } }), [6], weights)
+  frozenWith(chain, aDraftWith({ provisions: { ...provisions, spares: 1 } }), [6], weights)
   extend(chain, [], atSecond(10))
 }
 
 /** Voter 0 gets a new code. The strikes of voters 0 and 1 are taken back, and voter 1 is struck off again. */
 function unstruckAndVoided(chain: TestChain): void {
-  openWeighted(chain)
+  openWeighted(chain, EVERY_BALLOT)
   end.castVotes(chain, uuid, 0, 1, 2)
   end.agreeOn(chain, uuid, replacing(0, 6))
   extend(chain, [aVote(chain, uuid, 6, 'No')])
@@ -40,7 +42,7 @@ function unstruckAndVoided(chain: TestChain): void {
 
 /** Voter 3 votes twice, and is left alone when voter 1 is struck off. */
 function sealedAndAccepted(chain: TestChain): void {
-  openWeighted(chain)
+  openWeighted(chain, RECONCILING)
   end.castVotes(chain, uuid, 1, 3)
   extend(chain, [aVote(chain, uuid, 3, 'No')])
   end.strikeOff(chain, uuid, 1)
@@ -52,7 +54,7 @@ function sealedAndAccepted(chain: TestChain): void {
 
 /** These voters rank, and the strike of voter 0 is taken back. A paper ballot without a strike voids all. */
 function ranked(chain: TestChain, voters: readonly number[]): void {
-  frozenWith(chain, aDraftWith({ provisions: RECONCILING }, { questions: ALL_TYPES.slice(2) }))
+  frozenWith(chain, aDraftWith({ provisions: voters.length > 1 ? EVERY_BALLOT : RECONCILING }, { questions: ALL_TYPES.slice(2) }))
   extend(chain, [], atSecond(10))
   for (const voter of voters)
     extend(chain, [cast(anAnyBallot(chain, uuid, voter, answersOf(voter).slice(2)))])

@@ -2,7 +2,7 @@
 import type { Layout1Language } from '../layout-1/format.ts'
 
 type Messages = Record<'withheld' | 'weight' | 'harmless' | 'accepted' | 'lot', string> &
-  Record<'surplus' | 'missing' | 'sealed' | 'sealedPaper' | 'openTie' | 'idleTie', (value: string) => string>
+  Record<'surplus' | 'missing' | 'sealed' | 'openTie' | 'idleTie', (value: string) => string>
 
 export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
   ar: {
@@ -10,7 +10,6 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     surplus: (number) => `أوراق ورقية بلا ناخب مشطوب: ${number}.`,
     missing: (number) => `ناخبون مشطوبون بلا ورقة ورقية: ${number}.`,
     sealed: (number) => `أوراق إلكترونية تبقى مختومة لأنها أقل من أن تُفرز بسرية: ${number}.`,
-    sealedPaper: (number) => `أوراق ورقية تبقى مختومة لأنها أقل من أن تُفرز بسرية: ${number}.`,
     weight: 'وزن الأوراق الورقية يخالف وزن الناخبين المشطوبين.',
     harmless: 'لا يمكن لهذه الأوراق غير المؤكدة أن تغيّر النتيجة.',
     accepted: 'قد تغيّر هذه الأوراق غير المؤكدة النتيجة. يقبل المسجّلون الفرق.',
@@ -25,8 +24,6 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     sealed: (number) =>
       'Elektronische Stimmzettel, die versiegelt bleiben, weil es für eine geheime ' +
       `Auszählung zu wenige sind: ${number}.`,
-    sealedPaper: (number) =>
-      `Papierstimmzettel, die versiegelt bleiben, weil es für eine geheime Auszählung zu wenige sind: ${number}.`,
     weight: 'Die Stimmzettel auf Papier und die gestrichenen Wähler haben verschiedenes Gewicht.',
     harmless: 'Diese unsicheren Stimmzettel können den Ausgang nicht ändern.',
     accepted:
@@ -42,8 +39,6 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     missing: (number) => `Struck-off voters without a paper ballot: ${number}.`,
     sealed: (number) =>
       `Electronic ballots that stay sealed, because they are too few to count in secret: ${number}.`,
-    sealedPaper: (number) =>
-      `Paper ballots that stay sealed, because they are too few to count in secret: ${number}.`,
     weight: 'The paper ballots and the struck-off voters differ in weight.',
     harmless: 'These uncertain ballots cannot change the outcome.',
     accepted: 'These uncertain ballots could change the outcome. The registrars accept the difference.',
@@ -57,8 +52,6 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     missing: (number) => `Votantes tachados sin papeleta de papel: ${number}.`,
     sealed: (number) =>
       `Papeletas electrónicas que siguen selladas por ser muy pocas para guardar el secreto: ${number}.`,
-    sealedPaper: (number) =>
-      `Papeletas de papel que siguen selladas por ser muy pocas para guardar el secreto: ${number}.`,
     weight: 'El peso de las papeletas de papel difiere del de los votantes tachados.',
     harmless: 'Estas papeletas inciertas no pueden cambiar el desenlace.',
     accepted:
@@ -75,8 +68,6 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     sealed: (number) =>
       'Bulletins électroniques restés scellés, car trop peu nombreux pour préserver le ' +
       `secret\u00a0: ${number}.`,
-    sealedPaper: (number) =>
-      `Bulletins papier restés scellés, car trop peu nombreux pour préserver le secret\u00a0: ${number}.`,
     weight: 'Le poids des bulletins papier diffère de celui des votants rayés.',
     harmless: 'Ces bulletins incertains ne peuvent pas changer l’issue.',
     accepted:
@@ -91,7 +82,6 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     surplus: (number) => `除外された投票者に対応しない紙の票：${number}。`,
     missing: (number) => `除外されたのに紙の票がない投票者：${number}。`,
     sealed: (number) => `少なすぎて秘密を守れないため、開封されない電子票：${number}。`,
-    sealedPaper: (number) => `少なすぎて秘密を守れないため、開封されない紙の票：${number}。`,
     weight: '紙の票と除外された投票者の重みが一致しません。',
     harmless: 'これらの不確かな票で結論が変わることはありません。',
     accepted: 'これらの不確かな票で結論が変わる可能性があります。名簿担当はこの差を受け入れます。',
@@ -106,8 +96,6 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     sealed: (number) =>
       'Электронных бюллетеней, которые не вскрыты, так как их слишком мало для сохранения ' +
       `тайны: ${number}.`,
-    sealedPaper: (number) =>
-      `Бумажных бюллетеней, которые не вскрыты, так как их слишком мало для сохранения тайны: ${number}.`,
     weight: 'Вес бумажных бюллетеней не совпадает с весом вычеркнутых избирателей.',
     harmless: 'Эти спорные бюллетени не могут изменить исход.',
     accepted: 'Эти спорные бюллетени могли бы изменить исход. Регистраторы принимают расхождение.',
@@ -115,4 +103,20 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
     openTie: (names) => `Равенство не разрешено. Решить может только жребий, в котором участвуют: ${names}.`,
     idleTie: (tied) => `Равенство: ${tied}. На победу оно не влияет.`,
   },
+}
+
+/** Only results of protocol version 7 have sealed paper ballots, so this sentence changes no earlier declaration. */
+export const SEALED_PAPER: Readonly<Record<Layout1Language, (number: string) => string>> = {
+  ar: (number) => `أوراق ورقية تبقى مختومة لأنها أقل من أن تُفرز بسرية: ${number}.`,
+  de: (number) =>
+      `Papierstimmzettel, die versiegelt bleiben, weil es für eine geheime Auszählung zu wenige sind: ${number}.`,
+  en: (number) =>
+      `Paper ballots that stay sealed, because they are too few to count in secret: ${number}.`,
+  es: (number) =>
+      `Papeletas de papel que siguen selladas por ser muy pocas para guardar el secreto: ${number}.`,
+  fr: (number) =>
+      `Bulletins papier restés scellés, car trop peu nombreux pour préserver le secret\u00a0: ${number}.`,
+  ja: (number) => `少なすぎて秘密を守れないため、開封されない紙の票：${number}。`,
+  ru: (number) =>
+      `Бумажных бюллетеней, которые не вскрыты, так как их слишком мало для сохранения тайны: ${number}.`,
 }

@@ -4,7 +4,7 @@ import type { DecidedElection, DecidedQuestion } from '../../../../../client/ver
 import { questionSentences, sourceLines } from '../layout-1/decision.ts'
 import type { Layout1Locale } from '../layout-1/locale.ts'
 import { countSentences, type Layout1Sentences } from '../layout-1/sentences.ts'
-import { MESSAGES } from './messages.ts'
+import { MESSAGES, SEALED_PAPER } from './messages.ts'
 
 export function sentencesOf(
   decided: DecidedQuestion,
@@ -50,7 +50,7 @@ function uncertainLines(
   { language, format }: Layout1Locale,
 ): readonly string[] {
   if (uncertain === undefined) return []
-  const t = MESSAGES[language]
+  const t = { ...MESSAGES[language], sealedPaper: SEALED_PAPER[language] }
   const lines = (['surplus', 'missing', 'sealed', 'sealedPaper'] as const).flatMap((kind) =>
     uncertain[kind] ? t[kind](format.number(uncertain[kind])) : [],
   )

@@ -54,7 +54,13 @@ function sealedAndAccepted(chain: TestChain): void {
 
 /** These voters rank, and the strike of voter 0 is taken back. A paper ballot without a strike voids all. */
 function ranked(chain: TestChain, voters: readonly number[]): void {
-  frozenWith(chain, aDraftWith({ provisions: voters.length > 1 ? EVERY_BALLOT : RECONCILING }, { questions: ALL_TYPES.slice(2) }))
+  frozenWith(
+    chain,
+    aDraftWith(
+      { provisions: voters.length > 1 ? EVERY_BALLOT : RECONCILING },
+      { questions: ALL_TYPES.slice(2) },
+    ),
+  )
   extend(chain, [], atSecond(10))
   for (const voter of voters)
     extend(chain, [cast(anAnyBallot(chain, uuid, voter, answersOf(voter).slice(2)))])

@@ -86,7 +86,6 @@ function openRankings(chain: TestChain): void {
   openWithRoll(chain, RECONCILING, { weights: [1n, 1n, 1n], draft: { questions: ALL_TYPES.slice(2) } })
   for (const voter of [0, 1])
     extend(chain, [cast(anAnyBallot(chain, uuid, voter, answersOf(voter).slice(2)))])
-  end.strikeOff(chain, uuid, 2)
   closeElection(chain, uuid)
   end.agreeOn(chain, uuid, { kind: 'totals', totals: { ballots: 1, counts: [[]] } })
   end.agreeOn(chain, uuid, end.RELEASE)

@@ -109,14 +109,13 @@ export const MESSAGES: Readonly<Record<Layout1Language, Readonly<Messages>>> = {
 export const SEALED_PAPER: Readonly<Record<Layout1Language, (number: string) => string>> = {
   ar: (number) => `أوراق ورقية تبقى مختومة لأنها أقل من أن تُفرز بسرية: ${number}.`,
   de: (number) =>
-      `Papierstimmzettel, die versiegelt bleiben, weil es für eine geheime Auszählung zu wenige sind: ${number}.`,
-  en: (number) =>
-      `Paper ballots that stay sealed, because they are too few to count in secret: ${number}.`,
+    `Papierstimmzettel, die versiegelt bleiben, weil es für eine geheime Auszählung zu wenige sind: ${number}.`,
+  en: (number) => `Paper ballots that stay sealed, because they are too few to count in secret: ${number}.`,
   es: (number) =>
-      `Papeletas de papel que siguen selladas por ser muy pocas para guardar el secreto: ${number}.`,
+    `Papeletas de papel que siguen selladas por ser muy pocas para guardar el secreto: ${number}.`,
   fr: (number) =>
-      `Bulletins papier restés scellés, car trop peu nombreux pour préserver le secret\u00a0: ${number}.`,
+    `Bulletins papier restés scellés, car trop peu nombreux pour préserver le secret\u00a0: ${number}.`,
   ja: (number) => `少なすぎて秘密を守れないため、開封されない紙の票：${number}。`,
   ru: (number) =>
-      `Бумажных бюллетеней, которые не вскрыты, так как их слишком мало для сохранения тайны: ${number}.`,
+    `Бумажных бюллетеней, которые не вскрыты, так как их слишком мало для сохранения тайны: ${number}.`,
 }

@@ -1,16 +1,16 @@
-/** No front end signs figures that show a vote, unless its registrar accepts that by name. */
+/** No front end publishes a subtotal of under ten voters, unless its registrar accepts that by name. */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { agreedTotals } from '../../../core/ledger/index.ts'
-import { anElection, EQUAL_WEIGHTS, range } from '../../support/client/secrecy-scenes.ts'
+import { anElection, EQUAL_WEIGHTS, ones, range } from '../../support/client/secrecy-scenes.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskReply, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
-import { agreeOnTotals, paperTotals } from '../../support/desk/ending.ts'
+import { agreeOnTotals } from '../../support/desk/ending.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
 import { type FrontEnds, withFrontEnds, withReaders } from '../../support/doors/scene.ts'
-import { agreeOn, decryptBy, RELEASE, requestedBy, strikeOff } from '../../support/ledger/endings.ts'
+import { decryptBy, releaseAndCount, strikeOff } from '../../support/ledger/endings.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const PAPER = { leastBallots: 3, reconcile: true } as const
@@ -73,49 +73,31 @@ async function cosignAtDesk(ends: FrontEnds, page: DeskReply): Promise<void> {
   await signAtDesk(ends, page, 'yes')
 }
 
-/** Counts the online ballots, and signs the declaration. Returns the code of a refusal. */
-async function countAndDeclare({ chain }: DeskScene, { sign }: FrontEnds, uuid: string): Promise<string> {
-  succeeded(await sign('election', 'release', uuid, '--yes'))
-  const { waiting } = recordOf(chain, uuid).requests!
-  assert.equal(waiting.at(-1)?.act.kind, 'release')
-  agreeOn(chain, uuid, RELEASE, ['registrar 1', 'registrar 2'])
-  extend(chain, [])
-  decryptBy(chain, uuid)
-  return codeOf(await sign('election', 'declare', uuid, '--yes', '--json'))
+async function declare({ sign }: FrontEnds, uuid: string, ...more: readonly string[]): Promise<string> {
+  return codeOf(await sign('election', 'declare', uuid, '--yes', '--json', ...more))
 }
 
+const ACCEPTING = ['--accept-disclosure', '--reason', REASON]
+
 describe('the release of a count that shows a large holder', () => {
-  it('is refused at every front end, whatever else the registrar accepts', () =>
+  it('seals the ballots at every front end, and takes no acceptance by its reason alone', () =>
     atADesk((desk) => {
       const uuid = aHoldersVote(desk)
-      return withFrontEnds(desk, async ({ browser, sign, registrar }) => {
-        for (const reason of [[], ['--reason', REASON], ['--reason', ACCEPTED]]) {
-          assert.equal(
-            codeOf(await sign('election', 'release', uuid, '--yes', '--json', ...reason)),
-            'reveals-votes',
-          )
-        }
-        assert.equal(
-          codeOf(await sign('change', 'closing', uuid, '--now', '--yes', '--json')),
-          'reveals-votes',
-        )
-        assert.equal(
-          codeOf(await sign('election', 'release', uuid, '--yes', '--json', '--accept-disclosure')),
-          'usage',
-        )
+      return withFrontEnds(desk, async ({ browser, sign, registrar, warnings }) => {
+        const release = async (...more: string[]) =>
+          codeOf(await sign('election', 'release', uuid, '--yes', '--json', ...more))
+        assert.equal(await release('--reason', ACCEPTED), 'reveals-votes')
+        assert.equal(await release('--accept-disclosure'), 'usage')
 
-        const plan = await registrar.planRelease(uuid)
-        const accept = plan.problems.map(({ code }) => code)
-        assert.deepEqual(accept, ['count-revealing'])
-        await assert.rejects(plan.sign(), { code: 'reveals-votes' })
-        await assert.rejects(plan.sign({ accept }), { code: 'reveals-votes' })
-
-        assert.equal((await browser.sign(await browser.open(`release?election=${uuid}`))).status, 422)
-        assert.deepEqual(waitingReasons(desk, uuid), [])
+        await browser.sign(await browser.open(`release?election=${uuid}`))
+        assert.equal((await (await registrar.planRelease(uuid)).sign()).isMade, true)
+        assert.match(warnings.join(), /5 ballots stay sealed/)
+        extend(desk.chain, [])
+        assert.equal(recordOf(desk.chain, uuid).reconciliation?.sealed?.ballots, 5)
       })
     }))
 
-  it('needs the acceptance of each registrar, and observers read its reason', () =>
+  it('needs the acceptance of each registrar to count them, and observers read its reason', () =>
     atADesk(async (desk) => {
       const uuid = aHoldersVote(desk)
       await withFrontEnds(desk, async (ends) => {
@@ -131,107 +113,137 @@ describe('the release of a count that shows a large holder', () => {
         assert.equal((await plan.sign()).isMade, true)
         assert.equal((await plan.sign()).isMade, true)
       })
+      extend(desk.chain, [])
+      decryptBy(desk.chain, uuid)
+      assert.deepEqual(recordOf(desk.chain, uuid).result, [[104n, 0n]])
       await withReaders(desk, async ({ run }) =>
         assert.ok(succeeded(await run('records', uuid)).includes(ACCEPTED)),
       )
     }))
-
-  it('can be asked for by a program, and completed at the desk', () =>
-    atADesk((desk) => {
-      const uuid = aHoldersVote(desk)
-      return withFrontEnds(desk, async (ends) => {
-        await (await ends.registrar.planRelease(uuid, { acceptDisclosure: true, reason: REASON })).sign()
-        await cosignAtDesk(ends, await ends.browser.open(`release?election=${uuid}`))
-        assert.ok(recordOf(desk.chain, uuid).ending?.release)
-      })
-    }))
 })
 
-describe('a box with one paper ballot', () => {
-  it('is refused, and stays uncounted in a verdict that it cannot change', () =>
-    atADesk(async (desk) => {
-      const { chain } = desk
-      const { uuid } = anElection({ chain, online: range(0, 5), struck: [5], provisions: PAPER })
-      await withFrontEnds(desk, async (ends) => {
-        assert.equal(await stateTotals(desk, ends, uuid, [0, 1]), 'reveals-votes')
-        assert.equal(await stateTotals(desk, ends, uuid, [0, 0]), 'signed')
-        await ends.browser.sign(await typeAtDesk(ends, uuid, [0, 0]))
-        assert.equal(agreedTotals(recordOf(chain, uuid))?.ballots, 0)
-        assert.equal(await countAndDeclare(desk, ends, uuid), 'signed')
-      })
-    }))
-
-  it('is refused although another registrar has signed its totals without an acceptance', () =>
-    atADesk((desk) => {
-      const { chain } = desk
-      const { uuid } = anElection({ chain, struck: range(0, 6), provisions: PAPER })
-      agreeOnTotals(chain, uuid, 3, 2)
-      extend(chain, [requestedBy(chain, 'registrar 1', uuid, { kind: 'totals', totals: paperTotals(3, 3) })])
-      return withFrontEnds(desk, async (ends) =>
-        assert.equal(await stateTotals(desk, ends, uuid, [3, 3]), 'reveals-votes'),
-      )
-    }))
-})
-
-describe('a late letter', () => {
-  /** Returns an election whose totals of 1:4 lack the letter of a voter who is struck off since. */
-  function withLateLetter({ chain }: DeskScene, onlineVoters: number): string {
-    const { uuid } = anElection({
-      chain,
-      online: range(6, 6 + onlineVoters),
-      struck: range(0, 5),
-      provisions: PAPER,
-    })
-    agreeOnTotals(chain, uuid, 1, 4)
-    strikeOff(chain, uuid, 5)
+describe('three online ballots beside a box of twenty', () => {
+  function counted({ chain }: DeskScene, yes: number, no: number): string {
+    const scene = { chain, weights: ones(23), online: range(20, 23), struck: range(0, 20), provisions: PAPER }
+    const { uuid } = anElection(scene)
+    agreeOnTotals(chain, uuid, yes, no)
+    releaseAndCount(chain, uuid)
     return uuid
   }
 
-  it('is not added to public totals, and the verdict stands if it cannot decide', () =>
-    atADesk((desk) => {
-      const uuid = withLateLetter(desk, 6)
-      return withFrontEnds(desk, async (ends) => {
-        assert.equal(await stateTotals(desk, ends, uuid, [1, 5]), 'reveals-votes')
-        assert.equal(await countAndDeclare(desk, ends, uuid), 'signed')
-        await ends.browser.post('totals', { election: uuid, does: 'restart' })
-        assert.match((await typeAtDesk(ends, uuid, [1, 5])).text, /keep the earlier totals/)
+  it('stay sealed in a verdict that they cannot change', () =>
+    atADesk(async (desk) => {
+      const uuid = counted(desk, 15, 5)
+      await withFrontEnds(desk, async (ends) => assert.equal(await declare(ends, uuid), 'signed'))
+      await withReaders(desk, async ({ voter }) => {
+        assert.deepEqual((await voter.election(uuid)).result, [[0, 0]])
+        assert.equal((await voter.decision(uuid)).uncertain?.sealed, 3)
       })
     }))
 
-  it('withholds a verdict that it could decide, until both registrars accept its disclosure', () =>
+  it('must be opened if they could decide, which the desk begins and a command completes', () =>
     atADesk(async (desk) => {
-      const uuid = withLateLetter(desk, 4)
-      const counting = /count the missing paper ballots.*--accept-disclosure.*--accept-difference/s
+      const uuid = counted(desk, 9, 11)
       await withFrontEnds(desk, async (ends) => {
-        assert.equal(await countAndDeclare(desk, ends, uuid), 'difference-open')
-        assert.match((await ends.sign('election', 'declare', uuid, '--yes')).stderr, counting)
+        assert.equal(await declare(ends, uuid, '--accept-difference', '--reason', REASON), 'difference-open')
         const { text } = await ends.browser.open(`declare?election=${uuid}`)
-        assert.match(text, /totals\?election=[^>]*>Count the missing ballots.*name="acceptance"/s)
+        assert.doesNotMatch(text, /name="acceptance"/)
 
-        await ends.browser.post('totals', { election: uuid, does: 'restart' })
-        const refusal = (await typeAtDesk(ends, uuid, [2, 4])).text
-        assert.match(refusal, /Count them all, and accept the disclosure/)
-        assert.doesNotMatch(refusal, /keep the earlier totals/)
+        const [, link = ''] = /href="([^"]*open=yes[^"]*)"/.exec(text) ?? []
+        const page = await ends.browser.open(link.replaceAll('&amp;', '&'))
+        assert.equal((await ends.browser.sign(page)).status, 422)
+        await signAtDesk(ends, page, REASON)
+        assert.equal(recordOf(desk.chain, uuid).phase, 'tallied')
+        succeeded(await ends.sign('election', 'release', uuid, '--yes', '--accept-disclosure'))
+        decryptBy(desk.chain, uuid)
+        assert.deepEqual(recordOf(desk.chain, uuid).result, [[3n, 0n]])
+        assert.equal(await declare(ends, uuid), 'signed')
       })
-      await withReaders(desk, async ({ run }) =>
-        assert.match(succeeded(await run('election', 'result', uuid)), counting),
+    }))
+
+  it('can be opened by a program, and at the desk', () =>
+    atADesk((desk) => {
+      const uuid = counted(desk, 9, 11)
+      return withFrontEnds(desk, async (ends) => {
+        assert.deepEqual((await ends.registrar.planRelease(uuid)).requests, [])
+        const plan = await ends.registrar.planRelease(uuid, { acceptDisclosure: true, reason: REASON })
+        assert.equal((await plan.sign()).isMade, false)
+        await cosignAtDesk(ends, await ends.browser.open(`release?election=${uuid}`))
+        assert.equal(recordOf(desk.chain, uuid).phase, 'decrypting')
+        assert.equal((await plan.sign()).isMade, true)
+      })
+    }))
+})
+
+describe('paper totals', () => {
+  /** Ten voters have said Yes online. Of the voters from 10 on, so many are struck off. */
+  function aBox({ chain }: DeskScene, strikes: number): string {
+    const scene = { chain, weights: ones(35), online: range(0, 10), struck: range(10, 10 + strikes) }
+    return anElection({ ...scene, provisions: PAPER }).uuid
+  }
+
+  /** Both registrars state these totals: one by command, and one at the desk. */
+  async function agree(desk: DeskScene, ends: FrontEnds, uuid: string, votes: readonly [number, number]) {
+    assert.equal(await stateTotals(desk, ends, uuid, votes), 'signed')
+    await ends.browser.post('totals', { election: uuid, does: 'restart' })
+    await ends.browser.sign(await typeAtDesk(ends, uuid, votes))
+    const { counts, sealed } = agreedTotals(recordOf(desk.chain, uuid))!
+    return [...counts[0]!.map(Number), sealed?.ballots ?? 0]
+  }
+
+  it('are corrected after swapped columns, although one voter took the ballot home', () =>
+    atADesk((desk) => {
+      const uuid = aBox(desk, 21)
+      agreeOnTotals(desk.chain, uuid, 18, 2)
+      return withFrontEnds(desk, async (ends) =>
+        assert.deepEqual(await agree(desk, ends, uuid, [2, 18]), [2, 18, 0]),
       )
+    }))
+
+  it('leave a box of one sealed, and the result says so', () =>
+    atADesk(async (desk) => {
+      const uuid = aBox(desk, 1)
       await withFrontEnds(desk, async (ends) => {
-        assert.equal(
-          await stateTotals(desk, ends, uuid, [2, 4], '--accept-disclosure', '--reason', REASON),
-          'signed',
-        )
+        assert.deepEqual(await agree(desk, ends, uuid, [0, 1]), [0, 0, 1])
+        if (recordOf(desk.chain, uuid).ending?.release === undefined) releaseAndCount(desk.chain, uuid)
+        assert.equal(await declare(ends, uuid), 'signed')
       })
+      await withReaders(desk, async ({ voter }) => {
+        const { uncertain } = await voter.decision(uuid)
+        assert.deepEqual([uncertain?.sealedPaper, uncertain?.missing], [1, 0])
+      })
+    }))
+
+  it('withhold a verdict that a late letter could decide, until the registrars open it', () =>
+    atADesk(async (desk) => {
+      const uuid = aBox(desk, 12)
+      agreeOnTotals(desk.chain, uuid, 1, 11)
+      releaseAndCount(desk.chain, uuid)
       await withFrontEnds(desk, async (ends) => {
+        assert.deepEqual(await agree(desk, ends, uuid, [1, 12]), [1, 11, 1])
+        const { stderr } = await ends.sign('election', 'declare', uuid, '--yes')
+        assert.match(stderr, /election release \w+ --accept-disclosure/)
+
+        succeeded(await ends.sign('election', 'release', uuid, '--yes', ...ACCEPTING))
+        await cosignAtDesk(ends, await ends.browser.open(`release?election=${uuid}`))
+        assert.equal(await declare(ends, uuid), 'difference-open')
+        assert.deepEqual(await agree(desk, ends, uuid, [1, 12]), [1, 12, 0])
+        assert.deepEqual(await agree(desk, ends, uuid, [2, 12]), [1, 12, 1])
+      })
+    }))
+
+  it('publish a late letter if both registrars accept that with the totals', () =>
+    atADesk(async (desk) => {
+      const uuid = aBox(desk, 12)
+      agreeOnTotals(desk.chain, uuid, 1, 11)
+      strikeOff(desk.chain, uuid, 22)
+      await withFrontEnds(desk, async (ends) => {
+        assert.equal(await stateTotals(desk, ends, uuid, [2, 11], ...ACCEPTING), 'signed')
         await ends.browser.post('totals', { election: uuid, does: 'restart' })
-        await cosignAtDesk(ends, await typeAtDesk(ends, uuid, [2, 4]))
-        assert.equal(agreedTotals(recordOf(desk.chain, uuid))?.ballots, 6)
-        assert.equal(codeOf(await ends.sign('election', 'declare', uuid, '--yes', '--json')), 'signed')
-      })
-      await withReaders(desk, async ({ run }) => {
-        const records = succeeded(await run('records', uuid))
-        for (const seat of [1, 2])
-          assert.match(records, new RegExp(`registrar ${seat} .* stated the count of 6 paper.*${ACCEPTED}`))
+        const page = await typeAtDesk(ends, uuid, [2, 11])
+        assert.ok(page.text.includes(ACCEPTED))
+        await signAtDesk(ends, page, 'yes')
+        assert.equal(agreedTotals(recordOf(desk.chain, uuid))?.ballots, 13)
       })
     }))
 })

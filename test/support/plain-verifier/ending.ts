@@ -26,7 +26,10 @@ export function checkEnding(
   const releaseMs = stated.releaseMs ?? Math.max(DEFAULT_RELEASE_MS, closing?.reopenMs ?? 0)
   const { acts, release, revision, struck, totalsAct } = requested
   demand(ending.revision === revision, 'the record counts other strikes and changes than the registrars made')
-  demand(record.voted === 0 || record.voted >= leastBallots, 'the count has fewer ballots than its minimum')
+  demand(
+    record.voted === 0 || record.voted >= leastBallots || isCountAccepted(record, acts),
+    'the count has fewer ballots than its minimum',
+  )
   demand(paper !== false || (struck === 0 && !totalsAct), 'an election without paper has paper ballots')
   demand(ending.release.length === 0 || release, 'too few registrars signed the release')
   demand(
@@ -44,6 +47,18 @@ export function checkEnding(
     demand(!earlier.some(({ kind }) => kind === 6 || kind === 18), 'trustees counted before the release')
   }
   return checkDeclaration(record, requested)
+}
+
+/** Whether enough registrars have accepted the count's disclosure, with the roll or by a request ("Secrecy"). */
+function isCountAccepted({ draft, secrecy }: PlainRecord, acts: PlainRequested['acts']): boolean {
+  const [stated] = secrecy ?? []
+  if (!stated?.isAcceptedWithRoll && !stated?.acceptedPaper.length) return false
+  const accepting = acts.filter(({ isAccepting, whole }) =>
+    stated.isAcceptedWithRoll ? isAccepting : whole?.reason.startsWith('Disclosure accepted: '),
+  )
+  const seats = new Set(accepting.flatMap(({ seat }) => (seat < 0 ? [] : seat)))
+  demand(seats.size >= draft.registrarThreshold, 'too few registrars accepted the disclosure')
+  return true
 }
 
 function checkDeclaration(

@@ -107,6 +107,11 @@ export interface PlainRecord {
     isAccepted: boolean
     sealed: List<{ ballots: number; weight: number }>
   }>
+  readonly secrecy?: List<{
+    isAcceptedWithRoll: boolean
+    acceptedPaper: List<number>
+    opened: List<PlainAgreed>
+  }>
   readonly unstrikes?: List<List<PlainAgreed>>
 }
 

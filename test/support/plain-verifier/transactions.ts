@@ -35,6 +35,8 @@ import {
  * fields.
  */
 export interface PlainAct {
+  /** Set in a signature under a roll that accepts disclosures. */
+  readonly isAccepting?: boolean
   readonly kind: number
   readonly signature: Hex
   readonly author: Hex
@@ -100,8 +102,18 @@ const BODIES: Readonly<Record<number, PlainSszType<Partial<PlainAct> & { author:
   34: container({ ...common, returnKey: RETURN_KEY }),
   35: container({ author: b32, whole: WHOLE_REQUEST, isRetraction: boolean }),
   37: container({ ...signature, step: u32, spares: list(u32, 2000), fingerprint: b32 }),
+  48: container({ ...signature, step: u32, spares: list(u32, 2000), fingerprint: list(b32, 1) }),
 }
-const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6, 27: 1, 28: 17, 37: 4 }
+const OLDER_KINDS: Readonly<Record<number, number>> = {
+  22: 3,
+  23: 4,
+  25: 18,
+  26: 6,
+  27: 1,
+  28: 17,
+  37: 4,
+  48: 4,
+}
 
 /** The numbers of offices in a succession. */
 const ADMINISTRATOR = 1
@@ -146,6 +158,7 @@ export function signedActs(
     const act = {
       step: 0,
       ...body,
+      ...(form === 48 && { fingerprint: body.fingerprint?.[0], isAccepting: true }),
       time,
       seat: seatOf(record, body.author),
       kind: OLDER_KINDS[form] ?? form,

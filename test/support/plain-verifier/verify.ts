@@ -90,7 +90,7 @@ function checkBoard(
     return { id, credential: ballot.credential, ciphertexts: checkBallot(election, id, ballot) }
   })
   const counting = new Map<Hex, Hex>()
-  const { oneBallot, leastBallots = 0 } = provisionsOf(record)
+  const { oneBallot, closing, leastBallots = 0 } = provisionsOf(record)
   for (const { id, credential } of board) {
     demand(weights.has(credential), "a ballot's credential is not on the roll")
     demand(!struck.has(credential), 'the board has a ballot of a voter who is struck off')
@@ -126,7 +126,11 @@ function checkBoard(
       { ballots: counting.size, weight },
       'other ballots stayed sealed than the record states',
     )
-    demand(board.length === 0 && counting.size < leastBallots, 'enough ballots for a count stayed sealed')
+    const ofWeight = Map.groupBy(counting.keys(), (credential) => weights.get(credential))
+    const isSubtotal =
+      record.secrecy && leastBallots > 0 && [...ofWeight.values()].some(({ length }) => length < 10)
+    const isFew = counting.size < Math.max(leastBallots, record.secrecy ? (closing?.leastVoters ?? 0) : 0)
+    demand(board.length === 0 && (isFew || isSubtotal), 'enough ballots for a count stayed sealed')
   }
   const stated = record.reconciliation?.[0]?.struckWeight ?? struckWeight
   demand(stated === struckWeight, 'the struck-off voters have another weight')

@@ -59,6 +59,8 @@ export interface PlannedAct {
       }
   /** The reason of the request that gets the signature. */
   readonly reason?: string
+  /** Set if the signature goes under exactly this act, so that no sealed totals can take its place. */
+  readonly isFixed?: boolean
   /** Set if a problem of the plan already names the ballot that a revocation discards. */
   readonly isBallotNamed?: boolean
   /** The voter's closed ballot papers that a revocation does not reach. Only a register shows them. */

@@ -233,7 +233,7 @@ async function fetchSmallSubtotals(
   // The ledger and observers take each signature under such a reason for an acceptance.
   const isAccepting = isDisclosureReason(planned.reason)
   if (act.kind === 'totals' && act.totals)
-    return isAccepting ? [{ code: 'totals-accepted', record }] : fetchSmallBox(client, record, act.totals)
+    return isAccepting ? [{ code: 'totals-accepted', record }] : fetchSmallBox(client, planned, act.totals)
 
   if (act.kind !== 'release' && act.kind !== 'close') return []
   if (hasResult(record)) return [{ code: 'sealed-opened', record, ballots: countSealedBallots(record) }]
@@ -273,7 +273,7 @@ async function fetchSmallCount(
 
 async function fetchSmallBox(
   client: Client,
-  record: ElectionRecord,
+  { record, isFixed }: PlannedAct,
   totals: PaperTotals,
 ): Promise<readonly Consequence[]> {
   if (totals.ballots === 0 || countsEveryBallot(record)) return []
@@ -283,7 +283,7 @@ async function fetchSmallBox(
 
   const { code, sealing } = found
   const hasSurplus = totals.ballots > votersOnPaper(record)
-  return sealing?.sealed
+  return sealing?.sealed && !isFixed
     ? [{ code: 'totals-sealed', record, ballots: sealing.sealed.ballots, sealing, hasSurplus }]
     : [{ code, record, hasSurplus }]
 }

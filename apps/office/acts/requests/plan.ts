@@ -110,7 +110,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
     ]),
     problems: hasCallers ? [{ code: 'earlier-end', message: say.returnCodes.earlierEnd }] : [],
     acts: signed.flatMap(({ record, request: { change, reason } }: AnyRequested) =>
-      isHiddenTotals(change) ? [] : { record, act: change, reason },
+      isHiddenTotals(change) ? [] : { record, act: change, reason, isFixed: true },
     ),
     requests,
     leftOut: [],

@@ -24,7 +24,10 @@ interface Scene {
 
 function withTwelveOnPaper(registrarThreshold: number, use: (scene: Scene) => Promise<void>): Promise<void> {
   const chain = b.aChainOfVersion(7)
-  const draft = aDraftWith({ provisions: { paper: true, release: true } }, { registrarThreshold })
+  const draft = aDraftWith(
+    { provisions: { paper: true, release: true, leastBallots: 3 } },
+    { registrarThreshold },
+  )
   b.anOpenElection(chain, { voters: 24, draft })
   const voters = [...Array(12).keys()]
   if (registrarThreshold === 2) strikeOff(chain, uuid, ...voters)
@@ -96,6 +99,15 @@ describe('hidden paper totals', () => {
       const records = await run('records', uuid)
       assert.equal(records.match(/stated the count of 12/g)?.length, 1)
       assert.match(records, /registrar 2 and registrar 3 agreed on the count of 12/)
+    }))
+
+  it('are not signed by their id if they add a late letter, because that signature cannot seal it', () =>
+    withTwelveOnPaper(2, async ({ chain, as, waiting }) => {
+      agreeOn(chain, uuid, { kind: 'totals', totals: RIGHT })
+      strikeOff(chain, uuid, 12)
+      b.extend(chain, [b.aPaperCount(chain, uuid, 'registrar 1', { ballots: 13, counts: [[6n, 7n]] })])
+      assert.match(await as(2, 'change', 'sign', uuid, await waiting()), /reveals-votes/)
+      assert.deepEqual(agreedIn(chain), RIGHT)
     }))
 
   it('are agreed if the last two registrars sign at once', () =>

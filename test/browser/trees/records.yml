@@ -20,7 +20,7 @@
     - listitem: The voting ended with 2 ballots, of which 1 count; their encrypted sum was fixed.
     - listitem: node-1 (trustee) decrypted its part of the sum of all ballots.
     - listitem: "Enough trustees had decrypted: the result was known."
-    - listitem: registrar-1 (registrar) stated the count of 2 paper ballots.
+    - listitem: "registrar-1 (registrar) signed a request: Count of the paper ballots."
     - listitem: registrar-2 (registrar) stated the count of 2 paper ballots.
     - listitem: registrar-1 and registrar-2 agreed on the count of 2 paper ballots.
   - group: Signatures, for experts

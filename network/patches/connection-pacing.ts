@@ -27,7 +27,6 @@ interface RawConnection {
 
 interface WebSocketConnection {
   readonly websocket: Socket
-  sendReset(): void
 }
 
 /** A TCP socket, a WebSocket from the `ws` package, or a browser's WebSocket. */
@@ -37,8 +36,6 @@ interface Socket {
   resume?(): void
   on?(event: 'ping' | 'pong' | 'end' | 'close', listener: () => void): void
   destroy?(): void
-  terminate?(): void
-  close?(): void
 }
 
 /** The functions that the multiplexer uses to limit the work that a connection causes. */
@@ -121,12 +118,8 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
     spend(onTurn === undefined ? 1 + data.byteLength / 2 : 1)
   }
 
-  if (web !== undefined) {
-    for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
-    // Reset the socket ourselves. The library would use a close code that the WebSocket standard forbids, so
-    // the socket would stay open.
-    web.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
-  } else destroySocketAfterHalfClose(socket)
+  if (web === undefined) destroySocketAfterHalfClose(socket)
+  else for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
 
   limitNegotiationReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
   pacers.set(connection, {
@@ -144,7 +137,6 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
 function requireWebSocketInternals(connection: object): WebSocketConnection {
   return requireLibp2pInternals<WebSocketConnection>(connection, 'WebSocket connection', {
     websocket: 'object',
-    sendReset: 'function',
   })
 }
 

@@ -1,7 +1,6 @@
 /**
- * Limits the memory and CPU time that a peer can use up with yamux frames. The yamux library has three
+ * Limits the memory and CPU time that a peer can use up with yamux frames. The yamux library has two
  * weaknesses:
- * - It buffers a frame of up to 4 GiB before it checks the stream's window.
  * - It handles all received frames without yielding to the event loop.
  * - It queues any number of replies for a peer that does not read them.
  *
@@ -9,7 +8,6 @@
  */
 import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { STREAM_WINDOW_BYTES } from '../limits.ts'
 import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
 import { type ConnectionPacer, limitNegotiationReplies, pacerOf } from './connection-pacing.ts'
@@ -27,8 +25,6 @@ interface Muxer {
   onRemoteStream(stream: Stream): void
 }
 
-const HEADER_BYTES = 12
-const LENGTH_AT = 8
 const SYN = 1
 
 /** Creates the stream multiplexer (muxer) for an encrypted connection, and adds the frame limits to it. */
@@ -68,12 +64,6 @@ export function createFrameLimitedMuxer(
     pacer.spend(work)
     lastWork -= work
     if (isClogged()) throw new NetworkError('too-large', 'the peer does not read our frames')
-
-    // If a whole header is buffered but no frame was read, the frame is a data frame whose body is
-    // incomplete.
-    const isIncomplete = frame === undefined && decoder.buffer.byteLength >= HEADER_BYTES
-    if (isIncomplete && decoder.buffer.getUint32(LENGTH_AT) > STREAM_WINDOW_BYTES)
-      throw new NetworkError('too-large', 'a frame is larger than any window')
 
     if (frame?.data !== undefined) {
       const chunks = Array.from(frame.data, copyChunkOutOfLargerBuffer)

@@ -1,7 +1,6 @@
 /**
- * Restricts the Noise handshake to Ed25519 keys. libp2p decodes a peer's key before it checks the signature,
- * and a malformed RSA key of 25 bytes makes libp2p's decoder allocate gigabytes. So this patch checks the
- * key's format before libp2p decodes the key.
+ * Restricts the Noise handshake to Ed25519 keys, which all our peers have. libp2p takes keys of any type, so a
+ * stranger could make it decode and verify a large RSA key. This patch checks the key's format first.
  */
 import { noise } from '@chainsafe/libp2p-noise'
 import { NetworkError } from '../types.ts'

@@ -2,10 +2,9 @@
 
 import type { NewStreamOptions, StreamMuxer, StreamMuxerFactory } from '@libp2p/interface'
 import { yamux } from '@libp2p/yamux'
+import { withStrictFrameLengths } from './frame-lengths.ts'
 import { createFrameLimitedMuxer } from './frame-limits.ts'
 import { requireLibp2pInternals } from './internals.ts'
-import { withSingleWritePerFrame } from './whole-frames.ts'
-import { withFewUpdates } from './window-updates.ts'
 
 export interface Muxer {
   readonly activePing: unknown
@@ -24,9 +23,7 @@ export function createMuxerFactory(options: Parameters<typeof yamux>[0]): () => 
     const factory: StreamMuxerFactory = yamux(options)()
     const create = factory.createStreamMuxer.bind(factory)
     factory.createStreamMuxer = (connection) =>
-      withFewUpdates(
-        withOptimisticNegotiation(createFrameLimitedMuxer(withSingleWritePerFrame(connection), create)),
-      )
+      withOptimisticNegotiation(createFrameLimitedMuxer(withStrictFrameLengths(connection), create))
     return factory
   }
 }

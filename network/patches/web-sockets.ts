@@ -1,13 +1,10 @@
 /**
- * Adds limits to libp2p's WebSocket transport in Node.js. The unpatched transport has three weaknesses:
- * - It accepts frames of up to 100 MiB from anyone.
- * - An invalid frame ends the whole process, because nothing listens for the error.
- * - It keeps any number of sockets open that never upgrade to a WebSocket.
+ * Adds limits to libp2p's WebSocket transport in Node.js. The unpatched transport accepts frames of up to 100 MiB
+ * from anyone, and any number of sockets that have not upgraded to a WebSocket.
  */
 
 import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
-import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
 import type { Libp2pOptions } from 'libp2p'
 import { assert } from '../../core/base/index.ts'
@@ -36,28 +33,25 @@ interface WebSocketListener {
   httpRequestHandler(request: unknown, response: ServerResponse): void
   readonly wsServer: {
     readonly options: Record<'maxPayload' | 'maxFragments' | 'maxBufferedChunks' | 'closeTimeout', number>
-    handleUpgrade: (request: unknown, socket: Duplex, head: Uint8Array, onUpgraded: OnUpgraded) => void
   }
 }
-type OnUpgraded = (socket: { on(event: 'error', listener: () => void): void }, request: unknown) => void
 
 /** Creates the WebSocket transport. `upgradeMs` is how long a socket may take to upgrade to a WebSocket. */
 export function createLimitedWebSockets(
   upgradeMs: number = UPGRADE_TIMEOUT_MS,
   maxSockets: number = MAX_WEBSOCKET_SOCKETS,
 ): Libp2pTransports[number] {
-  const create = webSockets()
+  const create = webSockets({ inboundHandshakeTimeout: upgradeMs })
   return (components) => {
     const transport = create(components)
     const createListener = transport.createListener.bind(transport)
-    transport.createListener = (options) =>
-      limitWebSocketListener(createListener(options), upgradeMs, maxSockets)
+    transport.createListener = (options) => limitWebSocketListener(createListener(options), maxSockets)
     limitDialledWebSocketBuffers(transport)
     return transport
   }
 }
 
-function limitWebSocketListener(listener: Listener, upgradeMs: number, maxSockets: number): Listener {
+function limitWebSocketListener(listener: Listener, maxSockets: number): Listener {
   const inside = requireLibp2pInternals<WebSocketListener>(listener, 'WebSocket listener', {
     server: 'object',
     http: 'declared',
@@ -70,7 +64,6 @@ function limitWebSocketListener(listener: Listener, upgradeMs: number, maxSocket
         maxBufferedChunks: 'number',
         closeTimeout: 'number',
       },
-      handleUpgrade: 'function',
     },
   })
 
@@ -87,16 +80,6 @@ function limitWebSocketListener(listener: Listener, upgradeMs: number, maxSocket
   inside.httpRequestHandler = (request, response) =>
     refuse(request, response.setHeader('connection', 'close'))
 
-  const upgraded = new WeakSet<Duplex>()
-  const upgrade = wsServer.handleUpgrade.bind(wsServer)
-  wsServer.handleUpgrade = (request, socket, head, onUpgraded) =>
-    upgrade(request, socket, head, (webSocket, from) => {
-      // After an error the socket closes itself. Without a listener, the error would end the process.
-      webSocket.on('error', () => undefined)
-      upgraded.add(socket)
-      onUpgraded(webSocket, from)
-    })
-
   const listen = listener.listen.bind(listener)
   listener.listen = async (address) => {
     await listen(address)
@@ -106,12 +89,6 @@ function limitWebSocketListener(listener: Listener, upgradeMs: number, maxSocket
     inside.http?.on('connection', limitHttpHeaderBytes)
   }
 
-  server.on('connection', (socket) => {
-    const timer = setTimeout(() => {
-      if (!upgraded.has(socket)) socket.destroy(new Error('the other side opens no WebSocket'))
-    }, upgradeMs)
-    socket.once('close', () => clearTimeout(timer))
-  })
   return listener
 }
 

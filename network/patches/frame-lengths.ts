@@ -1,12 +1,7 @@
 /**
- * Makes small messages on an encrypted connection cheaper, with two changes that do not alter the bytes on
- * the wire.
- *
- * The TCP transport writes each chunk of a frame separately, so even the two-byte length prefix costs a
- * system call and a packet. With this patch, all chunks are sent in one write.
- *
- * The frame decoder relies on an exception to detect the end of its input. Building that exception's stack
- * trace takes longer than decrypting a vote. With this patch, the decoder stops without an exception.
+ * Replaces the decoder of the lengths of encrypted frames. The library's decoder accepts empty frames, and relies on
+ * an exception to detect the end of its input. Building that exception's stack trace takes longer than decrypting
+ * a vote.
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
@@ -15,14 +10,7 @@ import { requireLibp2pInternals } from './internals.ts'
 
 /** A connection of `@chainsafe/libp2p-noise`. */
 interface Encrypted {
-  readonly stream: object
   readonly decoder: { lengthDecoder(data: Uint8ArrayList): number }
-}
-
-/** A connection of the TCP transport. */
-interface Tcp {
-  readonly socket: { cork(): void; uncork(): void }
-  sendData(data: Uint8ArrayList): unknown
 }
 
 const LENGTH_BYTES = 2
@@ -42,27 +30,10 @@ function decodeNoiseFrameLength(data: Uint8ArrayList): number {
 }
 
 /** Patches a connection that has finished its handshake, and returns it. */
-export function withSingleWritePerFrame(connection: MessageStream): MessageStream {
+export function withStrictFrameLengths(connection: MessageStream): MessageStream {
   const encrypted = requireLibp2pInternals<Encrypted>(connection, 'noise', {
-    stream: 'object',
     decoder: { lengthDecoder: 'function' },
   })
   encrypted.decoder.lengthDecoder = decodeNoiseFrameLength
-  if ('websocket' in encrypted.stream) return connection
-
-  const stream = requireLibp2pInternals<Tcp>(encrypted.stream, 'TCP connection', {
-    socket: { cork: 'function', uncork: 'function' },
-    sendData: 'function',
-  })
-  const { socket } = stream
-  const send = stream.sendData.bind(stream)
-  stream.sendData = (data) => {
-    socket.cork()
-    try {
-      return send(data)
-    } finally {
-      socket.uncork()
-    }
-  }
   return connection
 }

@@ -1,9 +1,9 @@
 validators:
   hosts:
     vote.athens.example:
-      # Any options of psephos setup. All founders need the same --network.
-      psephos_options: [--name, City of Athens, --network, Votes of Athens, --domain, vote.athens.example,
-        --tls, acme, --agree-terms, --backup, /mnt/backups]
+      # Any options of psephos setup, with each value in single quotes. All founders need the same --network.
+      psephos_options: [--name, 'City of Athens', --network, 'Votes of Athens', --domain, 'vote.athens.example',
+        --tls, 'acme', --agree-terms, --backup, '/mnt/backups']
   vars:
     ansible_become: true
     # How many institutions found the network, with yours.

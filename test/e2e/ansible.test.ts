@@ -1,7 +1,7 @@
 /** Ansible runs the playbook of `ops/ansible` against four hosts on the loopback interface, without systemd. */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
-import { readFile, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { delimiter, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { isHomeWithoutGenesis } from '../../node/home/home.ts'
@@ -18,7 +18,9 @@ const PATCHED = byDepth(HOSTS.slice(0, 2), HOSTS)
 /** Runs the playbook, and returns how many tasks have changed something at each host. */
 async function play(directory: string, ...options: readonly string[]): Promise<readonly number[]> {
   const env = {
-    PATH: [join(ROOT, 'bin'), dirname(process.execPath), process.env.PATH].join(delimiter),
+    PATH: [join(directory, 'stand-ins'), join(ROOT, 'bin'), dirname(process.execPath), process.env.PATH].join(
+      delimiter,
+    ),
     HOME: directory,
     LANG: 'C.UTF-8',
     ANSIBLE_PIPELINING: '1',
@@ -67,6 +69,37 @@ function anInventory(directory: string, port: number, check: string): object {
 
 describe('the playbook for Ansible', () => {
   before(requireBuild)
+
+  it('passes texts as they were typed, refuses numbers, and fails while a reboot is due', function () {
+    skipWithout(this, LINUX, program('ansible-playbook'))
+    return inTemporaryDirectory(async (directory) => {
+      const plan = JSON.stringify({ needsRestart: true, changes: [] })
+      const standIn = `#!/bin/sh\nprintf '[%s]' "$@" >> ${directory}/calls\necho '${plan}'`
+      await mkdir(join(directory, 'stand-ins'))
+      for (const name of ['psephos', 'systemctl', 'apt-get', 'find'])
+        await writeFile(join(directory, 'stand-ins', name), standIn, { mode: 0o755 })
+      const patch = async (...options: readonly unknown[]): Promise<unknown> => {
+        const city = {
+          ansible_connection: 'local',
+          ansible_python_interpreter: '/usr/bin/python3',
+          psephos_options: options,
+          psephos_home: '/srv/town hall/',
+          psephos_accepts_outage: 'false',
+        }
+        await writeFile(
+          join(directory, 'inventory.json'),
+          JSON.stringify({ validators: { hosts: { city } } }),
+        )
+        return play(directory, '--tags', 'patch')
+      }
+
+      await assert.rejects(patch('--telephone', 0o301234567), /in quotes/)
+      await assert.rejects(patch('--name', "~ Ada's $HOME"), /need a reboot/)
+      const calls = await readFile(join(directory, 'calls'), 'utf8')
+      for (const call of ["[~ Ada's $HOME]", '[--can-stop]', '[stop][psephos@town hall]'])
+        assert.ok(calls.includes(call), `${call} is not in ${calls}`)
+    })
+  })
 
   it('founds a network, admits a clerk, patches one host at a time, and then changes nothing', function () {
     skipWithout(this, LINUX, program('ansible-playbook'), program('curl'))

@@ -4,11 +4,19 @@
  * beyond the specification.
  */
 import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { auditArchive, resultJson } from '../../core/election/index.ts'
 import { byDepth } from '../support/basics/depth.ts'
+import { pack, rehashed, unpack } from '../support/election/archive-files.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { runToolElection, type ToolElectionOptions } from '../support/election/tool-election.ts'
-import { beleniosTool, inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'
+import {
+  beleniosTool,
+  inToolDirectory,
+  isToolAtLeast,
+  requireBeleniosTool,
+} from '../support/programs/belenios-tool.ts'
 
 const named = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `Answer ${index + 1}`)
@@ -67,6 +75,22 @@ function audited(options: ToolElectionOptions): {
   })
 }
 
+describe('a ballot with a false signature', () => {
+  it("fails the audit, but the official tool only from 3.4 on, as the auditors' guide says", function () {
+    requireBeleniosTool(this)
+    const files = unpack(
+      readFileSync(join(import.meta.dirname, '../vectors/belenios/small-weights-blank.bel')),
+    )
+    const at = files.findLastIndex(({ text }) => text.startsWith('{"election_uuid"'))
+    const forged = files[at]!.text.replace(/(?<="signature":.*"response":")\d+/, '12345')
+    const archive = pack(rehashed(files, at, forged))
+
+    assert.equal(auditArchive(archive).ok, false)
+    const isRefused = refusedByTool(archive).some((complaint) => complaint.startsWith('verify:'))
+    assert.equal(isRefused, isToolAtLeast(3, 4))
+  })
+})
+
 describe('the audit accepts', () => {
   before(function () {
     requireBeleniosTool(this)
@@ -100,7 +124,7 @@ describe('the audit accepts', () => {
       wrongDecryption: true,
     }
     // Releases before 3.3.0 cannot compute a result from such decryptions.
-    const isNew = inToolDirectory((directory) => !/^(?:2|3\.[0-2])\b/.test(directory.must(['--version'])))
+    const isNew = isToolAtLeast(3, 3)
     const { archive, notes } = audited({ ...options, wrongDecryption: isNew })
     assert.match(notes, /^A08 the credential server's certificate/)
     if (!isNew) {
@@ -108,7 +132,8 @@ describe('the audit accepts', () => {
       return
     }
     assert.match(notes, /A16 event \d+ \(PartialDecryption\): trustee 2 sent wrong proofs/)
-    assert.deepEqual(refusedByTool(archive), [])
+    // From 3.4 on, the tool refuses every wrong decryption.
+    assert.equal(refusedByTool(archive).length, isToolAtLeast(3, 4) ? 1 : 0)
   })
 
   it('a weight of 0, a maximum above the number of answers, and an election without a question', () => {

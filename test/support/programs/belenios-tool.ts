@@ -22,6 +22,13 @@ export function requireBeleniosTool(context: Mocha.Context): void {
   skipWithout(context, BELENIOS_TOOL)
 }
 
+/** Whether the tool is of this release or a later one. */
+export function isToolAtLeast(major: number, minor: number): boolean {
+  const version = inToolDirectory((directory) => directory.must(['--version']))
+  const [ownMajor = 0, ownMinor = 0] = version.match(/\d+/g)!.map(Number)
+  return ownMajor > major || (ownMajor === major && ownMinor >= minor)
+}
+
 /** The outcome of a run of the tool. */
 export interface ToolRun {
   /** Whether the exit status was 0. */

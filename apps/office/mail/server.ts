@@ -1,11 +1,14 @@
 /** Connects to the office's mail server, sends e-mails, and interprets the server's answers (RFC 5321). */
-import { isIP } from 'node:net'
+import { once } from 'node:events'
+import { connect, isIP, type Socket } from 'node:net'
 import { hostname } from 'node:os'
 import { Readable } from 'node:stream'
 import { domainToASCII } from 'node:url'
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
+import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
 import { isFailure, OfficeError } from '../base/error.ts'
+import { loadSecureContext } from '../network/tls.ts'
 import type { OAuth } from './grants.ts'
 import { CONNECT_TIMEOUT_MS, REPLY_TIMEOUT_MS, STOP_TIMEOUT_MS } from './limits.ts'
 import { isThisMachine } from './loopback.ts'
@@ -70,7 +73,6 @@ export function connectionOptions({ host, port, encryption }: MailServer): SMTPC
     ignoreTLS: encryption === 'none' || isOptional,
     connectionTimeout: CONNECT_TIMEOUT_MS,
     greetingTimeout: CONNECT_TIMEOUT_MS,
-    dnsTimeout: CONNECT_TIMEOUT_MS,
     socketTimeout: REPLY_TIMEOUT_MS,
   }
 }
@@ -89,10 +91,13 @@ export class MailConnection {
   readonly #server: MailServer
   #isClosed = false
 
-  private constructor(server: MailServer) {
+  private constructor(server: MailServer, socket: Socket) {
     this.#server = server
+    const options = connectionOptions(server)
     this.#smtp = new SMTPConnection({
-      ...connectionOptions(server),
+      ...options,
+      connection: socket,
+      tls: options.ignoreTLS ? {} : { secureContext: loadSecureContext() },
       name: greetingName(hostname(), server.from),
       // Under the name XOAUTH2, nodemailer would skip the handler and send the token as a password.
       ...(server.oauth && { customAuth: { TOKEN: presentToken } }),
@@ -125,7 +130,7 @@ export class MailConnection {
   }
 
   static async #connect(server: MailServer, password: string): Promise<MailConnection> {
-    const connection = new MailConnection(server)
+    const connection = new MailConnection(server, await openSocket(server))
     const smtp = connection.#smtp
     try {
       await connection
@@ -238,6 +243,23 @@ export class MailConnection {
   }
 }
 
+/** Connects with the system's resolver. nodemailer would ask the DNS before the hosts file, even for `localhost`. */
+async function openSocket(server: MailServer): Promise<Socket> {
+  const { host, port } = server
+  const socket = connect({ host, port, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS })
+  try {
+    await once(socket, 'connect', { signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS) })
+    return socket
+  } catch (error) {
+    socket.destroy()
+    const { syscall, code } = error as NodeJS.ErrnoException
+    if (syscall === 'getaddrinfo')
+      throw new OfficeError('mail-host-unknown', `there is no server ${host}`, error)
+    const reason = code === 'ABORT_ERR' ? 'ETIMEDOUT' : code
+    throw new OfficeError('mail-unreachable', `${host}, port ${port} does not answer: ${reason}`, error)
+  }
+}
+
 /** Signs in by XOAUTH2, if the server offers it. */
 async function presentToken({
   auth,
@@ -327,7 +349,12 @@ function connectionError(server: MailServer, error: SMTPError): OfficeError {
   const at = `${host}, port ${port}`
   if (CERTIFICATE.test(originalCode) || /certificate|altnames/i.test(message))
     return new OfficeError('mail-certificate', `the certificate of ${at} is not valid: ${message}`, error)
-  if (code === 'EDNS') return new OfficeError('mail-host-unknown', `there is no server ${host}`, error)
+  if (/alert protocol version|unsupported protocol/.test(message))
+    return new OfficeError(
+      'mail-tls-old',
+      `${at} is too old: it offers no TLS 1.2 or later; ask its administrator to update it, or use another server`,
+      error,
+    )
   const isOtherProtocol =
     /SSL|TLS|EPROTO/.test(`${code} ${originalCode}`) || timeoutType === 'GREETING_TIMEOUT'
   if (isOtherProtocol || code === 'EPROTOCOL')

@@ -26,6 +26,10 @@ const RULES: readonly (readonly [RegExp, SmtpFailure])[] = [
   [/SubmissionQuotaExceeded|^5\.2\.0\b(?!.*\b(?:mailbox|size)\b).*\blimit\b/i, BUSY],
   // A quota alone can be that of the recipient's mailbox.
   [/\b(?:sending|relay|(?:daily|hourly) message) (?:limit|quota)\b/i, BUSY],
+  // The server is full or congested, or throttles the sender: Google with 4.7.28, Microsoft from 4.7.500 on.
+  [/^4\.(?:3\.[12]|4\.5|7\.(?:28|[5-8]\d\d))\b/, BUSY],
+  // Amazon SES, Postfix and Exim throttle without a status code of their own. 4.1 and 4.2 concern the recipient.
+  [/^4\.[^12].*\b(?:throttl|rate.?limit|too (?:much mail|many (?:messages|connections)))/i, BUSY],
   [/^4/, DEFERRED],
   // Microsoft 365 takes no more e-mails from a sender whose own mailbox is full, or who keeps causing errors.
   [/^5\.2\.(?:2\b.*STOREDRV\.Submission|25[1-5]\b)/i, ACCOUNT],

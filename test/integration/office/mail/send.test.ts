@@ -131,6 +131,15 @@ describe('a mailing', () => {
     ['421 for the sender', /^MAIL/, '421 4.4.2 too many in this minute', 'mail-busy'],
     ['the limit of a tenant', /^RCPT/, '550 5.7.233 over the limit for external mail', 'mail-busy'],
     ['the limit of a mailbox', /^\.$/, '550 5.4.5 enough for today', 'mail-busy'],
+    [
+      "Microsoft's limit on connections",
+      /^\.$/,
+      '432 4.3.2 Concurrent connections limit exceeded',
+      'mail-busy',
+    ],
+    ["Microsoft's throttling", /^RCPT/, '451 4.7.500 Server busy. Please try again later', 'mail-busy'],
+    ["Amazon's throttling", /^\.$/, '454 Throttling failure: Maximum sending rate exceeded', 'mail-busy'],
+    ["one mailbox's rate", /^RCPT/, '450 4.2.1 too many messages for this user', undefined],
     ['a refusal to greet', /^$/, '554 5.7.1 not from your network', 'mail-sender-refused'],
     ['a rule against the sender', /^RCPT/, '550 5.7.26 unauthenticated', undefined],
   ] as const)

@@ -1,6 +1,12 @@
 /** One connection to a mail server: what arrives there, and what is said when it refuses. */
 import { strict as assert } from 'node:assert'
+import { execFile } from 'node:child_process'
+import dns from 'node:dns'
+import { readFileSync } from 'node:fs'
 import { hostname } from 'node:os'
+import { join } from 'node:path'
+import { mock } from 'node:test'
+import { promisify } from 'node:util'
 import {
   addressKey,
   extractAddresses,
@@ -12,7 +18,10 @@ import {
   type MailServer,
 } from '../../../../apps/office/mail/server.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
+import { ROOT } from '../../../support/source/source-files.ts'
 
+const CERTIFICATE = join(ROOT, 'test/fixtures/certificates/local.pem')
+const KEY = join(ROOT, 'test/fixtures/certificates/local.key')
 const MAIL = { subject: 'Vote', text: 'Good day' }
 
 async function withServer(
@@ -161,6 +170,32 @@ describe('the mail server of an office', () => {
         { allowInsecureAuth: true, onAuth: (_auth, _session, done) => done(smtpRejection(number, words)) },
         ({ settings }) => assert.rejects(send({ ...settings, user: 'ada' }, 'secret'), { code }),
       ))
+
+  it("is trusted if one of the machine's authorities has signed its certificate", () =>
+    withServer(
+      { secure: true, cert: readFileSync(CERTIFICATE), key: readFileSync(KEY) },
+      async ({ settings }) => {
+        const program = `
+        const { MailConnection } = await import('./apps/office/mail/server.ts')
+        ;(await MailConnection.open(${JSON.stringify({ ...settings, encryption: 'tls' })}, '')).close()`
+        const options = { cwd: ROOT, env: { SSL_CERT_FILE: CERTIFICATE } }
+        await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', program], options)
+      },
+    ))
+
+  it('is called too old if it has only TLS 1.0', () =>
+    withServer(
+      { secure: true, minVersion: 'TLSv1', maxVersion: 'TLSv1', ciphers: 'DEFAULT@SECLEVEL=0' },
+      ({ settings }) => assert.rejects(send({ ...settings, encryption: 'tls' }), { code: 'mail-tls-old' }),
+    ))
+
+  it('is looked up in the hosts file before the DNS', () =>
+    withServer({}, async ({ settings }) => {
+      const answer = (_: string, done: (error: null, addresses: string[]) => void) =>
+        done(null, ['127.0.0.2'])
+      for (const name of ['resolve4', 'resolve6'] as const) mock.method(dns.Resolver.prototype, name, answer)
+      assert.equal(await send({ ...settings, host: 'localhost' }).finally(() => mock.restoreAll()), 'handed')
+    }))
 
   it('says in words why nothing can be sent', async () => {
     let port = 0

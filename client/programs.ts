@@ -2,6 +2,7 @@
  * The entry point of `psephos/client` for Node.js programs. Web pages get `browsers.ts` instead, which
  * exports the same names. A program reaches peers over TCP and WebSockets.
  */
+import { fetchLoopbackDirectly } from '../network/index.ts'
 import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'
 import { createClientTransport } from './connection/connect.ts'
@@ -15,6 +16,7 @@ const NODE: ClientPlatform = {
   openDatabase: openLevelDatabase,
   dials: 'web addresses such as https://vote.example.org/, TCP, and WebSockets',
   canDial: () => true,
+  fetchDesk: fetchLoopbackDirectly,
 }
 
 /** A light client: follows and verifies the headers of a network. */

@@ -60,6 +60,8 @@ export interface ClientPlatform
   readonly loadSecrets?: (needsBoth?: boolean) => Promise<unknown>
   /** The kinds of addresses that this platform can dial, for error messages. */
   readonly dials: string
+  /** Sends the requests to enrolment servers. Default: `fetch`. */
+  readonly fetchDesk?: OpenOptions['fetch']
 }
 
 /** The key of `await using`. If the platform lacks it, bundlers use the second symbol. */
@@ -135,7 +137,7 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
 
 /** Returns the voter's client of a session. */
 export function voterOf(session: Session): Voter {
-  const { network, trust, reader, close, last, loadSecrets } = session
+  const { network, trust, reader, close, last, loadSecrets, fetchDesk } = session
   const withSecrets = async <T>(part: Promise<T>): Promise<T> => (await Promise.all([part, loadSecrets()]))[0]
   const loadKernels = (): Promise<unknown> => {
     const { known, papers } = last
@@ -264,11 +266,11 @@ export function voterOf(session: Session): Voter {
     },
     prepareLogIn: async ({ election, earlierEntry }) =>
       (await withSecrets(loadLogIns())).prepareLogIn(reader(), election, earlierEntry),
-    readDesk: async (address) => (await loadLogIns()).readDesk(address, network),
+    readDesk: async (address) => (await loadLogIns()).readDesk(address, network, fetchDesk),
     logInAddress,
-    takeToken: async (logIn) => (await loadLogIns()).fetchToken(logIn),
-    handIn: async (entry) => (await loadLogIns()).handIn(reader(), entry),
-    askStanding: async (entry) => (await loadLogIns()).fetchEnrolmentStatus(entry),
+    takeToken: async (logIn) => (await loadLogIns()).fetchToken(logIn, fetchDesk),
+    handIn: async (entry) => (await loadLogIns()).handIn(reader(), entry, fetchDesk),
+    askStanding: async (entry) => (await loadLogIns()).fetchEnrolmentStatus(entry, fetchDesk),
     prepareExchange: async ({ election, credential }) =>
       (await withSecrets(loadLogIns())).prepareExchange(reader(), election, credential),
     verify: (receipt) => {
@@ -336,7 +338,9 @@ function headOf({ height, time, blockId, validators }: TrustedHead): Head {
 }
 
 /** The connection on which `LightClient` and `Voter` are built. */
-export interface Session extends Required<Pick<ClientPlatform, 'loadSecrets'>> {
+export interface Session
+  extends Required<Pick<ClientPlatform, 'loadSecrets'>>,
+    Pick<ClientPlatform, 'fetchDesk'> {
   readonly network: string
   readonly trust: TrustRoot
   /** Returns the reader; throws `closed` after `close`. */
@@ -349,7 +353,7 @@ export interface Session extends Required<Pick<ClientPlatform, 'loadSecrets'>> {
 /** Connects to the network that `options` describes. */
 export async function openSession(
   options: OpenOptions,
-  { canDial, openDatabase, dials, loadSecrets = async () => {}, ...platform }: ClientPlatform,
+  { canDial, openDatabase, dials, fetchDesk, loadSecrets = async () => {}, ...platform }: ClientPlatform,
 ): Promise<Session> {
   const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, onAway, fetch: send } = options
   const trust = parseTrustRoot(options)
@@ -386,6 +390,7 @@ export async function openSession(
     network: toHex(trust.networkId),
     trust,
     loadSecrets,
+    fetchDesk,
     last: { papers: [] },
     reader: () => {
       if (!isOpen) throw new PsephosError('closed', 'this client was closed; open another one')

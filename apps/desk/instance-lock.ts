@@ -19,6 +19,7 @@ import { readFile, rm } from 'node:fs/promises'
 import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { ignoreError } from '../../core/base/index.ts'
+import { fetchDirectly } from '../../network/index.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
 import { changeFile, html, OfficeError, printable, unreadable, unwritable } from '../office/base/index.ts'
 import { drawForwarding } from './bare-page.ts'
@@ -102,7 +103,7 @@ async function findRunningDesk(page: string, waitMs: number): Promise<string | u
   if (url === undefined) return undefined
 
   const signal = AbortSignal.timeout(waitMs)
-  const ask = (): Promise<Response> => fetch(url, { signal, redirect: 'manual' })
+  const ask = (): Promise<Response> => fetchDirectly(url, { signal, redirect: 'manual' })
   // A desk that begins to stop closes the connections whose requests it has not read yet.
   const answer = await ask().catch(ask).catch(ignoreError)
   if (answer === undefined) return signal.aborted && hasProcess(page) ? url : undefined

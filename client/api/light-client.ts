@@ -69,7 +69,7 @@ export interface OpenOptions extends Abortable {
   readonly onAway?: () => void
   /**
    * The function that sends requests to web addresses. Supply your own to use a proxy, for example. Default:
-   * the platform's own `fetch`.
+   * the platform's own `fetch`, but in Node.js without a proxy for loopback.
    */
   readonly fetch?: (address: string, request: RequestInit) => Promise<Response>
 }

@@ -6,6 +6,7 @@ import {
   createHttpAndLibp2pTransport,
   createLibp2pTransport,
   type Fetch,
+  fetchLoopbackDirectly,
   loadFailureExplainer,
   type Transport,
 } from '../../network/index.ts'
@@ -128,7 +129,10 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
 }
 
 /** Creates the transport of a client in Node.js, which reaches peers over HTTP and libp2p. */
-export async function createClientTransport(networkId: Uint8Array, send?: Fetch): Promise<Transport> {
+export async function createClientTransport(
+  networkId: Uint8Array,
+  send: Fetch = fetchLoopbackDirectly,
+): Promise<Transport> {
   return createHttpAndLibp2pTransport(
     networkId,
     () => createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false }),
@@ -138,9 +142,9 @@ export async function createClientTransport(networkId: Uint8Array, send?: Fetch)
 }
 
 /** Wraps `fetch`, so that the error of a redirect names its target. */
-function refuseRedirects(send: Fetch | undefined): Fetch {
+function refuseRedirects(send: Fetch): Fetch {
   return async (address, request) => {
-    const response = await (send ?? fetch)(address, { ...request, redirect: 'manual' })
+    const response = await send(address, { ...request, redirect: 'manual' })
     if (![301, 302, 303, 307, 308].includes(response.status)) return response
 
     await response.body?.cancel().catch(() => undefined)

@@ -43,12 +43,12 @@ export async function readDesk(address: string, network: string, via?: Fetch): P
 }
 
 /** Asks an enrolment server whether it already has an entry for the person who has logged in. */
-export async function fetchEnrolmentStatus({
-  desk: address,
-  ...entry
-}: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding> {
+export async function fetchEnrolmentStatus(
+  { desk: address, ...entry }: LoggedIn & { readonly desk: string },
+  via?: Fetch,
+): Promise<EnrolmentStanding> {
   const desk = enrolmentServerAddress(address)
-  const answer = await sendRequest(desk, 'standing', entryText(entry))
+  const answer = await sendRequest(desk, 'standing', entryText(entry), via)
   const { enrolled, isOwn } = (answer.json ?? {}) as Fields
   if (answer.isOk && typeof enrolled === 'boolean' && typeof isOwn === 'boolean') return { enrolled, isOwn }
   throw rejectionError(desk, answer)

@@ -40,6 +40,8 @@ const DECODERS = new Map<string, () => Transform>([
   ['zstd', zlib.createZstdDecompress],
 ])
 
+// The global agents would obey `NODE_USE_ENV_PROXY`.
+const PLAIN_AGENT = new http.Agent({ keepAlive: true })
 const TLS_AGENT = new https.Agent({ keepAlive: true })
 
 /** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */
@@ -111,11 +113,13 @@ async function send(url: URL, headers: Record<string, string>, signal: AbortSign
     }
   }
 
-  const [{ get }, tls] =
-    url.protocol === 'https:' ? [https, { agent: TLS_AGENT, secureContext: loadSecureContext() }] : [http, {}]
+  const [{ get }, route] =
+    url.protocol === 'https:'
+      ? [https, { agent: TLS_AGENT, secureContext: loadSecureContext() }]
+      : [http, { agent: PLAIN_AGENT }]
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
     // If the server switches protocols, the request closes with neither a response nor an error.
-    get(url, { headers, signal, ...tls }, resolve)
+    get(url, { headers, signal, ...route }, resolve)
       .on('error', reject)
       .on('close', () => reject(new Error('the request closed without a response')))
   })

@@ -4,7 +4,7 @@
  */
 import querystring from 'node:querystring'
 import type * as Undici from 'undici'
-import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
+import { FAMILY_ATTEMPT_MS, fetchDirectly } from '../../../network/index.ts'
 import { TLS_CONNECT_MS } from '../base/limits.ts'
 import { ProxyError, proxyFor } from './proxy.ts'
 import { loadSecureContext } from './tls.ts'
@@ -15,7 +15,7 @@ const agents = new Map<string | undefined, Undici.Dispatcher>()
 /** Fetches like `fetch`, with the machine's proxy and certificate authorities. */
 export async function fetchThroughProxy(address: string | URL, init?: RequestInit): Promise<Response> {
   const url = new URL(address)
-  if (url.protocol !== 'https:' && proxyFor(url) === undefined) return fetch(address, init)
+  if (url.protocol !== 'https:' && proxyFor(url) === undefined) return fetchDirectly(address, init)
   return sendThroughProxy(url, ({ fetch }, dispatcher) =>
     fetch(url, { ...(init as object), dispatcher }),
   ) as unknown as Promise<Response>

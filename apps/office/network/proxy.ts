@@ -5,14 +5,16 @@
  * Unlike curl, this never sends loopback through a proxy, lets `NO_PROXY` name ports, and refuses SOCKS.
  */
 import { BlockList, isIP } from 'node:net'
-import { isWebAddress } from '../../../network/index.ts'
-import { parseListenAddress } from '../../../node/system/index.ts'
+import { isLoopbackUrl, isWebAddress } from '../../../network/index.ts'
 
 /** The variables for each scheme. The first one that is set counts. */
 const VARIABLES: Readonly<Record<string, readonly string[]>> = {
   'https:': ['https_proxy', 'HTTPS_PROXY', 'all_proxy', 'ALL_PROXY'],
   'http:': ['http_proxy', 'all_proxy', 'ALL_PROXY'],
 }
+
+/** The port that curl assumes. */
+const DEFAULT_PROXY_PORT = '1080'
 
 /** The proxy cannot be used. The message names the cause and the cure, and never the password. */
 export class ProxyError extends Error {
@@ -32,8 +34,10 @@ export function proxyFor(url: URL, env: NodeJS.ProcessEnv = process.env): URL | 
     )
   const address = text.includes('://') ? text : `http://${text}`
   const proxy = /^https?:/i.test(address) && URL.parse(address)
-  if (proxy && proxy.pathname + proxy.search + proxy.hash === '/') return proxy
-  throw new ProxyError(`${variable} is malformed; set it to an address like http://proxy.example:3128`)
+  if (!proxy || proxy.pathname + proxy.search + proxy.hash !== '/')
+    throw new ProxyError(`${variable} is malformed; set it to an address like http://proxy.example:3128`)
+  if (proxy.protocol === 'http:' && !/:\d+\/?$/.test(address)) proxy.port = DEFAULT_PROXY_PORT
+  return proxy
 }
 
 /**
@@ -61,10 +65,11 @@ export function findBypass(address: string, env: NodeJS.ProcessEnv = process.env
   }
 }
 
-function isExempt({ hostname, port, protocol }: URL, env: NodeJS.ProcessEnv): boolean {
-  const number = Number(port || (protocol === 'http:' ? 80 : 443))
-  if (parseListenAddress(`${hostname}:${number}`)?.isLoopback) return true
+function isExempt(url: URL, env: NodeJS.ProcessEnv): boolean {
+  if (isLoopbackUrl(url)) return true
 
+  const { hostname, port, protocol } = url
+  const number = Number(port || (protocol === 'http:' ? 80 : 443))
   const host = hostname.replace(/^\[|\]$/g, '').toLowerCase()
   const entries = (env.no_proxy || env.NO_PROXY || '').toLowerCase().split(/[,\s]+/)
   return entries.some((entry) => covers(entry, host, number))

@@ -7,9 +7,17 @@ function isProxied(authority: string, NO_PROXY = ''): boolean {
 
 describe('the choice of the proxy', () => {
   it('leaves out loopback', () => {
-    for (const host of ['localhost', '127.0.0.1:8443', '127.8.9.1', '[::1]'])
+    for (const host of [
+      'localhost',
+      'vote.localhost.',
+      '127.0.0.1:8443',
+      '127.8.9.1',
+      '[::1]',
+      '[::ffff:127.0.0.1]',
+    ])
       assert.ok(!isProxied(host), host)
-    for (const host of ['vote.example', '192.0.2.1', '[2001:db8::1]']) assert.ok(isProxied(host), host)
+    for (const host of ['vote.example', 'localhost.example', '192.0.2.1', '[2001:db8::1]'])
+      assert.ok(isProxied(host), host)
   })
 
   it('reads the variables in the order of curl', () => {
@@ -19,6 +27,8 @@ describe('the choice of the proxy', () => {
     assert.equal(hostFor('https', { HTTPS_PROXY: '', ALL_PROXY: 'c:1', http_proxy: 'd:1' }), 'c:1')
     assert.equal(hostFor('http', { ALL_PROXY: 'c:1', http_proxy: 'd:1' }), 'd:1')
     assert.equal(hostFor('http', { HTTPS_PROXY: 'b:1', HTTP_PROXY: 'e:1' }), undefined)
+    assert.equal(hostFor('https', { HTTPS_PROXY: 'http://me:1234@b/' }), 'b:1080')
+    assert.equal(hostFor('https', { HTTPS_PROXY: 'b:80' }), 'b')
   })
 
   it("leaves a voter's command only the proxy's addresses, loopback and the hosts in NO_PROXY", () => {

@@ -21,7 +21,7 @@ export async function run(cwd: string, command: string, ...args: readonly string
 /** Makes a directory a project, and installs a tarball or a git URL in it. */
 export async function install(project: string, source: string): Promise<void> {
   await writeFile(join(project, 'package.json'), '{ "type": "module", "private": true }')
-  await run(project, 'npm', 'install', ...NPM_FLAGS, source)
+  await run(project, 'npm', 'install', ...NPM_FLAGS, '--allow-git=root', source)
 }
 
 /** Compiles a project's files under `--strict`. The compiler checks the package's declarations, too. */

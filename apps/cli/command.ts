@@ -154,10 +154,12 @@ export class Command extends Base {
 
   /** Adds the option `--page`. It takes one address each time, so that no argument is taken for a further one. */
   votersPage(text: string): this {
-    return this.option('--page <address>', text, (value, before: readonly string[] = []) => [
-      ...before,
-      value,
-    ])
+    return this.repeatable('--page <address>', text)
+  }
+
+  /** Adds an option whose values are collected in a list. */
+  repeatable(flags: string, text: string): this {
+    return this.option(flags, text, (value, before: readonly string[] = []) => [...before, value])
   }
 
   listOfPeople(): this {

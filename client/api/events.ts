@@ -1,13 +1,16 @@
 /** The events of a network, as `LightClient.events`, `psephos light events` and `api/events` give them. */
 
-/** Which events a listener gets. With a filter, it gets no events of offices or of the protocol. */
+/**
+ * Which events a listener gets. An event must match one value of each given filter. With a filter, there are no
+ * events of offices or of the protocol.
+ */
 export interface EventOptions {
   /** The cursor of the last event that was handled, or `now`. Default: all events since the genesis. */
   readonly after?: string | undefined
-  /** The id of an election, poll or series, which also selects its corrected copies. It need not exist yet. */
-  readonly election?: string | undefined
-  /** The public key of the administrator that drafted the elections, in hexadecimal. */
-  readonly organiser?: string | undefined
+  /** The ids of elections, polls or series, which also select their corrected copies. They need not exist yet. */
+  readonly election?: string | readonly string[] | undefined
+  /** The public keys of the administrators that drafted the elections, in hexadecimal. */
+  readonly organiser?: string | readonly string[] | undefined
 }
 
 /** Something that happened on a network. Later releases may add types. */

@@ -23,6 +23,7 @@ type Kind =
   | 'a function'
   | 'an array'
   | 'an array of strings'
+  | 'a string or an array of strings'
   | "the file's bytes, as a Uint8Array"
   | 'an AbortSignal'
   | 'the result of election()'
@@ -34,6 +35,7 @@ const KINDS: Readonly<Record<Kind, (value: unknown) => boolean>> = {
   'a function': (value) => typeof value === 'function',
   'an array': Array.isArray,
   'an array of strings': isTexts,
+  'a string or an array of strings': (value) => isTexts([value].flat()),
   "the file's bytes, as a Uint8Array": ArrayBuffer.isView,
   'an AbortSignal': (value) => 'aborted' in Object(value),
   'the result of election()': (value) => 'uuid' in Object(value),
@@ -54,6 +56,7 @@ type Methods<T> = {
 }
 
 const TEXT = 'a string'
+const TEXTS = 'a string or an array of strings'
 const BYTES = "the file's bytes, as a Uint8Array"
 const ELECTION = 'the result of election()'
 const SIGNAL = { signal: ['an AbortSignal'] } as const
@@ -91,7 +94,7 @@ export const LIGHT: Methods<LightClient> = {
   head: [],
   sync: [SIGNAL],
   blocks: [{ ...SIGNAL, from: ['a number'] }],
-  events: [{ ...SIGNAL, after: [TEXT], election: [TEXT], organiser: [TEXT] }],
+  events: [{ ...SIGNAL, after: [TEXT], election: [TEXTS], organiser: [TEXTS] }],
   transactions: ['a number', SIGNAL],
   close: [],
 }

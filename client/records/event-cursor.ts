@@ -1,7 +1,8 @@
 /** Orders events, and says how far a listener has come. */
 
-import { compact, includesAll } from '../../core/base/index.ts'
+import { compact, setOf, unique } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
+import { MAX_LIVE_ELECTIONS } from '../../core/ledger/index.ts'
 import type { EventOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
 
@@ -16,7 +17,8 @@ export interface EventCursor {
 
 export const FIRST_CURSOR: EventCursor = { place: [0, 0, 0], owed: [] }
 const NETWORK_DIGITS = 16
-const CURSOR = /^[0-9a-f]{16}(?:-\d{1,15}){3,}$/
+/** Only a live election can be owed. */
+const CURSOR = new RegExp(`^[0-9a-f]{16}(?:-\\d{1,15}){3}(?:-\\d{1,7}){0,${MAX_LIVE_ELECTIONS}}$`)
 
 export function comparePlaces(a: EventPlace, b: EventPlace): number {
   return a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
@@ -51,6 +53,17 @@ export function advanceCursor(
   return { ...cursor, owed: cursor.owed.filter((subject) => subject !== place[1]) }
 }
 
+/** Whether a block is older than the cursor. Its turnouts would then take the listener back in time. */
+export function isBeforeCursor(blockTime: number, { place }: EventCursor): boolean {
+  return blockTime < place[0]
+}
+
+/** Drops the owed subjects that cannot fail late. `overdue` must be of a block that is not before the cursor. */
+export function trimCursor({ place, owed }: EventCursor, overdue: readonly EventPlace[]): EventCursor {
+  const subjects = setOf(overdue, ([, subject]) => subject)
+  return { place, owed: owed.filter((subject) => subjects.has(subject)) }
+}
+
 export function formatCursor(network: string, { place, owed }: EventCursor): string {
   return [network.slice(0, NETWORK_DIGITS), ...place, ...owed].join('-')
 }
@@ -63,15 +76,17 @@ export interface EventSelection {
 
 /** Checks a listener's options. Throws a `RangeError`, or `wrong-network`. */
 export function selectEvents(network: string, { after, election, organiser }: EventOptions): EventSelection {
-  if (election !== undefined && !isUuid(election))
+  const ids = election === undefined ? undefined : [election].flat()
+  if (ids?.length === 0 || ids?.some((id) => !isUuid(id)))
     throw new RangeError('"election" is not the id of an election, poll or series')
-  if (organiser !== undefined && !/^[0-9a-f]{64}$/.test(organiser))
+  const keys = organiser === undefined ? undefined : [organiser].flat()
+  if (keys?.length === 0 || keys?.some((key) => !/^[0-9a-f]{64}$/.test(key)))
     throw new RangeError(`"organiser" is not an administrator's public key; give its 64 hexadecimal digits`)
 
-  const wanted = compact([election, organiser && organiserName(organiser)])
+  const filters = compact([ids, keys?.map(organiserName)]).map((names) => new Set(names))
   return {
     after: after === 'now' ? after : parseCursor(network, after),
-    wants: (names) => includesAll(names, wanted),
+    wants: (names) => filters.every((filter) => names.some((name) => filter.has(name))),
   }
 }
 
@@ -92,5 +107,5 @@ function parseCursor(network: string, text: string | undefined): EventCursor {
       `the cursor is of network ${prefix}, not ${network.slice(0, NETWORK_DIGITS)}`,
     )
   const [time = 0, subject = 0, rank = 0, ...owed] = fields.map(Number)
-  return { place: [time, subject, rank], owed }
+  return { place: [time, subject, rank], owed: unique(owed) }
 }

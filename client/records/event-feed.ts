@@ -20,6 +20,7 @@ import {
   type ElectionRecord,
   eligibleOf,
   hasEnded,
+  isElectorateOfIncompletePoll,
   isOpenOrAwaitingCount,
   isTransactionProved,
   type KnownRecord,
@@ -48,6 +49,7 @@ import {
   type EventSelection,
   FIRST_CURSOR,
   formatCursor,
+  isBeforeCursor,
   type NamedEvent,
   organiserName,
   type PlacedEvent,
@@ -57,6 +59,12 @@ import { NetworkEvents, type UnsentEvent } from './network-events.ts'
 
 /** What has happened since the last read. */
 export interface EventBatch {
+  /** The time of the block up to which the feed has read. */
+  readonly time: number
+  /** Whether that block is older than the feed's cursor. The batch then has no turnouts. */
+  readonly isBehind: boolean
+  /** The places of the failures that can still come late. */
+  readonly overdue: readonly EventPlace[]
   readonly events: readonly (PlacedEvent<NetworkEvent> & {
     readonly cursor: EventCursor
     readonly overdue: readonly EventPlace[]
@@ -94,6 +102,8 @@ export class EventFeed {
   /** By uuid: the ids that each election hands on to its copies, and the time of its first copy's draft. */
   readonly #ids = new Map<string, readonly string[]>()
   readonly #copiedAt = new Map<string, number>()
+  /** By a poll's id: the organiser that first used the id. Undefined if an election first had it as its uuid. */
+  readonly #pollOrganisers = new Map<string, string | undefined>()
   #cursor: EventSelection['after']
   /** The greatest height from which a record is known. */
   #highest = 0
@@ -146,7 +156,8 @@ export class EventFeed {
     }
 
     const stamp = { time: header.time, cursor: formatCursor(network, cursor) }
-    for (const [, followed] of wanted) updateTurnout(followed, stamp)
+    const isBehind = isBeforeCursor(header.time, cursor)
+    if (!isBehind) for (const [, followed] of wanted) updateTurnout(followed, stamp)
     const turnouts = wanted.flatMap(([, { record, names, turnout }]) =>
       turnout && isOpenOrAwaitingCount(record) && this.#wants(names) ? turnout : [],
     )
@@ -157,7 +168,7 @@ export class EventFeed {
     }
     this.#cursor = cursor
     this.height = header.height
-    return { events, turnouts }
+    return { time: header.time, isBehind, overdue, events, turnouts }
   }
 
   #follow(index: number, record: ElectionRecord, readAt: number): void {
@@ -165,14 +176,20 @@ export class EventFeed {
     const { corrects } = companionOf(record)
     // A copy's uuid is free, so only its original says to which poll it belongs.
     const poll = corrects === undefined ? compact([pollIdIn(draft.uuid)]) : []
-    const isElectorate = ending === undefined || ending.electorates !== undefined
+    const organiser = organiserName(toHex(administrator))
+    const firstId = poll[0] ?? draft.uuid
+    if (!this.#pollOrganisers.has(firstId)) this.#pollOrganisers.set(firstId, poll[0] && organiser)
+    // The ledger marks electorates only at the last of their drafts, and one can end before that.
+    const isElectorate = isElectorateOfIncompletePoll(record)
+      ? this.#pollOrganisers.get(firstId) === organiser
+      : ending === undefined || ending.electorates !== undefined
     const inherited = this.#ids.get(corrects ?? '') ?? []
     const ids = compact([draft.uuid, seriesIdIn(draft.uuid), isElectorate && poll[0], ...inherited])
     this.#ids.set(draft.uuid, ids)
     if (corrects && safeguards && !this.#copiedAt.has(corrects))
       this.#copiedAt.set(corrects, safeguards.draftedAt)
 
-    const names = [...ids, organiserName(toHex(administrator))]
+    const names = [...ids, organiser]
     this.#followed.set(index, {
       liveAt: 0,
       ...this.#followed.get(index),
@@ -193,7 +210,7 @@ export class EventFeed {
       .map(({ time, rank, isLate = false, event }) => ({
         place: [time, index + 1, rank] as const,
         isLate,
-        // A poll is confirmed only after the last of its drafts.
+        // Another administrator may have used the poll's id first.
         names: event.type === 'drafted' ? [...names, ...claimed] : names,
         event: { ...event, ...about },
       }))

@@ -18,6 +18,10 @@ export async function* followEvents(
   const feed = new EventFeed(reader, selectEvents(toHex(reader.trust.networkId), options))
   let batch = await unlessEnded(() => retryWhileBusy(reader, () => feed.read())).catch(explainNoPeer)
   let told = new Set<unknown>()
+  if (batch.isBehind)
+    open().onWarning?.(
+      `the peers' newest block (${new Date(batch.time).toISOString()}) is older than the cursor; waiting until they catch up`,
+    )
 
   const watch = new ElectionWatch(reader, 'record', feed.height, false)
   const isDue = (): boolean => watch.changedAt() > feed.height

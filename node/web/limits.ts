@@ -111,7 +111,7 @@ export const MAX_SESSION_MEGABYTES = 4
  * the slowest connection.
  */
 export const READING_MS = 300_000
-/** Maximum total size, in bytes, of the large responses that clients have not read yet. */
+/** Maximum total size, in bytes, of the large responses and events that clients have not read yet. */
 export const MAX_UNREAD_BYTES: number = 256 * MIB
 /**
  * Maximum total size, in bytes, of the large responses that the clients at one IP address have not read yet.
@@ -202,8 +202,8 @@ export const LISTENERS = { atOnce: 2048, atOncePerHost: 64, waiting: 0, waitingP
 export const LISTENER_TURN = { listeners: 40, pauseMs: 8 } as const
 /** How long a listener gets nothing at most: less than `silenceMs`, and than the time limits of proxies. */
 export const LISTENER_PING_MS = 20_000
-/** Maximum number of past events that are sent to a listener before it has read the earlier ones. */
-export const LISTENER_PART_EVENTS = 64
+/** Maximum size of the events that wait for a listener to read them, without the last one. */
+export const LISTENER_PART_BYTES: number = 16 * KIB
 /** Maximum number of a block's transactions that are described between two pauses. */
 export const TRANSACTIONS_PER_SLICE = 16
 /**
@@ -219,7 +219,8 @@ export const THREAD_NICENESS = 5
 export const THREAD_YOUNG_MIB = 24
 /**
  * Maximum size of the thread's old generation, far above its needs. With a larger one, V8 lets the heap grow
- * to four times its live objects, and closed connections keep their memory until they are collected.
+ * to four times its live objects, and closed connections keep their memory until they are collected. V8 has one
+ * `--max-old-space-size` for all threads, so an operator who sets it replaces this limit.
  */
 export const THREAD_OLD_MIB = 1024
 /**

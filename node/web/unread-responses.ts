@@ -16,14 +16,21 @@ export class UnreadResponses {
     if (call.isClosed) return false
     if (bytes <= SMALL_RESPONSE_BYTES) return true
 
-    const held = { host, end: call.abort }
-    if (!this.#quota.tryReserve(held, Math.min(bytes, MAX_UNREAD_HOST_BYTES))) return false
+    const release = this.tryHold(host, bytes, call)
+    if (release === undefined) return false
 
     const timer = setTimeout(call.abort, READING_MS)
     call.onClose(() => {
       clearTimeout(timer)
-      this.#quota.release(held)
+      release()
     })
     return true
+  }
+
+  /** Counts bytes until the returned function is called. Returns undefined if they would exceed the limits. */
+  tryHold(host: string, bytes: number, call: HttpCall): (() => void) | undefined {
+    const held = { host, end: call.abort }
+    const isHeld = this.#quota.tryReserve(held, Math.min(bytes, MAX_UNREAD_HOST_BYTES))
+    return isHeld ? () => this.#quota.release(held) : undefined
   }
 }

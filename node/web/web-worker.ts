@@ -59,7 +59,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
   const isProxied = settings.certificate === undefined && settings.acme === undefined
   const read = await openApiReader({ genesis, networkId }, (...query) => rpc.queryNodeForApi(...query))
   const { value: feed } = await read(async (client) => ok(client.eventFeed()))
-  const events = new EventStreams(feed, toHex(networkId), (error) =>
+  const events = new EventStreams(feed, toHex(networkId), rpc.unread, (error) =>
     log('error', 'the events cannot be read', { reason: reasonOf(error) }),
   )
   const site: ServedSite = {

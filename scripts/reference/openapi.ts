@@ -159,7 +159,7 @@ function events({ typeOf }: TypeCompiler, schemas: TypeSchemas): RoutePaths {
   return route(
     'Events',
     '/api/events',
-    'Streams the events. Each has its cursor as `id`, and its JSON as `data`. The header `Last-Event-ID` replaces `after`.',
+    'Streams the events. Each has its cursor as `id`, and its JSON as `data`. The header `Last-Event-ID` replaces `after`. Repeat a filter for each of its values.',
     {
       200: response('The stream, which never ends.', TEXT, 'text/event-stream'),
       400: response('A parameter is malformed, or the cursor is of another network.', failure),
@@ -168,7 +168,7 @@ function events({ typeOf }: TypeCompiler, schemas: TypeSchemas): RoutePaths {
     },
     {
       parameters: Object.entries(options).map(([name, { description = '' }]) =>
-        query(name, 'optional', description),
+        query(name, 'optional', description, name === 'after' ? TEXT : { type: 'array', items: TEXT }),
       ),
     },
   )

@@ -54,10 +54,13 @@ follow from there, and a fork that former validators have signed no longer stops
       '--after <cursor>',
       'the cursor of the last event that was handled, or "now" (default: all events)',
     )
-    .option('--election <id>', 'only the events of this election, poll, series or meeting')
-    .option(
+    .repeatable(
+      '--election <id>',
+      'only the events of this election, poll, series or meeting; can be repeated',
+    )
+    .repeatable(
       '--organiser <key>',
-      "only the events of the elections that this administrator's public key drafted",
+      "only the events of the elections that this administrator's public key drafted; can be repeated",
     )
     .explain(`
 The client derives the events from certified state, so no peer can invent one. It downloads no ballots. The

@@ -183,20 +183,22 @@ export async function runLightEvents(
 /** Warns of a filter that matches nothing yet, because a typing error would look like a quiet network. */
 async function warnOfUnknownFilters(
   client: Client,
-  { election, organiser }: EventOptions,
+  { election = [], organiser = [] }: EventOptions,
   context: CommandContext,
 ): Promise<void> {
-  if (election !== undefined && isUuid(election)) {
-    const group = await asResult(client.group(election))
+  for (const id of [election].flat().filter(isUuid)) {
+    const group = await asResult(client.group(id))
     if (!group.ok && group.error.code === 'unknown-election')
-      context.warn(`found no election with the id ${election}; waiting until it is drafted`)
+      context.warn(`found no election with the id ${id}; waiting until it is drafted`)
   }
 
-  const key = organiser?.length === 64 ? fromHex(organiser) : undefined
-  if (key === undefined) return
-  const genesis = await asResult(client.genesis())
-  if (genesis.ok && genesis.value.nameOf('administrator', key) === undefined)
-    context.warn(`found no administrator with the key ${organiser}; waiting until one joins`)
+  for (const text of [organiser].flat()) {
+    const key = text.length === 64 ? fromHex(text) : undefined
+    if (key === undefined) continue
+    const genesis = await asResult(client.genesis())
+    if (genesis.ok && genesis.value.nameOf('administrator', key) === undefined)
+      context.warn(`found no administrator with the key ${text}; waiting until one joins`)
+  }
 }
 
 export async function runLightBlock(

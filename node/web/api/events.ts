@@ -1,7 +1,8 @@
 /**
  * Serves `api/events` as Server-Sent Events. One feed reads each block for all listeners, and each event is
  * serialised once. A listener is only a position in the shared log, so nothing piles up behind a slow one. The
- * table of connections drops a listener that stops reading.
+ * table of connections drops a listener that stops reading. A listener whose cursor is ahead of this node waits,
+ * because `EventSource` gives up after a refusal.
  */
 
 import { PsephosError } from '../../../client/index.ts'
@@ -13,15 +14,18 @@ import {
   type EventSelection,
   FIRST_CURSOR,
   formatCursor,
+  isBeforeCursor,
   type NamedEvent,
   type NetworkEvent,
   selectEvents,
+  trimCursor,
 } from '../../../client/records/index.ts'
 import { RequestQueue } from '../../system/request-queue.ts'
 import type { HttpCall } from '../connections/call.ts'
 import { DATA_HEADERS } from '../headers.ts'
-import { LISTENER_PART_EVENTS, LISTENER_PING_MS, LISTENER_TURN, LISTENERS, RETRY_AFTER_S } from '../limits.ts'
+import { LISTENER_PART_BYTES, LISTENER_PING_MS, LISTENER_TURN, LISTENERS, RETRY_AFTER_S } from '../limits.ts'
 import type { RpcOutcome } from '../rpc.ts'
+import type { UnreadResponses } from '../unread-responses.ts'
 import { type ApiResponse, createErrorResponse, createUnavailableResponse } from './routes.ts'
 
 const HEADERS = {
@@ -36,10 +40,10 @@ const PING = Buffer.from(':\n\n')
 /** The last serialisation of each event. Listeners that have caught up have the same cursor, and so share it. */
 const frames = new WeakMap<NetworkEvent, { readonly cursor: string; readonly bytes: Buffer }>()
 
-function frameOf(event: NetworkEvent, cursor: string): Buffer {
+function frameOf(event: NetworkEvent, cursor: string, time: number): Buffer {
   const known = frames.get(event)
   if (known?.cursor === cursor) return known.bytes
-  const bytes = Buffer.from(`id: ${cursor}\ndata: ${JSON.stringify({ ...event, cursor })}\n\n`)
+  const bytes = Buffer.from(`id: ${cursor}\ndata: ${JSON.stringify({ ...event, time, cursor })}\n\n`)
   frames.set(event, { cursor, bytes })
   return bytes
 }
@@ -47,6 +51,7 @@ function frameOf(event: NetworkEvent, cursor: string): Buffer {
 export class EventStreams {
   readonly #feed: Pick<EventFeed, 'read'>
   readonly #network: string
+  readonly #unread: UnreadResponses
   readonly #onFault: (error: unknown) => void
   readonly #slots = new RequestQueue(LISTENERS)
   /** Each listener's function that ends its wait. */
@@ -55,9 +60,10 @@ export class EventStreams {
   readonly #due = new Set<HttpCall>()
   #nextTurn: NodeJS.Timeout | undefined
   readonly #log: EventBatch['events'][number][] = []
-  /** The present turnouts, with the number of the read that brought each. */
-  #turnouts = new Map<NamedEvent<NetworkEvent>, number>()
-  #reads = 0
+  #head: Pick<EventBatch, 'time' | 'overdue'> = { time: 0, overdue: [] }
+  /** The present turnouts, numbered and sorted in the order in which they came. */
+  #turnouts: (readonly [NamedEvent<NetworkEvent>, number])[] = []
+  #lastTurnout = 0
   #pings = 0
   #isStale = true
   /** Whether the last read has failed, so that the log may be old. */
@@ -65,7 +71,13 @@ export class EventStreams {
   #reading: Promise<void> | undefined
 
   /** `feed` has all events from the genesis on. */
-  constructor(feed: Pick<EventFeed, 'read'>, network: string, onFault: (error: unknown) => void) {
+  constructor(
+    feed: Pick<EventFeed, 'read'>,
+    network: string,
+    unread: UnreadResponses,
+    onFault: (error: unknown) => void,
+  ) {
+    this.#unread = unread
     this.#onFault = onFault
     this.#feed = feed
     this.#network = network
@@ -90,12 +102,17 @@ export class EventStreams {
     if ([...query.keys()].some((name) => !['after', 'election', 'organiser'].includes(name)))
       return createErrorResponse('invalid-parameter', 'give only "after", "election" and "organiser"')
 
+    if (query.getAll('after').length > 1)
+      return createErrorResponse('invalid-parameter', 'give "after" only once')
+
     const after = call.headers['last-event-id']
+    const filter = (name: string): string[] | undefined => (query.has(name) ? query.getAll(name) : undefined)
     let selection: EventSelection
     try {
       selection = selectEvents(this.#network, {
-        ...Object.fromEntries(query),
-        ...(after && { after: String(after) }),
+        after: after ? String(after) : (query.get('after') ?? undefined),
+        election: filter('election'),
+        organiser: filter('organiser'),
       })
     } catch (error) {
       if (!(error instanceof RangeError || error instanceof PsephosError)) throw error
@@ -118,8 +135,8 @@ export class EventStreams {
       this.#listeners.get(call)?.()
       this.#listeners.delete(call)
     })
-    // The stream only ends with an error, when the listener has left.
-    await call.stream(HEADERS, this.#listen(call, selection)).catch(() => undefined)
+    // The stream fails when the listener has left.
+    await call.stream(HEADERS, this.#listen(host, call, selection)).catch(() => undefined)
     return 'done'
   }
 
@@ -128,13 +145,15 @@ export class EventStreams {
     const readAll = async (): Promise<void> => {
       while (this.#isStale) {
         this.#isStale = false
-        const { events, turnouts } = await this.#feed.read()
+        const { events, turnouts, time, overdue } = await this.#feed.read()
         this.#hasFailed = false
         for (const placed of events) this.#log.push(placed)
-        const read = ++this.#reads
-        const numbered = turnouts.map((turnout) => [turnout, this.#turnouts.get(turnout) ?? read] as const)
-        this.#turnouts = new Map(numbered.sort((a, b) => b[1] - a[1]))
-        if (events.length > 0 || numbered[0]?.[1] === read) this.#wakeListeners()
+        this.#head = { time, overdue }
+        const [numbers, last] = [new Map(this.#turnouts), this.#lastTurnout]
+        this.#turnouts = turnouts
+          .map((turnout) => [turnout, numbers.get(turnout) ?? ++this.#lastTurnout] as const)
+          .sort((a, b) => a[1] - b[1])
+        if (events.length > 0 || this.#lastTurnout > last) this.#wakeListeners()
       }
     }
     this.#reading ??= readAll()
@@ -168,39 +187,58 @@ export class EventStreams {
     }
   }
 
-  async *#listen(call: HttpCall, { after, wants }: EventSelection): AsyncGenerator<Uint8Array> {
+  async *#listen(host: string, call: HttpCall, { after, wants }: EventSelection): AsyncGenerator<Uint8Array> {
     const log = this.#log
     let next = after === 'now' ? log.length : 0
     let cursor: EventCursor = after === 'now' ? (log.at(-1)?.cursor ?? FIRST_CURSOR) : after
-    let [read, ping] = [0, this.#pings]
+    let [toldTurnout, ping] = [0, this.#pings]
     // A browser that is cut off before its first event resumes from this id.
     yield Buffer.from(`retry: ${1000 * RETRY_AFTER_S}\nid: ${formatCursor(this.#network, cursor)}\n\n`)
 
     while (!call.isClosed) {
       const parts: Buffer[] = []
-      const add = ({ event, names }: NamedEvent<NetworkEvent>): void => {
-        if (wants(names)) parts.push(frameOf(event, formatCursor(this.#network, cursor)))
+      let bytes = 0
+      const add = ({ event, names }: NamedEvent<NetworkEvent>, time: number): void => {
+        if (!wants(names)) return
+        const frame = frameOf(event, formatCursor(this.#network, cursor), time)
+        parts.push(frame)
+        bytes += frame.length
       }
-      while (next < log.length && parts.length < LISTENER_PART_EVENTS) {
+      while (next < log.length && bytes < LISTENER_PART_BYTES) {
         const placed = log[next++]!
         const advanced = advanceCursor(cursor, placed, placed.overdue)
         if (advanced === undefined) continue
         cursor = advanced
-        add(placed)
+        add(placed, placed.event.time)
       }
 
-      if (next === log.length) {
-        for (const [turnout, since] of this.#turnouts) {
-          if (since <= read) break
-          add(turnout)
+      const [head, turnouts] = [this.#head, this.#turnouts]
+      if (next === log.length && !isBeforeCursor(head.time, cursor)) {
+        if (toldTurnout === 0) cursor = trimCursor(cursor, head.overdue)
+        for (const [turnout, number] of turnouts.slice(
+          turnouts.findLastIndex(([, n]) => n <= toldTurnout) + 1,
+        )) {
+          if (bytes >= LISTENER_PART_BYTES) break
+          toldTurnout = number
+          // The figure may have come long ago, but it is also that of the newest block.
+          add(turnout, Math.max(turnout.event.time, head.time))
         }
-        read = this.#reads
       }
       if (ping < this.#pings) parts.push(PING)
       ping = this.#pings
 
-      if (parts.length > 0) yield parts.length === 1 ? parts[0]! : Buffer.concat(parts)
-      else await new Promise<void>((resolve) => this.#listeners.set(call, resolve))
+      if (parts.length === 0) {
+        await new Promise<void>((resolve) => this.#listeners.set(call, resolve))
+        continue
+      }
+      // Without memory the stream ends, and the listener connects again.
+      const release = this.#unread.tryHold(host, bytes, call)
+      if (release === undefined) return
+      try {
+        yield parts.length === 1 ? parts[0]! : Buffer.concat(parts)
+      } finally {
+        release()
+      }
     }
   }
 }

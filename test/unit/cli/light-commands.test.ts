@@ -116,7 +116,10 @@ describe('psephos light events', () => {
       try {
         const organiser = toHex(keyOf('administrator 1'))
         assert.match(await firstLine('--election', uuid, '--organiser', organiser), /^\{"type":"drafted"/)
-        assert.match(await firstLine('--election', `${uuid}x`), /^warning: found no election/)
+        assert.match(
+          await firstLine('--election', `${uuid}x`, '--election', uuid),
+          /^warning: found no election/,
+        )
         assert.match(await firstLine('--organiser', 'a'.repeat(64)), /^warning: found no administrator/)
       } finally {
         await peer.stop()

@@ -4,7 +4,12 @@ import type { NetworkEvent } from '../../../client/records/index.ts'
 import { readRecords } from '../../../client/records/read.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
-import { pollIdIn, RANGE_RECORDS, type RecordRangeProof } from '../../../core/ledger/index.ts'
+import {
+  MAX_LIVE_ELECTIONS,
+  pollIdIn,
+  RANGE_RECORDS,
+  type RecordRangeProof,
+} from '../../../core/ledger/index.ts'
 import { flipped, type PeerLies } from '../../support/client/certified-peers.ts'
 import { RecordedChain } from '../../support/client/listeners.ts'
 import { agreed, atSecond, frozenPoll, frozenWith, RANGE } from '../../support/ledger/changes.ts'
@@ -218,6 +223,63 @@ describe('the events of a network', () => {
     assert.deepEqual(await hear({ organiser }), ['stranger drafted', 'stranger failed'])
   })
 
+  it('have the cancellation of an electorate that came before the last draft of its poll', async () => {
+    const recorded = aRecording({ administrators: 2, protocolVersion: 5 })
+    const { chain } = recorded
+    const [first, second] = ends.electorateDrafts(chain, {})
+    const election = pollIdIn(first!.uuid)!
+    extend(chain, [draftBy(chain, first!)])
+    const [stranger] = numberedDrafts(0, 1, {}, 'administrator 2')
+    const draft = ledger.aDraft({ uuid: `${election}zz`, name: first!.name })
+    fill(chain, [{ ...stranger!, draft } as never])
+    ends.agreeOn(chain, first!.uuid, ends.CANCEL)
+    extend(chain, [draftBy(chain, second!)])
+    runUntil(chain, atSecond(11))
+
+    const live = await recorded.replay(
+      () => 1,
+      () => false,
+      { election },
+    )
+    assert.equal(typesOf(live), 'drafted drafted cancelled drafted failed')
+    assert.deepEqual(await (await recorded.listen({ election }))(), live)
+  })
+
+  it('match one value of each filter', async () => {
+    const recorded = aRecording({ administrators: 2 })
+    const times = { opensAt: atSecond(500), closesAt: atSecond(600) }
+    fill(recorded.chain, [...numberedDrafts(0, 3, times), ...numberedDrafts(3, 1, times, 'administrator 2')])
+    const hear = async (options: object) =>
+      (await (await recorded.listen(options))()).map(({ subject }) => subject)
+    const all = await hear({})
+    const organiser = [1, 2].map((n) => toHex(ledger.keyOf(`administrator ${n}`)))
+
+    assert.deepEqual(await hear({ election: all.slice(1), organiser }), all.slice(1))
+    assert.deepEqual(await hear({ election: all.slice(1), organiser: organiser[0] }), all.slice(1, 3))
+  })
+
+  it('wait with a warning while the peers are behind the cursor', async () => {
+    const recorded = aRecording()
+    const { chain } = recorded
+    const uuid = ledger.anOpenElection(chain)
+    const restored = chain.blocks.length
+    ends.castVotes(chain, uuid, 0, 1)
+    fill(chain, numberedDrafts(0, 1, { opensAt: atSecond(500), closesAt: atSecond(600) }))
+    const after = (await (await recorded.listen())()).at(-1)!.cursor
+
+    recorded.shown = restored
+    const warnings: string[] = []
+    const onWarning = (line: string): void => {
+      warnings.push(line)
+      recorded.shown = undefined
+    }
+    const reader = { ...(await recorded.connect({})), onWarning }
+    const events = streamEvents(reader, { after })
+    assert.partialDeepStrictEqual((await events.next()).value, { type: 'turnout', voted: 2, cursor: after })
+    await events.return(undefined)
+    assert.match(warnings.join(), /older than the cursor/)
+  })
+
   it("do not take another poll's copy for an electorate, although its uuid looks so", async () => {
     const recorded = aRecording()
     const { chain } = recorded
@@ -233,7 +295,15 @@ describe('the events of a network', () => {
     const recorded = aRecording()
     extend(recorded.chain, [])
     await assert.rejects(recorded.listen({ after: '0123456789abcdef-1-1-1' }), { code: 'wrong-network' })
-    for (const options of [{ after: '17' }, { election: 'the bridge' }, { organiser: 'Ada' }])
+    const longest = `${toHex(recorded.chain.networkId).slice(0, 16)}-1-1-1${'-1048576'.repeat(MAX_LIVE_ELECTIONS)}`
+    await recorded.listen({ after: longest })
+    for (const options of [
+      { after: '17' },
+      { after: `${longest}-1` },
+      { election: 'the bridge' },
+      { election: [] },
+      { organiser: 'Ada' },
+    ])
       await assert.rejects(recorded.listen(options), RangeError)
 
     const old: PeerLies = { records: () => assert.fail('release 0.9 has no such protocol') }

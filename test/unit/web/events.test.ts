@@ -1,17 +1,27 @@
 /** `api/events` over real connections. */
 import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
-import { get, type IncomingMessage } from 'node:http'
+import { readFileSync } from 'node:fs'
+import { createServer, get, type IncomingMessage } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { createInterface } from 'node:readline'
 import { setImmediate as turn } from 'node:timers/promises'
+import { EventSource } from 'undici'
 import { PsephosError } from '../../../client/error.ts'
 import { createEventFeed, type EventFeed } from '../../../client/records/event-feed.ts'
 import type { NetworkEvent } from '../../../client/records/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { EventStreams } from '../../../node/web/api/events.ts'
-import { type ConnectionLimits, LISTENER_TURN, LISTENERS } from '../../../node/web/limits.ts'
+import {
+  type ConnectionLimits,
+  LISTENER_PART_BYTES,
+  LISTENER_TURN,
+  LISTENERS,
+  MAX_UNREAD_HOST_BYTES,
+} from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { sendFile } from '../../../node/web/static.ts'
+import { UnreadResponses } from '../../../node/web/unread-responses.ts'
 import { RecordedChain } from '../../support/client/listeners.ts'
 import { atSecond, frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
@@ -38,7 +48,7 @@ async function serving(
   use: (served: Served) => Promise<void>,
   limits: Partial<ConnectionLimits> = {},
 ): Promise<void> {
-  const streams = new EventStreams(feed, toHex(chain.networkId), assert.ifError)
+  const streams = new EventStreams(feed, toHex(chain.networkId), new UnreadResponses(), assert.ifError)
   let end = (_: unknown): void => {}
   const ended = new Promise((resolve) => (end = resolve))
   const server = await startHttpListener(
@@ -148,6 +158,114 @@ describe('api/events', () => {
     })
   })
 
+  it('sends no turnout from a block before the cursor', async () => {
+    const { recorded, uuid, feed } = await anElection()
+    const { chain } = recorded
+    const restored = chain.blocks.length
+    castVotes(chain, uuid, 0, 1)
+    const voted = chain.blocks.length
+    fill(chain, numberedDrafts(0, 1, { opensAt: atSecond(500), closesAt: atSecond(600) }))
+    const [drafted, turnout] = (await (await recorded.listen())()).slice(-2)
+
+    recorded.shown = restored
+    await serving(recorded, feed, async ({ streams, open }) => {
+      const [ahead, fresh] = [
+        reading(await open(`after=${drafted!.cursor}`)),
+        reading(await open('after=now')),
+      ]
+      for (const height of [voted, undefined]) {
+        await fresh(1)
+        recorded.shown = height
+        streams.afterBlock()
+      }
+      assert.deepEqual(await ahead(1), [turnout])
+    })
+  })
+
+  it('takes a filter several times, but only one cursor', async () => {
+    const { recorded, uuid, feed } = await anElection()
+    fill(recorded.chain, numberedDrafts(0, 2, { opensAt: atSecond(500), closesAt: atSecond(600) }))
+    const all = await (await recorded.listen())()
+    await serving(recorded, feed, async ({ open }) => {
+      const both = reading(await open(`election=${uuid}&election=${all[3]!.subject}`))
+      assert.deepEqual(await both(4), all.toSpliced(2, 1))
+      assert.equal((await open('after=now&after=now')).statusCode, 400)
+    })
+  })
+
+  it('does not repeat the numbers of a cursor that name no election which can fail late', async () => {
+    const { recorded, feed } = await anElection()
+    const turnout = (await (await recorded.listen())()).at(-1)!
+    const padded = (length: number) => ({
+      'last-event-id': [turnout.cursor, ...Array.from({ length }, (_, i) => i % 9)].join('-'),
+    })
+    await serving(recorded, feed, async ({ open }) => {
+      assert.deepEqual(await reading(await open('', padded(4096)))(1), [turnout])
+      assert.equal((await open('', padded(4097))).statusCode, 400)
+    })
+  })
+
+  it('sends many turnouts in parts, each of which counts as unread until it is written', async () => {
+    const { recorded, feed } = await anElection()
+    const batch = await feed.read()
+    const turnouts = Array.from({ length: 500 }, () => structuredClone(batch.turnouts[0]!))
+    const unread = new UnreadResponses()
+    const network = toHex(recorded.chain.networkId)
+    const streams = new EventStreams(
+      { read: async () => ({ ...batch, turnouts }) },
+      network,
+      unread,
+      assert.ifError,
+    )
+    const sizes: number[] = []
+    let text = ''
+    const stream = async (_: unknown, parts: AsyncIterable<Uint8Array>): Promise<void> => {
+      for await (const part of parts) {
+        sizes.push(part.length)
+        text += part
+        if (text.split('"turnout"').length <= turnouts.length) continue
+        hasRoom = unread.tryHold('host', MAX_UNREAD_HOST_BYTES, call) !== undefined
+        return
+      }
+    }
+    const call = { url: '/', headers: {}, onClose() {}, stream } as never
+    let hasRoom: boolean | undefined
+
+    await streams.serve('host', call)
+    assert.ok(Math.max(...sizes) < LISTENER_PART_BYTES + 1000)
+    assert.equal(hasRoom, false)
+    assert.ok(unread.tryHold('host', MAX_UNREAD_HOST_BYTES, call))
+    text = ''
+    await streams.serve('host', call)
+    assert.doesNotMatch(text, /data:/)
+  })
+
+  it("reaches the specification's listener again after a proxy's error", async () => {
+    const [, code] = /```js\n(.*?)```/s.exec(readFileSync('docs/specification/events.md', 'utf8'))!
+    const soon = (run: () => void, _: number, ...values: []) => setImmediate(run, ...values)
+    const sources: EventSource[] = []
+    class Source extends EventSource {
+      constructor(url: URL) {
+        super(url)
+        sources.push(this)
+      }
+    }
+    const listen = new Function('EventSource', 'setTimeout', `return ${code}`)(Source, soon)
+    const asked: string[] = []
+    const proxy = createServer(({ url = '' }, response) => {
+      if (asked.push(url) === 2) return void response.writeHead(502).end()
+      response.writeHead(200, { 'content-type': 'text/event-stream' })
+      response.end(`retry: 1\nid: c${asked.length}\ndata: ${asked.length}\n\n`)
+    })
+    await once(proxy.listen(0, '127.0.0.1'), 'listening')
+
+    const url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/?election=A`
+    await new Promise((resolve) => listen(url, (event: number) => event === 3 && resolve(event)))
+    for (const source of sources) source.close()
+    proxy.close()
+    assert.equal(asked[2], '/?election=A&after=c1')
+  })
+
   it("refuses another network's cursor, and a host's listeners beyond its share", async () => {
     const { recorded, feed } = await anElection()
     await serving(recorded, feed, async ({ open }) => {
@@ -165,6 +283,7 @@ describe('api/events', () => {
     const streams = new EventStreams(
       { read: async () => batch },
       toHex(recorded.chain.networkId),
+      new UnreadResponses(),
       assert.ifError,
     )
     const served = new Set<number>()
@@ -205,10 +324,10 @@ describe('api/events', () => {
 
   it('drops a listener that stops reading', async () => {
     const { recorded, feed } = await anElection()
-    const { turnouts } = await feed.read()
+    const batch = await feed.read()
     // Each turnout is so long that a few fill the buffers of the connection.
-    const event = { ...turnouts[0]!.event, name: 'x'.repeat(1_000_000) }
-    const long = { read: async () => ({ events: [], turnouts: [{ event, names: [] }] }) }
+    const event = { ...batch.turnouts[0]!.event, name: 'x'.repeat(1_000_000) }
+    const long = { read: async () => ({ ...batch, events: [], turnouts: [{ event, names: [] }] }) }
     const use = async ({ streams, ended, open }: Served): Promise<void> => {
       const response = await open()
       const blocks = setInterval(() => streams.afterBlock(), 5)

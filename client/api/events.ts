@@ -54,7 +54,7 @@ export type ElectionEvent =
       readonly reason: string
       readonly closesAt?: number
     }
-  /** The online ballots are counted. `voted` is their number. */
+  /** The online ballots are counted. `voted` is their number. It comes again if sealed ballots are opened. */
   | { readonly type: 'counted'; readonly voted: number }
   /** The election has no result. */
   | { readonly type: 'cancelled' | 'failed'; readonly reason: string }

@@ -190,9 +190,12 @@ export class EventFeed {
       this.#copiedAt.set(corrects, safeguards.draftedAt)
 
     const names = [...ids, organiser]
+    // If sealed ballots are opened, the count begins again and gets another end.
+    const [before, openedAt] = [this.#followed.get(index), record.secrecy?.opened?.time]
+    const isSameCount = before?.record.secrecy?.opened?.time === openedAt
     this.#followed.set(index, {
-      liveAt: 0,
-      ...this.#followed.get(index),
+      liveAt: openedAt ?? 0,
+      ...(isSameCount && before),
       record,
       readAt,
       names,

@@ -36,6 +36,7 @@ const HEADERS = {
   'x-accel-buffering': 'no',
 }
 const PING = Buffer.from(':\n\n')
+const BEHIND = Buffer.from(": this node's newest block is older than the cursor; waiting\n\n")
 
 /** The last serialisation of each event. Listeners that have caught up have the same cursor, and so share it. */
 const frames = new WeakMap<NetworkEvent, { readonly cursor: string; readonly bytes: Buffer }>()
@@ -136,7 +137,7 @@ export class EventStreams {
       this.#listeners.delete(call)
     })
     // The stream fails when the listener has left.
-    await call.stream(HEADERS, this.#listen(host, call, selection)).catch(() => undefined)
+    await call.stream(HEADERS, this.#charge(host, call, this.#listen(call, selection))).catch(() => undefined)
     return 'done'
   }
 
@@ -187,13 +188,14 @@ export class EventStreams {
     }
   }
 
-  async *#listen(host: string, call: HttpCall, { after, wants }: EventSelection): AsyncGenerator<Uint8Array> {
+  async *#listen(call: HttpCall, { after, wants }: EventSelection): AsyncGenerator<Uint8Array> {
     const log = this.#log
     let next = after === 'now' ? log.length : 0
     let cursor: EventCursor = after === 'now' ? (log.at(-1)?.cursor ?? FIRST_CURSOR) : after
     let [toldTurnout, ping] = [0, this.#pings]
     // A browser that is cut off before its first event resumes from this id.
     yield Buffer.from(`retry: ${1000 * RETRY_AFTER_S}\nid: ${formatCursor(this.#network, cursor)}\n\n`)
+    if (isBeforeCursor(this.#head.time, cursor)) yield BEHIND
 
     while (!call.isClosed) {
       const parts: Buffer[] = []
@@ -227,15 +229,18 @@ export class EventStreams {
       if (ping < this.#pings) parts.push(PING)
       ping = this.#pings
 
-      if (parts.length === 0) {
-        await new Promise<void>((resolve) => this.#listeners.set(call, resolve))
-        continue
-      }
-      // Without memory the stream ends, and the listener connects again.
-      const release = this.#unread.tryHold(host, bytes, call)
+      if (parts.length > 0) yield parts.length === 1 ? parts[0]! : Buffer.concat(parts)
+      else await new Promise<void>((resolve) => this.#listeners.set(call, resolve))
+    }
+  }
+
+  /** Counts each part as unread until it is written. Without memory the stream ends, and the listener connects again. */
+  async *#charge(host: string, call: HttpCall, parts: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const part of parts) {
+      const release = this.#unread.tryHold(host, part.length, call)
       if (release === undefined) return
       try {
-        yield parts.length === 1 ? parts[0]! : Buffer.concat(parts)
+        yield part
       } finally {
         release()
       }

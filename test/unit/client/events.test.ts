@@ -20,6 +20,7 @@ import * as ledger from '../../support/ledger/ledger-builders.ts'
 import { fill, numberedDrafts } from '../../support/ledger/many-drafts.ts'
 import { aTalliedMix } from '../../support/ledger/mixing-builders.ts'
 import { aClosedCount, aFinding, workInTurn } from '../../support/ledger/review-builders.ts'
+import { DISCLOSED } from '../../support/ledger/secrecy.ts'
 
 const { extend, runUntil } = ledger
 const uuidOf = (seed: string): string => createUuid(ledger.seededRandom(seed))
@@ -181,6 +182,18 @@ describe('the events of a network', () => {
     for (const listener of [read, await recorded.listen({ after: cursor })])
       assert.deepEqual([await listener(), await listener()].map(typesOf), ['failed', ''])
   })
+
+  for (const { name, play } of DISCLOSED.slice(0, 2))
+    it(`have both counts if ${name}`, async () => {
+      const recorded = aRecording()
+      play(recorded.chain)
+      const heard = await hearAll(recorded)
+      assert.deepEqual(
+        heard.flatMap((event) => (event.type === 'counted' ? event.voted : [])),
+        [0, 2],
+      )
+      assert.deepEqual(await (await recorded.listen())(), heard)
+    })
 
   it('close a meeting whose roster is cancelled', async () => {
     const recorded = aRecording()

@@ -85,6 +85,8 @@ export interface ChangedPlans {
     readonly hasLostBallots?: true
   }
   readonly withdrawn?: readonly WithdrawnAnswer[]
+  /** Set if the draft or the registrars say that every ballot is counted, even if that shows a vote. */
+  readonly countsEveryBallot?: true
 }
 
 /**

@@ -1,9 +1,13 @@
 /** Writes what a draft says about changes of plans, and about the elections to which it is linked. */
 
 import { compact } from '../../core/base/index.ts'
+import { exchangeIn } from '../../core/election/internal.ts'
 import { MAX_SPARES } from '../../core/election/rules/index.ts'
 import {
   companionOf,
+  countsEveryBallot,
+  type ElectionRecord,
+  isDistrict,
   type Membership,
   maxWaitBeforeCountMsOf,
   membershipOf,
@@ -32,15 +36,31 @@ export function provisionLines(election: WithCompanion, locale: ChangeLocale): r
   ])
 }
 
+/** Says which ballots stay sealed, or that none do. Before protocol version 7, only the minimum holds. */
+export function countingLine(
+  election: WithCompanion & Pick<ElectionRecord, 'secrecy' | 'ending' | 'roll'>,
+  { changes: { provisions: t }, format }: Pick<ChangeLocale, 'changes' | 'format'>,
+): string | undefined {
+  const { leastBallots, paper } = provisionsOf(election)
+  if (exchangeIn(election.draft.questions)) return undefined
+  if (leastBallots === undefined || countsEveryBallot(election)) return t.everyBallot
+
+  const count = format.number(leastBallots)
+  if ('phase' in election && !election.secrecy) return t.leastBallots({ count })
+  const hasParts = paper !== false || isDistrict(election) || election.roll?.isWeighted !== false
+  return t.subtotals({ count, hasParts })
+}
+
 function countLines(election: WithCompanion, { changes, format }: ChangeLocale): readonly string[] {
   const t = changes.provisions
-  const { paper, release, reconcile, releaseMs, countMs, leastBallots } = provisionsOf(election)
+  const { paper, release, reconcile, releaseMs, countMs } = provisionsOf(election)
   const wait = { duration: format.duration(maxWaitBeforeCountMsOf(election)) }
   return compact([
     paper !== undefined && (paper ? t.paper : t.noPaper),
     release && (reconcile ? t.reconcile : t.release(wait)),
     !release && releaseMs !== undefined && t.longestWait(wait),
-    leastBallots !== undefined && t.leastBallots({ count: format.number(leastBallots) }),
+    // Without provisions, as in all early releases, there is nothing to list.
+    companionOf(election).provisions && countingLine(election, { changes, format }),
     countMs !== undefined && t.longestCount({ duration: format.duration(countMs) }),
   ])
 }

@@ -226,9 +226,3 @@ export {
   type WeightGroup,
   weightGroups,
 } from './voters/secrecy.ts'
-export {
-  coarserWeights,
-  isTooReadable,
-  readableVotes,
-  weightsEndangerVotes,
-} from './voters/weight-secrecy.ts'

@@ -271,9 +271,10 @@ the deprecated votingOnPaper does
   release                  true: the count waits for \`psephos election release\` (default: as paper)
   reconcile                the release needs agreed paper totals, and no deadline begins the count \
 (default: true with paper, unless there is a releaseWithin)
-  releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d; 7d with unequal weights)
+  releaseWithin            such as 3d: how long the count waits at most, while the network runs (default: 1d)
   countWithin              how long the count may take before it fails (default: 30d)
-  leastBallots             the trustees never decrypt fewer ballots, to keep them secret (default: 3)
+  leastBallots             fewer online ballots are not counted, unless the registrars accept that (default: 3)
+  countEveryBallot         true: nothing stays sealed, even if the result then shows how somebody voted. Voters are told so
 
 The trustees make the key in a ceremony of four steps before the opening. A step lasts a third of the time
 that is left, and at most a day; it is shorter after a trustee was left out. A trustee who misses a step is

@@ -78,8 +78,8 @@ The file needs the first three fields:
   leastVoters: 3                # ballots that a motion needs before it can be closed or counted
   spares: 20                    # for lost letters, new members and proxies (default: 20 or more)
 
-It may also have description, timeZone, oneBallot, weightScale, and the registrars, maker and trustees of an
-election's draft.`)
+It may also have description, timeZone, oneBallot, countEveryBallot, weightScale, and the registrars, maker and
+trustees of an election's draft.`)
     .examples(`psephos meeting draft meeting.yaml --key administrator.key ${NETWORK}`)
     .runs(async () => (await import('./setup.ts')).runDraft)
   meeting

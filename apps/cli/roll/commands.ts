@@ -200,6 +200,7 @@ function addSigningOptions(command: Command): Command {
       ['count', 'void'],
     )
     .yes('sign without asking')
+    .option('--accept-disclosure', 'count every ballot, even if the result then shows how somebody voted')
     .listOfPeople()
     .option(
       '--despite-exchange',

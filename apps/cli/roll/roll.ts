@@ -10,6 +10,7 @@ import {
   type CheckedRoll,
   checkRoll,
   custodyText,
+  type DisclosureOptions,
   englishLines,
   planRolls,
   ROLL,
@@ -114,7 +115,7 @@ export const runPublish: typeof runSign = (id, file, options, context) =>
 export async function runSign(
   id: string,
   file: string,
-  options: RollOptions & OfficeKeyOptions & EarlierPaperOptions,
+  options: RollOptions & OfficeKeyOptions & EarlierPaperOptions & DisclosureOptions,
   context: CommandContext,
 ): Promise<void> {
   keepHeapSmall()
@@ -138,7 +139,12 @@ export async function runSign(
       await settle?.(approved)
       return signed
     }
-    const asking = { isRoutine: true, isUnasked: isAccepted, input: adviseFiles(plan, context) }
+    const asking = {
+      isRoutine: true,
+      isUnasked: isAccepted,
+      accepting: options,
+      input: adviseFiles(plan, context),
+    }
     const { outcome: rolls } = await runAct({ view: ROLL.view, sign }, plan, session, context, asking)
 
     if (isPaperGroup(plan.group)) reportPapers(id, { ...plan, rolls }, context)

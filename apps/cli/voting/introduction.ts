@@ -1,6 +1,6 @@
 /** Shows a voter the election's name, its special terms, and the parties that the voter must trust. */
 
-import { courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
+import { countingLine, courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
 import {
   asResult,
   type CertifiedElection,
@@ -62,13 +62,13 @@ function listNotices(record: ElectionRecord): readonly string[] {
 
   const changes = [originLines, courseLines, withdrawalLines].flatMap((of) => of(record, ENGLISH_CHANGES))
 
-  const { leastBallots: count, oneBallot, returnCodes } = provisionsOf(record)
+  const { oneBallot, returnCodes } = provisionsOf(record)
   return compact([
     ...changes.map(oneLine),
     withdrawalsOf(record).length > 0 &&
       'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
         'In a ranking, your later choices move up.',
-    count !== undefined && ENGLISH_CHANGES.changes.provisions.leastBallots({ count }),
+    countingLine(record, ENGLISH_CHANGES),
     oneBallot && 'You can cast only one ballot. You cannot change it afterwards.',
     returnCodes &&
       'Keep your letter at hand: after casting, you compare check numbers with it. ' +

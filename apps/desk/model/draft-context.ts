@@ -7,6 +7,7 @@ import type { PublicationPlan } from '../../office/acts/index.ts'
 import { isChangeable, type PlanContext } from '../../office/acts/index.ts'
 import type { Problem } from '../../office/base/index.ts'
 import { type DraftFileContext, loadDraftFiles } from '../../office/importing/index.ts'
+import { lacksSecrecy } from '../../office/network/index.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { fieldsIn } from '../store/draft.ts'
 import { heldKey } from '../store/keys.ts'
@@ -40,8 +41,10 @@ export function asIfCancelled(record: ElectionRecord, now: number): ElectionReco
 export async function planContext(desk: Desk, file: unknown, directory: string): Promise<PlanContext> {
   const network = desk.network!
   const held = await heldKey(desk.folder, 'administrator')
+  const { value: governance } = await network.governance()
   return {
     ...(await fetchDraftContext(desk)),
+    lacksSecrecy: governance && lacksSecrecy(governance),
     networkId: network.trust.networkId,
     administrator: held ?? network.members.administrators[0]!.publicKey,
     offices: await network.knownOffices(),

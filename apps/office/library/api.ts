@@ -322,12 +322,14 @@ export interface Registrar {
   }>
   /**
    * Plans to publish and sign a roll, like `psephos roll publish`. Fails unless it has exactly these voters
-   * with their weights. After `sign`, `isAccepted` says whether enough registrars have signed.
+   * with their weights. After `sign`, `isAccepted` says whether enough registrars have signed. With
+   * `acceptDisclosure`, which needs no reason here, the election counts every ballot.
    */
   planRoll(
     id: string,
     files: RollFiles,
     voters: readonly VoterRecord[],
+    options?: Pick<RequestOptions, 'acceptDisclosure'>,
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
    * Plans to sign a roll that another registrar has published, like `psephos roll sign`. Take `voters` from
@@ -337,6 +339,7 @@ export interface Registrar {
     id: string,
     files: RollFiles,
     voters: readonly VoterRecord[],
+    options?: Pick<RequestOptions, 'acceptDisclosure'>,
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
    * Plans a change of plans, like `psephos change`. A new request needs a reason. If all voting has ended,

@@ -53,6 +53,7 @@ const COPYING = MAKING.omit({ page: true }).extend({
 const ABSENT = z.undefined().optional()
 const REGISTERS = z.strictObject({ roll: TEXT, register: ABSENT, oldRegister: ABSENT })
 const FILES = REGISTERS.extend({ register: TEXT, oldRegister: OPTIONAL_TEXT })
+const ACCEPTING = z.strictObject({ acceptDisclosure: FLAG })
 
 /** Returns `makeCodes` of a registrar. */
 export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
@@ -170,30 +171,36 @@ async function fetchObstacleToCodes(
 
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function createRollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
-  return async (id, files, voters) => {
+  return async (id, files, voters, options = {}) => {
+    const accepting = checkOptions(ACCEPTING, options)
     const { roll, register, oldRegister } = mayNamePapers(checkId(id))
       ? checkArgument('files', REGISTERS, files)
       : checkArgument('files', FILES, files)
     const list = buildVoterList(voters)
 
-    return offerAct(officer, ROLL, {
-      plan: async ({ client, key, reporter }) => {
-        const input = {
-          registrar: key.publicKey,
-          signer: { key: officer.keyFile, signingKey: key },
-          list,
-          register: register === undefined ? undefined : [register],
-          ...present({ oldRegister }),
-          publishes,
-          isRepeatable: true,
-          notesPath: true,
-        }
-        return planRolls(client, id, roll, input, reporter)
+    return offerAct(
+      officer,
+      ROLL,
+      {
+        plan: async ({ client, key, reporter }) => {
+          const input = {
+            registrar: key.publicKey,
+            signer: { key: officer.keyFile, signingKey: key },
+            list,
+            register: register === undefined ? undefined : [register],
+            ...present({ oldRegister }),
+            publishes,
+            isRepeatable: true,
+            notesPath: true,
+          }
+          return planRolls(client, id, roll, input, reporter)
+        },
+        earlier: async (plan, session) => {
+          const signed = await fetchSignedRolls(plan, session)
+          return signed && { outcome: describeSigned(signed) }
+        },
       },
-      earlier: async (plan, session) => {
-        const signed = await fetchSignedRolls(plan, session)
-        return signed && { outcome: describeSigned(signed) }
-      },
-    })
+      accepting,
+    )
   }
 }

@@ -1,18 +1,24 @@
 /** Words the e-mails of a mailing, and fills them in for each voter. */
 
-import { join } from 'node:path'
 import { parsePageAddress } from '../../../client/index.ts'
-import { closingOf, type ElectionRecord, openingOf, provisionsOf } from '../../../core/ledger/index.ts'
-import { pathExists } from '../../../node/home/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  applies,
+  closingOf,
+  countsEveryBallot,
+  type ElectionRecord,
+  isDistrict,
+  openingOf,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { createReadCache } from '../base/files/read-cache.ts'
-import { readAs } from '../base/files/read-write.ts'
 import { announcedEnd } from '../base/format/local-time.ts'
-import { ROLL_BYTES_MAX } from '../base/limits.ts'
 import { shortenDescription } from '../documents/letters/description.ts'
 import { createTimeWriter } from '../documents/letters/language.ts'
+import { findRollFiles, needsAcceptance } from '../documents/letters/secrecy.ts'
 import { phrasesIn, textsIn } from '../documents/letters/texts.ts'
 import { type NamedPaper, readVotersPapers } from '../documents/letters/voters-papers.ts'
-import { rollForLetters } from '../register/codes/roll.ts'
+import { isWholeResult } from '../register/codes/weight-report.ts'
 import { COMPLAINT_DAYS } from './limits.ts'
 import type { MailRecipient, RecipientCodes } from './recipients.ts'
 import { disableFields, isInvitation, type Mailing, type MailText, quotedName, writeMail } from './text.ts'
@@ -52,23 +58,26 @@ export interface MailContent {
 /** Composes the e-mail for one voter. */
 export type MailWriter = (recipient: MailRecipient) => Promise<MailText>
 
-const lastShowsVotes = createReadCache<boolean>()
+const lastNeed = createReadCache<boolean>()
 
-/** Returns the text of a mailing. An invitation has the letters' notice about weights, also in a clerk's own text. */
+/** Returns the text of a mailing. An invitation has the letters' notice about secrecy, also in a clerk's own text. */
 export async function loadMailText(content: MailContent): Promise<MailText> {
   const { subject, text } = { ...writeDefaultText(content), ...content.own }
-  const notice = phrasesIn(content.language).weights
-  const roll = join(content.directory, 'roll.json')
+  const notice = phrasesIn(content.language).everyBallot
   const isDue =
-    isInvitation(content.mailing) &&
-    content.record?.roll?.isWeighted !== false &&
-    !text.includes(notice) &&
-    (await pathExists(roll)) &&
-    (await lastShowsVotes.read(
-      [roll],
-      async () => (await readAs(roll, ROLL_BYTES_MAX, rollForLetters)).showsVotes,
-    ))
+    isInvitation(content.mailing) && !text.includes(notice) && (await isEveryBallotCounted(content))
   return { subject, text: isDue ? `${text}\n\n${notice}` : text }
+}
+
+async function isEveryBallotCounted({ record, directory, papers = [] }: MailContent): Promise<boolean> {
+  if (record && exchangeIn(record.draft.questions)) return false
+  if (record && countsEveryBallot(record)) return true
+  // The ledger has the registrars' decision, and the roll need not be read.
+  if (record?.roll && applies('secrecy', record)) return false
+
+  const isWhole = !record || isWholeResult(record, isDistrict(record))
+  const files = await findRollFiles(directory, papers)
+  return lastNeed.read(files, () => needsAcceptance(files, isWhole), { isWhole })
 }
 
 function writeDefaultText({

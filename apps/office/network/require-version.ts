@@ -15,6 +15,11 @@ export function versionIn({ governance, height }: CertifiedGovernance): number {
   return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
 }
 
+/** Whether the ledger's rules for new elections lack the sealing of small subtotals. */
+export function lacksSecrecy(read: CertifiedGovernance): boolean {
+  return !applies('secrecy', versionIn(read))
+}
+
 /** Whether a network's version, or the one under which an election was drafted, is below 6. */
 export function isTooOld(subject: number | ElectionRecord): boolean {
   return !(typeof subject === 'number'

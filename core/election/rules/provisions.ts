@@ -29,7 +29,7 @@ export interface Provisions {
   readonly releaseMs?: number
   /** How long the count may take before it fails, while the network runs. */
   readonly countMs?: number
-  /** Minimum number of ballots that the trustees decrypt. A count without any ballot reveals nothing. */
+  /** Minimum number of ballots that are decrypted without an acceptance. Without it, every ballot is counted. */
   readonly leastBallots?: number
   /** Only the draft's first registrar makes the codes, and signatures under its roll cover its register. */
   readonly maker?: true

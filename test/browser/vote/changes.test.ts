@@ -229,7 +229,7 @@ describe("the voters' page when plans change", () => {
       await open(`${uuid}/${ADA}`)
       await start(page)
       await chooseYes(page)
-      await sees(page, 'count only if there are at least 2')
+      await sees(page, 'For secrecy, fewer than 2 ballots')
       await assertVotersScreen(page, 'minimum')
       await press(page, 'Cast my ballot')
       await page.locator('.done').waitFor()

@@ -86,9 +86,7 @@ describe('e-mails at the desk', () => {
             text: 'Soon.',
           })
           await browser.send('mailing', { ...mailing, does: 'send', seen: seenIn(example) })
-          const told = server.mails
-            .slice(1)
-            .map(({ source }) => source.includes('different numbers of votes'))
+          const told = server.mails.slice(1).map(({ source }) => source.includes('Every ballot is counted'))
           assert.deepEqual(told, [isTold, isTold])
         },
       ))

@@ -49,7 +49,7 @@ const ROWS: readonly Row[] = [
     title: 'unequal weights',
     file: PLAIN,
     isWeighted: true,
-    terms: { ...USUAL, release: true, releaseMs: 7 * DAY_MS },
+    terms: USUAL,
   },
   {
     title: 'rankings',

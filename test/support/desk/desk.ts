@@ -50,6 +50,9 @@ const DOCUMENTS = /^(?:practice\/)?(?:letters-file|declaration-file|kept|vote|tr
 /** The address of the answer to a form. A reply names the form's page instead. */
 const ANSWER = /[?&]answer=/
 
+/** The problems of a roll that needs an acceptance. */
+const EXPOSING = /data-code="(?:weights|few-voters|disclosure-accepted)"/
+
 /** A simulated browser without scripts. */
 export interface DeskBrowser {
   /** The opened desk, such as `127.0.0.1:4711`. */
@@ -62,7 +65,7 @@ export interface DeskBrowser {
   open(page: string): Promise<DeskReply>
   /** Sends a form, and stops at a signing page. */
   post: DeskBrowser['send']
-  /** Presses the button of a signing page. */
+  /** Presses the button of a signing page. Accepts a roll's disclosure if the page demands that. */
   sign(preview: DeskReply, passphrase?: string): Promise<DeskReply>
   /**
    * Sends a form, and follows to the next page. A field can be a file. If the form has a passphrase and leads
@@ -147,6 +150,7 @@ export async function aBrowser(
     assert.ok(form, `${page} is no signing page`)
     return post(page.startsWith('practice/') ? `practice/${form.action}` : form.action, {
       ...form.fields,
+      ...(EXPOSING.test(text) && text.includes('name="disclosure"') && { disclosure: 'yes' }),
       passphrase,
     })
   }

@@ -183,10 +183,7 @@ describe('psephos credentials generate', () => {
       const checked = await runCommand(['roll', 'check', join(out, 'roll.json'), '--json'])
       for (const run of [made, checked]) {
         assert.equal(run.exitCode, 0, run.stderr)
-        assert.match(
-          run.stderr,
-          /^warning: the result is likely to show how about \d of 8 voters voted.*multiples of \d+/m,
-        )
+        assert.match(run.stderr, /^warning: the result can show how 8 of 8 voters voted.*multiples of \d+/m)
         const { weights: report } = JSON.parse(run.stdout) as { weights: WeightReport }
         assert.ok(report.readableVotes > 3, `${report.readableVotes}`)
         assert.ok(report.coarser !== undefined && report.coarser.readableVotes < 1)
@@ -217,7 +214,7 @@ describe('psephos credentials generate', () => {
           'https://vote.example.org',
         ])
         assert.equal(run.exitCode, 0, run.stderr)
-        assert.equal(readFileSync(letters, 'utf8').includes('can therefore show how some'), largest === 15)
+        assert.equal(readFileSync(letters, 'utf8').includes('Every ballot is counted'), largest === 15)
       }
     }))
 

@@ -206,10 +206,10 @@ describe('voting codes at the desk', () => {
       const { browser } = scene
       await takeOver(browser, 'Name;Votes\nAda;1\nBen;2\nCy;4\n')
       const english = await browser.send('codes', { election, passphrase: PASSPHRASE })
-      assert.match(english.text, /the result is likely to show how about \d of 3 voters voted/)
+      assert.match(english.text, /the result can show how 3 of 3 voters voted/)
       const german = await browser.send('language', { language: 'de', place: `codes?election=${election}` })
       assert.match(german.text, /Das Ergebnis zeigt wahrscheinlich für etwa \d von 3 Wählern/)
-      assert.doesNotMatch(german.text, /is likely to show|<p lang="en"/)
+      assert.doesNotMatch(german.text, /can show how|<p lang="en"/)
     }))
 
   it('of another registrar are compared with an own list, and signed if both agree', () =>

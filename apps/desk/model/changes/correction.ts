@@ -19,6 +19,7 @@ import {
   type PublicationPlan,
   planChange,
   planDraftWithdrawal,
+  planRollSecrecy,
   signChange,
 } from '../../../office/acts/index.ts'
 import { fieldTime } from '../../../office/base/index.ts'
@@ -31,7 +32,7 @@ import { plannedRecords } from '../draft-context.ts'
 import { timeIn } from '../draft-editing.ts'
 import { unlessFailed } from '../failures.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
-import { liveAmong } from '../members.ts'
+import { liveAmong, originalsIn } from '../members.ts'
 import { settleEarlierPaper } from '../paper/earlier-paper.ts'
 import { sendDraft } from '../publication.ts'
 import { mayKeepLetters } from '../spares.ts'
@@ -168,9 +169,17 @@ async function signRoll(
 
   const planned = await unlessFailed(planCodes(desk, copy, voters), 'voter-unclear')
   if (planned === undefined) return false
-  const { problems, keepsCodes, count } = planned
+  const { problems, keepsCodes, count, onRolls } = planned
+  const secrecy = planRollSecrecy(
+    copy.members.map(({ record }) => ({
+      election: record,
+      original: originalsIn(copy, record)[0],
+      ...onRolls.get(record.draft.uuid)!,
+    })),
+  )
   const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)
-  if (problems.length > 0 || keepsCodes !== content.keepsLetters || hasNewVoters) return false
+  if (problems.length + secrecy.problems.length > 0 || keepsCodes !== content.keepsLetters || hasNewVoters)
+    return false
 
   await publishCodes(desk, copy, voters, { ...session, approved })
   return true

@@ -3,15 +3,23 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { allRecords } from '../../../../client/index.ts'
-import { toHex } from '../../../../core/base/index.ts'
+import { itemsAt, toHex } from '../../../../core/base/index.ts'
 import { sha256Hex } from '../../../../core/crypto/index.ts'
+import { weightGroups } from '../../../../core/election/index.ts'
 import { isRoster, provisionsOf } from '../../../../core/ledger/index.ts'
 import { createDirectoryAtomically } from '../../../../node/system/index.ts'
-import type { ActPlan, ApprovedSession } from '../../../office/acts/index.ts'
+import type { ActPlan, ApprovedSession, RollPeople } from '../../../office/acts/index.ts'
 import { warn } from '../../../office/base/index.ts'
-import { personKey, requiredScale, rescaleList } from '../../../office/importing/index.ts'
-import { isFirstPaper, papersPlan, type SigningSession } from '../../../office/network/index.ts'
 import {
+  personKey,
+  requiredScale,
+  rescaleList,
+  scaleOf,
+  type VoterList,
+} from '../../../office/importing/index.ts'
+import { isFirstPaper, memberOf, papersPlan, type SigningSession } from '../../../office/network/index.ts'
+import {
+  allot,
   copyCodes,
   correctList,
   generateCredentials,
@@ -24,6 +32,7 @@ import {
   tableOf,
   type VoterAnswers,
   wantedSpares,
+  weightsOf,
   withProblems,
 } from '../../../office/register/index.ts'
 import type { StoredList } from '../../store/election.ts'
@@ -32,11 +41,12 @@ import { summariseMails } from '../../store/mail.ts'
 import { saveMotions } from '../../store/motions.ts'
 import { inLongTurn } from '../../store/turns.ts'
 import { type Desk, folderOf, presentSettings } from '../desk.ts'
+import { valueIn } from '../failures.ts'
 import type { DeskElection } from '../load-election.ts'
 import { noteRolls, originalsIn, ownRecord } from '../members.ts'
 import { areSeriesCodes, codesHomeOf, findOldFiles } from '../spares.ts'
 import { storeCodes, useCodes } from './code-sets.ts'
-import { loadVoters } from './list.ts'
+import { loadVoters, viewList } from './list.ts'
 import { inheritAddresses } from './newer-addresses.ts'
 import { signOwnRolls } from './rolls.ts'
 
@@ -48,6 +58,15 @@ export function hasCodesFor({ progress, snapshot: { files } }: DeskElection, vot
   )
 }
 
+interface CodesPlan extends Pick<ActPlan, 'problems'> {
+  readonly count: number
+  readonly keepsCodes: boolean
+  /** The hash of a copy's corrected list. */
+  readonly people?: string
+  /** The people on each election's roll, by uuid. */
+  readonly onRolls: ReadonlyMap<string, RollPeople>
+}
+
 /**
  * Returns how many people get a code, and the warnings about them. A copy repeats its original's changes of
  * voters. It fails with `voter-unclear` until `answers` say who the new names on its list are.
@@ -57,10 +76,13 @@ export function planCodes(
   election: DeskElection,
   voters: StoredList,
   answers: VoterAnswers = {},
-): Promise<Pick<ActPlan, 'problems'> & { count: number; keepsCodes: boolean; people?: string }> {
+): Promise<CodesPlan> {
   return withProblems(desk.work.reporter, async (findings) => {
     const old = await findOldFiles(desk, election)
-    if (old === undefined) return { count: voters.voters, keepsCodes: false }
+    const listed =
+      valueIn((await viewList(election.folder, voters)).list) ?? (await loadVoters(election.folder, voters))
+    if (old === undefined)
+      return { count: voters.voters, keepsCodes: false, onRolls: weighRolls(election, listed) }
 
     const client = await desk.network!.client()
     // Codes that are made already have the answers in their register.
@@ -68,11 +90,22 @@ export function planCodes(
       ? { register: await registerIn(election.folder.credentials) }
       : { answers }
     const former = await loadOriginalRegister(client, ownRecord(election)!, { ...old, ...said })
-    const listed = (await loadVoters(election.folder, voters)).voters
-    const list = correctList(listed, former, findings.under('corrected-list'))
+    const list = correctList(listed.voters, former, findings.under('corrected-list'))
     const people = sha256Hex(JSON.stringify(list.map((voter) => [personKey(voter), `${voter.weight}`])))
-    return { count: list.length, keepsCodes: old.oldCodes !== undefined, people }
+    const onRolls = weighRolls(election, { ...listed, voters: list })
+    return { count: list.length, keepsCodes: old.oldCodes !== undefined, people, onRolls }
   })
+}
+
+function weighRolls({ members, papers }: DeskElection, list: VoterList): CodesPlan['onRolls'] {
+  const places = papers && allot(papers.series, list).places
+  return new Map(
+    members.map(({ record }) => {
+      const own = places?.[memberOf(papers!, record)!.number]
+      const groups = weightGroups(weightsOf(own ? itemsAt(list.voters, own) : list.voters))
+      return [record.draft.uuid, { groups, scale: scaleOf(list.voters) }]
+    }),
+  )
 }
 
 /** Returns the hashes of the rolls that the clerk's page knows. */

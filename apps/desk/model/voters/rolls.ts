@@ -9,6 +9,7 @@ import {
   custodyProblems,
   planRolls,
   type RollInput,
+  requireSecrecy,
   signRolls,
 } from '../../../office/acts/index.ts'
 import { includesBytes, OfficeError, warn } from '../../../office/base/index.ts'
@@ -37,7 +38,10 @@ export async function signOwnRolls(
         'nothing was signed, because another roll was published meanwhile',
       )
 
+  // The clerk's page may have known only an estimate of the roll.
+  if (session.approved.disclosure?.reason === undefined) requireSecrecy(plan)
   const shown = [
+    ...(plan.disclosure?.codes ?? []),
     'short-exchange',
     'signatures-lapse',
     'last-roll',

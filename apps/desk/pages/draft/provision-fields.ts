@@ -146,7 +146,11 @@ function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftCon
 
   if (text === textIn(findStatedMinimum(draft)))
     return { leastVoters: endsEarly ? (draft.leastVoters ?? early) : undefined }
-  return { leastBallots: typed ?? DEFAULT_TERMS.leastBallots, leastVoters: endsEarly ? early : undefined }
+  return {
+    countEveryBallot: undefined,
+    leastBallots: typed ?? DEFAULT_TERMS.leastBallots,
+    leastVoters: endsEarly ? early : undefined,
+  }
 }
 
 function drawReopening(texts: Texts, { reopenWithin }: DraftContent): Html {

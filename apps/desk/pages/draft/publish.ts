@@ -1,9 +1,9 @@
 /** The last step of a draft, in which the clerk reviews it and publishes it. */
 
-import { provisionsOf } from '../../../../core/ledger/index.ts'
+import { countsEveryBallot, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { PUBLICATION, type PublicationPlan, viewDrafts } from '../../../office/acts/index.ts'
-import { type Problem, userText } from '../../../office/base/index.ts'
+import { canSealParts, PUBLICATION, type PublicationPlan, viewDrafts } from '../../../office/acts/index.ts'
+import { type Problem, say, userText } from '../../../office/base/index.ts'
 import type { ExchangePlanRejection } from '../../../office/importing/index.ts'
 import { allot } from '../../../office/register/index.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
@@ -22,7 +22,8 @@ import { rulesLink } from '../elections/rules.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, IN_ENGLISH, largePanel, list, type PageContent, paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { electionForm, field } from '../frame/fields.ts'
+import { checkbox, electionForm, field, hidden } from '../frame/fields.ts'
+import { translate } from '../frame/message.ts'
 import { goToPage, linkLine, linkToPage, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { drawProblems, signAct } from '../frame/signing.ts'
@@ -45,6 +46,11 @@ async function showReview(
   if (await correctedBy(folder)) return goToPage('correction', uuid)
 
   if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
+  if (form?.names.includes('secrecy') && !progress.isPublishing) {
+    const countEveryBallot = form.isYes('countEveryBallot') || undefined
+    await folder.draft.change((draft) => ({ ...draft, countEveryBallot, leastBallots: undefined }))
+    return goToPage('publish', uuid)
+  }
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
   const problems = await fetchDraftProblems(request, draft)
@@ -62,7 +68,7 @@ async function showReview(
   const voters = series && !progress.isPublishing ? await loadAcceptedList(folder, progress) : undefined
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, { ...allotment, doubts: [] }))
-  const shown = withDeskFacts(plan.value, uuid, draft)
+  const shown = { ...withDeskFacts(plan.value, uuid, draft), offersEveryBallot: true }
   if (snapshot.administrator === undefined) {
     return refusal(
       await showPart(texts, viewDrafts(shown)),
@@ -126,17 +132,35 @@ export function withDeskFacts(
   return { ...plan, paperPlace, documentAt: (question) => draftDocumentLink(uuid, question) }
 }
 
+/** Offers to count every ballot if some could stay sealed, and to take that back. */
+function drawSecrecy(texts: Texts, uuid: string, plan: PublicationPlan): PageContent {
+  const countsAll = countsEveryBallot(plannedRecords(plan)[0]!)
+  const isExposed = plan.problems.some(({ code }) => code === 'weights')
+  if (!countsAll && !isExposed && !canSealParts(plan)) return undefined
+
+  const form = electionForm('publish', uuid, [
+    hidden('secrecy', 'yes'),
+    paragraph(translate(say.publication.sealing({ isNamed: false }), texts.tag)),
+    checkbox('countEveryBallot', texts.publish.everyBallot, countsAll),
+    submitRow(texts.save, undefined, 'secondary'),
+  ])
+  return details(texts.publish.secrecy, form, countsAll || isExposed)
+}
+
 async function drawMore(
   texts: Texts,
-  { uuid, folder, snapshot }: DeskElection,
-  { namesakes }: PublicationPlan,
+  { uuid, folder, snapshot, progress }: DeskElection,
+  plan: PublicationPlan,
 ): Promise<PageContent> {
-  const links = namesakes.map((namesake) => linkToPage('election', namesake.uuid, userText(namesake.name)))
+  const links = plan.namesakes.map((namesake) =>
+    linkToPage('election', namesake.uuid, userText(namesake.name)),
+  )
   const value = await loadProofreader(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, submitRow(texts.save, undefined, 'secondary')])
 
   return [
+    !progress.isPublishing && drawSecrecy(texts, uuid, plan),
     links.length > 0 && details(texts.editor.sameName, list(links)),
     !snapshot.files.isTried && linkLine('trial', uuid, texts.elections.tasks.trial),
     details(texts.publish.proofreader, form, value !== ''),

@@ -3,10 +3,12 @@
  * roll.
  */
 
+import { weightGroups } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { findExchangeLosses } from '../../../office/acts/index.ts'
 import { say } from '../../../office/base/index.ts'
+import { statedScale } from '../../../office/importing/index.ts'
 import { loadExchangeGaps, signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsIn } from '../../model/members.ts'
@@ -45,6 +47,7 @@ async function show(
     tickets: roll?.voters ?? 0,
     ballots: voted,
   }))
+  const weights = sizes.flatMap(({ weight, ballots }) => Array<number>(ballots).fill(weight))
   const held = recordsIn(heldExchanges(snapshot))
   const lacksGroup = held.some((record) => record.voted === 0 || hasEndedWithoutResult(record))
   const losses = findExchangeLosses(
@@ -57,6 +60,9 @@ async function show(
     election,
     {
       source: { kind: 'exchanges', list: progress.voters, sizes, lacksGroup },
+      people: new Map([
+        [election.uuid, { groups: weightGroups(weights), scale: statedScale(members[0]!.record) }],
+      ]),
       problems: [...(await loadExchangeGaps(election)), ...losses],
       signers: members[0]!.record.rolls[0]?.signers ?? [],
       path: 'exchanged',

@@ -9,6 +9,7 @@ import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { peopleOn } from '../../../office/acts/index.ts'
 import {
   type Html,
   html,
@@ -22,6 +23,7 @@ import {
   userText,
   VOTERS_BYTES_MAX,
 } from '../../../office/base/index.ts'
+import { readRoll } from '../../../office/register/index.ts'
 import type { EvidenceInputs } from '../../model/enrolment/evidence.ts'
 import {
   confirmCount,
@@ -36,7 +38,13 @@ import { loadExchangeGaps, signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { enrolledIn, namerOf } from '../../model/tasks/enrolment.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import { type CountedEvidence, loadCounted, loadRollHashes, missingPath } from '../../store/enrolment.ts'
+import {
+  type CountedEvidence,
+  loadCounted,
+  loadRollHashes,
+  missingPath,
+  rollPath,
+} from '../../store/enrolment.ts'
 import type { FormAction } from '../elections/election-page.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -326,6 +334,10 @@ async function sign(
     ...(await loadExchangeGaps(election, seen.rolls)),
   ]
 
+  // The rolls of exchanges have no votes.
+  const own = seen.rolls.find((roll) => roll.election === election.uuid)
+  const people = own && new Map([[election.uuid, peopleOn(await readRoll(rollPath(folder, seen, own)))]])
+
   return showRollSigning(
     request,
     election,
@@ -340,6 +352,7 @@ async function sign(
         allowsTwice,
       },
       problems,
+      ...(people && { people }),
       signers: agreement.signers,
       records: enrolledIn(election.snapshot),
       path: 'enrolment',

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { parsePageAddress } from '../../../../client/index.ts'
-import { closingOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import { closingOf, countsEveryBallot, provisionsOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { OfficeError } from '../../../office/base/index.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/documents/index.ts'
@@ -36,6 +36,7 @@ export async function loadLetters(
     timeZone: election.timeZone,
     closesAt: record && provisionsOf(record).closing && closingOf(record),
     papers: listPapers(election),
+    countsEveryBallot: record && countsEveryBallot(record),
     paperPlace: findPaperPlace(folder, progress, await folder.draft.read()),
     spares,
     isMappingSeen: progress.voters?.options.mapping !== undefined,

@@ -133,7 +133,7 @@ export async function showCodesSigning(
       planned.values as UnclearNames,
     )
 
-  const { problems: doubts, ...codes } = planned
+  const { problems: doubts, onRolls, ...codes } = planned
   const record = ownRecord(election)
   const needsLetters = !codes.keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
 
@@ -151,6 +151,7 @@ export async function showCodesSigning(
   const signing = {
     source: { kind: 'codes', ...codes, ...digests, replaces, isResumed, needsLetters } as const,
     problems: [...problems, ...(isResumed ? [] : replacementProblems(election.members)), ...doubts],
+    people: onRolls,
     more: !offered && details(request.texts.voters.title, drawTableLinks(request.texts, uuid)),
     path,
     fields,

@@ -57,7 +57,7 @@ async function show(
   if (compared === undefined || (await comparingOf(election)) !== 'sign')
     return askForFile(request, election, form ? { '': texts.signing.changed } : {})
 
-  const { all, rolls, problems } = compared.plan
+  const { all, rolls, problems, disclosure } = compared.plan
   const last = rolls.at(-1)!
   const member = election.members.find(({ record }) => record.draft.uuid === last.record.draft.uuid)
   const standing = member && rollStatusOf(member.record, last.roll)
@@ -77,6 +77,7 @@ async function show(
     {
       source: { kind: 'file', ...describeRoll(all), ...digests, needsLetters: NEW_LETTERS in compared.parts },
       problems: [...doubts, ...problems],
+      disclosure,
       more: await showPart(texts, COMPARISON_LIMITS),
       signers: standing.signers,
       path: 'compare',

@@ -1,8 +1,11 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 
+import { collect } from '../../../../core/base/index.ts'
 import {
   earlierPaperVoters,
+  planRollSecrecy,
   planSource,
+  type RollPeople,
   type RollSource,
   type SourcePlan,
   viewRoll,
@@ -23,8 +26,10 @@ import type { DeskPageRequest, PageResponse } from '../page.ts'
 import { askAboutEarlierPaper } from './earlier-paper.ts'
 
 type RollSigning = Pick<ActSigning<SourcePlan>, 'path' | 'next' | 'back' | 'more'> &
-  Pick<SourcePlan, 'signers' | 'records' | 'problems'> & {
+  Pick<SourcePlan, 'signers' | 'records' | 'problems' | 'disclosure'> & {
     readonly source: RollSource & Readonly<Record<string, unknown>>
+    /** The people on each election's roll, by uuid. A roll that exists has its own `disclosure` instead. */
+    readonly people?: ReadonlyMap<string, RollPeople>
     readonly fields?: ActSigning<SourcePlan>['fields']
     readonly sign: ActSigning<SourcePlan>['act']['sign']
   }
@@ -36,7 +41,7 @@ type RollSigning = Pick<ActSigning<SourcePlan>, 'path' | 'next' | 'back' | 'more
 export async function showRollSigning(
   request: DeskPageRequest,
   election: DeskElection,
-  { source, problems, signers, records, sign, ...place }: RollSigning,
+  { source, problems, signers, records, disclosure, people, sign, ...place }: RollSigning,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { uuid, members, snapshot, progress, lineage } = election
@@ -57,8 +62,18 @@ export async function showRollSigning(
     (files.hasDraft && progress.publisher !== undefined) ||
     rolls.some((roll) => hasOwnKey(snapshot, roll.signers))
   const isCarried = onPaper > 0 ? carry === 'yes' : undefined
+  const secrecy = planRollSecrecy(
+    collect(subject.terms, (terms) => {
+      const own = people?.get(terms.election.draft.uuid)
+      return own && { ...terms, ...own, signers }
+    }),
+  )
   const plan: SourcePlan = {
-    ...planSource({ ...subject, seen: hasSeen ? 'terms' : subject.seen }, source, problems),
+    ...planSource({ ...subject, seen: hasSeen ? 'terms' : subject.seen }, source, [
+      ...secrecy.problems,
+      ...problems,
+    ]),
+    disclosure: disclosure ?? secrecy.disclosure,
     signers,
     records,
     isCarried,

@@ -4,8 +4,10 @@ import * as z from 'zod'
 import { type Custody, custodyOf } from '../../../../client/index.ts'
 import {
   type CodedError,
+  collect,
   compact,
   equalBytes,
+  itemsAt,
   ok,
   type Result,
   refuse,
@@ -23,12 +25,13 @@ import {
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
-import { listProblems, type Problem, problemLine } from '../../base/diagnostics/problem.ts'
+import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
 import { isMidnight, machineTimeZone } from '../../base/format/local-time.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../importing/drafts/copy.ts'
 import {
   defaultTermsOf,
   hasCodes,
+  hasUnequalWeights,
   hasWeightedRelease,
   keptTermsOf,
   withTerms,
@@ -110,8 +113,9 @@ export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, '
   readonly allotted?: readonly number[] | undefined
   /** The size of the list of voters. */
   readonly voters?: number | undefined
-  /** What only a front end knows: its polling place, and where it serves documents. */
+  /** What only a front end knows: its polling place, its own offer to count every ballot, and its documents' links. */
   readonly paperPlace?: string | undefined
+  readonly offersEveryBallot?: boolean
   readonly documentAt?: (question: number) => string
 }
 
@@ -119,6 +123,8 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly offices: Parameters<typeof custodyOf>[1]
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
+  /** Whether the network's protocol version is below 7, so that its ledger seals no small subtotals. */
+  readonly lacksSecrecy?: boolean | undefined
   /** Whether there is a list of voters, and its weights differ. */
   readonly hasUnequalWeights?: boolean | undefined
   /** The list of voters, if the plan is to warn of its weights and of its values for ballot papers. */
@@ -162,9 +168,12 @@ export async function planPublication(
   const published = read.ok && !elections && (await context.findRecord(read.value.drafts[0]!.uuid))
   if (published)
     elections = await readEarlierRun(withDefaults(file, context, original, published), read, reading)
-  // A poll's id covers its maker, whose default changes with the number of the network's registrars.
+  // A poll's id covers its maker and its release, whose defaults change with the network's registrars and version.
   for (const maker of isPollFile(file) ? [false, true] : [])
-    elections ??= await readEarlierRun(withDefaults({ maker, ...(file as object) }, context), read, reading)
+    for (const lacksSecrecy of [false, true]) {
+      const earlier = withDefaults({ maker, ...(file as object) }, { ...context, lacksSecrecy })
+      elections ??= await readEarlierRun(earlier, read, reading)
+    }
   elections ??= read
   if (!elections.ok) return elections
 
@@ -212,15 +221,15 @@ export function withDefaults(
   original?: ElectionRecord,
   published?: ElectionRecord,
 ): unknown {
-  const { genesis, now, listed, listedScale } = context
+  const { genesis, now, listed, listedScale, lacksSecrecy } = context
   if (!isFields(json)) return json
   const termed = withTerms(json, original ? keptTermsOf(original) : defaultTermsOf(json, genesis), now)
 
   // The list of a poll can be that of one electorate, and the ledger derives a poll's id from its terms.
-  if (isPollFile(termed)) return termed
+  if (isPollFile(termed)) return lacksSecrecy ? withWeightedRelease(termed) : termed
 
   const model = published ?? original
-  const isWeighted = model ? hasWeightedRelease(model) : context.hasUnequalWeights
+  const isWeighted = model ? hasWeightedRelease(model) : lacksSecrecy && context.hasUnequalWeights
   const file = isWeighted ? withWeightedRelease(termed) : termed
 
   // The roll will have only the people who enrol.
@@ -305,7 +314,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
       ...joinProblems(names, ofEach),
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
       ...findCommonProblems(first, timeZone, context),
-      ...findListProblems(context.list, first, papers),
+      ...findListProblems(context.list, first, more),
     ],
     warnings: [
       ...namesakeWarnings(namesakes, first),
@@ -360,15 +369,19 @@ function findCommonProblems(
 function findListProblems(
   list: VoterList | undefined,
   draft: AccompaniedDraft,
-  papers: PlannedPapers | undefined,
+  { papers, poll }: Omit<Elections, 'drafts'>,
 ): readonly Problem[] {
   if (list === undefined) return []
-  const revealing = weightWarning(weightsOf(list.voters), {
-    scale: scaleOf(list.voters),
-    election: asElection(draft),
-  })
-  const doubts = papers ? allot(papers.series, list).doubts : []
-  return [...listProblems({ weights: revealing ?? false }), ...toProblems('papers', doubts)]
+  const weights = weightsOf(list.voters)
+  const allotment = papers && allot(papers.series, list)
+  const context = { scale: scaleOf(list.voters), election: asElection(draft), isDistrict: poll !== undefined }
+  const lists = allotment?.places.map((places) => itemsAt(weights, places)) ?? [weights]
+  const [message] = collect(lists, (part) => weightWarning(part, context))
+  const code = hasUnequalWeights(list.voters) ? 'weights' : 'few-voters'
+  return [
+    ...(message ? [{ code, message, isAdvisory: code !== 'weights' }] : []),
+    ...toProblems('papers', allotment?.doubts ?? []),
+  ]
 }
 
 async function readElections(json: unknown, context: Reading): Promise<Planned> {

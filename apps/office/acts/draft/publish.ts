@@ -29,6 +29,7 @@ import { hasUnequalWeights } from '../../importing/drafts/default-terms.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
 import { saveTranslations } from '../../importing/drafts/translations.ts'
 import type { VoterList } from '../../importing/voters/voter-list.ts'
+import { lacksSecrecy } from '../../network/require-version.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { weightsOf } from '../../register/codes/weight-report.ts'
 import type { ApprovedPlan } from '../plan.ts'
@@ -51,6 +52,7 @@ export async function fetchPlanContext(
     renewTrustee: genesis.renewTrustee,
     liveElections: elections,
     drafted: total,
+    lacksSecrecy: lacksSecrecy(await client.governance()),
     list,
     listed: list && weightsOf(list.voters),
     listedScale: list?.weightScale,

@@ -13,6 +13,7 @@ import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import {
   closingOf,
   companionOf,
+  countsEveryBallot,
   type ElectionDraft,
   type ElectionRecord,
   isRoster,
@@ -82,7 +83,13 @@ export function viewPowers(
     )
     const list = wordEach(elections, locale, ({ election }) => {
       const { withdrawals, oneBallot, returnCodes } = provisionsOf(election)
-      return [withdrawals && t.withdrawals, oneBallot && t.oneBallot, returnCodes && t.returnCodes]
+      const countsAll = countsEveryBallot(election) && !exchangeIn(election.draft.questions)
+      return [
+        countsAll && locale.changes.provisions.everyBallot,
+        withdrawals && t.withdrawals,
+        oneBallot && t.oneBallot,
+        returnCodes && t.returnCodes,
+      ]
     })
     const own = compact(first).map(
       ([label, value]): Fact => [wordText(label, locale), wordText(value, locale)],

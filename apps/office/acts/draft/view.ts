@@ -3,11 +3,12 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { collect, compact, unique } from '../../../../core/base/index.ts'
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
-import { companionOf } from '../../../../core/ledger/index.ts'
+import { companionOf, countsEveryBallot } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { bookletIn } from '../../importing/drafts/appearance/text.ts'
 import { hasCodes } from '../../importing/drafts/default-terms.ts'
 import { isFields } from '../../importing/drafts/rules.ts'
+import { isWholeResult } from '../../register/codes/weight-report.ts'
 import { joinTexts, type Part, type UnreportedAct, type View } from '../view.ts'
 import { viewBallots } from './ballot.ts'
 import { viewDifferences } from './differences.ts'
@@ -85,11 +86,18 @@ export function viewDrafts(plan: PublicationPlan): Part {
       voters !== undefined && [say.terms.voters, `${voters}`],
       series?.kind === 'meeting' && [t.motions, `${series.motions}`],
     ]),
+    canSealParts(plan) && !plan.offersEveryBallot && t.sealing({ isNamed: true }),
     viewEnrolment(plan, first),
     terms.some(({ booklet }) =>
       booklet?.profiles.flat().some(({ statement, picture }) => statement || picture),
     ) && t.forever,
   ]
+}
+
+/** Whether a result will have parts, of which the small ones stay sealed. */
+export function canSealParts({ content, poll }: PublicationPlan): boolean {
+  const election = asElection(content.drafts[0]!)
+  return !countsEveryBallot(election) && !isWholeResult(election, poll !== undefined)
 }
 
 export function hasLetters({ json }: PublicationPlan): boolean {

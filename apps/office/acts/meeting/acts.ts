@@ -179,10 +179,11 @@ export async function signMotion(
 
 /**
  * Signs the roll that follows from the roster, and publishes it if no other registrar has. Each registrar
- * computes this roll itself, so signatures add up only under the right one.
+ * computes this roll itself, so signatures add up only under the right one. A motion inherits the roster's
+ * acceptance of disclosures.
  */
 async function signMotionRoll(
-  { motion: { record }, roll }: MotionPlan,
+  { meeting, motion: { record }, roll }: MotionPlan,
   session: SigningSession,
 ): Promise<ElectionRecord> {
   assert(roll !== undefined, 'an allowed signature has its roll')
@@ -192,7 +193,7 @@ async function signMotionRoll(
   return despiteCopies(session, uuid, async () => {
     const now = (await session.client.election(uuid)).record
     if (rollStatusOf(now, roll) === undefined) await publishRoll(session, uuid, roll)
-    return signRoll(session, uuid, roll)
+    return signRoll(session, uuid, roll, meeting.roster.record.secrecy?.isAcceptedWithRoll)
   })
 }
 

@@ -31,6 +31,7 @@ import { OfficeError, orFail } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { readDraft } from '../../importing/drafts/draft-file.ts'
 import { checkQuorum } from '../../importing/drafts/eligible.ts'
+import { isYes } from '../../importing/drafts/provisions.ts'
 import { readRuled } from '../../importing/drafts/rules.ts'
 import { MEETING_FIELDS } from '../../importing/drafts/schema.ts'
 import { attachCompanion } from '../../importing/drafts/translations.ts'
@@ -50,7 +51,7 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
   if (!parsed.success) throw new Refusal('draft-invalid', describeIssue(parsed.error), 'meeting-fields')
 
   const { motions, leastVoters, ...fields } = parsed.data
-  const { name } = fields
+  const { name, countEveryBallot } = fields as typeof fields & { readonly countEveryBallot?: unknown }
   // Every election needs a question, but the roster never asks it.
   const questions = [{ question: name, answers: ['–'], min: 0, max: 1, blank: false }]
   // A meeting has a closing and a minimum of ballots of its own.
@@ -65,7 +66,7 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
     closing,
     paper: false,
     releaseMs: MOTION_RELEASE_MS,
-    leastBallots: leastVoters,
+    ...(!isYes(countEveryBallot) && { leastBallots: leastVoters }),
   } as const
 
   const roster = readDraft({ ...file, uuid }, { ...around, series, provisions })

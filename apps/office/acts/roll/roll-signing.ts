@@ -14,6 +14,7 @@ import {
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
+  countsEveryBallot,
   type ElectionRecord,
   eligibleOf,
   hasEndedWithoutResult,
@@ -21,7 +22,7 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { say } from '../../base/diagnostics/message.ts'
+import { say, warn } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
@@ -34,7 +35,6 @@ import {
   fetchCodeGroup,
   fetchPapersAround,
   isPaperGroup,
-  memberOf,
   type PaperGroup,
   requirePapers,
   requireSameTerms,
@@ -56,7 +56,7 @@ import {
   rollOfPeople,
   warnOfWeights,
 } from '../../register/codes/roll.ts'
-import type { WeightReport } from '../../register/codes/weight-report.ts'
+import { type WeightReport, weightReport } from '../../register/codes/weight-report.ts'
 import {
   noteShortExchanges,
   requireExchanged,
@@ -66,13 +66,14 @@ import {
 import type { ListedExchangeOptions } from '../../register/rolls/exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchange/groups.ts'
 import { type ProblemCollector, withProblems } from '../../register/rolls/problem-collector.ts'
-import { allot, limitedPaperName } from '../../register/rolls/series/allot.ts'
+import { allot } from '../../register/rolls/series/allot.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import { custodyProblems } from '../draft/custody.ts'
 import { fetchTerms, type PublishedTerms } from '../draft/terms.ts'
 import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import { toProblems } from '../plan.ts'
 import { saveNote } from '../release/carried-notes.ts'
+import { acceptsDisclosure, peopleOn, planRollSecrecy, type WeighedRoll } from './disclosure.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
 import {
   awaitsReturnKey,
@@ -173,7 +174,9 @@ export async function planRolls(
   const { all, rolls, register } = plan
   const { record, compared, terms } = rolls[0]!
   const { custody } = terms
+  const secrecy = planRollSecrecy(rolls.map(weighRoll))
   const problems = [
+    ...secrecy.problems,
     ...plan.problems,
     ...custodyProblems(custody),
     ...(registrar ? replacementProblems(rolls) : []),
@@ -194,6 +197,7 @@ export async function planRolls(
       rolls: rolls.map(({ roll: { hash, spares = [], fingerprint } }) => ({ hash, spares, fingerprint })),
     },
     problems,
+    disclosure: secrecy.disclosure,
     group,
     rolls,
     all,
@@ -202,6 +206,10 @@ export async function planRolls(
     notes: input.signer?.key,
     pathNote: isNoted ? [id, resolve(register)] : undefined,
   }
+}
+
+function weighRoll({ terms, record, roll }: CheckedRoll): WeighedRoll {
+  return { ...terms, ...peopleOn(roll), signers: rollStatusOf(record, roll)?.signers }
 }
 
 /** Returns the doubts about the lines of a list, and about the values that decide who gets which paper. */
@@ -312,13 +320,7 @@ async function checkMemberRoll(
     await requireMakersRegister(makersElection, fingerprinted)
   }
 
-  // Do not warn about weights for an exchange, because its result contains no votes.
-  const weights = warnOfWeights(
-    rollOfPeople(roll),
-    exchangeIn(record.draft.questions) ? { warn: () => {} } : collector.under('weights'),
-    papers && limitedPaperName(papers.series, memberOf(papers, record)!.number),
-    record,
-  )
+  const weights = weightReport(rollOfPeople(roll).weights)
   return { ...comparison, roll: fingerprinted, record, terms, weights, isExchanged }
 }
 
@@ -450,16 +452,19 @@ export async function signRolls(
   await noteRegisters(plan, session)
 
   const signed: ElectionRecord[] = []
-  for (const { record, roll } of rolls) {
+  for (const { record, roll, terms } of rolls) {
     const { uuid } = record.draft
     if (rolls.length > 1) reporter.progress(`signing the roll of ${uuid}`, signed.length / rolls.length)
     const signing = despiteCopies(session, uuid, async () => {
       if (plan.content.publishes && record.roll === undefined)
         await publishRoll(session, uuid, roll, reporter.progress)
-      return signRoll(session, uuid, roll)
+      return signRoll(session, uuid, roll, acceptsDisclosure(plan, terms))
     })
     signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
   }
+  const isOverruled = (record: ElectionRecord, i: number): boolean =>
+    acceptsDisclosure(plan, rolls[i]!.terms) && record.roll !== undefined && !countsEveryBallot(record)
+  if (signed.some(isOverruled)) warn(reporter, say.weights.notAll)
 
   const now = await sendDueReturnKeys(signed, plan.directory, { ...session, approved: plan })
   return rolls.map((checked, i) => ({ ...checked, record: now[i]! }))

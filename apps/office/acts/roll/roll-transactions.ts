@@ -109,7 +109,12 @@ async function sendChunks(sender: Sender, chunks: readonly Transaction[]): Promi
 }
 
 /** Signs a roll that is complete on the chain, and waits until the signature is final. */
-export async function signRoll(sender: Sender, uuid: string, roll: RollFile): Promise<ElectionRecord> {
+export async function signRoll(
+  sender: Sender,
+  uuid: string,
+  roll: RollFile,
+  acceptsDisclosure = false,
+): Promise<ElectionRecord> {
   const { publicKey } = sender.key
   const body = {
     kind: 'rollSignature',
@@ -117,6 +122,7 @@ export async function signRoll(sender: Sender, uuid: string, roll: RollFile): Pr
     registrar: publicKey,
     rollHash: roll.hash,
     ...signedFields(roll),
+    ...(acceptsDisclosure && { acceptsDisclosure }),
   } as const
   const hasSigned = (record: ElectionRecord): boolean => {
     const status = rollStatusOf(record, roll)

@@ -58,6 +58,8 @@ export async function loadElection(
     readonly isPractice?: true
     readonly isExchange: boolean
     readonly isOneBallot: boolean
+    readonly countsEveryBallot: boolean
+    readonly isDistrict: boolean
     readonly canMove: boolean
     readonly paperPlace: string | undefined
     readonly hasReturnCodes: boolean
@@ -95,6 +97,9 @@ export async function loadElection(
     opensAt: timeOf('opensAt'),
     closesAt: timeOf('closesAt'),
     isOneBallot: isYes(file.provisions?.oneBallot ?? file.oneBallot),
+    countsEveryBallot:
+      isYes(file.countsEveryBallot) || wholeIn((file.provisions ?? file).leastBallots ?? 1) === 1,
+    isDistrict: isYes(file.isDistrict),
     canMove:
       !file.provisions?.opensByHand &&
       [file.provisions?.closing, file.latestClosing, file.earliestClosing].some(

@@ -47,6 +47,7 @@ import type { PrintedLetterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
 import { drawLetter, LETTERS_END, type LetterContent, lettersHead } from './page.ts'
 import { hasOverlongBlock, mayOverflow } from './pagination.ts'
+import { findRollFiles, needsAcceptance } from './secrecy.ts'
 import { loadBack, type ReadyBack } from './sheets.ts'
 import {
   addLineAtTimes,
@@ -86,6 +87,8 @@ export interface LettersOptions {
   readonly closesAt?: number | undefined
   /** The ballot papers, if they can have changed since `draft` was saved. */
   readonly papers?: readonly NamedPaper[]
+  /** Whether the registrars have accepted disclosures, perhaps since `draft` was saved. */
+  readonly countsEveryBallot?: boolean | undefined
   /** The polling place, if `draft` does not have it. */
   readonly paperPlace?: string | undefined
   /** Whether to write the numbered letters of the spare codes instead of the voters' letters. */
@@ -120,7 +123,7 @@ export async function readLetters(
 
   const columns = Object.keys(voters[0]?.columns ?? {})
   const address = await loadAddressColumns(directory, columns)
-  const { acceptedRoll, assumedZone, digitsFor, votersPapers, ...written } = await readContent(
+  const { acceptedRoll, assumedZone, digitsFor, votersPapers, secrecy, ...written } = await readContent(
     directory,
     options,
     columns,
@@ -139,10 +142,12 @@ export async function readLetters(
     return rollForLetters(text)
   })
 
-  const content =
-    roll.showsVotes && options.template === undefined
-      ? { ...written, template: addLineAtTimes(written.template, phrasesIn(written.language.tag).weights) }
-      : written
+  const isWarned =
+    secrecy !== undefined &&
+    (secrecy.countsEveryBallot ||
+      (await needsAcceptance(await findRollFiles(directory, secrecy.papers), secrecy.isWhole, roll.groups)))
+  const notice = phrasesIn(written.language.tag).everyBallot
+  const content = isWarned ? { ...written, template: addLineAtTimes(written.template, notice) } : written
 
   if (options.spares) {
     if (roll.spareLetters === 0)
@@ -257,17 +262,39 @@ export function requireDefaultTemplate(
   )
 }
 
+/** What decides, beside the rolls, whether the letters say that every ballot is counted. Tickets have no votes. */
+interface Secrecy {
+  readonly secrecy:
+    | {
+        readonly countsEveryBallot: boolean
+        readonly isWhole: boolean
+        readonly papers: readonly NamedPaper[]
+      }
+    | undefined
+}
+
 async function readContent(
   directory: string,
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
   address: AddressColumns,
   reporter: Pick<Reporter, 'warn'> | undefined,
-): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor' | 'votersPapers'>> {
+): Promise<
+  LetterContent & AcceptedRoll & Secrecy & Pick<ReadyLetters, 'assumedZone' | 'digitsFor' | 'votersPapers'>
+> {
   const pages = options.page && readPages(options.page)
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
     await loadElection(options.draft, (line) => reporter?.warn(line))
-  const { hasReturnCodes, sheets, paperPlace, papers: series, spares: _, ...election } = more
+  const {
+    hasReturnCodes,
+    sheets,
+    paperPlace,
+    papers: series,
+    spares: _,
+    isDistrict,
+    countsEveryBallot,
+    ...election
+  } = more
 
   const named = options.spares ? [] : (options.papers ?? series)
   const votersPapers = await readVotersPapers(directory, election.uuid, named)
@@ -295,7 +322,14 @@ async function readContent(
   const printed = dropEmptyLines(template, { ...election, papers })
   return {
     language,
-    // A template from a file is printed as it is.
+    secrecy: isExchange
+      ? undefined
+      : {
+          countsEveryBallot: options.countsEveryBallot || countsEveryBallot,
+          isWhole: !isDistrict && paperPlace === undefined,
+          papers: series,
+        },
+    // A template from a file says itself where people vote on paper.
     template:
       options.template === undefined
         ? addPaperLine(printed, language.tag, options.paperPlace ?? paperPlace)

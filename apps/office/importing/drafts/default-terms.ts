@@ -20,7 +20,7 @@ import { wholeIn } from './shares.ts'
 type Fields = Readonly<Record<string, unknown>>
 
 export interface DefaultTerms {
-  /** Minimum number of ballots that the trustees decrypt. */
+  /** Minimum number of online ballots in a result. With 1, every ballot is counted. */
   readonly leastBallots: number
   /** Whether people also vote on paper. */
   readonly paper: boolean | undefined
@@ -44,7 +44,7 @@ export const DEFAULT_TERMS: Omit<DefaultTerms, 'paper' | 'maker'> = {
   spares: MAX_SPARES,
 }
 
-/** How long a count of unequal weights waits for its release. A week outlasts a long weekend. */
+/** How long a count that can be a disclosure waits for its release. A week outlasts a long weekend. */
 const WEIGHTED_RELEASE_MS = 7 * 86_400_000
 
 /** Whether the voters on a list have different weights. */
@@ -53,8 +53,8 @@ export function hasUnequalWeights(voters: readonly { readonly weight: bigint }[]
 }
 
 /**
- * Lets the count of unequal weights wait, because registrars accept a disclosure in their release. Trustees do not
- * ask for that if the draft lets a lone ballot be counted. `file` has its other defaults already.
+ * Lets the count of a poll or of unequal weights wait. Before protocol version 7, registrars can accept a
+ * disclosure only in their release. `file` has its other defaults already.
  */
 export function withWeightedRelease(file: Fields): Fields {
   if (wholeIn(file.leastBallots) === 1 || isNo(file.release) || isYes(file.reconcile)) return file
@@ -112,7 +112,7 @@ export function withTerms(file: Fields, terms: DefaultTerms, now: number): Field
   const closing = readTime(String(file.closesAt), now, timeZoneOf(file))
 
   const defaults = {
-    leastBallots: terms.leastBallots,
+    leastBallots: findMinimum(file, terms),
     paper,
     reconcile: canReconcile ? terms.reconcile : undefined,
     latestClosing: closing.ok && terms.extensionMs > 0 && isoTime(closing.value + terms.extensionMs),
@@ -122,6 +122,12 @@ export function withTerms(file: Fields, terms: DefaultTerms, now: number): Field
     ([name, value]) => value !== undefined && file[name] === undefined,
   )
   return { ...withLots(file, terms.lot), ...Object.fromEntries(added) }
+}
+
+function findMinimum({ countEveryBallot }: Fields, { leastBallots }: DefaultTerms): number {
+  if (isYes(countEveryBallot)) return 1
+  // A copy can undo the choice of its original.
+  return countEveryBallot !== undefined && leastBallots === 1 ? DEFAULT_TERMS.leastBallots : leastBallots
 }
 
 /** Says in each ranking of a file or of its ballot papers whether a lot decides, unless it has a rule for ties. */

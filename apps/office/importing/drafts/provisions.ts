@@ -78,6 +78,8 @@ function parseEnding(file: WrittenProvisions, draft: DraftField): Provisions {
   const least = draft
     .at('leastBallots')
     .read(whole(file.leastBallots ?? 1, 1, 2 ** 32 - 1), 'least-ballots-invalid')
+  if (isSet(file, 'countEveryBallot') && least !== 1)
+    throwJsonError('"countEveryBallot"', 'allows no minimum; leave out "leastBallots" or "countEveryBallot"')
   return present({
     paper,
     release: needsRelease || undefined,

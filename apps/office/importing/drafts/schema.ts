@@ -307,8 +307,8 @@ export const PROVISIONS = {
   ),
   release: optional(
     typed(FLAG),
-    'The count waits until the registrars release it. Default: as `paper`, but true if the list of voters ' +
-      'has unequal weights, and in the copy of a ballot paper or of an election with a revoked code.',
+    'The count waits until the registrars release it. Default: as `paper`, but true in the copy of a ballot ' +
+      'paper or of an election with a revoked code. With protocol version 6, also for a poll or unequal weights.',
   ),
   reconcile: optional(
     typed(FLAG),
@@ -317,7 +317,7 @@ export const PROVISIONS = {
   ),
   releaseWithin: optional(
     typed(z.string()),
-    'How long the count waits at most while the network runs: up to `90d`. Default: `1d`, or `7d` if the list of voters has unequal weights.',
+    'How long the count waits at most while the network runs: up to `90d`. Default: `1d`. With protocol version 6, `7d` for a poll or unequal weights.',
   ),
   countWithin: optional(
     typed(z.string()),
@@ -325,8 +325,13 @@ export const PROVISIONS = {
   ),
   leastBallots: optional(
     typed(z.int().min(1)),
-    'The least number of ballots that the trustees decrypt. Commands and desk refuse a shorter roll, unless ' +
-      '`paper` is `true`. With 1, a lone ballot is decrypted. Default: 3.',
+    'The fewest online ballots that are counted without an acceptance of the registrars. Commands and desk ' +
+      'refuse a shorter roll, unless `paper` is `true`. 1 means `countEveryBallot`. Default: 3.',
+  ),
+  countEveryBallot: optional(
+    typed(FLAG),
+    'Every ballot is counted, even if the result then shows how somebody voted. Letters, e-mails and the ' +
+      "voters' page say so. Otherwise a part of the result with fewer than ten ballots stays sealed.",
   ),
   maker: optional(
     typed(z.union([z.boolean(), z.string()])),
@@ -520,6 +525,7 @@ export const MEETING_FIELDS = [
   'spares',
   'weightScale',
   'oneBallot',
+  'countEveryBallot',
   'registrars',
   'registrarThreshold',
   'maker',

@@ -21,6 +21,7 @@ import {
 import {
   closingOf,
   companionOf,
+  countsEveryBallot,
   type ElectionRecord,
   eligibleOf,
   hasEndedWithoutResult,
@@ -180,6 +181,7 @@ export function papersJson(group: PaperGroup): object {
     provisions: companionOf(timed[0]!).provisions,
     // The letters say so if any paper has it. A corrected copy can differ from the others.
     ...(live.some((record) => provisionsOf(record).oneBallot) && { oneBallot: true }),
+    ...(live.some(countsEveryBallot) && { countsEveryBallot: true }),
     ...(returnCodes && { returnCodes: true }),
     papers: records.map((record) => ({
       election: record.draft.uuid,

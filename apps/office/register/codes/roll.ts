@@ -9,7 +9,8 @@ import {
   hashedRoll,
   parseRoll,
   payloadHash,
-  weightsEndangerVotes,
+  type WeightGroup,
+  weightGroups,
 } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
@@ -75,8 +76,8 @@ export function letterCounts({ voters, spares = [] }: Pick<RollFile, 'voters' | 
 
 /** A roll, with what its letters need. */
 export interface LettersRoll extends FlatRoll, LetterCounts {
-  /** Whether the people's unequal weights can show a vote in the result, by the trustees' rule. */
-  readonly showsVotes: boolean
+  /** The weights of the people. */
+  readonly groups: readonly WeightGroup[]
 }
 
 /** Returns the roll in the text of a roll file, for its letters. */
@@ -86,8 +87,8 @@ export function rollForLetters(text: string): Result<LettersRoll, CodedError<str
   if (!roll.ok) return roll
 
   const unused = new Set(spares)
-  const showsVotes = weightsEndangerVotes(roll.value.weights.filter((_, index) => !unused.has(index)))
-  return ok({ ...roll.value, ...letterCounts({ ...roll.value, spares }), showsVotes })
+  const groups = weightGroups(roll.value.weights.filter((_, index) => !unused.has(index)))
+  return ok({ ...roll.value, ...letterCounts({ ...roll.value, spares }), groups })
 }
 
 type ScaledRoll = FlatRoll & Pick<RollFile, 'weightScale'>
@@ -122,15 +123,13 @@ export function warnOfWeights(
   voters: readonly { readonly weight: bigint }[] | ScaledRoll,
   reporter: Pick<Reporter, 'warn'>,
   paper?: string,
-  election?: ElectionRecord,
 ): WeightReport {
   const weights = 'weights' in voters ? voters.weights : weightsOf(voters)
   const scale = 'weights' in voters ? voters.weightScale : scaleOf(voters)
-  const report = weightReport(weights)
-  const warning = weightWarning(weights, { scale, election, report })
+  const warning = weightWarning(weights, { scale })
   if (warning)
     warn(reporter, paper === undefined ? warning : (t) => t.papers.about({ name: paper, text: warning(t) }))
-  return report
+  return weightReport(weights)
 }
 
 /** Whether an election has accepted another roll than that in `out`. The copy of a paper has its own folder. */

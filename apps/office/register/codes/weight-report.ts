@@ -1,43 +1,31 @@
 /**
- * Reports how much a roll's weights reveal about individual votes. The report is available as figures and as
- * a warning text. The commands and pages that make rolls use it.
+ * Says which voters of a list the rule of secrecy (`core/election/voters/secrecy.ts`) exposes, and what would
+ * help. The commands and pages that make rolls use it.
  */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { sortDescending } from '../../../../core/base/index.ts'
+import { groupBy, sortDescending, sumOf } from '../../../../core/base/index.ts'
 import {
-  coarserWeights,
-  isTooReadable,
-  readableVotes,
+  isDisclosureLikely,
+  MIN_SUBTOTAL_VOTERS,
+  type WeightGroup,
   weightGroups,
-  weightsEndangerVotes,
 } from '../../../../core/election/index.ts'
-import {
-  countsEveryBallot,
-  isRoster,
-  provisionsOf,
-  type WithCompanion,
-} from '../../../../core/ledger/index.ts'
-import type { TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { countsEveryBallot, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
+import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
 
 /** Maximum number of weights for which the report lists the effect of rounding. */
 const CHANGES_NAMED = 100
+/** Maximum number of rare weights that a warning names. */
+const WEIGHTS_NAMED = 5
 
-/**
- * How much the voters' weights reveal about their votes. `core/election/voters/weight-secrecy.ts` explains
- * the method and its limits.
- */
+/** How much the voters' weights reveal about their votes. */
 export interface WeightReport {
   readonly voters: number
   readonly distinctWeights: number
-  /**
-   * The expected number of voters whose vote can be inferred from the totals with at least 95 % certainty.
-   */
+  /** The number of voters whose weight is so rare that the result is likely to be a disclosure. */
   readonly readableVotes: number
-  /**
-   * A proposal for rounded weights that hide the votes better. Set if the original weights reveal too many
-   * votes.
-   */
+  /** A proposal for rounded weights, none of which is too rare. Set if `readableVotes` is above 0. */
   readonly coarser?: {
     /** Weights are rounded to multiples of this number. */
     readonly step: number
@@ -58,100 +46,105 @@ export interface WeightReport {
   }
 }
 
-const twoDigits = (value: number): number => Math.round(value * 100) / 100
-
 /** Creates the report on the weights of all voters. */
 export function weightReport(weights: ArrayLike<bigint | number>): WeightReport {
   const groups = weightGroups(weights)
-  const readable = readableVotes(groups)
-  const coarser = coarserWeights(groups, readable)
-  const changes = sortDescending(coarser?.changes ?? [], (item) => Math.abs(item.roundedShare - item.share))
-    .slice(0, CHANGES_NAMED)
-    .map(({ weight, voters, rounded, share, roundedShare }) => ({
-      weight,
-      voters,
-      rounded,
-      percent: twoDigits(100 * share),
-      roundedPercent: twoDigits(100 * roundedShare),
-    }))
+  const readableVotes = countVoters(findRare(groups))
+  const report = { voters: weights.length, distinctWeights: groups.length, readableVotes }
+  return readableVotes === 0 ? report : { ...report, coarser: proposeRounding(groups) }
+}
 
-  return {
-    voters: weights.length,
-    distinctWeights: groups.length,
-    readableVotes: twoDigits(readable),
-    ...(coarser && {
-      coarser: {
-        step: coarser.step,
-        distinctWeights: coarser.distinct,
-        readableVotes: twoDigits(coarser.readable),
-        changes,
-      },
-    }),
+function countVoters(groups: readonly WeightGroup[]): number {
+  return sumOf(groups, ({ voters }) => voters)
+}
+
+function findRare(groups: readonly WeightGroup[]): readonly WeightGroup[] {
+  return groups.filter((group) => isDisclosureLikely([group], groups.length === 1))
+}
+
+/** Finds the smallest step (2, 5, 10, 20 and so on) that leaves no rare weight. A large one makes all equal. */
+function proposeRounding(groups: readonly WeightGroup[]): NonNullable<WeightReport['coarser']> {
+  for (let i = 1; ; i++) {
+    const step = [1, 2, 5][i % 3]! * 10 ** Math.floor(i / 3)
+    const round = ({ weight }: WeightGroup): number => Math.max(1, Math.round(weight / step)) * step
+    const merged = [...groupBy(groups, round)].map(([weight, alike]) => ({
+      weight,
+      voters: countVoters(alike),
+    }))
+    if (isDisclosureLikely(merged, true)) continue
+
+    const [before, after] = [groups, merged].map((all) => sumOf(all, ({ weight, voters }) => weight * voters))
+    const changes = groups.map((group) => ({
+      ...group,
+      rounded: round(group),
+      percent: Math.round((10_000 * group.weight * group.voters) / before!) / 100,
+      roundedPercent: Math.round((10_000 * round(group) * group.voters) / after!) / 100,
+    }))
+    const largest = sortDescending(changes, ({ percent, roundedPercent }) =>
+      Math.abs(roundedPercent - percent),
+    )
+    return {
+      step,
+      distinctWeights: merged.length,
+      readableVotes: 0,
+      changes: largest.slice(0, CHANGES_NAMED),
+    }
   }
 }
 
-/** What a warning about weights can take into account. */
+/** Whether a draft promises a result to which no paper ballots and no other district add. */
+export function isWholeResult(election: WithCompanion, isDistrict: boolean): boolean {
+  return !isDistrict && provisionsOf(election).paper !== true
+}
+
+/** Says whose votes a count is likely to show, and what would help. `scale` is the weight of one vote. */
+export function describeExposure(
+  groups: readonly WeightGroup[],
+  isWhole: boolean,
+  scale?: bigint,
+): TranslatableMessage | undefined {
+  if (!isDisclosureLikely(groups, isWhole)) return undefined
+  const voters = countVoters(groups)
+  const least = 2 * MIN_SUBTOTAL_VOTERS
+  if (!isWhole && voters < least) return say.weights.few({ voters, least })
+
+  const rare = findRare(groups)
+  const named = rare.slice(0, WEIGHTS_NAMED).map(({ weight }) => votesText(weight, scale))
+  const weights = [...named, ...(rare.length > WEIGHTS_NAMED ? ['…'] : [])].join(', ')
+  const { step, distinctWeights: distinct, changes } = proposeRounding(groups)
+  const { weight, percent, roundedPercent } = changes[0]!
+  return say.weights.rounded({
+    found: say.weights.found({ exposed: countVoters(rare), voters, least, weights }),
+    step: votesText(step, scale),
+    isEqual: distinct === 1,
+    distinct,
+    weight: votesText(weight, scale),
+    after: roundedPercent,
+    before: percent,
+  })
+}
+
+/** What a warning about a list can take into account. */
 export interface WeightContext {
   /** The weight of one vote, unless it is 1. */
   readonly scale?: bigint | undefined
   /** The election or its draft, if it is known. */
   readonly election?: WithCompanion | undefined
-  /** The report on the weights, if it is already computed. */
-  readonly report?: WeightReport
+  readonly isDistrict?: boolean
 }
 
-/** Warns if trustees would hold a count in which all these voters take part, and says what that count needs. */
+/** Warns early that the roll of these voters will need an acceptance. */
 export function weightWarning(
   weights: ArrayLike<bigint | number>,
-  { scale, election, report }: WeightContext = {},
+  { scale, election, isDistrict = false }: WeightContext = {},
 ): TranslatableMessage | undefined {
-  if (!weightsEndangerVotes(weights)) return undefined
-  const figures = report ?? weightReport(weights)
-  const isHeld = election === undefined || !countsEveryBallot(election)
-  // A meeting's closing carries the acceptance.
-  const canAccept = election === undefined || provisionsOf(election).release || isRoster(election)
-
-  return ({ weights: t }) => {
-    const text = describeRisk(t, figures, scale)
-    if (!isHeld) return t.sentence({ text })
-    return t.sentence({ text: canAccept ? t.needsAcceptance({ text }) : t.needsOperators({ text }) })
-  }
-}
-
-function describeRisk(
-  t: Parameters<TranslatableMessage>[0]['weights'],
-  { voters, distinctWeights, readableVotes, coarser }: WeightReport,
-  scale: bigint | undefined,
-): string {
-  if (!isTooReadable(readableVotes)) return t.possible({ voters })
-  const found = t.found({
-    about: Math.max(1, Math.round(readableVotes)),
-    voters,
-    distinct: distinctWeights,
-  })
-  if (coarser === undefined) return t.noRemedy({ found })
-
-  const {
-    step,
-    distinctWeights: distinct,
-    changes: [most],
-  } = coarser
-  const readable = Math.round(coarser.readableVotes)
-  const rounded = t.rounded({
-    found,
-    step: votesText(step, scale),
-    isEqual: distinct === 1,
-    distinct,
-    readable,
-  })
-
-  if (most === undefined) return rounded
-  return t.largestChange({
-    rounded,
-    weight: votesText(most.weight, scale),
-    after: most.roundedPercent,
-    before: most.percent,
-  })
+  if (election && countsEveryBallot(election)) return undefined
+  const text = describeExposure(
+    weightGroups(weights),
+    !election || isWholeResult(election, isDistrict),
+    scale,
+  )
+  return text && say.weights.needsAcceptance({ text, isStored: true })
 }
 
 export function weightsOf(voters: readonly { readonly weight: bigint }[]): bigint[] {

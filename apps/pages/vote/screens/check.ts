@@ -68,8 +68,10 @@ export function drawReviewedChoices(session: VoterSession, prefix = ''): readonl
 
 /** Says what the count publishes, and how many ballots it needs. */
 export function drawSecrecy(session: VoterSession): readonly ElementChild[] {
-  const secrecy = session.kinds?.secrecy(electionOf(session).questions)
-  return [secrecy && paragraph(secrecy), session.notices?.minimum()]
+  const { questions, countsEveryBallot } = electionOf(session)
+  const secrecy = session.kinds?.secrecy(questions)
+  const counting = countsEveryBallot ? paragraph(session.texts().everyBallot) : session.notices?.minimum()
+  return [secrecy && paragraph(secrecy), counting]
 }
 
 /** Says whether the ballot is final, and whether it replaces another. */

@@ -76,9 +76,9 @@ describe('the default terms of a draft', () => {
     }
   })
 
-  it('let a count of unequal weights wait a week for its release, under the same ids', async () => {
+  it('let a poll or unequal weights wait a week for the release before protocol version 7', async () => {
     const chain = aTown()
-    const weighted = { ...contextOf(chain), hasUnequalWeights: true }
+    const weighted = { ...contextOf(chain), hasUnequalWeights: true, lacksSecrecy: true }
     const week = 7 * 86_400_000
     const papers = [CHOICE, RANKING].map((asked) => ({ name: asked.question, questions: [asked] }))
     const files = [
@@ -89,7 +89,8 @@ describe('the default terms of a draft', () => {
       [{ ...FILE, paper: true }, true, undefined],
       [{ ...FILE, release: false }, undefined, undefined],
       [{ ...FILE, leastBallots: 1 }, undefined, undefined],
-      [{ ...FILE, electorates: ['North', 'South'] }, undefined, undefined],
+      [{ ...FILE, electorates: ['North', 'South'] }, true, week],
+      [{ ...FILE, countEveryBallot: true }, undefined, undefined],
     ] as const
     for (const [file, ...expected] of files) {
       const [drafts, unlisted] = [await draftsOf(file, weighted), await draftsOf(file, contextOf(chain))]
@@ -98,23 +99,25 @@ describe('the default terms of a draft', () => {
       if (file === files[1][0] || 'papers' in file) assert.equal(drafts[0]!.uuid, unlisted[0]!.uuid)
     }
 
+    assert.equal(provisionsIn(await draftsOf(FILE, { ...weighted, lacksSecrecy: false })).release, undefined)
+    // A poll's id covers its release, but its file stays the same poll after an upgrade.
+    const poll = await draftsOf(files[7][0], weighted)
+    assert.deepEqual(await draftsOf(files[7][0], contextOf(chain, publish(chain, poll))), poll)
+
     const [file] = files[2]
     const drafts = await draftsOf(file, weighted)
     assert.equal(provisionsIn(await draftsOf(file)).release, undefined)
     assert.deepEqual(await draftsOf(file, contextOf(chain, publish(chain, drafts.slice(0, 1)))), drafts)
   })
 
-  it('decide what the warning about weights says that the count needs', async () => {
+  it('give way to countEveryBallot, which needs no warning about weights and allows no minimum', async () => {
     const list = unwrap(readVoterList(utf8('name,weight\nAda,1\nBen,1\nCy,9\n')))
-    const context = { ...contextOf(aTown()), list, hasUnequalWeights: true }
-    const needs = async (more: object): Promise<readonly boolean[]> => {
-      const { problems } = unwrap(await planPublication({ ...FILE, ...more }, context))
-      const text = textOf(problems.find(({ code }) => code === 'weights')!.message)
-      return [/only if the registrars accept/.test(text), /operators must then allow/.test(text)]
-    }
-    assert.deepEqual(await needs({}), [true, false])
-    assert.deepEqual(await needs({ release: false }), [false, true])
-    assert.deepEqual(await needs({ leastBallots: 1 }), [false, false])
+    const planWith = (more: object) => planPublication({ ...FILE, ...more }, { ...contextOf(aTown()), list })
+    const [usual, counted] = [unwrap(await planWith({})), unwrap(await planWith({ countEveryBallot: true }))]
+    assert.match(textOf(usual.problems.find(({ code }) => code === 'weights')!.message), /must accept this/)
+    assert.ok(!counted.problems.some(({ code }) => code === 'weights'))
+    assert.equal(provisionsIn(counted.content.drafts).leastBallots, undefined)
+    assert.ok(!(await planWith({ countEveryBallot: true, leastBallots: 5 })).ok)
   })
 
   it('have a lot on each ballot paper, but none beside an order for ties', async () => {

@@ -11,26 +11,16 @@ function warningFor(...weights: readonly bigint[]): string | undefined {
 }
 
 describe('the warning about weights', () => {
-  it('says how many votes the result shows, and which weights hide them', () => {
-    const warning = warningFor(1001n, 2003n, 4007n, 8011n, 1000n, 1000n, 1000n, 1000n) ?? ''
-    assert.match(warning, /show how about \d of 8 voters voted, because their weights differ so much \(5 /)
+  it('says whose weights are rare, and which rounding hides them', () => {
     assert.match(
-      warning,
-      /Rounded to multiples of \d+, .*the largest change is that of weight \d+, whose voters/,
+      warningFor(...times(30, 1000n), ...times(19, 2000n), 2003n) ?? '',
+      /how 20 of 50 voters voted.*: 2000, 2003\. Rounding to multiples of 10 would help: 2 different weights remain/,
     )
   })
 
-  it('is given for each roll that trustees would hold, and says what the count needs', () => {
-    for (const weights of [
-      [...times(10, 1n), ...times(2, 2n)],
-      [...times(200, 1n), 15n],
-      [...times(100, 10n), ...times(100, 20n), ...times(100, 30n), 15n],
-    ])
-      assert.match(warningFor(...weights) ?? '', /can show how a voter voted.*only if the registrars accept/)
-  })
-
-  it('is not given without need', () => {
-    assert.equal(warningFor(...Array.from({ length: 40 }, (_, i) => BigInt(1 + (i % 3)))), undefined)
+  it('is given if fewer than twenty voters have one of several weights', () => {
+    assert.match(warningFor(...times(200, 1n), ...times(19, 2n)) ?? '', /registrars must accept this/)
+    assert.equal(warningFor(...times(200, 1n), ...times(20, 2n)), undefined)
     assert.equal(warningFor(1n, 1n, 1n), undefined)
     assert.equal(warningFor(), undefined)
   })

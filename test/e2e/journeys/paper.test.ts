@@ -52,9 +52,8 @@ describe('two registrars of a poll with paper ballots', () => {
       await strike(office, colleague, 'name\nCleo\n')
       assert.doesNotMatch(await colleague.runs(bySecond(release)), /differ/)
       assert.doesNotMatch(await clerk.runs(release, AGREE), /differ/)
-      await clerk.sees(/stay sealed and are not counted[^.]*: 1\./)
       await colleague.runs(terminal.advice('psephos election result'))
-      await colleague.sees('some ballots are uncertain')
+      await colleague.sees('tie')
 
       await clerk.runs('psephos roll voted UUID --register ./letters/register.csv --out voted.csv --home DIR')
       assert.deepEqual(computer.read('voted.csv').match(/(?:Ada|Ben|Cleo|Dan)(?=.*paper)/g), ['Cleo', 'Dan'])
@@ -107,10 +106,12 @@ function turnTo(clerk: TerminalUser, { uuid, voters }: Ward): void {
 async function signRoll({ clerk, colleague }: Office, ward: Ward, checker: Clerk): Promise<void> {
   turnTo(clerk, ward)
   await colleague.follows('elections', 'credentials generate')
-  await colleague.follows('elections', 'roll publish')
+  const publish = clerk.looksUp('elections', 'roll publish')
+  await colleague.isRefused(publish, 'reveals-votes')
+  await colleague.runs(`${publish} --accept-disclosure`)
   await clerk.runs('cp -p ./letters/roll.json ./letters/register.csv .')
   await checker.runs('psephos roll check roll.json --voters voters.csv --register register.csv', AGREE)
-  await checker.follows('rolls', 'roll sign', AGREE, AGREE)
+  await checker.runs(`${clerk.looksUp('rolls', 'roll sign')} --accept-disclosure`, AGREE, AGREE)
 }
 
 /** Returns a ranking that names only one candidate. */
@@ -148,18 +149,14 @@ async function countPaper(
   clerk.computer.write('mayor.csv', [names, ...choices.map(ranking)].join('\n'))
   const count = { ballots: choices.length, result: [[]], invalid: [0], rankings: { 1: 'mayor.csv' } }
   clerk.computer.write('count.json', JSON.stringify(count))
-  const command = clerk.looksUp('paper', 'election paper')
-  await office.colleague.isRefused(command, 'reveals-votes')
-  await signByBoth(office, first, `${command} --accept-disclosure --reason "Every ballot must count"`, AGREE)
+  await signByBoth(office, first, clerk.looksUp('paper', 'election paper'), AGREE)
 }
 
-/** The sealed ballot could break the tie, so the registrars must accept that before they draw the lot. */
 async function declare(office: Office): Promise<void> {
   const { clerk, colleague } = office
-  await colleague.isRefused(clerk.looksUp('ending', 'election declare'), 'difference-open')
-  const accepting = clerk.looksUp('ending', '--accept-difference')
-  await clerk.isRefused(accepting, 'has a tie')
-  await signByBoth(office, clerk, `${accepting} ${clerk.terminal.advice('--lot')}`, AGREE)
+  const command = clerk.looksUp('ending', 'election declare')
+  await clerk.isRefused(command, 'has a tie')
+  await signByBoth(office, clerk, `${command} ${clerk.terminal.advice('--lot')}`, AGREE)
   await clerk.follows('ending', 'psephos records')
   await colleague.runs(clerk.terminal.advice('psephos verify'))
   await colleague.sees(`Winner: ${TIED[0]}`)

@@ -356,7 +356,9 @@ export class TownClerks {
         publishes: index === 0,
       }
       const plan = await planRolls(session.client, copy.uuid, roll, input, REPORTER)
-      await signRolls(await this.#approve(plan, session), session)
+      // The town's first rolls are signed without a plan and without an acceptance, and so are their copies.
+      const problems = plan.problems.filter(({ code }) => !plan.disclosure?.codes.includes(code))
+      await signRolls(await this.#approve({ ...plan, problems, disclosure: undefined }, session), session)
     })
   }
 

@@ -73,7 +73,7 @@ describe('decimal weights', () => {
     withSpares(async (scene) => {
       const { electorates } = await drafted(scene, { electorates: ['East', 'West'] }, HALVES)
       const [east, west] = electorates.map(({ election }: { election: string }) => election)
-      assert.match((await publish(scene, east, HALVES, 'east')).stderr, /Rounded to multiples of 20\.0,/)
+      assert.match((await publish(scene, east, HALVES, 'east')).stderr, /Rounding to multiples of 20\.0 /)
       assert.match(
         (await publish(scene, west, WHOLES, 'unscaled')).stderr,
         /scale-differs.*--weight-scale 10/s,
@@ -99,7 +99,7 @@ describe('decimal weights', () => {
   it('get a warning at the draft if they give votes away', () =>
     withSpares(async (scene) => {
       const { stderr } = await draft(scene, {}, 'name,weight\nAda,0.1\nBo,0.2\nCy,0.4\n')
-      assert.match(stderr, /^warning: .* about 3 of 3 voters voted/m)
+      assert.match(stderr, /^warning: .* how 3 of 3 voters voted/m)
     }))
 
   it('are the unit of the numbers in a draft, and in its copy', () =>
@@ -158,8 +158,11 @@ describe('decimal weights', () => {
       const { meeting, roster } = JSON.parse(
         succeeded(await as('administrator 1', 'meeting', 'draft', file, '--json')),
       )
-      succeeded(await publish(scene, roster, HALVES, 'codes'))
-      await accept(scene, roster, 'codes')
+      assert.match((await publish(scene, roster, HALVES, 'codes')).stderr, /reveals-votes/)
+      succeeded(
+        await as('registrar 1', 'roll', 'publish', roster, path('codes/roll.json'), '--accept-disclosure'),
+      )
+      await accept(scene, roster, 'codes', '--accept-disclosure')
       b.extend(chain, b.aPreparation(chain.networkId, b.recordOf(chain, roster).draft, b.aRoll(1)).keys)
       succeeded(await as('', 'meeting', 'prepare', meeting, path('codes')))
       const rules = ['--majority', MOTION.majority, '--quorum', 'at least 3.5 weight']
@@ -167,6 +170,7 @@ describe('decimal weights', () => {
       await both(scene, 'meeting', 'sign', meeting, '1', '--motions', path('codes/motions.json'))
       const motion = b.recordOf(chain, memberUuid(meeting, 1))
       assert.deepEqual([companionOf(motion).rules?.quorum?.needs, motion.roll?.totalWeight], [35, 185n])
+      assert.equal(motion.secrecy?.isAcceptedWithRoll, true)
     }))
 
   it('are typed in paper totals, and shown in the result', () =>

@@ -125,7 +125,7 @@ describe('psephos election release', () => {
           '--spares',
           '0',
         ])
-        return as(1, 'roll', 'publish', id, path(`${id}/roll.json`))
+        return as(1, 'roll', 'publish', id, path(`${id}/roll.json`), '--accept-disclosure')
       }
       // The voters on paper need the election even if its roll is too short for an electronic count.
       await says(publish(copy), /is complete.*Minimum of ballots: 3/s)

@@ -23,6 +23,8 @@ const FILE = {
   reconcile: true,
   leastBallots: 3,
 }
+/** With these voters, no ward is so small that its roll needs an acceptance. */
+const ABSENT = Array.from({ length: 36 }, (_, i) => `Voter ${i}x,${100 + i},${1 + (i % 2)}\n`)
 const TOTALS = { ballots: 2, counts: [[2n, 0n]], details: { weight: 2n, invalid: [0n], numbers: [[]] } }
 
 const shown = ({ text }: DeskReply): string =>
@@ -35,7 +37,7 @@ describe('ballot papers whose figures all differ', () => {
   it('have their own figures, but share each warning and link', () =>
     withPapers(async (scene) => {
       const { id: election, chain, folder, records, restart } = scene
-      await bringList(scene.browser, election, WARD_LIST)
+      await bringList(scene.browser, election, WARD_LIST + ABSENT.join(''))
       const made = await scene.browser.send('codes', { election, passphrase: PASSPHRASE })
       assert.match(shown(made), /You have signed the list/)
       openPapers(scene)

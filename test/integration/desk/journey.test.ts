@@ -89,9 +89,21 @@ async function prepare(desk: DeskScene, publish: (browser: DeskBrowser) => Promi
   for (const election of lists) {
     await bringList(browser, election, LIST)
     await browser.send('codes', { election, passphrase })
+    // The second registrar follows the first, whose desk demands the acceptance of a small ward.
+    const isAccepted = uuids.some((uuid) => recordOf(chain, uuid).secrecy?.acceptingSeats.length)
+    const accepting = isAccepted ? ['--accept-disclosure'] : []
     const made = (name: string): string => plainCodes(folder, election, name)
     const files = isPapers ? [made('registers.zip')] : [made('roll.json'), '--register', made('register.csv')]
-    await asSecond(desk, 'roll', 'sign', election, ...files, '--voters', pathIn(desk, 'list.csv'))
+    await asSecond(
+      desk,
+      'roll',
+      'sign',
+      election,
+      ...files,
+      '--voters',
+      pathIn(desk, 'list.csv'),
+      ...accepting,
+    )
   }
   return { lists, uuids }
 }

@@ -68,28 +68,20 @@ async function untilBusy({ host, place, cookie }: DeskBrowser): Promise<void> {
 }
 
 describe('e-mails at the desk', () => {
-  for (const [weight, isTold] of [
-    [5, true],
-    [1, false],
-  ] as const)
-    it(`${isTold ? 'say' : 'do not say'} that the result can show a vote if the weights are 1 and ${weight}`, () =>
-      withMail(
-        `email,weight\npia@club.example,1\nquin@club.example,${weight}\n`,
-        {},
-        async ({ browser, server }) => {
-          await browser.send('mail-server', settingsOf(server))
-          const mailing = { election, mailing: 'notice' }
-          const example = await browser.send('mailing', {
-            ...mailing,
-            does: 'text',
-            subject: 'Vote',
-            text: 'Soon.',
-          })
-          await browser.send('mailing', { ...mailing, does: 'send', seen: seenIn(example) })
-          const told = server.mails.slice(1).map(({ source }) => source.includes('Every ballot is counted'))
-          assert.deepEqual(told, [isTold, isTold])
-        },
-      ))
+  it('say that every ballot is counted, also in the text of a clerk', () =>
+    withMail('email\npia@club.example\nquin@club.example\n', {}, async ({ browser, server }) => {
+      await browser.send('mail-server', settingsOf(server))
+      const mailing = { election, mailing: 'notice' }
+      const example = await browser.send('mailing', {
+        ...mailing,
+        does: 'text',
+        subject: 'Vote',
+        text: 'Soon.',
+      })
+      await browser.send('mailing', { ...mailing, does: 'send', seen: seenIn(example) })
+      const told = server.mails.slice(1).map(({ source }) => source.includes('Every ballot is counted'))
+      assert.deepEqual(told, [true, true])
+    }))
 
   it('go to a list of nothing but addresses', () =>
     withMail('email\npia@club.example\nquin@club.example\n', {}, async ({ browser, server }) => {

@@ -78,7 +78,9 @@ async function cosign(
   writeFileSync(list, LIST)
   const files = [join(codes, 'roll.json'), '--register', join(codes, 'register.csv'), '--voters', list]
   const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
-  succeeded(await runCommand(['roll', 'sign', uuid, ...files, '--key', key, ...network]))
+  succeeded(
+    await runCommand(['roll', 'sign', uuid, ...files, '--key', key, ...network, '--accept-disclosure']),
+  )
 }
 
 /** Returns the fields of a time some minutes ahead. Clients believe a block that is a little ahead. */

@@ -73,7 +73,7 @@ describe('the review of a draft', () => {
         await review(scene, ORIGINAL)
         await bringList(browser, ORIGINAL, LIST)
         const preview = await browser.open(`publish?election=${ORIGINAL}`)
-        assert.deepEqual(problemCodes(preview), ['lone-trustee'])
+        assert.deepEqual(problemCodes(preview), ['lone-trustee', 'few-voters'])
         assert.match(visibleHtml(preview.text), powers)
         const rules = await browser.open(`rules?election=${ORIGINAL}`)
         assert.match(rules.text, /can extend voting.*Who can decrypt/s)

@@ -1,6 +1,6 @@
 /** What the desk and the commands say about a voter whose ballot stays sealed. */
 import { strict as assert } from 'node:assert'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { agreeOnTotals } from '../../support/desk/ending.ts'
 import { codesIn, withSpares } from '../../support/desk/spares.ts'
@@ -14,6 +14,10 @@ describe('the only online ballot of an election with paper', () => {
         const said = async (...args: string[]) => succeeded(await as('', ...args))
         const page = async (name: string) => (await (await restart()).open(`${name}?election=${uuid}`)).text
         const register = ['--register', path('codes/register.csv')]
+        writeFileSync(
+          path('list.csv'),
+          `Name\nAda\n${Array.from({ length: 19 }, (_, i) => `Voter ${i}x\n`).join('')}`,
+        )
         await publish('registrar 1')
         succeeded(
           await as(
@@ -41,14 +45,14 @@ describe('the only online ballot of an election with paper', () => {
 
         extend(chain, [])
         extend(chain, [])
-        assert.match(await said('election', 'show', uuid), /1 of \d voters voted/)
+        assert.match(await said('election', 'show', uuid), /1 of 20 voters voted/)
         const list = ['roll', 'voted', uuid, ...register, '--out']
         await said(...list, path('voted.csv'))
         assert.match(readFileSync(path('voted.csv'), 'utf8'), /Ada.*electronically/)
         assert.match(await said(...list, path('cast.csv'), '--addresses', path('list.csv')), /counts: 0/)
 
         decryptBy(chain, uuid, ['trustee 1'])
-        assert.match(await said('election', 'show', uuid), /1 of \d voters voted/)
+        assert.match(await said('election', 'show', uuid), /1 of 20 voters voted/)
       },
       { paper: true, reconcile: true, leastBallots: 3 },
     ))

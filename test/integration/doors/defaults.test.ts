@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { readCredentials } from '../../../apps/office/register/codes/credentials-file.ts'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
-import { closingOf, type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
@@ -83,9 +83,10 @@ function withDraft(
           )
           return JSON.parse(stdout).error?.code
         }
+        const accepting = provisionsOf(record()).paper ? ['--accept-disclosure'] : []
         const vote = async (ballots: number): Promise<void> => {
-          assert.equal(await errorOf(1, 'roll publish', roll), undefined)
-          assert.equal(await errorOf(2, 'roll sign', roll, ...files), undefined)
+          assert.equal(await errorOf(1, 'roll publish', roll, ...accepting), undefined)
+          assert.equal(await errorOf(2, 'roll sign', roll, ...files, ...accepting), undefined)
           b.extend(chain, aCeremonyRun(chain.networkId, record().draft).all)
           b.extend(chain, [], record().draft.opensAt)
           const codes = unwrap(readCredentials(readFileSync(path('codes/credentials.csv')))).slice(0, ballots)

@@ -1,6 +1,7 @@
 /** Registrars decide with the roll, once, whether an election counts every ballot. Voters are told. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { loadMailText, type MailContent } from '../../../apps/office/mail/compose.ts'
 import { toApiElection } from '../../../client/queries/api-election.ts'
 import { countsEveryBallot, provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import { generated, succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
@@ -116,6 +117,20 @@ describe('a roll that makes a disclosure likely', () => {
           const { out, sign } = await makeCodes(scene, equal(voters))
           assert.equal((await sign(1)).exitCode, exitCode)
           assert.equal(TOLD.test(await printLetters(scene, out)), exitCode === 1)
+          const mailing = {
+            mailing: 'notice',
+            name: 'Club',
+            language: 'en',
+            timeZone: 'UTC',
+            page: '',
+            contact: '',
+          }
+          const { text } = await loadMailText({
+            ...mailing,
+            record: scene.record(),
+            directory: out,
+          } as MailContent)
+          assert.equal(TOLD.test(text), exitCode === 1)
         },
         { ...SECRET, paper },
       )
@@ -189,7 +204,7 @@ describe("a draft's review at the desk", () => {
       await editor.press('save', { paper: 'yes' })
       assert.match(await review(), /name="countEveryBallot"/)
 
-      await scene.browser.post('publish', { election, secrecy: 'yes', countEveryBallot: 'yes' })
+      await scene.browser.post('publish', { election, does: 'secrecy', countEveryBallot: 'yes' })
       await editor.press('save')
       assert.match(await review(), TOLD)
       await editor.publish()

@@ -143,7 +143,11 @@ export async function aClerk(
     },
     sign: async (name) => {
       // The clerk accepts the disclosure of a roll only if the page demands that.
-      if (await page.locator('[data-code=weights], [data-code=few-voters], [data-code=disclosure-accepted]').count())
+      if (
+        await page
+          .locator('[data-code=weights], [data-code=few-voters], [data-code=disclosure-accepted]')
+          .count()
+      )
         for (const box of await page.locator('[type=checkbox][name=disclosure]').all()) await box.check()
       await clerk.clickWithKey(name)
       counts.signatures++

@@ -113,7 +113,7 @@ describe('the list of voters at the desk', () => {
       ] as const
       for (const [list, expected] of faults) assert.match((await bring(browser, list)).text, expected)
       const uneven = await bring(browser, 'Name;Stimmen\nAda;1\nBen;2\nCy;4\n')
-      assert.match(uneven.text, /Das Ergebnis zeigt wahrscheinlich für etwa \d von 3 Wählern/)
+      assert.match(uneven.text, /Das Ergebnis kann für 3 von 3 Wählern/)
     }))
 
   it('is compared with an earlier one by name and number', () => {
@@ -205,10 +205,10 @@ describe('voting codes at the desk', () => {
       publish(scene)
       const { browser } = scene
       await takeOver(browser, 'Name;Votes\nAda;1\nBen;2\nCy;4\n')
-      const english = await browser.send('codes', { election, passphrase: PASSPHRASE })
+      const english = await browser.open(`codes?election=${election}`)
       assert.match(english.text, /the result can show how 3 of 3 voters voted/)
       const german = await browser.send('language', { language: 'de', place: `codes?election=${election}` })
-      assert.match(german.text, /Das Ergebnis zeigt wahrscheinlich für etwa \d von 3 Wählern/)
+      assert.match(german.text, /Das Ergebnis kann für 3 von 3 Wählern/)
       assert.doesNotMatch(german.text, /can show how|<p lang="en"/)
     }))
 

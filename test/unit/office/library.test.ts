@@ -172,7 +172,11 @@ describe('psephos/office', () => {
         series.elections.map((uuid) => b.recordOf(chain, uuid).roll?.voters),
         [4, 2],
       )
-      const poll = await administrator.planDraft({ ...DRAFT, electorates: ['North', 'South'] })
+      const poll = await administrator.planDraft({
+        ...DRAFT,
+        electorates: ['North', 'South'],
+        countEveryBallot: true,
+      })
       await poll.sign()
       await acceptRoll(office, poll.elections[1]!)
       const exchanged = await publish({
@@ -467,7 +471,7 @@ describe('psephos/office', () => {
         weight: `${i + 1}.5`,
       }))
       for (const draft of [DRAFT, { ...TERMS, papers }]) {
-        const id = await publish({ ...draft, spares: 2, weightScale: 10 })
+        const id = await publish({ ...draft, spares: 2, weightScale: 10, countEveryBallot: true })
         const making = { voters: owners, out: path(id) }
         const made = await first.makeCodes(id, making)
         const stale = await first.makeCodes(id, { ...making, out: path(`${id}-2`) })

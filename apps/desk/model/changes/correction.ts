@@ -170,7 +170,7 @@ async function signRoll(
   const planned = await unlessFailed(planCodes(desk, copy, voters), 'voter-unclear')
   if (planned === undefined) return false
   const { problems, keepsCodes, count, onRolls } = planned
-  const secrecy = planRollSecrecy(
+  const { disclosure } = planRollSecrecy(
     copy.members.map(({ record }) => ({
       election: record,
       original: originalsIn(copy, record)[0],
@@ -178,7 +178,7 @@ async function signRoll(
     })),
   )
   const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)
-  if (problems.length + secrecy.problems.length > 0 || keepsCodes !== content.keepsLetters || hasNewVoters)
+  if (problems.length > 0 || disclosure?.codes.length || keepsCodes !== content.keepsLetters || hasNewVoters)
     return false
 
   await publishCodes(desk, copy, voters, { ...session, approved })

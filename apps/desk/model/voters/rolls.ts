@@ -41,6 +41,7 @@ export async function signOwnRolls(
   // The clerk's page may have known only an estimate of the roll.
   if (session.approved.disclosure?.reason === undefined) requireSecrecy(plan)
   const shown = [
+    'weights',
     ...(plan.disclosure?.codes ?? []),
     'short-exchange',
     'signatures-lapse',

@@ -22,7 +22,7 @@ import { rulesLink } from '../elections/rules.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, IN_ENGLISH, largePanel, list, type PageContent, paragraph } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
-import { checkbox, electionForm, field, hidden } from '../frame/fields.ts'
+import { checkbox, electionForm, field } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { goToPage, linkLine, linkToPage, submitRow } from '../frame/patterns.ts'
 import { reasonHtml } from '../frame/reason.ts'
@@ -46,7 +46,7 @@ async function showReview(
   if (await correctedBy(folder)) return goToPage('correction', uuid)
 
   if (form?.names.includes('proofreader')) await saveProofreader(folder, form.text('proofreader'))
-  if (form?.names.includes('secrecy') && !progress.isPublishing) {
+  if (form?.does === 'secrecy' && !progress.isPublishing) {
     const countEveryBallot = form.isYes('countEveryBallot') || undefined
     await folder.draft.change((draft) => ({ ...draft, countEveryBallot, leastBallots: undefined }))
     return goToPage('publish', uuid)
@@ -135,14 +135,13 @@ export function withDeskFacts(
 /** Offers to count every ballot if some could stay sealed, and to take that back. */
 function drawSecrecy(texts: Texts, uuid: string, plan: PublicationPlan): PageContent {
   const countsAll = countsEveryBallot(plannedRecords(plan)[0]!)
-  const isExposed = plan.problems.some(({ code }) => code === 'weights')
+  const isExposed = plan.problems.some(({ code }) => code === 'weights' || code === 'few-voters')
   if (!countsAll && !isExposed && !canSealParts(plan)) return undefined
 
   const form = electionForm('publish', uuid, [
-    hidden('secrecy', 'yes'),
     paragraph(translate(say.publication.sealing({ isNamed: false }), texts.tag)),
     checkbox('countEveryBallot', texts.publish.everyBallot, countsAll),
-    submitRow(texts.save, undefined, 'secondary'),
+    submitRow(texts.save, 'secrecy', 'secondary'),
   ])
   return details(texts.publish.secrecy, form, countsAll || isExposed)
 }

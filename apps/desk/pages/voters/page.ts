@@ -6,7 +6,6 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { collect, compact, objectFrom, sumBigInts, unique } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { isDistrict } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/base/index.ts'
 import {
@@ -270,13 +269,9 @@ async function drawPreview(
 
 /** Returns the warnings about a list's people, addresses and votes. */
 function listDoubts(texts: Texts, { snapshot, slowest }: DeskElection, list: VoterList): readonly string[] {
-  const { voters, weightScale } = list
+  const { voters, isWeighted, weightScale } = list
   const weights = voters.map(({ weight }) => weight)
-  const warning = weightWarning(weights, {
-    scale: weightScale,
-    election: slowest?.record,
-    isDistrict: slowest !== undefined && isDistrict(slowest.record),
-  })
+  const warning = isWeighted && weightWarning(weights, { scale: weightScale, election: slowest?.record })
   const doubts = translateAll(
     texts,
     compact([...listWarnings(list), ...checkPostalAddresses(list, true), warning]),

@@ -2,7 +2,7 @@
 
 import { provisionLines } from '../../../../client/changes/index.ts'
 import { quorumLines } from '../../../../client/rules/index.ts'
-import { compact, without } from '../../../../core/base/index.ts'
+import { compact, present, without } from '../../../../core/base/index.ts'
 import {
   allTrustees,
   companionOf,
@@ -159,7 +159,10 @@ function findTopic(path: Path, locale: ViewLocale): readonly [label: string, des
 
   switch (path[0]) {
     case 'provisions':
-      return [locale.changes.headings.provisions, (election) => provisionLines(election, locale)]
+      return [
+        locale.changes.headings.provisions,
+        ({ draft, companion }) => provisionLines(present({ draft, companion }), locale),
+      ]
     case 'rules':
       return [t.rules, (election) => quorumLines(companionOf(election).rules, locale)]
     case 'trustees':

@@ -17,6 +17,7 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
   type AccompaniedDraft,
+  countsEveryBallot,
   type ElectionDraft,
   type ElectionRecord,
   type ElectionSummary,
@@ -379,7 +380,9 @@ function findListProblems(
   const [message] = collect(lists, (part) => weightWarning(part, context))
   const code = hasUnequalWeights(list.voters) ? 'weights' : 'few-voters'
   return [
-    ...(message ? [{ code, message, isAdvisory: code !== 'weights' }] : []),
+    ...(message
+      ? [{ code, message, isAdvisory: code !== 'weights' || countsEveryBallot(context.election) }]
+      : []),
     ...toProblems('papers', allotment?.doubts ?? []),
   ]
 }

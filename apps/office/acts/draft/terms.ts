@@ -32,6 +32,7 @@ import { mayBeElectorate } from './preview.ts'
 
 export interface Terms extends ShownBallot {
   readonly custody: Custody
+  readonly original?: ElectionRecord | undefined
 }
 
 export interface PublishedTerms extends Terms {
@@ -81,9 +82,11 @@ export function viewPowers(
       (fact) => JSON.stringify(fact),
       ([label, value], name): Fact => [`${locale.name(name)}: ${label}`, value],
     )
-    const list = wordEach(elections, locale, ({ election }) => {
+    const list = wordEach(elections, locale, ({ election, original }) => {
       const { withdrawals, oneBallot, returnCodes } = provisionsOf(election)
-      const countsAll = countsEveryBallot(election) && !exchangeIn(election.draft.questions)
+      // A copy's roll inherits the acceptance.
+      const isAccepted = countsEveryBallot(election) || original?.secrecy?.isAcceptedWithRoll
+      const countsAll = isAccepted && !exchangeIn(election.draft.questions)
       return [
         countsAll && locale.changes.provisions.everyBallot,
         withdrawals && t.withdrawals,

@@ -49,10 +49,16 @@ export function planRollSecrecy(rolls: readonly WeighedRoll[]): Pick<ActPlan, 'p
     problems.push({ code: 'disclosure-accepted', message: say.weights.accepted, isAdvisory: true })
 
   const isOptional = problems.length === 0 || undecided.every(({ election }) => election.roll !== undefined)
+  const codes = isOptional ? [] : problems.map(({ code }) => code)
+  // A registrar sees whom the draft's choice exposes.
+  for (const { election, groups, scale } of rolls) {
+    const text = provisionsOf(election).leastBallots === undefined && describeExposure(groups, true, scale)
+    if (text && !problems.some(({ code }) => code === 'weights'))
+      problems.push({ code: 'weights', message: say.weights.sentence({ text }), isAdvisory: true })
+  }
   if (isOptional && !undecided.some(({ election }) => applies('secrecy', election))) return { problems }
 
   const elections = undecided.map(({ election }) => election.draft.uuid)
-  const codes = isOptional ? [] : problems.map(({ code }) => code)
   return { problems, disclosure: { act: 'roll', elections, codes, ...(isOptional && { isOptional }) } }
 }
 

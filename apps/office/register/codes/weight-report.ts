@@ -133,18 +133,18 @@ export interface WeightContext {
   readonly isDistrict?: boolean
 }
 
-/** Warns early that the roll of these voters will need an acceptance. */
+/** Warns that the roll of these voters will need an acceptance. If the draft gives it, only names rare weights. */
 export function weightWarning(
   weights: ArrayLike<bigint | number>,
   { scale, election, isDistrict = false }: WeightContext = {},
 ): TranslatableMessage | undefined {
-  if (election && countsEveryBallot(election)) return undefined
-  const text = describeExposure(
-    weightGroups(weights),
-    !election || isWholeResult(election, isDistrict),
-    scale,
+  const groups = weightGroups(weights)
+  const isDecided = election !== undefined && countsEveryBallot(election)
+  const text = describeExposure(groups, !election || isDecided || isWholeResult(election, isDistrict), scale)
+  return (
+    text &&
+    (isDecided ? say.weights.sentence({ text }) : say.weights.needsAcceptance({ text, isStored: true }))
   )
-  return text && say.weights.needsAcceptance({ text, isStored: true })
 }
 
 export function weightsOf(voters: readonly { readonly weight: bigint }[]): bigint[] {

@@ -110,12 +110,12 @@ describe('the default terms of a draft', () => {
     assert.deepEqual(await draftsOf(file, contextOf(chain, publish(chain, drafts.slice(0, 1)))), drafts)
   })
 
-  it('give way to countEveryBallot, which needs no warning about weights and allows no minimum', async () => {
+  it('give way to countEveryBallot, which accepts rare weights and allows no minimum', async () => {
     const list = unwrap(readVoterList(utf8('name,weight\nAda,1\nBen,1\nCy,9\n')))
     const planWith = (more: object) => planPublication({ ...FILE, ...more }, { ...contextOf(aTown()), list })
     const [usual, counted] = [unwrap(await planWith({})), unwrap(await planWith({ countEveryBallot: true }))]
     assert.match(textOf(usual.problems.find(({ code }) => code === 'weights')!.message), /must accept this/)
-    assert.ok(!counted.problems.some(({ code }) => code === 'weights'))
+    assert.equal(counted.problems.find(({ code }) => code === 'weights')?.isAdvisory, true)
     assert.equal(provisionsIn(counted.content.drafts).leastBallots, undefined)
     assert.ok(!(await planWith({ countEveryBallot: true, leastBallots: 5 })).ok)
   })

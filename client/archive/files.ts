@@ -29,7 +29,8 @@ export function kindOfFile({ length, read }: ByteSource): FileKind {
   if (start.startsWith('PK\x03\x04')) return 'dossier'
   if (start.startsWith('\x1f\x8b\x08')) return 'gzip'
   if (!/^(\xef\xbb\xbf)?\s*<(!|html)/i.test(start)) return 'archive'
-  const page = new TextDecoder().decode(read(0, Math.min(length, DECLARATION_BYTES_MAX)))
+  if (length > DECLARATION_BYTES_MAX) return 'report'
+  const page = new TextDecoder().decode(read(0, length))
   return page.includes(DECLARATION_OPENING) ? 'declaration' : 'report'
 }
 

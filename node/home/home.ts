@@ -357,7 +357,15 @@ export async function pathExists(path: string): Promise<boolean> {
   }
 }
 
+/** Maximum size of the settings or the genesis file that is loaded. Their readers have lower limits. */
+const MAX_HOME_FILE_BYTES = 16 * 1024 * 1024
+
 async function readHomeFile(path: string): Promise<Uint8Array> {
+  if ((await pathExists(path)) && statSync(path).size > MAX_HOME_FILE_BYTES)
+    throw new NodeError(
+      'settings-invalid',
+      `${path} is larger than ${MAX_HOME_FILE_BYTES} bytes; is it the right file?`,
+    )
   const file = await readFile(path).catch((error: unknown) => {
     throw createUnreadableHomeError(path, `${path} cannot be read; is this a psephos home?`, error)
   })

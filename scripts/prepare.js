@@ -18,7 +18,7 @@ if (process.env.npm_command !== 'ci' && !existsSync(join(root, 'dist'))) {
     const isGlobal = process.env.npm_config_global === 'true'
     console.error(
       isGlobal
-        ? 'npm cannot install psephos globally from git, because it does not install what builds it. Make a package first: npm pack --allow-git=root GIT-URL && npm install --global ./psephos-*.tgz'
+        ? 'npm cannot install psephos globally from git, because it does not install what builds it. Make a package first: npm pack --allow-git=all GIT-URL && npm install --global ./psephos-*.tgz'
         : `psephos in ${root} is not built yet: run "npm ci && npm run build" there first`,
     )
     process.exit(1)

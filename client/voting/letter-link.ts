@@ -9,7 +9,7 @@
 
 import { assert, type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
-import { withoutBlanks } from '../queries/ballot-name.ts'
+import { readLink, writeLink } from '../links.ts'
 import { parsePageAddress } from '../rpc/page-address.ts'
 
 /** The content of a letter's link. */
@@ -31,7 +31,7 @@ export function letterLink(page: string, election: string, code: string): string
     isUuid(election) && isCredential(code),
     'a letter links to a uuid and a credential of the right form',
   )
-  return `${address.value}#${election}/${code}`
+  return writeLink({ page: 'vote', id: election, code }, address.value)
 }
 
 /**
@@ -42,33 +42,15 @@ export function letterLink(page: string, election: string, code: string): string
 export function parseLetterLink(
   fragment: string,
 ): Result<LetterLink, CodedError<'link-malformed' | 'credential-mistyped'>> {
-  const parts = withoutBlanks(decodePercents(fragment).normalize('NFKC'))
-    .split(/[#/]/)
-    .filter((part) => part !== '')
-  const [election = '', rest = ''] = parts.slice(-2)
-  const uuid = election.replace(INVISIBLE, '')
-  if (!isUuid(uuid))
+  const { id, unclear, code: written = '' } = readLink('vote', fragment)
+  const election = id ?? unclear
+  if (election === undefined)
     return refuse(
       'link-malformed',
       'this is not the link of a letter, which ends in #ELECTION/CODE; scan the QR code again, or ' +
         'type the voting code that is printed beside it',
     )
 
-  // Cut off the parameters that some programs append to every link.
-  const code = parseCredential(rest.split(/[?&]/, 1)[0] ?? '')
-  return code.ok ? ok({ election: uuid, code: code.value }) : code
-}
-
-const INVISIBLE = /\p{C}/gu
-
-/**
- * Removes percent-encoding. A text with invalid percent-encoding is returned unchanged, and the caller
- * refuses it.
- */
-function decodePercents(text: string): string {
-  try {
-    return decodeURIComponent(text.replace(/%(?:25)+/g, '%'))
-  } catch {
-    return text
-  }
+  const code = parseCredential(written)
+  return code.ok ? ok({ election, code: code.value }) : code
 }

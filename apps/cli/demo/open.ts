@@ -2,7 +2,9 @@
  * Runs the second election of `psephos demo --open`, in which the user votes in a browser. The demo's nodes
  * serve the web pages. The election is short, because it cannot be closed before its scheduled closing time.
  */
+
 import { letterLink } from '../../../client/index.ts'
+import { writeLink } from '../../../client/links.ts'
 import { credentialSecret } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import { type ElectionDraft, takesBallots } from '../../../core/ledger/index.ts'
@@ -60,7 +62,7 @@ export async function holdOpenElection(
 
   const { uuid, closesAt } = held.draft
   const voting = held.issued.slice(0, VISITORS).map(({ credential }) => letterLink(page, uuid, credential))
-  const results = `${page}results.html#${uuid}`
+  const results = writeLink({ page: 'results', id: uuid }, page)
   onOpen({ election: uuid, closesAt: new Date(closesAt).toISOString(), voting, results })
 
   try {

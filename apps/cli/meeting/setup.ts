@@ -1,6 +1,7 @@
 /** Implements `psephos meeting draft` and `psephos meeting prepare`. */
 
 import { followMeeting } from '../../../client/index.ts'
+import { writeLink } from '../../../client/links.ts'
 import { ok, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, seriesIdIn } from '../../../core/ledger/index.ts'
 import { planMeeting, writeMotions } from '../../office/acts/index.ts'
@@ -28,7 +29,7 @@ export async function runDraft(
   const { folder } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
   const generate = shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`
-  const hall = `The screen for the hall is results.html#${id}/hall`
+  const hall = `The screen for the hall is ${writeLink({ page: 'results', id, place: 'hall' }, '')}`
 
   context.say(
     inPipe(

@@ -217,8 +217,9 @@ function sayStanding(
 ): void {
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
   const name = oneLine(record.draft.name)
-  const where = isOnBoard ? 'is on the board' : 'is not on the board'
-  const counting = counts ? ' and is the one that counts for its credential' : ''
+  const listed = counts
+    ? 'is on the board and is the one that counts for its credential'
+    : 'does not count, although it is on the board'
   const facts = compact([
     isStruckOff && 'It does not count, because its voter was struck off after voting on paper.',
     statusText(standing, record),
@@ -226,7 +227,7 @@ function sayStanding(
     ...notes,
   ])
 
-  const certified = `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`
+  const certified = `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${isOnBoard ? listed : 'is not on the board'}.`
   const outcome = counts ? 'This ballot counts.' : 'This ballot does not count.'
   context.say(
     inPipe(`${name}\n\n  ${tracker}\n`, certified, ...facts),

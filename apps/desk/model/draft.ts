@@ -14,7 +14,7 @@ import {
   MAX_STATEMENT_LENGTH,
 } from '../../../core/election/rules/index.ts'
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
-import type { Problem } from '../../office/base/index.ts'
+import { CONTACT_LENGTH_MAX, type Problem } from '../../office/base/index.ts'
 import {
   checkContent,
   checkWithoutLetters,
@@ -76,6 +76,8 @@ function checkQuestion(question: DraftQuestion, i: number, field: DraftField): v
 function checkOptions(draft: DraftContent, root: DraftField): void {
   if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
     root.at('latestClosing').note('latest-invalid')
+  const count = (draft.paperPlace ?? '').length - CONTACT_LENGTH_MAX
+  if (count > 0) root.at('paperPlace').note('text-long', { count })
   // A corrected copy can stay as silent as its original.
   if (paperSetting(draft) === undefined && draft.corrects === undefined)
     root.at('paper').note('paper-missing')

@@ -10,7 +10,6 @@ import type { Question } from '../../../core/election/index.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
 import { machineTimeZone } from '../../office/base/index.ts'
 import {
-  CHOICE,
   DESCRIBED,
   DOCUMENT as DOCUMENT_IN_FILE,
   ELECTION,
@@ -24,7 +23,7 @@ import {
   readRuled,
   wholeIn,
 } from '../../office/importing/index.ts'
-import { BOOLEAN_OR_FALSE, OPTIONAL_INT, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
+import { BOOLEAN_OR_FALSE, STRINGS, STRINGS_BY_NAME } from './json-file.ts'
 
 /** A question in which voters rank or grade the answers. */
 export interface CountedQuestion extends Typed<'mistakes' | 'tieOrder' | 'lot'> {
@@ -32,17 +31,22 @@ export interface CountedQuestion extends Typed<'mistakes' | 'tieOrder' | 'lot'> 
   readonly answers: readonly string[]
   /** A counting method that `psephos election draft` knows. The form offers only some of these methods. */
   readonly method: string
-  readonly seats?: number
+  readonly seats?: TypedNumber
   readonly grades?: readonly string[]
 }
 
 /** Fields that hold what the clerk has typed, even if it is wrong. */
 type Typed<Name extends string> = { readonly [Key in Name]?: unknown }
 
+/** A whole number, or the text that the clerk has typed in its place. */
+type TypedNumber = number | string
+
 export type RuleFields = Typed<keyof typeof RULE>
 
 /** A question in which voters choose answers. */
-export type PlainQuestion = Question & RuleFields
+export type PlainQuestion = Omit<Question, 'min' | 'max'> &
+  Readonly<Record<'min' | 'max', TypedNumber>> &
+  RuleFields
 
 /** A question without its statements, pictures and document. */
 export type BareQuestion = PlainQuestion | CountedQuestion
@@ -167,17 +171,19 @@ const WORDING = {
   document: DOCUMENT.optional(),
 }
 
+const TYPED_NUMBER = z.union([z.int(), z.string()])
+
 const QUESTION = z.looseObject({
   ...WORDING,
   blank: BOOLEAN_OR_FALSE,
-  min: CHOICE.shape.min,
-  max: CHOICE.shape.max,
+  min: TYPED_NUMBER,
+  max: TYPED_NUMBER,
 })
 
 const COUNTED = z.looseObject({
   ...WORDING,
   method: z.string(),
-  seats: OPTIONAL_INT,
+  seats: TYPED_NUMBER.optional(),
   grades: RANKED.shape.grades,
 })
 
@@ -280,8 +286,8 @@ export function createQuestion(template: QuestionTemplate, { yesNo, counted }: U
 }
 
 /** Returns the default counting method for a ranking question with this number of seats. */
-export function methodFor(seats: number): Pick<CountedQuestion, 'method' | 'seats'> {
-  return seats > 1 ? { method: 'stv', seats } : { method: 'instant-runoff' }
+export function methodFor(seats: TypedNumber): Pick<CountedQuestion, 'method' | 'seats'> {
+  return seats === 1 ? { method: 'instant-runoff' } : { method: 'stv', seats }
 }
 
 /** Returns the questions and rules in the network's format. Returns no questions if any is unfinished. */
@@ -303,7 +309,7 @@ export function fieldsIn(value: unknown): Readonly<Record<string, unknown>> {
 }
 
 /** Returns a typed whole number as a number. Any other text stays, so that the clerk can correct it. */
-export function storedNumber(text: string): number | string {
+export function storedNumber(text: string): TypedNumber {
   return wholeIn(text) ?? text
 }
 

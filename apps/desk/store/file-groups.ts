@@ -37,7 +37,7 @@ export const FILE_GROUPS: Readonly<Record<FileGroupId, FileGroup>> = {
     find: createFinder('register', inCredentials(registerFilesIn, 'register-for-mails.csv')),
     isEvidence: true,
   },
-  lists: { find: createFinder('lists', findLeftovers), isEvidence: true },
+  lists: { find: createFinder('lists', findLeftovers), isEvidence: true, destroy: forgetMappings },
   mails: { find: createFinder('mails'), isEvidence: false },
   paper: { find: createFinder('paper'), isEvidence: true },
   attendance: {
@@ -71,6 +71,12 @@ function pathsIn(folder: string, fits: (name: string) => boolean): readonly stri
   return listDeskFolder(folder)
     .filter(fits)
     .map((name) => join(folder, name))
+}
+
+/** Removes the mappings of the lists from the progress file. Their headings can be a voter's line. */
+async function forgetMappings({ progress }: ElectionFolder): Promise<void> {
+  const withoutOptions = (key: string, value: unknown): unknown => (key === 'options' ? {} : value)
+  await progress.change((stored) => JSON.parse(JSON.stringify(stored, withoutOptions)))
 }
 
 /** Finds the temporary files of a desk that was killed. They can contain names. */

@@ -1,6 +1,7 @@
 /** Words the e-mails of a mailing, and fills them in for each voter. */
 
 import { parsePageAddress } from '../../../client/index.ts'
+import { writeLink } from '../../../client/links.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   applies,
@@ -131,7 +132,7 @@ export async function createMailWriter(content: MailContent, codes?: RecipientCo
   const mark = RIGHT_TO_LEFT.test(text) ? LEFT_TO_RIGHT_MARK : ''
   // Link scanners and the browser's history keep addresses, so the link has no code.
   const address = parsePageAddress(page)
-  const link = address.ok ? `${address.value}#${id}` : page
+  const link = address.ok ? writeLink({ page: 'vote', id }, address.value) : page
   return async (recipient) => {
     const papers = ofVoters
       ? (ofVoters.get(recipient.first ?? recipient.voter) ?? [name])

@@ -144,7 +144,7 @@ export function isolated(text: string): string {
 
 /** Creates a button that calls `act` when clicked. Further clicks are ignored until `act` has finished. */
 export function button(
-  text: string,
+  text: ElementChild,
   act: () => unknown,
   attributes: ElementAttributes = {},
 ): HTMLButtonElement {

@@ -23,7 +23,7 @@ export function drawOrigin(
   const exchange = exchangeIn(record.draft.questions)
   return [
     member && paragraph(linkTo(member.id, originLines(record, plans)[0])),
-    corrects && paragraph(linkTo(`${corrects}/details`, texts.corrected)),
+    corrects && paragraph(linkTo(corrects, texts.corrected, 'details')),
     successor && paragraph(linkTo(successor, texts.toCopy)),
     exchange && paragraph(linkTo(exchange.election, texts.toElection)),
   ]

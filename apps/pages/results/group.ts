@@ -34,7 +34,7 @@ import {
   type GroupView,
   listPapers,
 } from './overview.ts'
-import { fold, linkTo, type ObserverLocale, section, votingAddress, ways } from './parts.ts'
+import { fold, linkTo, type ObserverLocale, screenAddress, section, votingAddress, ways } from './parts.ts'
 import { listAwaitedSteps, listDangers, listNotes } from './standing.ts'
 import { drawTranslations } from './translations.ts'
 import { drawQuorum, drawTurnout } from './turnout.ts'
@@ -105,10 +105,10 @@ function drawRecount({ locale: { texts }, group }: GroupView): ElementChild {
   const [first] = counted
   if (first === undefined) return undefined
   if (group.kind === 'election')
-    return drawButton(`#${first.read.record.draft.uuid}/recount`, texts.recount.here)
+    return drawButton(screenAddress(first.read.record.draft.uuid, 'recount'), texts.recount.here)
 
   const items = counted.map(({ name, read }) =>
-    li(linkTo(`${read.record.draft.uuid}/recount`, texts.recount.titleOf({ election: name }))),
+    li(linkTo(read.record.draft.uuid, texts.recount.titleOf({ election: name }), 'recount')),
   )
   const choice = fold(`recount-${group.id}`, texts.recount.here, ul(items))
   choice.className = 'next'
@@ -147,8 +147,8 @@ function drawHistoryFold({ locale, group, only }: GroupView, genesis: CertifiedG
   const { texts } = locale
   const items = votesIn(group).map(({ name, read: { record }, corrected }) => {
     const original = corrected.at(-1)?.record.draft.uuid
-    const origin = original && div(linkTo(`${original}/details`, texts.corrected))
-    return li(linkTo(`${record.draft.uuid}/details`, userText(name)), origin)
+    const origin = original && div(linkTo(original, texts.corrected, 'details'))
+    return li(linkTo(record.draft.uuid, userText(name), 'details'), origin)
   })
   const roster = group.kind === 'meeting' ? currentRecords(group)[0] : undefined
   const parts = only
@@ -158,13 +158,13 @@ function drawHistoryFold({ locale, group, only }: GroupView, genesis: CertifiedG
 }
 
 function drawLinks({ locale: { texts }, group, only }: GroupView): ElementChild {
-  if (group.kind === 'meeting') return actionsLine(linkTo(`${group.id}/hall`, texts.series.hall))
+  if (group.kind === 'meeting') return actionsLine(linkTo(group.id, texts.series.hall, 'hall'))
   if (only === undefined) return undefined
 
   const { uuid } = only.draft
   const hasBallots = only.board !== undefined && only.result === undefined && statusOf(only) !== 'sorting'
   return actionsLine(
-    hasBallots && linkTo(`${uuid}/recount`, texts.recount.soFar),
-    linkTo(`${uuid}/records`, texts.records.see),
+    hasBallots && linkTo(uuid, texts.recount.soFar, 'recount'),
+    linkTo(uuid, texts.records.see, 'records'),
   )
 }

@@ -12,6 +12,7 @@
 
 import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
+import { readLink } from '../../../client/links.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { TEXTS as ACTS, loadTexts as loadActTexts } from '../../locales/compiled/acts.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauseTexts } from '../../locales/compiled/causes.ts'
@@ -85,10 +86,8 @@ async function show(): Promise<void> {
   const isShown = (): boolean => ownVisit === visit
   leave()
   leave = () => {}
-  const [id = '', place] = location.hash
-    .slice(1)
-    .replace(/^recount$/, '/recount')
-    .split('/')
+  const link = readLink('results', location.hash)
+  const { id = '', place } = link.id === 'recount' ? { place: 'recount' } : link
 
   frame.setLetterhead(undefined)
   frame.show(() => ({

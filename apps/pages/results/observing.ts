@@ -32,7 +32,7 @@ import { drawList, listEntries } from './list.ts'
 import { withLoneWarning } from './lone.ts'
 import { createElectionLetterhead, type ObserverNetwork, openNetwork } from './network.ts'
 import { canChange } from './overview.ts'
-import type { ObserverLocale } from './parts.ts'
+import { type ObserverLocale, screenAddress } from './parts.ts'
 import { drawRecords } from './records.ts'
 
 export { createElectionLetterhead, openNetwork }
@@ -85,7 +85,7 @@ export async function observe(
     // The list must not depend on one result. That vote's own page says why it cannot be read.
     const latest = latestId && (await observe(network, latestId, locale).catch(ignoreError))
 
-    const more = `#/${2 * Math.max(newest, listed.elections.length)}`
+    const more = screenAddress('', `${2 * Math.max(newest, listed.elections.length)}`)
     const draw: DrawScreen = () => {
       // The translations of the election that was read last must not apply to other names.
       setTranslations({})

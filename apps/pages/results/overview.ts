@@ -20,7 +20,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { type ElementChild, element, li, paragraphs, quietSpan, userText } from '../parts/element.ts'
 import { blockLink } from './keepers/link.ts'
-import { linkTo, type ObserverLocale } from './parts.ts'
+import { linkTo, type ObserverLocale, screenAddress } from './parts.ts'
 import { describeDates, describeShortages, listStates } from './standing.ts'
 import { drawTurnoutBar } from './turnout.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
@@ -103,7 +103,7 @@ export function listPapers({
 
   const papers = contests.map(({ member: { name, read }, figures }) => ({
     name,
-    href: `#${read.record.draft.uuid}/details`,
+    href: screenAddress(read.record.draft.uuid, 'details'),
     state: stateText(read.record, plans),
     figures: hasTurnout(read.record) ? figures : undefined,
     translations: approvedTranslations(read.record),
@@ -122,7 +122,7 @@ export function drawMembers({ locale, group, states }: GroupView): HTMLElement {
     const state = stateText(record, locale.plans)
     const translations = approvedTranslations(record)
     return li(
-      linkTo(`${record.draft.uuid}/details`, userText(name, { translations })),
+      linkTo(record.draft.uuid, userText(name, { translations }), 'details'),
       states.join() !== state && quietSpan(state),
       drawTurnoutBar(locale, [record]),
     )

@@ -1,6 +1,7 @@
 import type { CustodyLocale } from '../../../client/custody/index.ts'
 import { createFormat, type LocaleFormat } from '../../../client/format/index.ts'
 import type { ActLocale } from '../../../client/index.ts'
+import { writeLink } from '../../../client/links.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
 import { type Language, localeOf } from '../../locales/index.ts'
 import { custodyLocale } from '../parts/custody-locale.ts'
@@ -32,9 +33,14 @@ export function createObserverLocale(language: Language, all: ObserverTexts): Ob
   return { language, texts: all.results, format, custody, plans }
 }
 
-/** Draws a link to another screen. `place` is the part of its URL after `#`. */
-export function linkTo(place: string, text: ElementChild): HTMLElement {
-  return link(`#${place}`, text)
+/** Returns the address of another screen. `main.ts` lists the ids and places. */
+export function screenAddress(id: string, place?: string): string {
+  return writeLink({ page: 'results', id, place })
+}
+
+/** Draws a link to another screen. */
+export function linkTo(id: string, text: ElementChild, place?: string): HTMLElement {
+  return link(screenAddress(id, place), text)
 }
 
 /** Draws a list. Returns undefined if there are no lines. */
@@ -73,7 +79,7 @@ export function pairs(
  * election's start screen.
  */
 export function votingAddress(election?: string): string {
-  return `./${location.search}${election === undefined ? '' : `#${election}`}`
+  return writeLink({ page: 'vote', id: election }, './', location.search)
 }
 
 /** Draws the links at the end of each screen. `election` is the id of the election that the screen shows. */
@@ -81,7 +87,7 @@ export function ways({ texts }: ObserverLocale, election?: string, hasVotingButt
   return element(
     'nav',
     { class: 'actions', 'aria-label': texts.ways },
-    link('#', texts.toAll),
+    linkTo('', texts.toAll),
     !hasVotingButton && link(votingAddress(election), texts.toVoting),
   )
 }

@@ -6,6 +6,7 @@
  * preview that updates as the clerk types.
  */
 
+import { readLink } from '../../../client/links.ts'
 import { ignoreError, Mutex } from '../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { PageError } from '../parts/errors.ts'
@@ -61,7 +62,7 @@ const session = createSession({
 
 /** Restarts the trial with the election and voting code from the sample letter's link. */
 async function follow(): Promise<void> {
-  const [, election, code = ''] = /^#([^/]*)\/?(.*)$/.exec(location.hash) ?? []
+  const { id: election, code = '' } = readLink('vote', location.hash)
   history.replaceState(null, '', location.pathname + location.search)
   if (election !== undefined) ownBallots.remove(election)
   await beginWith(code, election)

@@ -19,7 +19,7 @@ import { drawCasting } from './screens/casting.ts'
 import { drawReview } from './screens/check.ts'
 import { drawAlreadyVoted, drawCodeForm } from './screens/code.ts'
 import { warnIfAlone } from './screens/custody.ts'
-import { drawDone } from './screens/done.ts'
+import { drawDone, refreshDone } from './screens/done.ts'
 import { drawQuestion } from './screens/question.ts'
 import { drawReceiptForm } from './screens/receipt.ts'
 import { drawFailure, drawList, drawOpening, drawStart } from './screens/start.ts'
@@ -164,6 +164,11 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
   addEventListener('storage', (event) => {
     if (removesKey(event)) void session.begin(shownId(session))
     else if (session.isBegun && session.step.name === 'start') frame.redraw()
+    else void refreshDone(session)
+  })
+  // The voter may have voted again on another device meanwhile.
+  document.addEventListener('visibilitychange', () => {
+    if (!document.hidden) void refreshDone(session)
   })
   return session
 }

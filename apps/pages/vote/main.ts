@@ -1,8 +1,10 @@
 /** The entry point of the voters' page. It draws the first screen at once, while the client loads. */
 
+import { readLink } from '../../../client/links.ts'
 import type { Fetch } from '../../../network/http-requests.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { element } from '../parts/element.ts'
+import { PageError } from '../parts/errors.ts'
 import { createFrame } from '../parts/frame.ts'
 import { type LoadedSite, laterPart, loadClientOptions, loadSite, ownNodeOf } from '../parts/load-site.ts'
 import { prefetchElection } from '../parts/prefetch.ts'
@@ -11,7 +13,6 @@ import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
 import { createSession } from './flow.ts'
 import { warnBeforeLeaving } from './leaving.ts'
-import { findNamedElection } from './named-election.ts'
 import { openOwnBallots } from './receipts.ts'
 import type { VoterSession, VotersClient } from './session.ts'
 
@@ -22,7 +23,7 @@ import type { VoterSession, VotersClient } from './session.ts'
  */
 function takeLink(): string {
   const { hash, pathname, search } = location
-  if (hash !== '') history.replaceState({ election: findNamedElection(hash) }, '', pathname + search)
+  if (hash !== '') history.replaceState({ election: readLink('vote', hash).id }, '', pathname + search)
   return hash
 }
 
@@ -43,7 +44,7 @@ const loadEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
 /**
  * The id of the election from the link or the history. Undefined if the id cannot be read without the client.
  */
-const named = findNamedElection(link) ?? (history.state as { election?: string } | null)?.election
+const named = readLink('vote', link).id ?? (history.state as { election?: string } | null)?.election
 const loadingSite = loadSite()
 /**
  * The `fetch` function that the client will use. Some requests are sent before the client has loaded, and
@@ -141,14 +142,22 @@ async function openVisit(): Promise<VoterSession> {
 function follow(session: VoterSession, hash: string): Promise<void> {
   return session.begin(async () => {
     if (isFromLogIn(hash)) return (await loadEnrolment()).takeLogIn(hash)
+    const { id, unclear, code: written = '' } = readLink('vote', hash)
     const parsed = (await loadClient()).parseLetterLink(hash)
     // If the link's code is incomplete, still open the link's election. Copy the incomplete code into the
     // field only if it looks like the start of a voting code, because anybody can put any text in a link.
-    const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
+    const code = /^(?:\w{5,6}-){0,3}\w{0,6}$/.test(written) ? written : ''
     session.memory.typed = parsed.ok ? parsed.value.code : code
     session.memory.isFromLink = session.memory.typed !== ''
-    return parsed.ok ? parsed.value.election : findNamedElection(hash)
+    return unclear === undefined ? id : findListed(session, unclear)
   })
+}
+
+/** Looks for an id in the public list, so that the nodes do not see the text if it is a voting code. */
+async function findListed(session: VoterSession, text: string): Promise<string> {
+  const listed = await (await session.voter()).currentElections(1)
+  if (listed.some(({ uuid, seriesId }) => uuid === text || seriesId === text)) return text
+  throw new PageError('unknown-election', 'the link names none of the current elections')
 }
 
 // A server that still sends the headers of an earlier export forbids the style inside the page.

@@ -21,6 +21,8 @@ const LOOKUPS_MAX = 5
  */
 const RESUME_MS = 20_000
 const LOOK_AGAIN_MS = 1000
+/** Maximum length of a list whose names are translated. The page must read each election for that. */
+const TRANSLATED_MAX = 12
 /** How long the page lists a cancelled election, for voters who still come with its letter. */
 export const CANCELLED_LISTED_MS: number = 30 * 86_400_000
 
@@ -133,12 +135,14 @@ async function fetchLatelyCancelled(voter: VotersClient): Promise<readonly Liste
 async function withSeriesJoined(
   voter: VotersClient,
   elections: readonly ListedElection[],
-): Promise<readonly ListedElection[]> {
+): Promise<VoterSession['elections']> {
   const entries = indexBy(elections, (election) => election.seriesId ?? election.uuid)
   const named = [...entries].map(async ([uuid, election]) => {
     // One incomplete series must not hide the other elections.
-    const first = uuid === election.uuid ? undefined : await voter.election(uuid).catch(ignoreError)
-    return first?.series === undefined ? election : { ...election, uuid, name: first.series.name }
+    const isRead = uuid !== election.uuid || (entries.size > 1 && entries.size <= TRANSLATED_MAX)
+    const { series, translations } = (isRead && (await voter.peek(uuid).catch(ignoreError))) || {}
+    const isSeries = series !== undefined && uuid !== election.uuid
+    return { ...election, translations, ...(isSeries && { uuid, name: series.name }) }
   })
   return (await Promise.all(named)).sort((a, b) => a.name.localeCompare(b.name))
 }

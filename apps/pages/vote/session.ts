@@ -301,7 +301,7 @@ export interface VoterSession {
   /** The ids of elections that may have had an exchange, judging by the list, the history or a refusal. */
   exchangeHints?: readonly string[]
   /** The elections to choose from, if there are several. */
-  elections: readonly ListedElection[]
+  elections: readonly (ListedElection & { readonly translations?: Election['translations'] | undefined })[]
   memory: SessionMemory
 }
 

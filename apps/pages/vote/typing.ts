@@ -26,9 +26,10 @@ const IGNORED = /[\p{Z}\p{P}\p{C}\p{S}\u30fc]/gu
  */
 const POSSIBLE = /^[1-9A-HJ-Za-km-z]$/
 
-/** Normalises a typed code: removes spaces and punctuation, and reads a capital O as a small o. */
+/** Normalises a typed code: removes spaces and punctuation, and reads Arabic digits and a capital O. */
 export function plainCode(text: string): string {
-  return text.normalize('NFKC').replace(IGNORED, '').replaceAll('O', 'o')
+  const plain = text.normalize('NFKC').replace(IGNORED, '').replaceAll('O', 'o')
+  return plain.replace(/[٠-٩۰-۹]/g, (digit) => `${digit.charCodeAt(0) % 16}`)
 }
 
 /** Returns the first typing error; undefined if the text has the form of a voting code. */

@@ -1,5 +1,7 @@
 /** Draws the content of `<psephos-result>` from the parts of the observers' page. */
+
 import type { CertifiedGenesis, GroupResult } from '../../../client/index.ts'
+import { readLink, writeLink } from '../../../client/links.ts'
 import { decide, type VerdictLocale } from '../../../client/verdict/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import type { Language } from '../../locales/index.ts'
@@ -43,7 +45,7 @@ export function drawState(locale: WidgetLocale, { reading, problem }: WidgetStat
     group ? drawGroup(locale, group, genesis) : paragraph(texts.widget.unpublished),
   )
   for (const link of content.querySelectorAll('a'))
-    link.href = `${site}results.html?lang=${language}${link.hash}`
+    link.href = writeLink(readLink('results', link.hash), site, `?lang=${language}`)
   return [content]
 }
 

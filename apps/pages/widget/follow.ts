@@ -61,14 +61,14 @@ export async function follow(
     try {
       if (!isUuid(id))
         throw new PsephosError('unknown-election', `election="${id}" is not the id of an election`)
-      const { reader, site } = await connectOnce(network)
+      const { reader, findSite } = await connectOnce(network)
       // Reads never go back, so the group is at least as new as this height.
       const genesis = await readGenesis(reader)
       const group = await unlessUnknown(readShownGroup(reader, id))
       if (group && organiser !== null && organiser !== toHex(allRecords(group)[0]!.administrator))
         throw new PsephosError('unknown-election', `organiser="${organiser}" has not drafted this election`)
       if (signal.aborted) break
-      reading = { site, genesis, group }
+      reading = { site: findSite(), genesis, group }
       const isFinal = group !== undefined && !canChange(group)
       const isOld = !isFinal && Date.now() - genesis.time > MAX_BLOCK_AGE_MS
       show(isOld ? { reading, problem: 'outage' } : { reading })

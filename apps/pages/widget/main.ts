@@ -13,16 +13,16 @@ type TextLoaders = Readonly<Record<Language, () => Promise<{ readonly TEXTS: Wid
 
 /** Defines the element. The loader that `scripts/build/widget.ts` generates calls this once. */
 export function defineElement(loaders: TextLoaders): void {
-  // Unlike a `<style>` element, a constructed sheet needs no permission from a content security policy.
-  const sheet = new CSSStyleSheet()
-  sheet.replaceSync(STYLE)
-
   class ResultElement extends HTMLElement {
     static readonly observedAttributes = ['network', 'election', 'organiser', 'lang']
     readonly #root = this.attachShadow({ mode: 'open' })
     #following: AbortController | undefined
 
     connectedCallback(): void {
+      // Unlike a `<style>` element, a constructed sheet needs no permission from a content security policy.
+      // It belongs to one document, and the element may have moved into a frame.
+      const sheet = new (this.ownerDocument.defaultView ?? window).CSSStyleSheet()
+      sheet.replaceSync(STYLE)
       this.#root.adoptedStyleSheets = [sheet]
       // The element's own content stays until the texts have arrived.
       this.#root.replaceChildren(element('slot'))
@@ -37,7 +37,7 @@ export function defineElement(loaders: TextLoaders): void {
       const show = async (state: WidgetState): Promise<void> => {
         const locale = await loading
         const attributes = { lang: language, dir: LANGUAGES[language].direction }
-        if (!signal.aborted) this.#root.replaceChildren(element('div', attributes, drawState(locale, state)))
+        if (!signal.aborted) redraw(this.#root, element('div', attributes, drawState(locale, state)))
       }
       void show({})
       const read = (name: string): string | undefined => this.getAttribute(name)?.trim()
@@ -50,11 +50,22 @@ export function defineElement(loaders: TextLoaders): void {
       this.#following = undefined
     }
 
-    attributeChangedCallback(): void {
-      if (this.#following === undefined) return
+    attributeChangedCallback(_name: string, before: string | null, after: string | null): void {
+      if (this.#following === undefined || before === after) return
       this.disconnectedCallback()
       this.connectedCallback()
     }
   }
   customElements.define('psephos-result', ResultElement)
+}
+
+/** Replaces the content. The link that has the keyboard's focus passes it on to its successor. */
+function redraw(root: ShadowRoot, content: HTMLElement): void {
+  const focused = [...root.querySelectorAll('a')].find((link) => link === root.activeElement)
+  root.replaceChildren(content)
+  if (focused === undefined) return
+
+  const links = [...root.querySelectorAll('a')]
+  const successor = links.find(({ hash }) => hash === focused.hash) ?? links.at(-1)
+  successor?.focus({ preventScroll: true })
 }

@@ -22,8 +22,8 @@ const FILES_WAIT_MS = 30_000
 
 export interface WidgetNetwork {
   readonly reader: ChainReader
-  /** The address of the node that answered first. */
-  readonly site: string
+  /** Returns the address of a node that has answered lately, if any has. */
+  readonly findSite: () => string
 }
 
 /** The clients of this page, by the attribute. They store nothing. */
@@ -53,10 +53,11 @@ async function open(attribute: string): Promise<WidgetNetwork> {
       peers.map(async (site) => ({ site, trust: await fetchTrust(site, id, stop.signal) })),
     )
     const { reader } = await connect(
-      { trust, peers },
+      { trust, peers: unique([site, ...peers]) },
       { createTransport: createPageTransport, wallClock: () => Date.now() },
     )
-    return { reader, site }
+    // The client puts silent peers last.
+    return { reader, findSite: () => reader.peers.addresses().find((peer) => peers.includes(peer)) ?? site }
   } catch (error) {
     const errors: readonly unknown[] = error instanceof AggregateError ? error.errors : [error]
     throw errors.find((one) => one instanceof PsephosError) ?? new PsephosError('no-peer', errors.join('; '))

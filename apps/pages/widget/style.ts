@@ -23,7 +23,7 @@ p { margin-block: 0 .35em }
 .turnout { margin-block: .6em; font-size: 1.2em }
 .turnouts { margin-block: .6em; padding: 0; list-style: none }
 .turnouts li { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 1em; margin-block-end: .6em }
-.original { font-size: .85em }
+.original { display: block; inline-size: fit-content; font-size: .85em }
 progress { display: block; inline-size: 100%; block-size: .6em; margin-block-start: .2em; border: 0; appearance: none;
   background: var(--line) }
 ::-webkit-progress-bar { background: none }

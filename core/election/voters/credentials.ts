@@ -97,7 +97,9 @@ const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or 
  */
 export function parseCredential(text: string): Result<string, CodedError<'credential-mistyped'>> {
   // Credentials never contain a capital O, so read it as a lower-case o.
-  const typed = [...normalised(text, 'NFKC').replace(IGNORED, '').replaceAll('O', 'o')]
+  const plain = normalised(text, 'NFKC').replace(IGNORED, '').replaceAll('O', 'o')
+  // NFKC leaves the digits of Arabic and Persian keyboards as they are.
+  const typed = [...plain.replace(/[٠-٩۰-۹]/g, (digit) => `${digit.charCodeAt(0) % 16}`)]
   if (typed.length === 0) return refuseMistyped('it is empty')
 
   const wrong = typed.findIndex((character) => !BASE58.includes(character))

@@ -66,6 +66,11 @@ export interface PeerLinksDependencies {
   readonly maySign: () => boolean
 }
 
+export interface LinkLoss {
+  readonly agoMs: number
+  readonly isBack: boolean
+}
+
 export class PeerLinks {
   readonly #findTrustee: () => Uint8Array | undefined
   readonly #dependencies: PeerLinksDependencies
@@ -111,10 +116,11 @@ export class PeerLinks {
     return neighbour.recheckAt !== undefined || (neighbour.rows === undefined && !neighbour.isOlderRelease)
   }
 
-  /** Returns the time since the connection to a known node ended. Undefined if it has one, or never had. */
-  lostAgoMs(peer: PeerName): number | undefined {
-    const lostAt = this.#neighbours.has(peer) ? undefined : this.#lostAt.get(peer)
-    return lostAt === undefined ? undefined : this.#dependencies.clock.monotonic() - lostAt
+  /** Says when a connection to a known node last ended, and whether there is a new one. */
+  lastLoss(peer: PeerName): LinkLoss | undefined {
+    const lostAt = this.#lostAt.get(peer)
+    if (lostAt === undefined) return undefined
+    return { agoMs: this.#dependencies.clock.monotonic() - lostAt, isBack: this.#neighbours.has(peer) }
   }
 
   /** Whether a row has just changed, so that the others may still be old. */

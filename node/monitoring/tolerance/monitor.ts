@@ -25,7 +25,7 @@ import type { Clock } from '../../system/time/clock.ts'
 import type { Trustees } from '../../trustee/trustees.ts'
 import { MAX_WAITING_ELECTIONS } from '../health/limits.ts'
 import type { Vitals } from '../health/vitals.ts'
-import { PeerLinks } from './links.ts'
+import { type LinkLoss, PeerLinks } from './links.ts'
 import { listMembers, type Members } from './members.ts'
 import { buildSurvey } from './survey.ts'
 import {
@@ -132,7 +132,7 @@ export class ToleranceMonitor {
     const text = JSON.stringify(survey)
     if (this.#last?.survey !== text) this.#last = { survey: text, tolerance: computeTolerance(survey) }
     const { tolerance } = this.#last
-    const validators = judgeValidators(vitals, { ...survey, ...tolerance }, (key) => this.#lostAgoMs(key))
+    const validators = judgeValidators(vitals, { ...survey, ...tolerance }, (key) => this.#lastLoss(key))
     const up = validators.filter(({ state }) => state === 'up').map(({ name }) => name)
 
     const report = {
@@ -147,9 +147,9 @@ export class ToleranceMonitor {
     return { tolerance: report, validators }
   }
 
-  #lostAgoMs(publicKey: string): number | undefined {
+  #lastLoss(publicKey: string): LinkLoss | undefined {
     const peer = this.#listMembers().validators.get(publicKey)?.peer
-    return peer === undefined ? undefined : this.links.lostAgoMs(peer)
+    return peer === undefined ? undefined : this.links.lastLoss(peer)
   }
 
   /** Returns the key of this node's trustee in office, or else of its oldest one. */

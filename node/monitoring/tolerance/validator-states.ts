@@ -4,6 +4,7 @@
  */
 
 import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
+import type { LinkLoss } from './links.ts'
 import type { Survey, Tolerance } from './tolerance.ts'
 
 /**
@@ -17,11 +18,11 @@ export interface JudgedValidator extends ValidatorPresence {
   readonly state: ValidatorState
 }
 
-/** `lostAgoMs` returns the time since this node's connection to a validator ended, if it has none now. */
+/** `lastLoss` says when this node's connection to a validator last ended. */
 export function judgeValidators(
   { validators, isCatchingUp }: Pick<Vitals, 'validators' | 'isCatchingUp'>,
   { servers, blocks }: Pick<Survey & Tolerance, 'servers' | 'blocks'>,
-  lostAgoMs: (publicKey: string) => number | undefined,
+  lastLoss: (publicKey: string) => LinkLoss | undefined,
 ): readonly JudgedValidator[] {
   const judge = (validator: ValidatorPresence): ValidatorState => {
     const { name, index, isSelf, isSilent, silentMs, lastHeard, pulseAgoMs, answersForMs } = validator
@@ -31,12 +32,15 @@ export function judgeValidators(
     if (isCatchingUp) return 'unknown'
 
     const isAbsent = blocks.absent.includes(name)
-    if (isSilent && answersForMs !== undefined) return 'not-voting'
+    const loss = lastLoss(publicKey)
+    const wasCutOff = loss !== undefined && loss.agoMs <= silentMs
+    // A node that has just restarted can be too busy to answer in time.
+    if (isSilent && (answersForMs !== undefined || (wasCutOff && loss.isBack))) return 'not-voting'
     if (isSilent) return signs === 'no' ? 'down' : 'unknown'
     if (signs === 'no') return 'not-voting'
 
     const isUnheard = (lastHeard ?? pulseAgoMs) === undefined
-    const isLost = blocks.unknown.includes(name) && (lostAgoMs(publicKey) ?? Infinity) <= silentMs
+    const isLost = blocks.unknown.includes(name) && wasCutOff && !loss.isBack
     return isUnheard || isAbsent || isLost ? 'unknown' : 'up'
   }
   return validators.map((validator) => ({ ...validator, state: judge(validator) }))

@@ -83,8 +83,18 @@ describe('<psephos-result>', () => {
     change(chain, uuid, { kind: 'cancel' })
     return showing(chain, [uuid], async (page, stopPeers) => {
       assert.doesNotMatch(await untilShown(page, /Pool\s+Cancelled.*The registrars cancelled/s), /have voted/)
+      const more = page.getByRole('link').last()
+      await more.focus()
+
+      // A proxy answers for the nodes while they restart.
+      await page.route('**/*', (route) => route.fulfill({ status: 502 }))
       correct(chain, uuid, [ADA, CY])
+      await untilShown(page, /may be out of date/)
+      await page.unrouteAll()
       await untilShown(page, /^Corrected\s+Voting now.*0 of 2 have voted/s)
+      assert.ok(await more.evaluate((link) => link.matches(':focus')))
+      // The site that sent the genesis file answers no query.
+      assert.notEqual(new URL((await more.getAttribute('href'))!).origin, new URL(page.url()).origin)
       await assertFits(page)
       await stopPeers()
       await untilShown(page, /may be out of date.*0 of 2 have voted/s)
@@ -104,6 +114,18 @@ describe('<psephos-result>', () => {
   it('withholds a verdict that a late list of paper voters could change', () => {
     const chain = aChain()
     return showing(chain, [aLateList(chain)], async (page) => {
+      await untilShown(page, /paper ballots/)
+      const kept = await page.locator('psephos-result').evaluate((one) => {
+        const content = one.shadowRoot!.firstChild
+        one.setAttribute('election', one.getAttribute('election')!)
+        const isKept = one.shadowRoot!.firstChild === content
+        const frame = document.body.appendChild(document.createElement('iframe')).contentDocument!
+        frame.body.append(one)
+        const { display } = frame.defaultView!.getComputedStyle(one)
+        document.querySelector('main')!.append(one)
+        return [isKept, display]
+      })
+      assert.deepEqual(kept, [true, 'block'], 'after an unchanged attribute, and inside a frame')
       const text = await untilShown(page, /without a struck-off voter: 2.*People counted the paper ballots/s)
       assert.match(text, /Yes\s+4.*No\s+3/s)
       assert.doesNotMatch(text, /motion is carried\./)

@@ -1,6 +1,7 @@
 - main:
   - heading "You have voted" [level=1]
   - paragraph: Your ballot has arrived, and it counts.
+  - paragraph: As of TIME.
   - heading "Your receipt" [level=2]
   - paragraph: You can use the receipt at any time to check that your ballot still counts. It does not show what you chose.
   - term: Vote

@@ -136,7 +136,10 @@ describe('psephos roll strike', () => {
       assert.equal(recordOf(chain, VOTERS_UUID).voted, 0)
       const checked = await run(['receipt', 'check', receipt])
       assert.equal(checked.exitCode, 1)
-      assert.match(checked.stdout, /is on the board\.\nIt does not count, because its voter was struck off/)
+      assert.match(
+        checked.stdout,
+        /does not count, although it is on the board\.\nIt does not count, because its voter was struck off/,
+      )
       assert.match(checked.stderr, /^error: struck-off: the registrars recorded that you voted on paper/m)
       const again = await run([
         'vote',

@@ -198,6 +198,8 @@ describe('changes of plans at the desk', () => {
         cosign(chain, election)
         const { text } = await browser.open(`changes?election=${election}`)
         assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'shorten', 'draft'])
+        const proposed = formFields((await browser.open(`change?election=${election}&act=move`)).text)
+        assert.doesNotMatch((await browser.send('change', proposed)).text, /end-date-mistake/)
         for (const wrong of [{ act: 'shorten' }, { 'end-date': dayIn(29) }]) {
           const refused = await browser.send('change', { election, ...MOVE, reason: 'A storm', ...wrong })
           assert.match(refused.text, /end-date-mistake/)

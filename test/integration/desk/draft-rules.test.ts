@@ -132,7 +132,7 @@ describe("the rules in a draft's form", () => {
       [MOTION, { 'against-1': '3' }, 'against-1'],
       [MOTION, { 'max-1': '2' }, 'max-1'],
       [BUDGET, { 'cost-1-2': '91' }, 'cost-1-2'],
-      [BUDGET, { 'budget-1': '1.000' }, 'budget-1'],
+      [BUDGET, { 'budget-1': '1k' }, 'budget-1'],
       [BUDGET, { 'currency-1': '000 EUR' }, 'currency-1'],
       [{ seats: 2, cannotWin: 'C' }, { 'max-1': '2', 'needs-1': 'overHalf' }, 'needs-1'],
       [{ seats: 1, cannotWin: ['A', 'B', 'C'] }, {}, 'cannotWin-1'],

@@ -360,7 +360,7 @@ describe('the declaration', () => {
       assert.deepEqual(await duePages(first, election), ['result', 'declare'])
       const asking = await first.open(`declare?election=${election}`)
       assert.doesNotMatch(asking.text, /<option value="\d" selected/)
-      assert.match((await draw(first, asking, { 'place-1': '' })).text, /Choose a different name/)
+      assert.match((await draw(first, asking, { 'place-1': '' })).text, /Choose the name that the lot/)
       const preview = await draw(first, asking, { 'place-1': '1' })
       assert.match(preview.text, /Order by lot:.*No.*Yes/)
       await first.sign(preview)

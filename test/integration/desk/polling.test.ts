@@ -168,6 +168,8 @@ describe('the desk while people vote', () => {
         (await browser.send('paper', { election, does: 'find', name: 'ada' })).text,
         /Added already/,
       )
+      const { text: person } = await findVoter(browser, election, 'ada 12')
+      assert.deepEqual([/noted as a voter on paper/.test(person), /name="cause"/.test(person)], [true, false])
 
       const brought = await browser.send('paper', {
         election,

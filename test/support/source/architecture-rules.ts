@@ -52,6 +52,8 @@ const BROWSER_ENTRY = 'browser.ts'
 const FOR_PAGES = 'client/pages.ts'
 /** An entry with code of its own: pages read their settings with it before they load the client. */
 const SITE = 'client/site.ts'
+/** Pages also read their links before they load the client. */
+const LINKS = 'client/links.ts'
 /** Another one: the first script of the voters' page asks for an election's status, and has no ledger. */
 const STATUS = 'core/ledger/record/status.ts'
 /** Two more: an audit asks whether an election is part of a poll, and has no ledger. */
@@ -104,6 +106,7 @@ export const FURTHER_ENTRIES: readonly string[] = [
   'client/rules/index.ts',
   'client/verdict/index.ts',
   SITE,
+  LINKS,
   'core/base/json/index.ts',
   'core/base/ssz/index.ts',
   'client/api.ts',
@@ -344,7 +347,7 @@ export function checkIndexes(files: readonly SourceFile[], folders: readonly str
         path === `${folder}/${BROWSER_ENTRY}` ||
         (FURTHER_ENTRIES.includes(path) &&
           folderOf(path) === folder &&
-          ![SITE, STATUS, POLL_ID, ELECTORATE].includes(path)),
+          ![SITE, LINKS, STATUS, POLL_ID, ELECTORATE].includes(path)),
     )
     return [...index, ...others].flatMap(({ path, code }) => {
       const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))

@@ -42,7 +42,7 @@ describe('a draft at a terminal', () => {
     const screen = await screenOf({ registrars: ['registrar 1'] })
     assert.match(
       screen,
-      /Registrars needed: 1\/1.*can decrypt together.*trustee 3.*One registrar alone.*registrar 1/s,
+      /Registrars needed: 1 of 1.*can decrypt together.*trustee 3.*One registrar alone.*registrar 1/s,
     )
     assert.match(screen, /nothing was signed/)
     assert.doesNotMatch(screen, /--yes/)

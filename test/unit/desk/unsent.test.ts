@@ -26,7 +26,11 @@ describe('unsent personal data', () => {
         async () => controls,
       )
 
+      const mapping = { headings: ['Ada Lee'], columns: { name: ['Ada Lee'] } }
+      await own!.progress.set({ voters: { file: 'voters-1.csv', voters: 1, options: { mapping } } })
+
       await destroyFileGroup(own!, 'lists', 0)
+      assert.deepEqual((await own!.progress.read()).voters, { file: 'voters-1.csv', voters: 1, options: {} })
       assert.deepEqual(
         (await loadUnsent(path)).map(({ election }) => election),
         [other!.uuid],

@@ -107,10 +107,10 @@ export function closingRange(
 ): { from: number; to: number } {
   const ranges = collect(records, (record) => provisionsOf(record).closing)
   // A clerk types whole minutes.
-  const nextMinute = (Math.floor(now / MINUTE_MS) + 1) * MINUTE_MS
-  const from = maxOf(ranges, ({ earliest }) => earliest, nextMinute)
+  const minuteAfter = (time: number): number => (Math.floor(time / MINUTE_MS) + 1) * MINUTE_MS
+  const from = maxOf(ranges, ({ earliest }) => earliest, minuteAfter(now))
   const to = minOf(ranges, ({ latest }) => latest)
   const closings = records.map(closingOf)
-  if (act === 'shorten') return { from, to: Math.min(to, Math.max(...closings)) }
-  return { from: Math.max(from, Math.min(...closings)), to }
+  if (act === 'shorten') return { from, to: Math.min(to, minuteAfter(Math.max(...closings) - 1) - MINUTE_MS) }
+  return { from: Math.max(from, minuteAfter(Math.min(...closings))), to }
 }

@@ -38,7 +38,7 @@ export type PaperStep =
 export interface PaperStatus {
   /** Undefined if nothing is outstanding. After the closing, only `uncopied` and `unclear` remain. */
   readonly step: PaperStep | undefined
-  /** At least this many paper voters can still be counted twice. */
+  /** At least this many paper voters can still be counted twice. In the step `unclear`, the names to find. */
   readonly atRisk: number
   /** The time by which the next strikes must be signed, in milliseconds since 1970. */
   readonly deadline: number | undefined
@@ -95,13 +95,15 @@ export async function loadPaperStatus(
     ['unclear', file.unclear.length],
     ['lacking', lacking],
   ]
+  const step = counts.find(([, count]) => count > 0)?.[0]
   return {
     ...common,
-    step: counts.find(([, count]) => count > 0)?.[0],
+    step,
     // The ticks here can be the same people that another registrar has named.
     atRisk:
-      Math.max(uncopied, lacking, lapsed, undecided, isAwaited ? waiting : waiting + undecided) ||
-      file.unclear.length,
+      step === 'unclear'
+        ? file.unclear.length
+        : Math.max(uncopied, lacking, lapsed, undecided, isAwaited ? waiting : waiting + undecided),
     deadline:
       requestsOf(open, 0).find(({ kind }) => kind === 'strikes')?.deadline ??
       requestDeadline('strikes', open),

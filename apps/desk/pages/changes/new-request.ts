@@ -121,7 +121,7 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
   const { request, act, records, candidates } = asking
   const { texts } = request
   const t = texts.plans
-  const end = form ? timeFrom(form, 'end') : fieldTime(proposeEnd(asking), zoneOfElection(records[0]!))
+  const end = form ? timeFrom(form, 'end') : proposeEnd(asking)
   const reason = form?.text('reason') ?? (act === 'end' ? texts.meeting.reasons.usual : '')
   const options = candidates.map(({ id, wishes }) => {
     const { record, change } = wishes[0]!
@@ -140,10 +140,11 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
   ]
 }
 
-/** Returns the present end. That of a closed vote is past, so a reopening gets a day, if the draft allows it. */
-function proposeEnd({ request: { now }, act, records }: Asking): number {
-  if (act !== 'reopen') return closingOf(records[0]!)
-  return Math.min(now + DAY_MS, closingRange(act, records, now).to)
+/** Proposes a further day, or as much as the draft allows. The clerk must choose an earlier end unaided. */
+function proposeEnd({ request: { now }, act, records }: Asking): string {
+  if (act === 'shorten') return ''
+  const end = Math.max(now, ...records.map(closingOf)) + DAY_MS
+  return fieldTime(Math.min(end, closingRange(act, records, now).to), zoneOfElection(records[0]!))
 }
 
 function rangeText({ request: { texts, now }, act, records }: Asking): string {
@@ -163,7 +164,6 @@ function takeIntent(asking: Asking, form: SubmittedForm): ChangeIntent | { reado
 
   const end = readTime(timeFrom(form, 'end'), request.now, zoneOfElection(records[0]!))
   const { from, to } = closingRange(act, records, request.now)
-  const fits =
-    end.ok && end.value >= from && end.value <= to && records.some((one) => closingOf(one) !== end.value)
+  const fits = end.ok && end.value >= from && end.value <= to
   return fits ? { kind, to: end.value } : { errors: { 'end-date': rangeText(asking) } }
 }

@@ -2,7 +2,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Problem } from '../../../office/base/index.ts'
-import { type DraftContent, textIn } from '../../store/draft.ts'
+import { bareOf, type DraftContent, isCounted, textIn } from '../../store/draft.ts'
 import { translate } from '../frame/message.ts'
 import { partsOf } from '../frame/time-fields.ts'
 import type { FieldErrors } from '../page.ts'
@@ -66,6 +66,7 @@ function findFieldName(problem: Problem, draft: Partial<DraftContent>): string {
   const numbers = listNumbers(problem)
   const [number = 0] = numbers
 
+  if (problem.code === 'reopening-invalid' && !draft.latestClosing) return 'has-latest'
   if (key in TIMES) {
     const time = key as keyof typeof TIMES
     const isDateRight = problem.code.startsWith('time-') && partsOf(textIn(draft[time])).date !== ''
@@ -73,14 +74,17 @@ function findFieldName(problem: Problem, draft: Partial<DraftContent>): string {
   }
 
   if (key === 'questions' && number === 0) return ''
+  if (problem.code === 'amount-unclear') return `amounts-${number}`
   if (key === 'document') return `document-${number}-name`
   if (key === 'majority' && numbers.length === 1) return `needs-${number}`
+  const question = draft.questions?.[number - 1]
+  if (key === 'seats' && question && isCounted(bareOf(question))) return `seats-${number}`
   if (key !== 'tieOrder') return [NAMES[key] ?? key, ...numbers].join('-')
-  return `${'budget' in (draft.questions?.[number - 1] ?? {}) ? 'budgetTies' : 'ties'}-${number}-order`
+  return `${'budget' in (question ?? {}) ? 'budgetTies' : 'ties'}-${number}-order`
 }
 
 /** Names a problem's field for the list of errors, unless its message does. */
-function findLabel({ draft: t }: Texts, problem: Problem): string | undefined {
+function findLabel({ draft: t, decision }: Texts, problem: Problem): string | undefined {
   const { code, field: [key] = [] } = problem
   const numbers = listNumbers(problem)
   const isText = code.startsWith('text-')
@@ -89,6 +93,8 @@ function findLabel({ draft: t }: Texts, problem: Problem): string | undefined {
   if (code.startsWith('time-') && (key === 'opensAt' || key === 'closesAt'))
     return key === 'opensAt' ? t.opens : t.closes
   if (key !== 'questions' || numbers[0] === undefined || NUMBERED.includes(code)) return undefined
+  if (code.startsWith('amount-'))
+    return numbers[1] === undefined ? decision.budget : decision.cost({ number: numbers[1] })
   return isText && numbers.length > 1
     ? t.answer({ number: shownNumber(numbers) })
     : t.questionOf({ number: numbers[0] })

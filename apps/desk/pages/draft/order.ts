@@ -13,6 +13,12 @@ export function numbersIn({ names }: SubmittedForm, prefix: string): readonly nu
   return collect(names, (name) => pattern.exec(name)?.[1]).map(Number)
 }
 
+/** Whether the clerk has entered anything for an answer, such as `1-3`, or for one of its candidates. */
+export function isRowUsed(form: SubmittedForm, position: string): boolean {
+  const pattern = new RegExp(`^(?:answer|statement|picture|cost)-${position}(?:-\\d+)?$`)
+  return form.names.some((name) => pattern.test(name) && form.text(name) !== '')
+}
+
 /** The pressed button, such as `up-answer-1-3`: what it does, and to which of the items named `prefix`. */
 function findPressedButton(
   form: SubmittedForm,
@@ -32,12 +38,17 @@ function swapItems<T>(items: readonly T[], at: number, step: number): readonly T
 
 /**
  * Returns the numbers of answers in their new order. `parent` is a question, such as `1`, or one of its party
- * lists, such as `1-2`. A new answer has no fields in the form.
+ * lists, such as `1-2`. A new answer has no fields in the form. Unused rows go when the clerk goes on.
  */
 export function orderAnswers(form: SubmittedForm, parent: string, language: string): readonly number[] {
   const prefix = `answer-${parent}`
   const rows = numbersIn(form, prefix)
   if (form.does === `add-${prefix}`) return [...rows, rows.length + 1]
+  if (/^(?:check|step-\d)$/.test(form.does)) {
+    const used = rows.filter((row) => isRowUsed(form, `${parent}-${row}`))
+    // A question needs two answers, and a party list one candidate.
+    return used.length >= (parent.includes('-') ? 1 : 2) ? used : rows
+  }
   if (form.does === `sort-${parent}`) {
     const { compare } = new Intl.Collator(language, { numeric: true })
     return rows.toSorted((a, b) => compare(form.text(`${prefix}-${a}`), form.text(`${prefix}-${b}`)))

@@ -13,7 +13,7 @@ import { field, selectField } from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { submitRow, toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
-import { numbersIn } from './order.ts'
+import { isRowUsed, numbersIn } from './order.ts'
 
 /** What a second column can mean: the rest of the answer, or another field of the answer. */
 export type SecondColumn = 'answer' | 'statement' | 'cost'
@@ -57,9 +57,8 @@ export function addPastedAnswers(form: SubmittedForm, { tag, editor: { paste: t 
     const number = box.replace('paste-', '')
     if (form.text(box) === '') continue
 
-    const isUsed = (row: number): boolean =>
-      ['answer', 'statement', 'picture', 'cost'].some((name) => form.text(`${name}-${number}-${row}`) !== '')
-    const last = numbersIn(form, `answer-${number}`).findLast(isUsed) ?? 0
+    const last =
+      numbersIn(form, `answer-${number}`).findLast((row) => isRowUsed(form, `${number}-${row}`)) ?? 0
     const second = form.text(`second-${number}`)
     const answers = splitAnswers(form.exact(box), second, t)
     if (typeof answers === 'string') errors[box] = answers
@@ -68,6 +67,8 @@ export function addPastedAnswers(form: SubmittedForm, { tag, editor: { paste: t 
       errors[box] = translate(({ draft }) => draft['answers-many']({ max: MAX_ANSWERS }), tag)
     else {
       fields[box] = ''
+      // The new costs may come from another spreadsheet than those about which the desk has asked.
+      if (second === 'cost') fields[`amounts-${number}`] = ''
       for (const [k, answer] of answers.entries())
         for (const [name, text] of Object.entries(answer)) fields[`${name}-${number}-${last + k + 1}`] = text
     }

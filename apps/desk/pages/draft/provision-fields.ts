@@ -5,7 +5,7 @@ import { isVacancy } from '../../../../client/index.ts'
 import { objectFrom, toHex } from '../../../../core/base/index.ts'
 import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { CONTACT_LENGTH_MAX, type Html } from '../../../office/base/index.ts'
+import type { Html } from '../../../office/base/index.ts'
 import {
   DEFAULT_MIN_VOTERS,
   DEFAULT_TERMS,
@@ -35,7 +35,7 @@ import {
 import { formatOf } from '../frame/format.ts'
 import { toOptions } from '../frame/patterns.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
-import type { DeskPageRequest } from '../page.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import type { QuestionsView } from './question.ts'
 
 const HOUR_MS = 3_600_000
@@ -107,13 +107,12 @@ function drawPaperQuestion(texts: Texts, { draft, errors }: ProvisionsView): Htm
   const options = toOptions(['no', 'yes'], t)
   return block({ class: 'option' }, [
     choices({ name: 'paper', legend: t.question, value, options }, errors),
-    block({ class: 'if-ticked' }, drawPaperLocation(texts, draft.paperPlace ?? '')),
+    block({ class: 'if-ticked' }, drawPaperLocation(texts, draft.paperPlace ?? '', errors)),
   ])
 }
 
-export function drawPaperLocation({ draft: t }: Texts, value: string): Html {
-  const more = { maxlength: CONTACT_LENGTH_MAX }
-  return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value, more })
+export function drawPaperLocation({ draft: t }: Texts, value: string, errors: FieldErrors): Html {
+  return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value }, errors)
 }
 
 /** Draws the one minimum of ballots. */
@@ -201,7 +200,7 @@ export function takeProvisions(form: SubmittedForm, draft: DraftContent): Partia
 
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing) ?? false,
-    reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),
+    reopenWithin: form.text('reopenWithin') || undefined,
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
     ...readMinimum(form, draft),
     spares: typedSpares ? storedNumber(typedSpares) : ofCodes('spares', DEFAULT_TERMS.spares, 0),

@@ -17,6 +17,7 @@ import {
   linesOf,
   methodFor,
   profileOf,
+  storedNumber,
 } from '../../store/draft.ts'
 import { oneOf } from '../../store/lists.ts'
 import {
@@ -36,7 +37,16 @@ import {
   remark,
   stack,
 } from '../frame/components.ts'
-import { button, checkbox, field, foldedFields, hasMistake, hidden, rowButton } from '../frame/fields.ts'
+import {
+  button,
+  COUNT,
+  checkbox,
+  field,
+  foldedFields,
+  hasMistake,
+  hidden,
+  rowButton,
+} from '../frame/fields.ts'
 import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
@@ -46,6 +56,7 @@ import { orderAnswers } from './order.ts'
 import { drawPasteFields } from './paste.ts'
 import {
   drawAbstainButton,
+  drawAmountsQuestion,
   drawCannotWin,
   drawCostField,
   drawCountingRules,
@@ -111,6 +122,7 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
     paperFields(texts, view, number),
     field({ name: `question-${number}`, label: t.questionText, value: asked.question, lines: 2 }, errors),
     hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
+    ruled && drawAmountsQuestion(ruled),
     !isYesOrNo && answers,
     ruled && drawDecisionFields(ruled),
     foldedFields(t.more, [
@@ -229,13 +241,17 @@ function drawRuleField(
   number: number,
   errors: FieldErrors,
 ): Html {
-  const count = { type: 'number', more: { min: 1, max: question.answers.length, class: 'short' } } as const
-  if (!isCounted(question))
-    return field({ name: `max-${number}`, label: t.max, value: `${question.max}`, ...count }, errors)
+  if (!isCounted(question)) {
+    // Only a minimum from a draft's file can be in the way of the maximum.
+    const keys = question.min === 0 || question.min === 1 ? (['max'] as const) : (['min', 'max'] as const)
+    const drawCount = (key: 'min' | 'max'): Html =>
+      field({ name: `${key}-${number}`, label: t[key], value: `${question[key]}`, ...COUNT }, errors)
+    return stack(keys.map(drawCount))
+  }
 
   const { grades, seats = 1 } = question
   const key = grades ? 'grades' : 'seats'
-  const input = grades ? { value: grades.join('\n'), lines: 5 } : { value: `${seats}`, ...count }
+  const input = grades ? { value: grades.join('\n'), lines: 5 } : { value: `${seats}`, ...COUNT }
   const rule = { name: `${key}-${number}`, label: t.counted[key], hint: t.counted[`${key}Hint`], ...input }
   return stack([field(rule, errors), remark(t.counted.published)])
 }
@@ -257,12 +273,10 @@ export function takeQuestion(form: SubmittedForm, number: number, language: stri
   }
 
   const text = (name: string): string => form.text(`${name}-${number}`)
-  const count = (name: string): number =>
-    Math.max(1, Math.min(rows.length, Math.trunc(Number(text(name))) || 1))
   const unshown = fieldsIn(unicodeJson(utf8(text('unshown'))))
   if (!has('grades') && !has('seats')) {
-    const max = count('max')
-    const min = Math.min(Number(unshown.min ?? 1), max)
+    const min = has('min') ? storedNumber(text('min')) : Number(unshown.min ?? 1)
+    const max = storedNumber(text('max'))
     return { ...wording, blank: text('blank') === 'yes', min, max, ...takeDecision(form, number, rows) }
   }
 
@@ -276,7 +290,11 @@ export function takeQuestion(form: SubmittedForm, number: number, language: stri
       ...counted,
       grades: linesOf(text('grades')),
     }
-  // Keep the counting method from the draft's file, unless the number of seats has changed.
-  const isKept = 'method' in unshown && (unshown.seats ?? 1) === count('seats')
-  return { ...methodFor(count('seats')), ...(isKept && unshown), ...counted }
+
+  // The seats choose between the form's own two methods. Any other method comes from the draft's file.
+  const seats = storedNumber(text('seats'))
+  const { method = methodFor(seats).method, seats: earlier = 1, ...settings } = unshown
+  if (seats === earlier) return { ...methodFor(seats), ...unshown, ...counted }
+  const isUsual = method === 'instant-runoff' || method === 'stv'
+  return { ...(isUsual ? methodFor(seats) : { method: `${method}`, seats }), ...settings, ...counted }
 }

@@ -8,7 +8,7 @@ import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
-import { RULE } from '../../../office/importing/index.ts'
+import { listAmounts, RULE } from '../../../office/importing/index.ts'
 import {
   type CountedQuestion,
   fieldsIn,
@@ -20,7 +20,7 @@ import {
 } from '../../store/draft.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, type PageContent, remark } from '../frame/components.ts'
-import { button, checkbox, errorAt, field, selectField } from '../frame/fields.ts'
+import { button, checkbox, choices, errorAt, field, selectField } from '../frame/fields.ts'
 import { toOptions } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { numbersIn } from './order.ts'
@@ -113,6 +113,34 @@ export function drawDecisionFields(view: QuestionFormView): PageContent {
     onlyFor(['lists'], drawChoice(view, 'method', t.method, APPORTIONMENTS, t.methods)),
     onlyFor(['budget'], [drawBudgetField(view, 'budget'), drawBudgetField(view, 'currency')]),
   ]
+}
+
+/** Asks once what the amounts with two meanings, such as 12.500, are. No answer is chosen at first. */
+export function drawAmountsQuestion({ texts, question, number, errors }: QuestionFormView): PageContent {
+  const { budget, costs, currency } = question
+  const text = [...Object.values(fieldsIn(costs)), budget]
+    .map(textIn)
+    .find((amount) => listAmounts(amount, textIn(currency)).length > 1)
+  if (text === undefined) return undefined
+
+  const [large = '', small = ''] = listAmounts(text, textIn(currency))
+  const t = texts.decision.amounts
+  const options = [
+    { value: 'thousands', text: t.thousands({ amount: large }) },
+    { value: 'decimals', text: t.decimals({ amount: small }) },
+  ]
+  const name = `amounts-${number}`
+  return onlyFor(['budget'], choices({ name, legend: t.question({ text }), hint: t.hint, options }, errors))
+}
+
+/** Reads an amount as it is typed. If it has two meanings, writes the one that the clerk has chosen. */
+function takeAmount(form: SubmittedForm, name: string, number: number): number | string {
+  const text = form.text(name)
+  const [large = '', small] = listAmounts(text, form.text(`currency-${number}`))
+  const chosen = form.text(`amounts-${number}`)
+  if (small === undefined || chosen === '') return storedNumber(text)
+  // Three decimals would have two meanings again.
+  return storedNumber(chosen === 'thousands' ? large : small.replace(/\.\d{3}$/, '$&0'))
 }
 
 /** Draws the choice of another rule, and the fields that most clerks leave unchanged. */
@@ -319,9 +347,9 @@ function readRule(form: SubmittedForm, number: number, rows: readonly number[]):
       }
     case 'budget':
       return {
-        budget: storedNumber(text('budget')),
+        budget: takeAmount(form, `budget-${number}`, number),
         currency: text('currency'),
-        costs: rows.map((row) => storedNumber(form.text(`cost-${number}-${row}`))),
+        costs: rows.map((row) => takeAmount(form, `cost-${number}-${row}`, number)),
         cannotWin,
         tooCostly: text('tooCostly'),
         minimumVotes: storedNumber(text('minimumVotes')) || undefined,

@@ -153,8 +153,10 @@ export async function subjectOf(
 ): Promise<HtmlPart> {
   const t = texts.elections
   if (correction) return html`${texts.correction.title}: ${recordName(correction.original)}`
-  if (id === 'paper')
-    return files.paper?.atRisk ? texts.paper.atRisk({ count: files.paper.atRisk }) : undefined
+  if (id === 'paper') {
+    const { step, atRisk: count } = files.paper ?? {}
+    return count ? texts.paper[step === 'unclear' ? 'toFind' : 'atRisk']({ count }) : undefined
+  }
   if (request === undefined || id === 'count-others') return undefined
   const { record, asked, kind } = request
   const { number, name, isProxy = false } = files.spareLetters?.get(request.id) ?? {}

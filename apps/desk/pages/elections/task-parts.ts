@@ -84,8 +84,8 @@ export function deadlineHtml(
   const isNew = noteTime(named, at)
   if (kind === 'vital' || kind === 'key')
     return paragraph(joinSentences([isNew && t.plain({ time }), t[kind]]), { class: 'deadline' })
-  const text = isNew ? t[kind]({ time }) : kind === 'post' && t.postThen
-  return text ? paragraph(text, { class: 'deadline quiet' }) : undefined
+  // Letters are due at the opening, and later at the closing, so "then" could mean either.
+  return isNew || kind === 'post' ? paragraph(t[kind]({ time }), { class: 'deadline quiet' }) : undefined
 }
 
 /** Draws the deadline of the task that the clerk does on the page `path`. */

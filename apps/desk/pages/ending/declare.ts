@@ -184,9 +184,9 @@ async function askLots(
   const answered = unansweredTies(planWith(drawn).contests, drawn)
   if (isAbout(answered, form)) {
     const next = withLotEntries(drawn, answered, form)
-    errors = objectFrom(next.wrong, () => t.lot.wrong)
+    errors = objectFrom(next.wrong, (name) => (form.text(name) === '' ? t.lot.empty : t.lot.wrong))
     if (selectDue(group, next.drawn) === group && next.drawn.later.length > 0)
-      errors = { 'place-1': t.lot.wrong }
+      errors = { 'place-1': t.lot.empty }
     else drawn = next.drawn
   }
 

@@ -3,6 +3,7 @@
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import { unique } from '../../../../core/base/index.ts'
+import { isMeetingMotion } from '../../../../core/ledger/index.ts'
 import type { DeclaredContest, DrawnLots } from '../../../office/acts/index.ts'
 import { html, listed, userText } from '../../../office/base/index.ts'
 import { OPTIONAL_STRING, STRINGS, STRINGS_OR_NONE } from '../../store/json-file.ts'
@@ -120,7 +121,8 @@ export function drawLotForm({ texts }: DeskPageRequest, asked: LotForm, form?: S
   const { uuid, overview, ties, drawn, canWait, errors } = asked
   const t = texts.ending.lot
   const groups = ties.map((tie, index) => {
-    const { draft } = tie.contest.records[0]!
+    const record = tie.contest.records[0]!
+    const { draft } = record
     const options = [
       { value: '', text: texts.choose },
       ...tie.answers.map((answer, i) => ({ value: `${answer}`, text: tie.names[i]! })),
@@ -129,8 +131,14 @@ export function drawLotForm({ texts }: DeskPageRequest, asked: LotForm, form?: S
       const chosen = isAbout(ties, form) ? form.text(name) : ''
       return selectField({ name, label: t.place({ number: i + 1 }), chosen, options }, errors)
     })
-    const paper = draft.uuid === uuid ? undefined : html`${userText(draft.name)}: `
-    const legend = html`<h2>${paper}${userText(draft.questions[tie.question]!.question)}</h2>`
+    const { question } = draft.questions[tie.question]!
+    // The name of a motion is its number and its question.
+    const names = isMeetingMotion(record)
+      ? [draft.name]
+      : draft.uuid === uuid
+        ? [question]
+        : [draft.name, question]
+    const legend = html`<h2>${names.map((name, i) => html`${i > 0 ? ': ' : ''}${userText(name)}`)}</h2>`
     return fieldGroup(legend, [paragraph(html`${t.tied} ${listed(tie.names)}`), places])
   })
 

@@ -93,8 +93,11 @@ export interface FormField {
   readonly more?: TagAttributes
 }
 
-/** The kind of field for a small whole number. */
-export const COUNT = { type: 'number', more: { class: 'short' } } as const
+/**
+ * The kind of field for a small whole number. In a field of the type `number`, a browser would drop keys, change the
+ * value at a turn of the mouse wheel, and send nothing for a text that it cannot read.
+ */
+export const COUNT = { more: { class: 'short', inputmode: 'numeric' } } as const
 
 /** The attributes of a field for an id or an address, which the browser must not complete or correct. */
 export const VERBATIM: TagAttributes = { autocomplete: 'off', spellcheck: 'false', autocapitalize: 'none' }

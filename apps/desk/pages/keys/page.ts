@@ -124,7 +124,7 @@ async function drawKeyStatus(
 export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?: SubmittedForm): Html {
   return stack([
     namedField(t, 'name', form?.text('name') ?? '', errors, {
-      more: { maxlength: MAX_NAME_LENGTH, autocomplete: 'organization' },
+      more: { autocomplete: 'organization' },
     }),
     field(
       { name: 'passphrase', label: t.newPassphrase, hint: t.newPassphraseHint, ...OTHER_PASSPHRASE },
@@ -194,9 +194,10 @@ export async function takeNew(
 ): Promise<void> {
   const t = texts.keys
   const name = form.text('name')
+  const most = MAX_NAME_LENGTH
   const passphrase = normalisePassphrase(form.exact('passphrase'))
   checkForm({
-    name: !isValidPartyName(name) && t.noName,
+    name: !isValidPartyName(name) && (name.length > most ? texts.letters.tooLong({ most }) : t.noName),
     passphrase: findPassphraseError(passphrase) !== undefined && t.shortPassphrase,
     again: form.exact('passphrase') !== form.exact('again') && t.differ,
   })

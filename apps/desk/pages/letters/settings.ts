@@ -90,8 +90,8 @@ export function settingsForm(
       })),
     }),
     drawField('page'),
-    drawField('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
-    !hasNoPaper(election) && drawPaperLocation(texts, shownValue('paperPlace')),
+    drawField('contact'),
+    !hasNoPaper(election) && drawPaperLocation(texts, shownValue('paperPlace'), errors),
     foldedFields(texts.draft.more, [
       drawField('sender'),
       checkbox('preprinted', t.preprinted, form ? form.isYes('preprinted') : preset.isPreprinted === true),
@@ -127,6 +127,9 @@ export async function takeSettings(
     return { page: texts.network.siteErrors['page-invalid']! }
   if (hasDigits(election) && !hasTelephone(letters.contact))
     return { contact: texts.digits.letters.telephone }
+  for (const name of ['contact', 'paperPlace'])
+    if (form.text(name).length > CONTACT_LENGTH_MAX)
+      return { [name]: t.tooLong({ most: CONTACT_LENGTH_MAX }) }
   if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
   if (date !== '' && !isDay(date)) return { date: t.noDate }
   if (isOutdated(form, (await loadSettings(election)) ?? null, letters)) return { '': texts.changedElsewhere }

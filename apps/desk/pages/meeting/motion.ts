@@ -71,6 +71,7 @@ async function drawWording(
   meeting: MeetingProceedings,
   wording: MotionWording,
   errors: FieldErrors = {},
+  typedSeats = `${wording.seats}`,
 ): Promise<DeskScreen> {
   const { meeting: t, decision, draft } = texts
   const { question, description = '', answers, seats, majority: written, quorum } = wording
@@ -93,7 +94,7 @@ async function drawWording(
             },
             errors,
           ),
-          field({ name: SEATS, label: draft.counted.seats, value: `${seats}`, ...COUNT }, errors),
+          field({ name: SEATS, label: draft.counted.seats, value: typedSeats, ...COUNT }, errors),
           drawShareFields(
             texts,
             { kind: 'optionalMajority', name: NEEDS, label: decision.needs, written, hasSeats: true },
@@ -164,7 +165,7 @@ async function submit(
   const { texts } = request
   const wording = wordingFrom(form, request)
   const errors = findMistakes(wording, texts, meeting)
-  if (hasErrors(errors)) return drawWording(request, meeting, wording, errors)
+  if (hasErrors(errors)) return drawWording(request, meeting, wording, errors, form.text(SEATS))
 
   try {
     buildMotionDraft(meeting, wording)

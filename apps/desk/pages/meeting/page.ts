@@ -6,6 +6,7 @@ import {
   type MeetingMotion,
   type MeetingProceedings,
 } from '../../../../client/index.ts'
+import { writeLink } from '../../../../client/links.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
@@ -241,7 +242,7 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
   const page = letters?.page ?? (await presentSettings(request)).page[0]
   const { series } = await loadResults(texts.tag)
   const isOver = hasEndedWithoutResult(meeting.roster.record)
-  const hall = `results.html#${meeting.id}/hall`
+  const hall = writeLink({ page: 'results', id: meeting.id, place: 'hall' }, '')
 
   return [
     list([

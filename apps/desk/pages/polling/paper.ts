@@ -296,6 +296,10 @@ function warnOfRisk(
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
   const names = format.names(others.map(snapshot.nameOf))
 
+  const search = [
+    paragraph(strong(texts.paper.toFind({ count: atRisk }))),
+    deadline !== undefined && paragraph(texts.deadlines.plain({ time: format.time(deadline) })),
+  ]
   const content = [
     paragraph(strong(texts.paper.atRisk({ count: atRisk }))),
     paragraph(
@@ -312,7 +316,7 @@ function warnOfRisk(
     rank: 'act',
     when: step !== undefined && recordsOf(snapshot).some(canStrikeVotersOff),
     deadline,
-    content,
+    content: step === 'unclear' ? search : content,
   }
 }
 

@@ -1,6 +1,7 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
 
 import { letterLink, summariseTurnout } from '../../../../client/index.ts'
+import { writeLink } from '../../../../client/links.ts'
 import { mapAsync } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
@@ -123,7 +124,7 @@ export async function electionSection(
     hasResult(record) && resultStep(request, record),
     list([
       linkToPage('election', election, t.tasks),
-      link(`${page}results.html#${election}`, t.observe, NEW_TAB),
+      link(writeLink({ page: 'results', id: election }, page), t.observe, NEW_TAB),
     ]),
   ])
 }

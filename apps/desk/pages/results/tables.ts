@@ -11,6 +11,7 @@ import {
   rowName,
   type VoteAmounts,
 } from '../../../../client/index.ts'
+import { writeLink } from '../../../../client/links.ts'
 import {
   type DecidedElection,
   decide,
@@ -169,7 +170,8 @@ export async function noticeText(
     ...questions,
     view.turnout.join('\n'),
     t.noticeEnd,
-    page !== undefined && t.noticeRecount({ address: new URL('results.html', page).href }),
+    page !== undefined &&
+      t.noticeRecount({ address: new URL(writeLink({ page: 'results' }, ''), page).href }),
   ]).join('\n\n')
 }
 

@@ -129,6 +129,6 @@ async function takeChoice(
   const isTicked = ticksIn(file).some(({ credential }) => credential === chosen)
   // If no new code could vote, a stolen one can still be revoked.
   const isRevoked = cause === 'stolen' && !elections.some(({ record }) => givesCodes(record))
-  if (isTicked) refuseForm({ '': texts.voting.cases.ticked })
+  if (isTicked) refuseForm({ '': texts.voting.onPaper })
   return { kind: isRevoked ? 'remove' : KINDS[cause], person }
 }

@@ -4,20 +4,24 @@
  */
 
 import { methodOf, toApiQuestion } from '../../../../client/index.ts'
+import { objectFrom } from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import { returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isYes, type RuledQuestions, readTime, splitRule } from '../../../office/importing/index.ts'
+import { isYes, type RuledQuestions, readTime, splitRule, wholeIn } from '../../../office/importing/index.ts'
 import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
 import { valueIn } from '../../model/failures.ts'
 import {
   accessOf,
   answersOf,
+  bareOf,
   type DraftAnswer,
   type DraftContent,
   type DraftQuestion,
+  fieldsIn,
   finishedQuestions,
   groupNames,
+  isCounted,
   namesOf,
   profileOf,
   withAnswers,
@@ -67,7 +71,15 @@ function readUnfinished(written: DraftQuestion, i: number, { draft: t }: Texts):
     })
   }
 
-  const filled = withAnswers({ ...written, question }, named(answersOf(written)))
+  // The draft keeps a number that does not fit its answers, but the preview needs one that does.
+  const typed = fieldsIn(written)
+  const counts = (isCounted(bareOf(written)) ? ['seats'] : ['min', 'max']).filter((key) => key in typed)
+  const most = Math.min(wholeIn(typed.max) || Infinity, answersOf(written).length)
+  const fitted = objectFrom(counts, (key) =>
+    key === 'min' && typed.min === 0 ? 0 : Math.min(wholeIn(typed[key]) || 1, most),
+  )
+
+  const filled = withAnswers({ ...written, ...fitted, question }, named(answersOf(written)))
   const read = finishedQuestions({ questions: [filled] })
   return read.questions.length > 0
     ? read

@@ -12,10 +12,12 @@ import { mailingsOf } from '../../model/mail.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { isStrikeable } from '../../model/paper/strike.ts'
+import { tickedIn } from '../../model/paper/ticks.ts'
 import { loadChangedRegister } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { mailLogOf } from '../../store/mail.ts'
+import { loadPaperFile } from '../../store/paper.ts'
 import {
   actions,
   heading,
@@ -47,7 +49,8 @@ export async function drawPerson(
   const help = canHelp && drawAction('all-voters#person', election, person, t.help, 'help')
   const strike = await drawStrike(request, election, person)
   const codeState = await describeCode(request, election, person)
-  const reprint = codeState === undefined && drawReprint(request, election, person)
+  const isOnPaper = tickedIn(await loadPaperFile(election))(person)
+  const reprint = codeState === undefined && !isOnPaper && drawReprint(request, election, person)
   const mails = await drawMails(request, election, person)
 
   return section({ id: 'person', tabindex: '-1' }, [
@@ -58,7 +61,7 @@ export async function drawPerson(
     help && remark(t.reveals),
     reprint && [remark(letters.againStory), hasDigits(election) && remark(digits.letters.lost)],
     listIfAny(mails),
-    drawChange(request, election, person),
+    isOnPaper ? paragraph(t.onPaper) : drawChange(request, election, person),
   ])
 }
 

@@ -56,7 +56,7 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
     const lines = contests.flatMap((contest) =>
       compact([
         contests.length > 1 && oneLine(contest.records[0]!.draft.name),
-        indent(resultText(contest.decision)),
+        indent(resultText(withoutFinality(contest.decision))),
         ...contest.decision.questions.flatMap(({ question }, i) =>
           wordLots(contest, i, locale).map((lot) => `${locale.name(question.question)}: ${lot}`),
         ),
@@ -64,6 +64,11 @@ export function listContests(group: ElectionGroup, contests: readonly DeclaredCo
     )
     return { drawing: drawPapers(papers, locale), lines }
   }
+}
+
+/** The preview is about the declaration, so it does not call the result provisional. */
+function withoutFinality({ finality: _, ...decision }: DecidedElection): DecidedElection {
+  return decision
 }
 
 function wordLots(

@@ -6,6 +6,7 @@
 import { historyLines, originLines } from '../../../../client/changes/index.ts'
 import { custodyLines } from '../../../../client/custody/index.ts'
 import { type Client, type Custody, readDescription, readOriginals } from '../../../../client/index.ts'
+import { writeLink } from '../../../../client/links.ts'
 import { compact } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
@@ -109,9 +110,10 @@ function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly F
   const { closing, spares, paper, release, reconcile, leastBallots } = provisionsOf(election)
   const { earliest = closesAt, latest = closesAt, reopenMs = 0, leastVoters = 0 } = closing ?? {}
   const isMeeting = isRoster(election)
+  const awaitsRoll = !('roll' in election && election.roll) && !provisionsOf(election).opensByHand
 
   return compact<Fact>([
-    [t.opens, time(opensAt)],
+    [t.opens, awaitsRoll ? `${time(opensAt)} · ${t.signBefore}` : time(opensAt)],
     [t.closes, `${time(closingOf(election))} · ${duration(closingOf(election) - opensAt)}`],
     latest > closesAt && [t.latest, time(latest)],
     earliest < closesAt &&
@@ -124,7 +126,7 @@ function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly F
     release && !reconcile && [t.release, duration(maxWaitBeforeCountMsOf(election))],
     [
       t.registrars,
-      `${locale.name(`${registrarThreshold}/${registrars.length}`)} · ${names(custody.registrars.map(locale.name))}`,
+      `${t.someOf({ count: registrarThreshold, all: registrars.length })} · ${names(custody.registrars.map(locale.name))}`,
     ],
   ])
 }
@@ -137,7 +139,8 @@ export function viewDoubts(elections: readonly PublishedTerms[], isOfPoll: boole
       return [
         companionOf(election).rules && (isOfPoll || mayBeElectorate(uuid)) && t.rulesOfPoll,
         lacksCompanion(election) && t.lacksRules,
-        readDescription(description).file && `${t.readTranslations} ${locale.name(`(results.html#${uuid})`)}`,
+        readDescription(description).file &&
+          `${t.readTranslations} ${locale.name(`(${writeLink({ page: 'results', id: uuid }, '')})`)}`,
         ...historyLines(election, locale),
         isShort(election.draft) && !provisionsOf(election).opensByHand && publish.times.short,
       ]

@@ -96,7 +96,7 @@ function parseBudget(sections: PabulibSections): PabulibBudget {
   return {
     ...form,
     sections,
-    amount: toCents(requireKey(meta, 'budget')),
+    amount: toCents(requireKey(meta, 'budget'), meta.get('currency')?.text),
     minimumVotes: minimum ?? 0,
     names: ids.map((id, project) => names?.[project]?.text || id),
     ...(hasOnlyTotals
@@ -134,7 +134,8 @@ function parseForm({ META, PROJECTS }: PabulibSections): BallotForm {
   const divided = ids.find((id) => id.text.includes(','))
   if (divided !== undefined) rejectBudget(`remove the comma from project_id "${divided.text}"`, divided.line)
   checkStated(meta.get('num_projects'), ids.length, 'PROJECTS')
-  return { meta, type, ids: ids.map((id) => id.text), costs: columnOf(PROJECTS, 'cost')!.map(toCents) }
+  const costs = columnOf(PROJECTS, 'cost')!.map((cell) => toCents(cell, meta.get('currency')?.text))
+  return { meta, type, ids: ids.map((id) => id.text), costs }
 }
 
 /** Adds up the ballots, and compares the sums with all that the file states about them. */

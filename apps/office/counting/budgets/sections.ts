@@ -6,6 +6,7 @@
 import { csvLine, includesAll, refuse } from '../../../../core/base/index.ts'
 import { orReject, reject } from '../../base/diagnostics/rejection.ts'
 import { hasRepeats } from '../../base/lists.ts'
+import { amountIn, listAmounts } from '../../importing/tables/amounts.ts'
 import { readDelimited } from '../../importing/tables/delimited.ts'
 import { findCommentedRows, type TableRow } from '../../importing/tables/table.ts'
 import { NUMBER_MAX } from './limits.ts'
@@ -105,12 +106,17 @@ export function cellOf(
 /** Amounts are counted in hundredths of the currency's unit. */
 export const CENTS = 100
 
-/** Reads an amount as cents. It refuses three decimal places, because "1.000" can also mean a thousand. */
-export function toCents({ name, text, line }: PabulibCell): number {
-  const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d{1,2}))?$/.exec(text) ?? []
-  const cents = Number(whole) * CENTS + Number(decimals.padEnd(2, '0'))
-  if (cents <= NUMBER_MAX * CENTS) return cents
-  rejectBudget(`${name} is "${text}"; write an amount such as 1500 or 1500.50, up to ${NUMBER_MAX}`, line)
+/** Reads an amount as cents. */
+export function toCents({ name, text, line }: PabulibCell, currency?: string): number {
+  const amount = amountIn(text, currency)
+  if (amount !== undefined && amount <= NUMBER_MAX) return Math.round(amount * CENTS)
+
+  const readings = listAmounts(text, currency)
+  const remedy =
+    readings.length > 1
+      ? `it can mean ${readings.join(' or ')}, so write it without separating the thousands`
+      : `write an amount such as 1500 or 1500.50, up to ${NUMBER_MAX}`
+  rejectBudget(`${name} is "${text}"; ${remedy}`, line)
 }
 
 /** Reads a whole number. */

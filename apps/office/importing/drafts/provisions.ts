@@ -173,7 +173,7 @@ function parseClosingRange(
 
   const reopenMs = parseReopenTime(file.reopenWithin ?? '0s')
   if (reopenMs > 0 && latest === closesAt)
-    draft.at('latestClosing').refuse('latest-invalid', 'reopenWithin needs a latestClosing after closesAt')
+    draft.at('latestClosing').refuse('reopening-invalid', 'reopenWithin needs a latestClosing after closesAt')
   if (file.leastVoters !== undefined && earliest === closesAt)
     draft.at('earliestClosing').refuse('earliest-invalid', 'leastVoters needs one before closesAt')
 

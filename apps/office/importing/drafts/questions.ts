@@ -15,7 +15,6 @@ import { throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
 import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
-import { count } from '../../base/format/text.ts'
 import { nameKey } from '../voters/names.ts'
 import type { DraftField } from './draft-field.ts'
 import { CHOICE, LISTS, RANKED } from './schema.ts'
@@ -52,10 +51,14 @@ function toBeleniosForm(question: unknown, field: DraftField): object | string |
   if ('method' in question) {
     if (/^equal.?shares/i.test(`${question.method}`))
       return 'Equal Shares needs each voter\'s choices, but psephos reveals only the totals; leave out "method" to fund by votes'
+    if (!checkCount(question, 'seats', 1, field)) return undefined
     const read = RANKED.safeParse(question)
     return read.success ? toCountedForm(read.data, field) : describeIssue(read.error)
   }
   if (!('lists' in question)) {
+    const { min } = question as { readonly min?: unknown }
+    if (!checkCount(question, 'min', 0, field) || !checkCount(question, 'max', Number(min) || 1, field))
+      return undefined
     const read = 'type' in question ? undefined : CHOICE.safeParse(question)
     return read?.error ? describeIssue(read.error) : question
   }
@@ -71,6 +74,17 @@ function toBeleniosForm(question: unknown, field: DraftField): object | string |
   return { type: 'Lists', value: { answers, question: read.data.question } }
 }
 
+/** Checks a number of choices or seats against the answers. The question's schema reports a missing field. */
+function checkCount(question: object, key: 'min' | 'max' | 'seats', min: number, field: DraftField): boolean {
+  const { answers, [key]: count } = question as Readonly<Record<string, unknown>>
+  if (count === undefined || !Array.isArray(answers) || answers.length === 0) return true
+
+  if (!Number.isInteger(count) || Number(count) < min) field.at(key).note('count-invalid', { min })
+  else if (Number(count) > answers.length)
+    field.at(key).note('count-high', { count: Number(count), answers: answers.length })
+  return field.at(key).isValid
+}
+
 function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): object | string | undefined {
   const { question, answers, method, grades = [], seats, points, ties, tieOrder, lot, blank } = written
   if (written.grades && grades.length < 2)
@@ -83,8 +97,6 @@ function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): obje
     return `the method ${method} has no "points"; leave them out, or use the method score`
   if (SEATED.includes(method) && seats === undefined)
     return `the method ${method} needs seats, such as seats: 3`
-  if (seats !== undefined && seats > answers.length)
-    return `${count(seats, 'seat')}, but ${count(answers.length, 'answer')}; add answers, or lower "seats"`
   if (method === 'instant-runoff' && (seats ?? 1) > 1)
     return `the method ${method} fills one seat; for ${seats} seats, use stv or scottish-stv`
   if (lot && tieOrder) return 'it has both "lot" and "tieOrder"; keep one of them'

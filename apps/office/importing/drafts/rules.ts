@@ -23,11 +23,11 @@ import {
   type QuestionRule,
   requireCurrency,
 } from '../../../../core/election/rules/index.ts'
+import { amountIn, listAmounts } from '../tables/amounts.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { checkQuestions, checkTieOrder } from './questions.ts'
 import { RULE } from './schema.ts'
 import {
-  money,
   QUORUM_WORDS,
   requireMajority,
   requireQuorum,
@@ -288,10 +288,13 @@ function parseLists(fields: Fields, field: DraftField, asked: Asked): Fields {
 
 function parseBudget(fields: Fields, field: DraftField, asked: Asked, scale: number): Fields {
   const { budget, currency, tooCostly, minimumVotes } = fields
-  const amount = field.at('budget').read(money(budget, 1), 'budget-invalid')
-  const costs = listCosts(fields.costs, field.at('costs').where, asked).map(
-    (cost, k) => field.at('costs', k).read(money(cost, 0, amount), 'cost-invalid', { number: k + 1 }) ?? 0,
-  )
+  const amount = parseAmount(budget, field.at('budget'), `${currency}`, 1)
+  const costs = listCosts(fields.costs, field.at('costs').where, asked).map((written, k) => {
+    const cost = parseAmount(written, field.at('costs', k), `${currency}`, 0) ?? 0
+    if (cost > (amount ?? Infinity))
+      field.at('costs', k).refuse('cost-high', `must be an amount from 0 to ${amount}`, { number: k + 1 })
+    return cost
+  })
   const max = MAX_CURRENCY_LENGTH
   return {
     amount,
@@ -303,6 +306,26 @@ function parseBudget(fields: Fields, field: DraftField, asked: Asked, scale: num
     }),
     ...parseContest(fields, field, asked, costs),
   }
+}
+
+/** Reads an amount of at least `min`. It refuses leading zeros, because YAML splits [1,000] into 1 and 000. */
+function parseAmount(written: unknown, field: DraftField, currency: string, min: number): number | undefined {
+  const text = typeof written === 'string' || typeof written === 'number' ? `${written}` : ''
+  const [large = '', small] = listAmounts(text, currency)
+  if (small !== undefined)
+    return field.refuse(
+      'amount-unclear',
+      `${text} can mean ${large} or ${small}; write it like 1500 or 99.50`,
+      {
+        text,
+      },
+    )
+
+  const amount = /^0\d/.test(text) ? undefined : amountIn(text, currency)
+  if (amount !== undefined && amount >= min) return amount
+  return field.refuse('amount-invalid', `must be an amount from ${min} on, written like 1500 or 99.50`, {
+    min,
+  })
 }
 
 /** Returns the written cost of each answer. The file has them by name, or in the order of the answers. */

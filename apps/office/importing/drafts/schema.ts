@@ -128,7 +128,8 @@ const MOTION_OR_BUDGET = {
   ),
   budget: optional(
     NUMERAL,
-    'The money that funds projects in the order of their votes, with up to two decimals. It needs ' +
+    'The money that funds projects in the order of their votes, with up to two decimals. Amounts can have ' +
+      'separators and a currency sign, unless they have two meanings, as `12.500` has. It needs ' +
       '`currency`, `costs` and `tooCostly`.',
   ),
   currency: optional(z.string(), 'The currency of the budget, such as `EUR`.'),

@@ -126,18 +126,6 @@ export function writtenVotes(weight: number, scale = 1): number | string {
   return canBeThousands(text) ? `${text}0` : text
 }
 
-/** Returns a reader of an amount of money. It refuses three decimal places, because 1.000 has two meanings. */
-export function money(written: unknown, min: number, max = Infinity): (where: string) => number {
-  const text = typeof written === 'string' || typeof written === 'number' ? plainDigits(String(written)) : ''
-  const [, units, cents = '0'] = /^(\d+)(?:[.,\u066b](\d\d?))?$/.exec(text) ?? []
-  const amount = wholeIn(units) === undefined ? -1 : Number(`${units}.${cents}`)
-  const range = max === Infinity ? `from ${min} on` : `from ${min} to ${max}`
-  return (where) =>
-    amount >= min && amount <= max
-      ? amount
-      : throwJsonError(where, `must be an amount ${range}, written like 1500 or 99.50`)
-}
-
 /** Replaces the digits and signs of Japanese and Arabic keyboards. NFKC would also turn 10² into 102. */
 export function plainDigits(text: string): string {
   return text

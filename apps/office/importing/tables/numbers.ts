@@ -60,7 +60,7 @@ export function isoToDays(iso: string, is1904: boolean): number {
 }
 
 /** Matches digits that are plain, in groups of three, or in the Indian groups of 1,04,200. */
-const GROUPED = /^(?:\d+|(?!0+\D)\d{1,3}(?:(?:,\d\d)*(?:,\d{3})+|(?:\.\d{3})+|(?: \d{3})+))$/
+export const GROUPED: RegExp = /^(?:\d+|(?!0+\D)\d{1,3}(?:(?:,\d\d)*(?:,\d{3})+|(?:\.\d{3})+|(?: \d{3})+))$/
 
 /** Writes a number with the digits 0 to 9, and with only dots, commas and spaces between them. */
 export function normaliseSigns(text: string): string {

@@ -172,10 +172,11 @@ function drawComparison(
 
 /**
  * Formats a name for display. A name that has a translation appears as "translation (name)". Unicode isolates
- * preserve the writing direction of each part.
+ * preserve the writing direction of each part. The name stands inside the translation's isolate, because
+ * two isolates side by side have no direction, and could appear in the wrong order.
  */
 export function translateName(name: string, among?: Translations): string {
   const translation = translationOf(name, among)?.text
-  if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
+  if (translation !== undefined) return `${isolated(translation).slice(0, -1)} (${isolated(name)})\u2069`
   return /^\d+$/.test(name) ? name : isolated(name)
 }

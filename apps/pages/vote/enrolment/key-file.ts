@@ -1,5 +1,6 @@
 /** Writes and reads the file in which a voter keeps a copy of the key. */
 
+import { writeLink } from '../../../../client/links.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import { pageAddress } from '../screens/parts.ts'
 import type { VoterKey } from './keys.ts'
@@ -10,7 +11,7 @@ const FILE_BYTES_MAX = 65_536
 
 /** Returns a URL that opens this page with the key filled in, like the link in a letter's QR code. */
 export function linkOf({ election, code }: VoterKey): string {
-  return `${pageAddress()}#${election}/${code}`
+  return writeLink({ page: 'vote', id: election, code }, pageAddress())
 }
 
 /** Makes the browser save the key as a text file. */
@@ -28,7 +29,7 @@ export async function findKeyInFile(file: Blob | undefined, election: string): P
     .catch(() => undefined)
   // Take the last link, because the election's name comes first and can be any text.
   return text
-    ?.split(`#${election}/`)
+    ?.split(writeLink({ page: 'vote', id: election, code: '' }))
     .slice(1)
     .at(-1)
     ?.match(/^[\w-]+/)?.[0]

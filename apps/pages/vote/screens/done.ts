@@ -25,6 +25,7 @@ import { drawResuming } from '../outage.ts'
 import type { ArrivedBallot } from '../receipts.ts'
 import {
   type BallotAnswer,
+  type BallotState,
   electionOf,
   isOneBallot,
   removeReceipt,
@@ -36,6 +37,8 @@ import { drawTracker } from './tracker.ts'
 
 /** The network's answer about the ballot. `isNew` is set if the ballot has just arrived, and counts. */
 interface Finding {
+  /** The screen stays with its ballot, also if another tab casts a later one. */
+  readonly arrival: ArrivedBallot
   readonly isNew?: boolean
   readonly answer?: BallotAnswer
   readonly error?: unknown
@@ -48,7 +51,9 @@ interface Finding {
 const findings = new WeakMap<VoteStep, Finding>()
 
 /** Says whether the ballot counts, and offers the receipt. */
-export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScreen {
+export function drawDone(session: VoterSession, stored: ArrivedBallot): PageScreen {
+  const finding = resolveFinding(session, stored)
+  const { arrival, answer, error } = finding
   const texts = session.texts()
   const election = electionOf(session)
   const { name } = election
@@ -59,8 +64,7 @@ export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScr
     receipt !== undefined &&
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
 
-  const { isNew, answer, error } = resolveFinding(session, arrival)
-  const state = isNew ? 'counts' : answer?.state
+  const state = stateOf(finding)
   const counts = state === 'counts'
   const isVoting = counts && takesBallots(answer?.election ?? election)
   const canChange = isVoting && !isOneBallot(session)
@@ -79,7 +83,7 @@ export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScr
       drawResuming(session, error, () => session.replace({ name: 'done' })),
       (counts || state === undefined) && reminder,
       drawReason(session, answer?.election.cancelled?.reason),
-      answer && drawAsOf(session, answer),
+      state !== undefined && drawAsOf(session, answer ?? arrival),
       state !== undefined && h2(texts.receipt),
       isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
       drawFacts(
@@ -109,7 +113,7 @@ export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScr
 }
 
 /**
- * Returns whether the ballot counts, as far as the page knows. Asks the network once, unless the ballot has
+ * Returns whether the ballot counts, as far as the page knows. Asks the network, unless the ballot has
  * just arrived.
  */
 function resolveFinding(session: VoterSession, arrival: ArrivedBallot): Finding {
@@ -117,19 +121,34 @@ function resolveFinding(session: VoterSession, arrival: ArrivedBallot): Finding 
   const known = findings.get(step)
   if (known !== undefined) return known
 
-  const first: Finding = { isNew: memory.hasJustArrived === true }
+  const first: Finding = { arrival, isNew: memory.hasJustArrived === true }
   memory.hasJustArrived = false
   findings.set(step, first)
-  const show = (finding: Finding): void => {
-    findings.set(step, finding)
-    if (session.step === step) session.frame.show(() => drawDone(session, arrival))
-  }
-  if (!first.isNew)
-    fetchOwnAnswer(session, electionOf(session).uuid, arrival).then(
-      (answer) => show({ answer }),
-      (error: unknown) => show({ error }),
-    )
+  if (!first.isNew) void refreshDone(session)
   return first
+}
+
+/** Asks the network about the ballot on this screen, and shows the answer if it is news. */
+export async function refreshDone(session: VoterSession): Promise<void> {
+  const { step } = session
+  const arrival = findings.get(step)?.arrival
+  if (arrival === undefined) return
+
+  const found: Finding = await fetchOwnAnswer(session, electionOf(session).uuid, arrival).then(
+    (answer) => ({ arrival, answer }),
+    (error: unknown) => ({ arrival, error }),
+  )
+  // A state on the screen stays true as of its time, so only a newer and different one replaces it.
+  const known = findings.get(step)!
+  const isLater = found.answer !== undefined && found.answer.time >= (known.answer ?? arrival).time
+  if (stateOf(known) !== undefined && (!isLater || stateOf(found) === stateOf(known))) return
+
+  findings.set(step, found)
+  if (session.step === step) session.frame.show(() => drawDone(session, arrival))
+}
+
+function stateOf({ isNew, answer }: Finding): BallotState | undefined {
+  return isNew ? 'counts' : answer?.state
 }
 
 async function remove(session: VoterSession): Promise<void> {

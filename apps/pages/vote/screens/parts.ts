@@ -1,6 +1,7 @@
 /** Small elements that several screens use. */
 
 import { createFormat } from '../../../../client/format/index.ts'
+import { writeLink } from '../../../../client/links.ts'
 import type { Election } from '../../../../client/pages.ts'
 import {
   bold,
@@ -72,7 +73,7 @@ export function drawReason({ texts }: VoterSession, reason: string | undefined):
 
 /** Returns the address of the observers' page, for one election if its id is given. */
 export function resultsAddress(uuid?: string): string {
-  return `results.html${location.search}${uuid === undefined ? '' : `#${uuid}`}`
+  return writeLink({ page: 'results', id: uuid }, '', location.search)
 }
 
 /** Draws the button that leads to the result of an election or a series. */

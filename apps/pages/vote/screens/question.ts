@@ -7,11 +7,12 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import type { Question } from '../../../../client/pages.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { button, element, form, h1, legend, span, userText } from '../../parts/element.ts'
+import type { FieldError } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { linked } from '../../parts/prose.ts'
 import { excessOf, isSingle, isSkipped, NO_CHOICE, type VoterChoice, withAnswer } from '../choices.ts'
-import { drawRows, type QuestionContext, type QuestionRenderer } from '../kinds/kind.ts'
-import { electionOf, forgetBallot, type TextPicker, type VoterSession, type VoteStep } from '../session.ts'
+import { drawRows, type QuestionContext } from '../kinds/kind.ts'
+import { electionOf, forgetBallot, type VoterSession, type VoteStep } from '../session.ts'
 import { drawRulesFold } from './custody.ts'
 import { drawEndsSoon } from './ending.ts'
 import { drawFormActions, drawFormScreen, strong } from './parts.ts'
@@ -22,14 +23,8 @@ type QuestionStep = Extract<VoteStep, { readonly name: 'question' }>
 const BLANK = -1
 const idOf = (index: number): string => (index === BLANK ? 'answer-blank' : `answer-${index + 1}`)
 
-/** An error message, and the id of the control that the voter must correct. */
-interface Mistake {
-  readonly say: TextPicker
-  readonly field: string
-}
-
 /** Draws a question. An error message is shown only after the voter has tried to continue. */
-export function drawQuestion(session: VoterSession, step: QuestionStep, mistake?: Mistake): PageScreen {
+export function drawQuestion(session: VoterSession, step: QuestionStep, isRefused = false): PageScreen {
   const texts = session.texts()
   const { questions } = electionOf(session)
   const question = questions[step.place]!
@@ -37,7 +32,8 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, mistake?
   const number = questions.length > 1 && texts.place({ place: step.place + 1, all: questions.length })
   const heading = h1(number && element('span', { class: 'place' }, number, ' '), linked(question.question))
 
-  const wrong = mistake?.say(texts)
+  const mistake = isRefused ? findMistake(session, step) : undefined
+  const wrong = mistake?.text
   const kind = session.kinds?.of(question)
   const context = createContext(session, step, mistake !== undefined)
   const clear = button(texts.clear, () => takeBack(session, step), { id: 'clear', class: 'plain' })
@@ -79,8 +75,8 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, mistake?
   session.notices?.mark(step.place, fields)
   show(session, step, fields)
   const title = number ? `${question.question} – ${number}` : question.question
-  if (mistake === undefined || wrong === undefined) return { title, body: [drawEndsSoon(session), fields] }
-  return drawFormScreen(session, title, { text: wrong, field: mistake.field }, [fields])
+  if (mistake === undefined) return { title, body: [drawEndsSoon(session), fields] }
+  return drawFormScreen(session, title, mistake, [fields])
 }
 
 function drawRow(session: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
@@ -162,7 +158,9 @@ function keep(session: VoterSession, step: QuestionStep, choice: VoterChoice): v
   )
   // Discard the prepared ballot, which was encrypted for the previous choices.
   forgetBallot(memory)
-  show(session, step, document)
+  // An error message follows the choice until it no longer applies.
+  if (document.getElementById('mistake')) session.frame.redraw()
+  else show(session, step, document)
 }
 
 /** Updates the controls to show the stored choice. */
@@ -195,23 +193,30 @@ function takeBack(session: VoterSession, step: QuestionStep): void {
   session.frame.say(session.texts().cleared)
 }
 
-function goOn(session: VoterSession, step: QuestionStep): void {
-  const { questions } = electionOf(session)
-  const question = questions[step.place]!
+/** Says why the voter cannot go on with the present choice. */
+function findMistake(session: VoterSession, step: QuestionStep): FieldError | undefined {
+  const question = questionAt(session, step)
   const choice = choiceFor(session, step)
   const excess = excessOf(question, choice)
-  if (excess !== undefined) {
-    const { min, max } = question
-    const order = orderFor(session, step)
-    const mistake = (): ReturnType<NonNullable<QuestionRenderer['mistake']>> | undefined =>
-      session.kinds?.of(question)?.mistake?.(order, choice)
-    const say: TextPicker = (texts) =>
-      mistake()?.text ??
-      (excess.kind === 'too-few' ? texts.tooFew({ min }) : texts.tooMany({ max, chosen: excess.chosen }))
-    session.frame.show(() => drawQuestion(session, step, { say, field: mistake()?.field ?? idOf(order[0]!) }))
+  if (excess === undefined) return undefined
+
+  const { min, max } = question
+  const { tooFew, tooMany } = session.texts()
+  const order = orderFor(session, step)
+  const own = session.kinds?.of(question)?.mistake?.(order, choice)
+  return {
+    text:
+      own?.text ?? (excess.kind === 'too-few' ? tooFew({ min }) : tooMany({ max, chosen: excess.chosen })),
+    field: own?.field ?? idOf(order[0]!),
+  }
+}
+
+function goOn(session: VoterSession, step: QuestionStep): void {
+  if (findMistake(session, step)) {
+    session.frame.show(() => drawQuestion(session, step, true))
     return
   }
 
-  const isLast = step.place + 1 === questions.length
+  const isLast = step.place + 1 === electionOf(session).questions.length
   session.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
 }

@@ -59,7 +59,12 @@ export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScr
     return form(submit, content, progress, actions(element('button', {}, label)))
   }
 
-  const file = element('input', { id: 'receipt-file', type: 'file' })
+  // The form checks one of its two fields, so each clears the other.
+  const clearText = (): void => {
+    memory.receipt = ''
+    pasted.value = ''
+  }
+  const file = element('input', { id: 'receipt-file', type: 'file', onchange: clearText })
   const receiptMistake = mistakeAt('receipt-text')
   const pasted = element('textarea', {
     id: 'receipt-text',
@@ -71,6 +76,7 @@ export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScr
     'aria-describedby': receiptMistake !== undefined && 'receipt-mistake',
     oninput: () => {
       memory.receipt = pasted.value
+      file.value = ''
     },
   })
   pasted.value = memory.receipt ?? ''

@@ -4,7 +4,7 @@
  */
 
 import { joinSentences } from '../../../../client/format/index.ts'
-import type { Election, ListedElection } from '../../../../client/pages.ts'
+import type { Election } from '../../../../client/pages.ts'
 import { hasEnded, isBeforeClosing, statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
 import {
   button,
@@ -73,8 +73,8 @@ export function drawFailure(session: VoterSession, error: unknown, again: () => 
 /** Lets the voter choose among several elections, or says that there is none. */
 export function drawList(session: VoterSession): PageScreen {
   const { elections, texts } = session
-  const row = ({ uuid, name }: ListedElection): HTMLElement =>
-    li(button(name, () => openElection(session, uuid), { class: 'plain', dir: 'auto', translate: 'no' }))
+  const row = ({ uuid, name, translations = {} }: (typeof elections)[number]): HTMLElement =>
+    li(button(userText(name, { translations }), () => openElection(session, uuid), PLAIN))
 
   return elections.length === 0
     ? {

@@ -87,7 +87,7 @@ describe('a corrected copy', () => {
       const copy = await scene.correct()
       await makeCodes(scene, copy, LIST)
       await answer(scene, copy, copy, 'carry')
-      assert.match(await see(scene, 'paper', copy), /Zed/)
+      assert.match(await see(scene, 'paper', copy), /1 name is still to be found.*Zed/s)
       // A task names its voter only while the register is unlocked.
       assert.match(await see(scene, 'election', copy), /href="letters[^>]*>Give spare letter 1 to Ada/)
       const browser = await scene.restart()

@@ -200,7 +200,11 @@ describe('the file of a draft', () => {
     ],
     ['grades without a judgment', counted({ method: 'stv', seats: 1, grades: ['A', 'B'] }), /has no grades/],
     ['a judgment without grades', counted({ method: 'majority-judgment' }), /needs grades, best first/],
-    ['more seats than answers', counted({ method: 'stv', seats: 3 }), /3 seats, but 2 answers/],
+    [
+      'more seats than answers',
+      counted({ method: 'stv', seats: 3 }),
+      /seats: 3 is more than the number of answers, which is 2/,
+    ],
     ['STV without seats', counted({ method: 'stv' }), /needs seats, such as seats: 3/],
     [
       'an order of ties that lacks an answer',

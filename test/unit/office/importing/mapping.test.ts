@@ -38,6 +38,11 @@ const PROPOSALS: readonly (readonly [behaviour: string, text: string, outcome: s
     'Ida Ash 1; Jon Eld 1; numbers-unused',
   ],
   [
+    'names a column that may have the voter numbers',
+    'Nom,N° adhérent\nIda Ash,A-17\nJon Eld,A-18',
+    'Ida Ash 1; Jon Eld 1; ids-unused',
+  ],
+  [
     'names addresses without a role',
     'Name,Lives at\nIda Ash,4 Mill Lane\nJon Eld,9 Quay Road',
     'Ida Ash 1; Jon Eld 1; addresses-unused',

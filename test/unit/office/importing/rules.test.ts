@@ -140,7 +140,7 @@ describe('the rules in a draft file', () => {
       [`${BUDGET}, costs: [1,000,2]`, /like 1500 or 99.50/],
       [`${BUDGET}, costs: {No: 1, Yes: 2}`, /"2027" has none/],
       ['answers: [A, B], method: borda, mistakes: invalid', /only instant-runoff/],
-      ['answers: [A, B], method: stv, seats: 3', /3 seats, but 2 answers/],
+      ['answers: [A, B], method: stv, seats: 3', /3 is more than the number of answers/],
       [LISTS.replace('Bo', 'ada'), /could not tell them apart/],
       [PLAIN, /write it like/, 'quorum: 50'],
       [PLAIN, /state their sum/, 'quorum: at least 1/2 of total weight\neligible: 20'],

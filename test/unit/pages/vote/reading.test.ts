@@ -12,7 +12,7 @@ async function offered(
   const session = {} as VoterSession
   const voter = {
     currentElections: async () => listed.map((one) => ({ ...one, name: one.uuid })),
-    election: async (name: string) => ({ series: { name } }),
+    peek: async (name: string) => ({ series: { name } }),
   }
   await findOnlyElection(session, voter as unknown as VotersClient)
   return session.elections.map(({ uuid }) => uuid)

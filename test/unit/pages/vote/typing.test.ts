@@ -7,6 +7,12 @@ import { parseCredential } from '../../../../core/election/index.ts'
 const CODE = 'EiQxG-BtLz6G-TXccX-JhmnwQ'
 
 describe('a typed voting code', () => {
+  it('reads the digits of Arabic and Persian keyboards', () => {
+    const typed = 'EDeC٢-fTXyG۹-uRJsd-HAxeqa'
+    assert.equal(findTypo(typed), undefined)
+    assert.deepEqual(parseCredential(typed), { ok: true, value: 'EDeC2-fTXyG9-uRJsd-HAxeqa' })
+  })
+
   it('is accepted with blanks, other hyphens or none, and a capital O', () => {
     for (const typed of [
       CODE,

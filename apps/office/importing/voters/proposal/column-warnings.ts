@@ -4,7 +4,7 @@ import { headingKey } from '../../tables/headings.ts'
 import { optionValue, type RoleColumns } from '../../tables/mapping.ts'
 import type { VoterRole } from '../mapping.ts'
 import { type ColumnProposal, findNameLike, freeColumns, isUnique, type ProfiledTable } from './columns.ts'
-import { guessCompoundKind } from './compound-headings.ts'
+import { guessCompoundKind, mentions } from './compound-headings.ts'
 import { columnsText, type MappingWarning } from './mapping-warning.ts'
 import type { CellShape } from './shapes.ts'
 
@@ -15,6 +15,7 @@ const DOUBTS = {
   'weight-guessed': ['guessedWeight', 'weight'],
   'weight-unclear': ['unclearWeight', 'weight'],
   'numbers-unused': ['unusedNumbers', 'weight'],
+  'ids-unused': ['unusedIds', 'id'],
   'city-guessed': ['guessedPlace', 'city'],
   'postcode-guessed': ['guessedPlace', 'postcode'],
   'email-guessed': ['guessedEmail', 'email'],
@@ -78,6 +79,20 @@ export function checkColumns(
     add(
       'weight-guessed',
       weight.filter((i) => headingKey(headings[i]!) !== 'weight' || headings[i]!.includes('(')),
+    )
+
+  // A heading such as "N° adhérent" says that its column has numbers, but not whose.
+  const isAsked = (i: number): boolean => weight.length === 0 && profiles[i]!.shape === 'number'
+  const mayBeIds = (i: number): boolean =>
+    isUnknown(i) &&
+    mentions(headings[i]!, 'id') &&
+    !/t[eé]l|phone|mobil/i.test(headings[i]!) &&
+    profiles[i]!.isFilled &&
+    isUnique(table, [i])
+  if (id.length === 0)
+    add(
+      'ids-unused',
+      freeColumns(table, roles).filter((i) => !isAsked(i) && mayBeIds(i)),
     )
 
   // A list whose street the user had to name can have a second address, with better known headings.

@@ -112,7 +112,6 @@ describe('a list with 40 unknown columns, two titles and a sum', () => {
           await page.getByText(/Pia Rook\s*Flat 1\s*1 Quay Road\s*Eastwick/).waitFor()
           for (const name of ['Import 8 voters', 'Next: Give each voter a voting code'])
             await click(page, name)
-          await page.getByLabel('I accept the disclosure').check()
           await click(page, /^Make 8 codes/)
           assert.match((await browser.open(`codes?election=${election}`)).text, /You have signed the list/)
           const { voters, totalWeight } = recordOf(chain, election).roll!

@@ -54,7 +54,7 @@ describe('ballot papers whose figures all differ', () => {
       const release = await clerk.open(`release?election=${election}`)
       assert.match(
         shown(release),
-        /\(0 of 5\), plus unmatched paper ballots: 2.*"Head", "Class", "Start": the/,
+        /\(0 of 41\), plus unmatched paper ballots: 2.*"Head", "Class", "Start": the/,
       )
       assert.equal(release.text.match(/href="totals/g)?.length, 1)
       await clerk.sign(await clerk.post('release', formFields(release.text)))

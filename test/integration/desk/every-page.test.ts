@@ -92,7 +92,7 @@ describe('every page of the desk', () => {
         election: uuid,
         pasted: 'Name,Weight\nA,2\nB,1\nC,1\nD,1',
       })
-      assert.match(weights.text, /Das Ergebnis zeigt wahrscheinlich/)
+      assert.match(weights.text, /Das Ergebnis kann für 4 von 4/)
       await silence()
       assert.match((await (await restart()).open('elections')).text, /id="silence">[^<]*Rufen Sie/)
     }))

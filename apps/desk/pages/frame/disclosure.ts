@@ -24,8 +24,10 @@ export function drawDisclosure(
   if (disclosure === undefined) return undefined
   const t = texts.disclosure
   const [name, value] = [DISCLOSURE_FIELD, form?.text(DISCLOSURE_FIELD) ?? '']
-  if (disclosure.act === 'roll')
-    return fieldset({ name, legend: t.ofRoll }, checkbox(name, t.accept, value !== ''), errors)
+  if (disclosure.act === 'roll') {
+    const box = fieldset({ name, legend: t.ofRoll }, checkbox(name, t.accept, value !== ''), errors)
+    return disclosure.isOptional ? foldedFields(t.optional, box, value !== '') : box
+  }
   if (disclosure.asked === undefined) {
     const reason = field({ name, label: t.reason, hint: t.hint, value }, errors)
     return disclosure.isOptional ? foldedFields(t.optional, reason) : [paragraph(t.refused), reason]

@@ -29,9 +29,10 @@ describe('two registrars of a poll with paper ballots', () => {
       clerk.uses({ UUID: poll })
       await changePlans(clerk)
 
-      // Each tied candidate gets one ballot. Cleo also votes on paper, so hers here must not break the tie.
+      // Each tied candidate gets one ballot, and Fay chooses the withdrawn one. Cleo also votes on paper, so hers
+      // here must not break the tie.
       turnTo(clerk, south)
-      await vote(office, { '2-Fay': 4 })
+      await vote(office, { '2-Fay': 5 })
       await strike(office, colleague, 'name\nEve\n')
       turnTo(clerk, north)
       await vote(office, { '1-Ada': 0, '2-Ben': 1, '3-Cleo': 1 })
@@ -53,7 +54,7 @@ describe('two registrars of a poll with paper ballots', () => {
       assert.doesNotMatch(await colleague.runs(bySecond(release)), /differ/)
       assert.doesNotMatch(await clerk.runs(release, AGREE), /differ/)
       await colleague.runs(terminal.advice('psephos election result'))
-      await colleague.sees('tie')
+      await colleague.sees('provisional')
 
       await clerk.runs('psephos roll voted UUID --register ./letters/register.csv --out voted.csv --home DIR')
       assert.deepEqual(computer.read('voted.csv').match(/(?:Ada|Ben|Cleo|Dan)(?=.*paper)/g), ['Cleo', 'Dan'])

@@ -22,14 +22,14 @@ import { openHandover, reloadUntil, saved, saveHandover } from '../../tools/rehe
 import { recordOnce, type TownScene, withScene } from './scene.ts'
 import { deleteCodes } from './town/after.ts'
 import { backUp, printLetters, signRoll } from './town/before.ts'
-import { choose, opened, resume } from './town/clicks.ts'
+import { choose, opened, resume, tick } from './town/clicks.ts'
 
 /**
  * Maximum effort: the clicks and visible words of the first registrar, and the signatures of the second. One click
- * unlocks the key that encrypts the list of voters, and one confirms the printed declaration. The words have a
- * margin, because dates differ in length.
+ * unlocks the key that encrypts the list of voters, two count every ballot, and one confirms the printed
+ * declaration. The words have a margin, because dates differ in length.
  */
-const MAX_EFFORT = { clicks: 43, words: 3220, signatures: 4 }
+const MAX_EFFORT = { clicks: 45, words: 3220, signatures: 4 }
 
 const GIVEN = ['Ada', 'Ben', 'Cy', 'Dev', 'Eva', 'Finn', 'Gita', 'Hugo', 'Iris', 'Jonas']
 const MEMBERS = ['Ashgrove', 'Birch', 'Cole', 'Dunn'].flatMap((family) =>
@@ -62,6 +62,9 @@ describe("a co-operative's yearly vote", () => {
       writeFileSync(list, ['Name,Flat', ...lines].join('\n'))
 
       const uuid = await publish(scene, list)
+      // A box of four ballots would stay sealed.
+      await scene.pat.unfold('Count every ballot')
+      await tick(scene.pat, scene.pat.page.getByLabel('I accept the disclosure'))
       await signRoll(scene, list, MEMBERS.length)
       await backUp(scene)
       const { codes, spares } = await printLetters(scene, MEMBERS.length)

@@ -190,11 +190,11 @@ export class EventFeed {
       this.#copiedAt.set(corrects, safeguards.draftedAt)
 
     const names = [...ids, organiser]
-    // If sealed ballots are opened, the count begins again and gets another end.
-    const [before, openedAt] = [this.#followed.get(index), record.secrecy?.opened?.time]
-    const isSameCount = before?.record.secrecy?.opened?.time === openedAt
+    // If sealed online ballots are opened, the count begins again and gets another end.
+    const before = this.#followed.get(index)
+    const isSameCount = before && firstCountEndOf(before.record) === firstCountEndOf(record)
     this.#followed.set(index, {
-      liveAt: openedAt ?? 0,
+      liveAt: firstCountEndOf(record),
       ...(isSameCount && before),
       record,
       readAt,
@@ -267,6 +267,11 @@ export class EventFeed {
 
 function describe({ draft, administrator }: ElectionRecord) {
   return { subject: draft.uuid, name: draft.name, organiser: toHex(administrator) }
+}
+
+/** Returns the time of the empty result that opened ballots have replaced, or 0. */
+function firstCountEndOf({ secrecy }: ElectionRecord): number {
+  return (secrecy?.opened && secrecy.emptyResultAt) ?? 0
 }
 
 function awaitsDeclaration(record: ElectionRecord): boolean {

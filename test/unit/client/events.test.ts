@@ -19,8 +19,9 @@ import { aChange, changeOffices, upgradeTo } from '../../support/ledger/governan
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 import { fill, numberedDrafts } from '../../support/ledger/many-drafts.ts'
 import { aTalliedMix } from '../../support/ledger/mixing-builders.ts'
+import { RECONCILING } from '../../support/ledger/reconciled.ts'
 import { aClosedCount, aFinding, workInTurn } from '../../support/ledger/review-builders.ts'
-import { DISCLOSED } from '../../support/ledger/secrecy.ts'
+import { accepting, DISCLOSED, openWithRoll } from '../../support/ledger/secrecy.ts'
 
 const { extend, runUntil } = ledger
 const uuidOf = (seed: string): string => createUuid(ledger.seededRandom(seed))
@@ -194,6 +195,21 @@ describe('the events of a network', () => {
       )
       assert.deepEqual(await (await recorded.listen())(), heard)
     })
+
+  it('go on after sealed paper ballots are opened, although the count does not begin again', async () => {
+    const recorded = aRecording()
+    const { chain } = recorded
+    const { uuid } = ledger.aDraft()
+    openWithRoll(chain, RECONCILING, { weights: [1n, 1n] })
+    ends.strikeOff(chain, uuid, 1)
+    ledger.closeElection(chain, uuid)
+    const totals = { ballots: 0, counts: [[0n, 0n]], sealed: { ballots: 1, weight: 1n } }
+    ends.agreeOn(chain, uuid, { kind: 'totals', totals })
+    ends.releaseAndCount(chain, uuid)
+    extend(chain, accepting(chain, uuid))
+
+    assert.equal(typesOf(await (await recorded.listen())()), 'drafted opened closed counted')
+  })
 
   it('close a meeting whose roster is cancelled', async () => {
     const recorded = aRecording()

@@ -47,18 +47,20 @@ export function findPaperDisclosure(
   const { totals } = stated
   if (totals.ballots === 0 || countsEveryBallot(record) || isPaperAccepted(record, totals)) return undefined
 
-  const recounted = earlier.filter((other) => other.isAgreed && other.totals.ballots === totals.ballots)
-  if (recounted.some(({ isOwn }) => isOwn)) return undefined
+  // Only the latest totals are recounted. A letter can bring the ballots back to an earlier number.
+  const filled = earlier.filter((other) => other.totals.ballots > 0)
+  const agreed = filled.filter(({ isAgreed }) => isAgreed)
+  const latest = agreed.findLast(({ isOwn }) => isOwn) ?? agreed.at(-1)
+  const isRecount = latest?.totals.ballots === totals.ballots
+  if (isRecount && latest.isOwn) return undefined
 
   const isWhole = !isDistrict(record) && record.voted === 0 && record.reconciliation?.sealed === undefined
   const isFew = totals.ballots < (provisionsOf(record).leastBallots ?? 0) && isWhole
   const isBox = isFew || isSmallSubtotal(totals, stated.weights, isWhole)
-  const others = recounted.length > 0 ? [] : earlier.filter((other) => other.totals.ballots > 0)
-  const revealing = others.filter((other) => isSmallDifference(record, other, stated))
-  if (!isBox && revealing.length === 0) return undefined
+  const others = isRecount ? [] : filled
+  if (!isBox && !others.some((other) => isSmallDifference(record, other, stated))) return undefined
 
-  const canSeal =
-    applies('secrecy', record) && revealing.every((other) => other.totals.ballots < totals.ballots)
+  const canSeal = applies('secrecy', record)
   const code = isBox ? 'totals-revealing' : 'difference-revealing'
   return { code, sealing: canSeal ? sealFurtherBallots(record, totals, others) : undefined }
 }
@@ -116,7 +118,7 @@ function sealFurtherBallots(
   earlier: readonly PaperStatement[],
 ): PaperTotals {
   const fitting = earlier.flatMap((other) =>
-    subtractTotals(record, totals, other.totals) ? other.totals : [],
+    subtractTotals(record, totals, other.totals)?.ballots ? other.totals : [],
   )
   const [base = subtractTotals(record, totals, totals)!] = sortDescending(fitting, ({ ballots }) => ballots)
   const { ballots, details } = subtractTotals(record, totals, base)!

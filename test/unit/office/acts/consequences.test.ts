@@ -179,6 +179,13 @@ describe('paper totals', () => {
     assert.equal(await signed(stated(20, 14, 6, 6), paperTotals(14, 7)), 'difference-revealing')
   })
 
+  it('keep a letter sealed that brings the box back to its miscounted number', async () => {
+    const scene = stated(20, 15, 6)
+    agreeOn(scene.chain, scene.uuid, stating(paperTotals(14, 6)))
+    assert.deepEqual(await signed(scene, paperTotals(14, 7)), [14, 6, 1])
+    assert.deepEqual(await signed(scene, paperTotals(15, 6)), [14, 6, 1])
+  })
+
   it('withdraw swapped totals if their correction comes with a late letter', async () => {
     const scene = stated(20, 14, 6)
     strikeOff(scene.chain, scene.uuid, 20)
@@ -186,10 +193,10 @@ describe('paper totals', () => {
     assert.deepEqual(await signed(scene, paperTotals(6, 14)), [6, 14, 0])
   })
 
-  it('refuse to take out the ballot of a voter whose strike is taken back', async () => {
+  it('withdraw the totals if a voter leaves the box, whose strike is taken back', async () => {
     const scene = stated(20, 14, 6)
     agreeOn(scene.chain, scene.uuid, unstriking(0))
-    assert.equal(await signed(scene, paperTotals(13, 6)), 'difference-revealing')
+    assert.deepEqual(await signed(scene, paperTotals(13, 6)), [0, 0, 19])
   })
 
   it('keep a box sealed that has a large holder, also one without a strike', async () => {
@@ -218,5 +225,14 @@ describe('paper totals', () => {
 
     assert.deepEqual(await signed(copy, paperTotals(7, 4)), [6, 4, 1])
     assert.deepEqual(await signed(copy, paperTotals(6, 4)), [6, 4, 0])
+  })
+
+  it('keep a letter sealed that gives a copy as many ballots as its original had', async () => {
+    const original = stated(11, 2, 9)
+    agreeOn(original.chain, original.uuid, CANCEL)
+    const copy = anElection({ original, struck: range(0, 10), provisions: SECRET })
+    agreeOn(copy.chain, copy.uuid, stating(paperTotals(6, 4)))
+
+    assert.deepEqual(await signed(copy, paperTotals(7, 4)), [6, 4, 1])
   })
 })

@@ -126,7 +126,7 @@ export const ENDINGS: readonly PlantedBug[] = [
         find: 'if (shortage !== undefined) return failOrAbandonElection(closed, shortage)',
         replace: '',
       },
-      { file: 'core/ledger/mixing/mixing.ts', find: 'excludeAllBallotsFromTally(closed)', replace: 'closed' },
+      { file: 'core/ledger/mixing/mixing.ts', find: 'sealIfDisclosure(closed)', replace: 'closed' },
     ],
     convictedBy: ['release'],
     profile: 'thief@5',
@@ -138,8 +138,8 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/state/lifecycle.ts',
-        find: 'failsAt: time + maxCountDurationMsOf(record)',
-        replace: 'failsAt: time + 1000 * maxCountDurationMsOf(record)',
+        find: 'time, failsAt: time + maxCountDurationMsOf(record)',
+        replace: 'time, failsAt: time + 1000 * maxCountDurationMsOf(record)',
       },
     ],
     convictedBy: ['ending'],

@@ -10,8 +10,8 @@ export const LIMITS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/paper/paper-totals.ts',
-        find: 'return agreement?.totals',
-        replace: 'return findLegacyPaperAgreement(record)?.totals',
+        find: ': agreement?.totals',
+        replace: ': findLegacyPaperAgreement(record)?.totals',
       },
     ],
     convictedBy: ['result'],

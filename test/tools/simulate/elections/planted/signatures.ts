@@ -64,7 +64,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/new-draft.ts',
-        find: 'findMisleadingTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??',
+        find: 'findMisleadingTrusteeNameError(chosen, genesis) ??',
         replace: '',
       },
     ],

@@ -2,116 +2,101 @@ import { strict as assert } from 'node:assert'
 import { byDepth } from '../support/basics/depth.ts'
 import { withMemoized } from '../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { decisionOf, verdictOf } from '../tools/town/judge.ts'
 import { type CountingSlip, type PublicFigure, TownObserver } from '../tools/town/observer.ts'
-import type { TownRules } from '../tools/town/setting.ts'
+import type { PlantedFault } from '../tools/town/setting.ts'
 import { runTown, type TownRun } from '../tools/town/town.ts'
 
 /** Reading the task lists after each step takes longer than the rest of a seed. */
-const SEEDS_WITH_DESKS = 12
-const SEEDS_WITH_LISTENER = byDepth(4, 40)
+const SEEDS_WITH_DESKS = byDepth(4, 20)
 
-function runAll(seeds: readonly number[], rules: TownRules): Promise<readonly TownRun[]> {
+function runAll(seeds: readonly number[], fault?: PlantedFault): Promise<readonly TownRun[]> {
   return inTemporaryDirectory(async (folder) => {
     const runs: TownRun[] = []
-    for (const seed of seeds)
-      runs.push(
-        await withMemoized(() =>
-          runTown(seed, rules, folder, {
-            hasDesks: seed <= SEEDS_WITH_DESKS,
-            hasListener: seed <= SEEDS_WITH_LISTENER,
-          }),
-        ),
-      )
+    for (const seed of seeds) {
+      const hasDesks = seed <= SEEDS_WITH_DESKS && fault === undefined
+      runs.push(await withMemoized(() => runTown(seed, folder, { fault, hasDesks, hasListener: hasDesks })))
+    }
     return runs
   })
 }
 
 describe('a town whose clerks make mistakes', () => {
-  it('gets the verdict of its people, or learns why there is none', async () => {
+  it('gets the verdict of its people, and shows no small subtotal unless they accept that', async () => {
     const seeds = byDepth(
-      [1, 2, 3, 4, 9, 11, 17, 21, 25, 27, 28, 35],
-      Array.from({ length: 40 }, (_, i) => i + 1),
+      [1, 2, 3, 4, 138, 171],
+      Array.from({ length: 40 }, (_, i) => i + 1).concat(138, 171),
     )
-    const runs = await runAll(seeds, 'current')
+    const runs = await runAll(seeds)
+
     const faults = runs.flatMap(({ isFault, end }, i) =>
       isFault ? `${end}: npm run town -- --seed ${seeds[i]}` : [],
     )
     assert.deepEqual(faults, [])
-    for (const way of ['right, despite uncertain ballots', 'withheld, then accepted', 'withheld, voided'])
-      assert.ok(
-        runs.some(({ end }) => end.startsWith(way)),
-        `no seed ends as "${way}"`,
-      )
-    const accepted = runs.filter(({ end }) => end.startsWith('withheld, then accepted'))
-    assert.ok(
-      accepted.some(({ town }) => verdictOf(decisionOf(town)!) === 'no-quorum'),
-      'no accepted difference misses the quorum',
-    )
+    const causes = runs.flatMap(({ town }) => town.acceptances.flatMap(({ causes }) => [...causes.values()]))
+    assert.ok(causes.includes('the roll') && causes.includes('sealed ballots'), `acceptances: ${causes}`)
+    assert.ok(runs.some(({ town }) => town.events.has('a voided result')))
   })
 
-  it('finds a quorum that counts strikes instead of paper ballots', async () => {
-    const [run] = await runAll([17], 'quorum-by-strikes')
-    assert.equal(run!.end, 'the declaration differs from the counted ballots')
-  })
-
-  it('finds that release 0.9 shows a small box, a late letter and a weight', async () => {
-    const [letter, box, weight] = await runAll([25, 27, 35], 'old-plans')
-
-    assert.equal(box!.end, 'revealed: a vote is learned from a unanimous count')
-    assert.equal(letter!.end, 'revealed: a vote is learned from a difference')
-    assert.equal([...letter!.town.events].at(-1), 'a late letter')
-    assert.equal(weight!.end, 'revealed: a vote is learned from a weight')
-  })
-
-  it('keeps its result despite a late list, a copy or a small ward', async () => {
-    const seeds = [839, 1546, 1]
-    assert.deepEqual(
-      (await runAll(seeds, 'current')).map(({ isFault }) => isFault),
-      [false, false, false],
-    )
-  })
+  for (const [fault, seed, end] of [
+    ['refused-recount', 229, 'wrong verdict'],
+    ['inferred-invalid', 21, 'wrong verdict'],
+    ['small-subtotals', 11, 'revealed: a subtotal is learned from a small count'],
+    ['small-subtotals', 160, 'revealed: a subtotal is learned from a weight'],
+    ['small-subtotals', 3, 'revealed: a subtotal is learned from a difference'],
+    ['lost-voter', 74, 'a copy has other voters than its original'],
+    ['dead-key', 74, 'dead end: an election gets no key'],
+    ['quorum-by-strikes', 624, 'the declaration differs from the counted ballots'],
+  ] as const)
+    it(`finds the planted fault ${fault} as "${end}"`, async () => {
+      assert.equal((await runAll([seed], fault))[0]!.end, end)
+    })
 })
 
 describe("the town's observer", () => {
-  /** Takes ballots such as `a1y`: a name, a weight, and y or n. */
-  function aFigure(ballots: string, sums: readonly number[], slip?: CountingSlip): PublicFigure {
-    const parsed = ballots.split(' ').map((text) => ({
-      id: text[0]!,
-      weight: Number(text.slice(1, -1)),
-      truth: text.endsWith('y') ? 0 : 1,
-    }))
-    return { ballots: parsed, sums, slip }
+  /** Takes the weights of the first voters. */
+  function aFigure(weights: readonly number[], sums: readonly number[], slip?: CountingSlip): PublicFigure {
+    return { ballots: weights.map((weight, i) => ({ id: `${i}`, weight })), sums, slip }
   }
+
+  const alike = (voters: number, weight = 1): number[] => Array(voters).fill(weight)
 
   /** Returns what the last figure teaches. */
-  function learn(...figures: readonly PublicFigure[]): readonly string[] {
+  function learn(...figures: readonly PublicFigure[]): string | undefined {
     const observer = new TownObserver()
-    const learned = figures.map((figure) => observer.read(figure))
-    return learned.at(-1)!.map(({ id, source }) => `${id} from ${source}`)
+    const learned = figures.map((figure) => observer.read(figure)).at(-1)
+    return learned && `${learned.counts.join(':')} from ${learned.source}`
   }
 
-  const box = 'a1y b1y c1n d1n'
+  it('reads a count of nine voters, but none of ten', () => {
+    assert.equal(learn(aFigure(alike(9), [5, 4])), '5:4 from a small count')
+    assert.equal(learn(aFigure(alike(10), [10, 0])), undefined)
+  })
 
-  it('reads a unanimous count and a large holder, but no mixed count', () => {
-    assert.deepEqual(learn(aFigure(box, [2, 2])), [])
-    assert.deepEqual(learn(aFigure('a1y', [1, 0])), ['a from a unanimous count'])
-    assert.deepEqual(learn(aFigure(`${box} e100n`, [2, 102])), ['e from a weight'])
-    assert.deepEqual(learn(aFigure('a1y b2y c3n', [3, 3])), [])
+  it('reads rare weights, unless other choices give the same sums', () => {
+    assert.equal(learn(aFigure([...alike(20), 100], [12, 108])), '0:1 from a weight')
+    assert.equal(learn(aFigure([...alike(20), ...alike(3, 50)], [112, 58])), '2:1 from a weight')
+    assert.equal(learn(aFigure([...alike(20), 2], [11, 11])), undefined)
   })
 
   it('subtracts each earlier statement', () => {
-    const first = aFigure(box, [2, 2])
+    const first = aFigure(alike(12), [6, 6])
 
-    assert.deepEqual(learn(first, aFigure(`${box} e1n`, [2, 3])), ['e from a difference'])
-    assert.deepEqual(learn(first, aFigure(`${box} e1n f1y`, [3, 3])), [])
+    assert.equal(learn(first, aFigure(alike(21), [10, 11])), '4:5 from a difference')
+    assert.equal(learn(first, aFigure(alike(22), [11, 11])), undefined)
   })
 
   it('allows for the slip of an unknown ballot', () => {
-    const twice = aFigure(box, [3, 2], 'a ballot counted twice')
+    const twice = aFigure(alike(12), [7, 6], 'a ballot counted twice')
 
-    assert.deepEqual(learn(aFigure(box, [1, 2], 'a ballot left in the box'), aFigure(box, [2, 2])), [])
-    assert.deepEqual(learn(aFigure(box, [3, 1], 'a ballot on the wrong pile'), aFigure(box, [2, 2])), [])
-    assert.deepEqual(learn(twice, aFigure(`${box} e1n`, [2, 3])), ['e from a difference'])
+    assert.equal(learn(twice, aFigure(alike(13), [7, 6])), undefined)
+    assert.equal(learn(twice, aFigure(alike(13), [6, 7])), '0:1 from a difference')
+  })
+
+  it('passes over accepted ballots, but not over a later one', () => {
+    const observer = new TownObserver()
+    observer.accept(['0', '1'])
+
+    assert.equal(observer.read(aFigure(alike(2), [1, 1])), undefined)
+    assert.deepEqual(observer.read(aFigure(alike(3), [1, 2]))?.ids.includes('2'), true)
   })
 })

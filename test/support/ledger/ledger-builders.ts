@@ -467,7 +467,7 @@ export function aDecryption(
   const tally = unwrap(decodeTally(record.draft.questions, record.tally!))
   const random = seededRandom(`decryption of ${name} ${seed}`)
   const { draft } = record
-  const isMandatory = draft.mandatoryTrustees.some((trustee) => trustee.name === name)
+  const isMandatory = draft.mandatoryTrustees.some(({ publicKey }) => toHex(publicKey) === toHex(keyOf(name)))
   const ceremony = electionCeremony(chain.state, uuid)
   assert.ok(ceremony)
   const secret = isMandatory ? trusteeScalar(uuid, name) : shareOf(draft, ceremony, name)

@@ -2,7 +2,7 @@
  * Builds elections with rankings, lists and grades, and the trustees' transactions for mixing their ballots.
  */
 import { strict as assert } from 'node:assert'
-import { concat } from '../../../core/base/index.ts'
+import { concat, toHex } from '../../../core/base/index.ts'
 import {
   type AnyBallot,
   type AnyQuestion,
@@ -119,7 +119,7 @@ export function aLongDecryption(
   const ceremony = electionCeremony(chain.state, uuid)
   assert.ok(tally && ceremony, 'no ballots are mixed')
   const { draft, safeguards } = recordOf(chain, uuid)
-  const isMandatory = draft.mandatoryTrustees.some((trustee) => trustee.name === name)
+  const isMandatory = draft.mandatoryTrustees.some(({ publicKey }) => toHex(publicKey) === toHex(keyOf(name)))
   const secret = isMandatory ? trusteeScalar(uuid, name) : shareOf(draft, ceremony, name)
   const random = seededRandom(`decryption of ${name}`)
   const decryption = createPartialDecryption(anyBeleniosOf(chain, uuid), tally, secret, random)

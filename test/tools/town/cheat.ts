@@ -7,9 +7,9 @@ import {
 } from '../../../core/ledger/index.ts'
 import { anAct, keyOf } from '../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../simulate/types.ts'
-import { totalsOf } from './clerks.ts'
 import { CHOICES } from './people.ts'
-import { credentialOf, type DraftingContext, type TownWard } from './ward.ts'
+import { totalsOf } from './totals.ts'
+import { credentialOf, type DraftingContext, listEligible, type TownWard } from './ward.ts'
 
 const CHEAT = 'registrar 3'
 
@@ -20,10 +20,13 @@ export function cheat({ network, setting: { contest } }: DraftingContext, ward: 
     return
   }
   const record = network.record(ward.uuid)
-  const credential = credentialOf(ward, dice.pick(ward.people))
+  const credential = credentialOf(ward, dice.pick(listEligible(ward)))
   const [strike] = chunkVotersIntoStrikeActs(record, keyOf(CHEAT), 'strike', [credential])
   const others: readonly Act[] = [
-    { kind: 'totals', totals: totalsOf(contest, [{ choice: dice.pick(CHOICES[contest]), weight: 1 }]) },
+    {
+      kind: 'totals',
+      totals: totalsOf(contest, { votes: [{ choice: dice.pick(CHOICES[contest]), weight: 1 }] }),
+    },
     { kind: 'release', figures: releaseFigures(record) },
     { kind: 'declare', figures: resultFigures(record), lots: [] },
     { kind: 'remove', credential },

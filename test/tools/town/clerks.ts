@@ -1,13 +1,21 @@
 /** Lets the town's two honest registrars act through the office's plans, as the commands and the desk do. */
 
 import { strict as assert } from 'node:assert'
+import { mkdtemp } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { TaskId } from '../../../apps/desk/model/tasks/task.ts'
 import { planVoterChange } from '../../../apps/office/acts/code-change/code-change.ts'
 import { withConsequences } from '../../../apps/office/acts/consequences/consequences.ts'
 import { fetchWeightFacts } from '../../../apps/office/acts/consequences/public-figures.ts'
 import { contestsOf } from '../../../apps/office/acts/declaration/contests.ts'
 import { planDeclaration } from '../../../apps/office/acts/declaration/declaration.ts'
-import { joinTotals, planTotals, TOTALS } from '../../../apps/office/acts/paper/paper-count.ts'
+import {
+  joinTotals,
+  planCountedTotals,
+  planTotals,
+  TOTALS,
+} from '../../../apps/office/acts/paper/paper-count.ts'
+import type { JointTotalsPlan } from '../../../apps/office/acts/paper/totals-plan.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/acts/plan.ts'
 import { planRelease } from '../../../apps/office/acts/release/release.ts'
 import { acceptDisclosure } from '../../../apps/office/acts/requests/disclosure.ts'
@@ -18,39 +26,34 @@ import { sendStrikes } from '../../../apps/office/acts/strike/send.ts'
 import { planStrikes, signStrikes } from '../../../apps/office/acts/strike/strike.ts'
 import { planUnstrike } from '../../../apps/office/acts/strike/unstrike.ts'
 import { planSuccession, readDecisions } from '../../../apps/office/acts/succession.ts'
-import { isFailure, orFail } from '../../../apps/office/base/error.ts'
-import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
-import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
+import { isFailure } from '../../../apps/office/base/error.ts'
+import { withReadTotals } from '../../../apps/office/network/queries/hidden-totals.ts'
 import { openSession, type SigningSession } from '../../../apps/office/network/session.ts'
 import { singleRegister } from '../../../apps/office/register/codes/changes/added.ts'
+import { copyCodes } from '../../../apps/office/register/codes/changes/copy.ts'
+import type { VoterAnswers } from '../../../apps/office/register/codes/changes/identity.ts'
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
-import { isCountHeld, readOriginals } from '../../../client/index.ts'
-import { utf8 } from '../../../core/base/index.ts'
-import {
-  type ElectionRecord,
-  type PaperTotals,
-  pilesOf,
-  registrarSeatOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { isCountHeld, mayHoldCount, readOriginals } from '../../../client/index.ts'
+import { sumOf, utf8 } from '../../../core/base/index.ts'
+import { agreedTotals, type ElectionRecord, registrarSeatOf, statusOf } from '../../../core/ledger/index.ts'
 import { aGroup } from '../../support/groups.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import type { ReadTasks } from './desks.ts'
-import type { CountingSlip } from './observer.ts'
+import { MIN_ONLINE_BALLOTS, type Townsperson } from './people.ts'
+import { findStatement, totalsOf } from './totals.ts'
 import {
-  CHOICES,
-  MIN_ONLINE_BALLOTS,
-  type PersonVote,
-  sums,
-  type TownContest,
-  type Townsperson,
-} from './people.ts'
-import { credentialOf, type DraftingContext, marksOf, type TownWard } from './ward.ts'
+  type CodeFiles,
+  credentialOf,
+  type DraftingContext,
+  listOf,
+  type TownWard,
+  type TypedTotals,
+} from './ward.ts'
 import type { ClerkSignature, WarningChecker } from './warnings.ts'
 
 export interface TownOffice extends DraftingContext {
-  readonly connection: NetworkConnection
+  readonly wards: readonly TownWard[]
   /** Writes a line into the story of the seed. */
   readonly tell: (line: string) => void
   /** Runs before each signature, so that others can interfere. */
@@ -66,7 +69,7 @@ interface ActOptions {
   /** Lists the wards in which the act would now take online ballots out of the count. */
   readonly listLosingWards?: () => readonly TownWard[]
   /** Runs after each signature. */
-  readonly onSigned?: (signature: ClerkSignature, plan: ActPlan) => void
+  readonly onSigned?: (signature: ClerkSignature) => void
 }
 
 /** `refused` leaves no signature. `refused late` follows the first clerk's. */
@@ -82,6 +85,8 @@ const REPORTER = { progress: () => {}, warn: () => {}, signal: () => new AbortCo
  */
 const TASKS: Readonly<Record<string, { readonly ids: readonly TaskId[]; readonly isDue?: true }>> = {
   strike: { ids: ['paper'] },
+  open: { ids: ['provisional', 'declare', 'release', 'requests'], isDue: true },
+  accept: { ids: ['compare', 'signatures', 'correction'] },
   take: { ids: ['requests'] },
   replace: { ids: ['requests'] },
   remove: { ids: ['requests'] },
@@ -99,12 +104,10 @@ const TASKS: Readonly<Record<string, { readonly ids: readonly TaskId[]; readonly
 export class TownClerks {
   readonly #office: TownOffice
   readonly #sessions = new Map<string, SigningSession>()
-  /** The signatures under the latest release of each election. */
-  readonly #releases = new Map<string, readonly ClerkSignature[]>()
   /** The last plan that a clerk has seen. */
   #shown: ActPlan | undefined
-  /** Whether the clerks accept a disclosure by name, in their present act. */
-  #isAccepting = false
+  /** Set while the clerks accept disclosures. It collects the elections in which a signature has done so. */
+  #accepted: Set<string> | undefined
   /** Set if psephos has refused the last act, because it would reveal a vote. */
   #refusal: Refusal | undefined
   #names: readonly string[] = ['registrar 1', 'registrar 2']
@@ -124,11 +127,11 @@ export class TownClerks {
 
   /** Shows a plan with its consequences, as desk and terminal do. */
   async #show<P extends ActPlan>(plan: P, { client, key }: SigningSession): Promise<P> {
-    const { hasOldPlans } = this.#office.setting
     const checked = await withConsequences(client, plan)
-    const shown = hasOldPlans
-      ? { ...checked, disclosure: undefined }
-      : acceptDisclosure(checked, { acceptDisclosure: this.#isAccepting, reason: REASON }, key)
+    const shown =
+      this.#office.setting.fault === 'small-subtotals'
+        ? { ...checked, disclosure: undefined }
+        : acceptDisclosure(checked, { acceptDisclosure: this.#accepted !== undefined, reason: REASON }, key)
     this.#shown = shown
     return shown
   }
@@ -158,12 +161,12 @@ export class TownClerks {
           // A refused signature counts, too, because the cheat can send it again.
           if (network.overheard.length > sent) {
             const plan = this.#shown!
-            const accepted = plan.disclosure?.elections ?? []
-            const signature = { act, problems: plan.problems, accepted }
+            const signature = { act, problems: plan.problems, transactions: network.overheard.slice(sent) }
+            this.#noteAcceptance(plan)
             refusal = 'refused late'
             const discardsBallots = losing.some(({ uuid }) => plan.elections.includes(uuid))
             warnings.note(signature, discardsBallots)
-            onSigned?.(signature, plan)
+            onSigned?.(signature)
           }
         }
         if (tasks && network.time > before && (isDue || index > 0))
@@ -182,12 +185,25 @@ export class TownClerks {
     }
   }
 
-  /** Runs an act in which both clerks accept a disclosure by name. */
-  async accepting<T>(act: () => Promise<T>): Promise<T> {
-    this.#isAccepting = true
-    return act().finally(() => {
-      this.#isAccepting = false
+  #noteAcceptance({ disclosure }: ActPlan): void {
+    if (disclosure?.reason === undefined) return
+    const { wards, warnings, tell } = this.#office
+    tell('  accepted a disclosure')
+    for (const ward of wards.filter(({ uuid }) => disclosure.elections.includes(uuid))) {
+      this.#accepted!.add(ward.uuid)
+      if (disclosure.act === 'totals') warnings.accept(ward, 'paper')
+      if (disclosure.act === 'release') warnings.accept(ward, 'paper', 'online')
+    }
+  }
+
+  /** Runs an act in which both clerks accept any disclosure by name. Returns the elections that had one. */
+  async accepting(act: () => Promise<unknown>): Promise<ReadonlySet<string>> {
+    const accepted = new Set<string>()
+    this.#accepted = accepted
+    await act().finally(() => {
+      this.#accepted = undefined
     })
+    return accepted
   }
 
   #request(
@@ -256,30 +272,61 @@ export class TownClerks {
     return isSigned
   }
 
-  async stateTotals(
-    ward: TownWard,
-    votes: readonly PersonVote[],
-    slip?: CountingSlip,
-  ): Promise<Refusal | undefined> {
+  /** Signs paper totals. With `isAlone`, only the first clerk does. */
+  async stateTotals(ward: TownWard, typed: TypedTotals, isAlone = false): Promise<Refusal | undefined> {
     const { network, setting, warnings } = this.#office
-    const totals = totalsOf(setting.contest, votes)
-    const isSigned = await this.#each(
-      `${ward.stated ? 'restate' : 'state'} ${votes.length} paper ballots in ${ward.uuid}`,
-      async (session) => {
-        const record = network.record(ward.uuid)
-        const plan = planTotals(record, session.key.publicKey, totals, network.time)
-        return TOTALS.sign(await this.#approve(joinTotals([plan]), session), session)
-      },
-      { onSigned: (signature) => warnings.readTotals(signature, ward, totals, slip) },
+    const { votes, slip } = typed
+    const act = `${ward.typed ? 'restate' : 'state'} ${votes.length} paper ballots in ${ward.uuid}`
+    if (setting.fault === 'refused-recount' && ward.counted?.length === votes.length) return undefined
+
+    const sign = async (session: SigningSession): Promise<unknown> =>
+      TOTALS.sign(await this.#approve(await this.#planTotals(ward, typed, session), session), session)
+    const isSigned = await this.#each(slip ? `${act}, with ${slip}` : act, sign, {
+      names: this.#names.slice(0, isAlone ? 1 : 2),
+      onSigned: (signature) => warnings.readTotals(signature, ward, typed),
+    })
+    if (!isSigned || isAlone) return this.#refusal
+
+    const agreed = agreedTotals(network.record(ward.uuid))
+    assert.equal(
+      agreed && agreed.ballots + (agreed.sealed?.ballots ?? 0),
+      votes.length,
+      'totals are not agreed',
     )
-    if (isSigned) Object.assign(ward, { stated: votes, isHeldBack: false })
-    return this.#refusal
+    const counted = agreed!.sealed ? findStatement(setting.contest, ward, agreed!)!.votes : votes
+    Object.assign(ward, { stated: votes, counted, isHeldBack: false })
+    return undefined
+  }
+
+  /** The clerks' count file states no invalid ballots. Rankings would need a further file. */
+  async #planTotals(
+    { uuid }: TownWard,
+    typed: TypedTotals,
+    session: SigningSession,
+  ): Promise<JointTotalsPlan> {
+    const { network, setting } = this.#office
+    const { key } = session
+    const totals = totalsOf(setting.contest, typed)
+    if (setting.contest === 'ranking')
+      return joinTotals([
+        planTotals(withReadTotals(network.record(uuid), key), key.publicKey, totals, network.time),
+      ])
+
+    const [weight, row] = [Number(totals.details!.weight), totals.counts[0]!.map(Number)]
+    const file = {
+      ballots: totals.ballots,
+      result: [row],
+      weight: setting.weights === 'equal' ? undefined : weight,
+      invalid: setting.fault === 'inferred-invalid' ? [weight - sumOf(row)] : undefined,
+    }
+    return planCountedTotals(session, uuid, 'count.json', utf8(JSON.stringify(file)))
   }
 
   async #planRelease(wards: readonly TownWard[], { client, key }: SigningSession): Promise<AnyPlan> {
     const records = this.#records(wards)
     const reads = await Promise.all(records.map((record) => readOriginals(client, record)))
-    return planRelease(records, key, { originals: reads.flat().map(({ record }) => record) })
+    const originals = reads.flat().map(({ record }) => record)
+    return planRelease(records, key, { originals, acceptDisclosure: this.#accepted !== undefined })
   }
 
   /** Looks at the plan of the release, and says whether it shows a problem. */
@@ -292,39 +339,32 @@ export class TownClerks {
     return problems.length > 0
   }
 
-  /** Releases the counts. If the weights would show a vote, only an accepted disclosure gives a result. */
-  async release(wards: readonly TownWard[]): Promise<void> {
-    await this.#release(wards)
-    if (this.#refusal) await this.accepting(() => this.#release(wards))
-  }
-
   /** Whether the trustee waits for its operator, by the rule of the real one. */
   async isHeld({ uuid }: TownWard): Promise<boolean> {
     const { setting, network, connection } = this.#office
-    if (setting.hasOldPlans || setting.weights === 'equal') return false
     const record = network.record(uuid)
-    return (
-      record.phase === 'decrypting' && isCountHeld(record, await fetchWeightFacts(connection.client, record))
-    )
+    if (setting.fault === 'small-subtotals' || record.phase !== 'decrypting' || !mayHoldCount(record))
+      return false
+    return isCountHeld(record, await fetchWeightFacts(connection.client, record))
   }
 
-  #release(wards: readonly TownWard[]): Promise<boolean> {
-    const signatures: ClerkSignature[] = []
-    const isSealed = (record: ElectionRecord): boolean =>
-      statusOf(record) === 'closed' && record.voted > 0 && record.voted < MIN_ONLINE_BALLOTS
-    return this.#request('release the count', (session) => this.#planRelease(wards, session), {
-      listLosingWards: () => wards.filter(({ uuid }) => isSealed(this.#office.network.record(uuid))),
-      onSigned: (signature, { elections }) => {
-        signatures.push(signature)
-        for (const uuid of elections) this.#releases.set(uuid, signatures)
-      },
+  async release(wards: readonly TownWard[]): Promise<Refusal | undefined> {
+    const { network, setting } = this.#office
+    // Only version 6 seals ballots for ever.
+    const isLost = (record: ElectionRecord): boolean =>
+      setting.version === 6 &&
+      !setting.countsEveryBallot &&
+      statusOf(record) === 'closed' &&
+      record.voted > 0 &&
+      record.voted < MIN_ONLINE_BALLOTS
+    await this.#request('release the count', (session) => this.#planRelease(wards, session), {
+      listLosingWards: () => wards.filter(({ uuid }) => isLost(network.record(uuid))),
     })
+    return this.#refusal
   }
 
-  /** Returns the clerks' signatures that have released a ward's count; none if it began at its deadline. */
-  releaseOf({ uuid }: TownWard): readonly ClerkSignature[] {
-    const isReleased = this.#office.network.record(uuid).ending?.release !== undefined
-    return isReleased ? this.#releases.get(uuid)! : []
+  openSealed(wards: readonly TownWard[]): Promise<boolean> {
+    return this.#request('open the sealed ballots', (session) => this.#planRelease(wards, session))
   }
 
   /** Cancels elections, or voids their result. */
@@ -342,24 +382,36 @@ export class TownClerks {
     assert.ok(tasks?.includes('correction') ?? true, 'no task: the administrator can publish a copy')
   }
 
-  /** Publishes and signs the roll of a corrected copy. */
-  signCopy(copy: TownWard): Promise<boolean> {
-    const { roll, register, voters } = copy.codes
-    const lines = voters.map(({ name, weight }) => `${name},${weight}`)
-    const list = orFail(readVoterList(utf8(['name,weight', ...lines].join('\n'))))
-    return this.#each(`sign the roll of the copy ${copy.uuid}`, async (session, index) => {
-      const input = {
-        list: { ...list, path: 'voters.csv' },
-        register: [register],
-        oldRegister: copy.original!.codes.register,
-        registrar: session.key.publicKey,
-        publishes: index === 0,
-      }
-      const plan = await planRolls(session.client, copy.uuid, roll, input, REPORTER)
-      // The town's first rolls are signed without a plan and without an acceptance, and so are their copies.
-      const problems = plan.problems.filter(({ code }) => !plan.disclosure?.codes.includes(code))
-      await signRolls(await this.#approve({ ...plan, problems, disclosure: undefined }, session), session)
+  /** Makes new codes for a copy from the town's list. If psephos asks, the clerks say who the new names were. */
+  async copyCodes(
+    election: string,
+    { people, codes }: TownWard,
+    formerNames: Readonly<Record<string, string>>,
+  ): Promise<CodeFiles> {
+    const { connection, folder, setting } = this.#office
+    const out = await mkdtemp(join(folder, 'copy-'))
+    const options = { election, out, voters: 'voters.csv', oldRegister: codes.register, listOnly: true }
+    const copy = (answers: VoterAnswers): Promise<CodeFiles> =>
+      copyCodes(connection.client, listOf(people), { ...options, answers }, REPORTER)
+    return copy({ areOthersNew: setting.fault === 'lost-voter' }).catch((error) => {
+      if (!isFailure(error, 'voter-unclear')) throw error
+      return copy({ same: formerNames })
     })
+  }
+
+  /** Publishes and signs a roll. The roll of a copy is compared with the town's list. */
+  async signRoll({ uuid, people, codes, original }: TownWard): Promise<Refusal | undefined> {
+    const files = original && {
+      list: listOf(people),
+      register: [codes.register],
+      oldRegister: original.codes.register,
+    }
+    await this.#each(`${original ? 'sign' : 'accept'} the roll of ${uuid}`, async (session, index) => {
+      const input = { ...files, registrar: session.key.publicKey, publishes: index === 0 }
+      const plan = await planRolls(session.client, uuid, codes.roll, input, REPORTER)
+      await signRolls(await this.#approve(plan, session), session)
+    })
+    return this.#refusal
   }
 
   /** Repeats the original's strikes in a copy. psephos finds the people. */
@@ -373,13 +425,29 @@ export class TownClerks {
       const plan = await planStrikes(session.client, [{ read }], voters)
       await sendStrikes(await this.#approve(plan, session), session)
     })
-    if (isSigned) for (const person of original.struck) copy.struck.add(person)
+    if (isSigned) for (const person of original.struck) if (!person.isRemoved) copy.struck.add(person)
   }
 
   /** Returns the answers between which the declaration needs a lot, once any difference is accepted. */
   tiedAnswers(wards: readonly TownWard[]): readonly number[] {
     const all = this.#records(wards)
     return contestsOf(aGroup(all, 'poll'), {}, all)[0]?.ties[0]?.answers ?? []
+  }
+
+  /** Returns what psephos advises if it refuses the declaration. */
+  adviseOnDeclaration(wards: readonly TownWard[]): string | undefined {
+    try {
+      planDeclaration(
+        aGroup(this.#records(wards), 'poll'),
+        { publicKey: keyOf(this.#names[0]!) },
+        { leavesTies: true },
+      )
+      return undefined
+    } catch (error) {
+      if (!isFailure(error)) throw error
+      this.#office.tell(`psephos refuses the declaration: ${error.message} (${error.remedy})`)
+      return error.remedy
+    }
   }
 
   declare(
@@ -424,18 +492,4 @@ function linesOf(ward: TownWard, people: readonly Townsperson[]) {
 
 function namesOf({ uuid }: TownWard, people: readonly Townsperson[]): string {
   return `${people.map(({ name }) => name).join(', ')} in ${uuid}`
-}
-
-export function totalsOf(contest: TownContest, votes: readonly PersonVote[]): PaperTotals {
-  const isRanked = contest === 'ranking'
-  const piles = pilesOf(votes.map(({ choice }) => ({ numbers: marksOf(contest, choice), count: 1 })))
-  return {
-    ballots: votes.length,
-    counts: [isRanked ? [] : sums(votes, CHOICES[contest].flat()).map(BigInt)],
-    details: {
-      weight: BigInt(votes.reduce((sum, { weight }) => sum + weight, 0)),
-      invalid: [0n],
-      numbers: [isRanked ? piles : []],
-    },
-  }
 }

@@ -1,118 +1,135 @@
-/** Plays the days after the closing: paper totals, the search for mistakes, the release and the count. */
+/** Plays the days after the closing: paper totals, the search for mistakes, the count, and sealed ballots. */
 import { strict as assert } from 'node:assert'
+import { isDeepStrictEqual } from 'node:util'
 import { isBeforeCount } from '../../../core/ledger/index.ts'
 import { choose as chooseSome } from '../simulate/dice.ts'
+import { accept } from './acceptances.ts'
 import type { Refusal } from './clerks.ts'
+import { checkSealing, countSealedOnline, isWithheld } from './judge.ts'
 import { MINUTE_MS } from './network.ts'
-import type { CountingSlip } from './observer.ts'
-import { CHOICES, MIN_ONLINE_BALLOTS, type PersonVote, type Townsperson } from './people.ts'
-import type { TownModel } from './types.ts'
-import { choose, repeat, vote, wronglyStruck } from './voting.ts'
-import { boxOf, RELEASE_MS, type TownWard } from './ward.ts'
-import { isAccepted } from './warnings.ts'
+import type { PersonVote } from './people.ts'
+import { typeTotals } from './totals.ts'
+import type { AcceptanceCause, TownModel } from './types.ts'
+import { choose, repeat, vote } from './voting.ts'
+import {
+  boxOf,
+  listEligible,
+  listUnstruck,
+  listWronglyStruck,
+  RELEASE_MS,
+  type TownWard,
+  type TypedTotals,
+} from './ward.ts'
 
-/** Brings all wards to the end of their counts. Returns whether the clerks checked all before the count. */
+/** Brings all wards to a provisional result. Returns whether the clerks checked all before the count. */
 export async function count(town: TownModel): Promise<boolean> {
-  const { network, wards, clerks, setting } = town
-  if (!town.events.has('a lost key') && town.happens('a lost key', 0.12))
+  const { network, wards, clerks, setting, events } = town
+  // Clerks who have had to void a result take more care.
+  const temper = events.has('a voided result') ? 'careful' : setting.temper
+  if (!events.has('a lost key') && town.happens('a lost key', 0.12))
     assert.ok(await clerks.replaceKey(wards), 'dead end: a lost key gets no successor')
   if (town.happens('an outage', 0.1)) network.outage(5 * 24 * 60 * MINUTE_MS)
-  if (setting.temper === 'hasty') await clerks.release(wards)
-  for (const ward of wards) {
-    const [votes, slip] = typedTotals(town, ward)
-    await stateTotals(town, ward, votes, slip)
-    // psephos refuses more votes than the roll has, as after counting a large holder twice.
-    if (slip && ward.stated === undefined) await stateTotals(town, ward, boxOf(ward))
-  }
+  if (temper === 'hasty') await release(town)
+  for (const ward of wards) await stateFirstTotals(town, ward)
   for (const ward of wards) await addLateLetters(town, ward)
   if (await correctAfterTotals(town)) return count(town)
   if (town.happens('slow clerks', 0.15)) network.runUntil(network.time + RELEASE_MS + MINUTE_MS)
+
   const isWaiting = (): boolean => wards.some(({ uuid }) => isBeforeCount(network.record(uuid)))
-  const heedsPlan = setting.temper === 'heedful'
-  const checks = setting.temper === 'careful' || (heedsPlan && (await clerks.doubtRelease(wards)))
+  const checks = temper === 'careful' || (temper === 'heedful' && (await clerks.doubtRelease(wards)))
   // A draft file asks for a deadline. At the desk, the clerks have as long as they need.
   const isInTime = checks && (isWaiting() || setting.draftedBy === 'desk')
   if (checks) for (const ward of wards) await putRight(town, ward)
-  await clerks.release(wards)
+  await release(town)
   network.block([])
   if (isWaiting()) network.runUntil(network.time + RELEASE_MS + MINUTE_MS)
   assert.ok(!isWaiting(), 'dead end: the count does not begin')
   for (const ward of wards) await decrypt(town, ward)
+  for (const ward of wards) checkSealing(town, ward)
   return isInTime
 }
 
+/** Releases the counts. Version 6 cannot seal small subtotals, so only an acceptance gives a result there. */
+async function release(town: TownModel): Promise<void> {
+  const { clerks, wards, setting } = town
+  if ((await clerks.release(wards)) === undefined) return
+  assert.equal(setting.version, 6, 'a release is refused')
+  await accept(
+    town,
+    () => clerks.release(wards),
+    () => 'the release',
+  )
+}
+
+/** States a box for the first time. The clerks may notice a slip at once. */
+async function stateFirstTotals(town: TownModel, ward: TownWard): Promise<void> {
+  const typed = typeTotals(town, ward)
+  if (typed.slip && town.happens('a slip that the second clerk does not share', 0.25)) {
+    await town.clerks.stateTotals(ward, typed, true)
+    ward.typed = typed
+  } else await stateTotals(town, ward, typed)
+
+  // psephos refuses figures that do not add up, and more votes than the roll has.
+  const isNoticed = typed.slip !== 'a lost digit' && town.dice.chance(0.4)
+  if (ward.stated === undefined || isNoticed) await recount(town, ward, ward.stated === undefined)
+}
+
+/** Counts a box again, and states it if the clerks find another result. */
+async function recount(town: TownModel, ward: TownWard, statesAnyway = false): Promise<void> {
+  const typed = { votes: boxOf(ward) }
+  if (statesAnyway || !isDeepStrictEqual(typed, ward.typed)) await stateTotals(town, ward, typed)
+}
+
 /** States totals. If psephos refuses them, the clerks do what its refusal says. */
-async function stateTotals(
-  town: TownModel,
-  ward: TownWard,
-  votes: readonly PersonVote[],
-  slip?: CountingSlip,
-): Promise<void> {
-  const { clerks, events } = town
-  const state = (): Promise<Refusal | undefined> => clerks.stateTotals(ward, votes, slip)
+async function stateTotals(town: TownModel, ward: TownWard, typed: TypedTotals): Promise<void> {
+  const { clerks, events, setting } = town
+  const state = (): Promise<Refusal | undefined> => clerks.stateTotals(ward, typed)
   let refusal = await state()
+  ward.typed = typed
   if (refusal !== undefined && listUnstruck(ward).length > 0) {
     await clerks.strike(ward, listUnstruck(ward))
     refusal = await state()
   }
   if (refusal === undefined) return
+  assert.equal(setting.version, 6, 'paper totals are refused')
 
   // An uncounted ballot is uncertain only if it has its strike, and the earlier totals have no ballot too many.
-  const isRight = ward.stated === undefined || isPartOf(ward.stated, boxOf(ward))
-  if (refusal === 'refused late' || !isRight || boxOf(ward).length > ward.struck.size) {
-    await clerks.accepting(state)
+  const isRight = ward.stated === undefined || isPartOf(ward.stated, typed.votes)
+  if (refusal === 'refused late' || !isRight || typed.votes.length > ward.struck.size) {
+    await accept(town, state, () => 'paper totals')
     return
   }
 
   events.add(ward.stated?.length ? 'paper ballots left out of public totals' : 'a box left uncounted')
-  if (ward.stated === undefined) await clerks.stateTotals(ward, [])
+  if (ward.stated === undefined) await clerks.stateTotals(ward, { votes: [] })
   ward.isHeldBack = true
 }
 
 function isPartOf(votes: readonly PersonVote[], box: readonly PersonVote[]): boolean {
-  const count = (among: readonly PersonVote[], { choice, weight }: PersonVote): number =>
-    among.filter((other) => other.choice === choice && other.weight === weight).length
+  const count = (among: readonly PersonVote[], vote: PersonVote): number =>
+    among.filter((other) => isDeepStrictEqual(other, vote)).length
   return votes.every((vote) => count(votes, vote) <= count(box, vote))
-}
-
-function listUnstruck({ people, struck }: TownWard): readonly Townsperson[] {
-  return people.filter((person) => person.paper !== undefined && !struck.has(person))
-}
-
-/** Returns the paper ballots as the clerks type them first, and their slip. */
-function typedTotals(town: TownModel, ward: TownWard): readonly [readonly PersonVote[], CountingSlip?] {
-  const votes = boxOf(ward)
-  const [first] = votes
-  if (first === undefined) return [votes]
-  if (town.happens('a ballot left in the box', 0.04)) return [votes.slice(1), 'a ballot left in the box']
-  if (votes.length < ward.people.length / 2 && town.happens('a ballot counted twice', 0.04))
-    return [[...votes, first], 'a ballot counted twice']
-  const choice = town.dice.pick(CHOICES[town.setting.contest])
-  if (town.happens('a ballot on the wrong pile', 0.03) && choice !== first.choice)
-    return [votes.with(0, { ...first, choice }), 'a ballot on the wrong pile']
-  return [votes]
 }
 
 /** Delivers letters after the totals are signed. The clerks strike the senders off, and count again. */
 async function addLateLetters(town: TownModel, ward: TownWard): Promise<void> {
-  const dice = town.dice.fork(`letters to ${ward.uuid}`)
-  // The model does not remember who was removed.
-  if (town.events.has('a removed voter')) return
-
-  while (dice.chance(0.2)) {
-    const room = ward.people.length - boxOf(ward).length
-    const without = ward.people.filter(({ paper }) => paper === undefined)
-    const senders = chooseSome(dice, without, Math.min(room, dice.pick([1, 1, 2, 3, 4])))
+  const { dice, network } = town
+  const isCounted = network.record(ward.uuid).result !== undefined
+  while (dice.chance(isCounted ? 0.1 : 0.2)) {
+    const room = listEligible(ward).length - boxOf(ward).length
+    const without = listEligible(ward).filter(({ paper }) => paper === undefined)
+    const senders = chooseSome(dice, without, Math.min(room, dice.pick([1, 1, 2, 3, 4, 11])))
     if (senders.length === 0) return
 
-    town.events.add(senders.length === 1 ? 'a late letter' : 'several late letters')
+    town.happens(isCounted ? 'letters after the result' : 'late letters', 1)
     if (ward.original) town.events.add('late letters to a copy')
-    for (const person of senders) person.paper = choose({ ...town, dice })
+    for (const person of senders) Object.assign(person, { paper: choose(town), tookHome: false })
+    ward.hasNewLetters = true
     await town.clerks.strike(
       ward,
       senders.filter((person) => !ward.struck.has(person)),
     )
-    await stateTotals(town, ward, boxOf(ward))
+    await recount(town, ward)
   }
 }
 
@@ -120,9 +137,7 @@ async function addLateLetters(town: TownModel, ward: TownWard): Promise<void> {
 async function correctAfterTotals(town: TownModel): Promise<boolean> {
   const { network, wards, clerks, events } = town
   const event = 'a copy that keeps counted paper ballots'
-  // A copy must lack a removed voter, and its box must not outgrow the roll.
-  const obstacles = [event, 'a removed voter', 'voters outside the roll']
-  if (obstacles.some((obstacle) => events.has(obstacle)) || !town.dice.fork(event).chance(0.12)) return false
+  if (events.has(event) || !town.dice.chance(0.1)) return false
   if (!wards.every(({ uuid }) => isBeforeCount(network.record(uuid)))) return false
 
   events.add(event)
@@ -134,24 +149,76 @@ async function correctAfterTotals(town: TownModel): Promise<boolean> {
 
 /** The clerks fetch the missing lists, compare all lines, and count the box again. */
 async function putRight(town: TownModel, ward: TownWard): Promise<void> {
-  const { clerks } = town
-  await clerks.takeBack(ward, wronglyStruck(ward))
-  await clerks.strike(ward, listUnstruck(ward))
-  const votes = boxOf(ward)
-  if (JSON.stringify(votes) !== JSON.stringify(ward.stated)) await stateTotals(town, ward, votes)
+  await town.clerks.takeBack(ward, listWronglyStruck(ward))
+  await town.clerks.strike(ward, listUnstruck(ward))
+  await recount(town, ward)
 }
 
-/** Decrypts a ward, and fails if the result shows anything of too few people. */
-async function decrypt({ network, clerks, warnings }: TownModel, ward: TownWard): Promise<void> {
-  const { uuid, people, struck } = ward
-  const release = clerks.releaseOf(ward)
-  const isHeld = await clerks.isHeld(ward)
-  assert.ok(!isHeld || release.length === 0, 'dead end: the trustee waits although the clerks have released')
-  if (isHeld) warnings.noteAllowed()
-  network.decrypt(uuid)
-  const { result = [], mixing } = network.record(uuid)
-  const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length
-  const showsVotes = result.flat().some((sum) => sum > 0n) || (mixing?.votes?.length ?? 0) > 0
-  assert.ok(online >= MIN_ONLINE_BALLOTS || !showsVotes, `revealed: ${online} online ballots are decrypted`)
-  warnings.readResult(ward, isHeld || isAccepted(release, uuid))
+/** Decrypts a ward. Only a count of version 6 that has begun by itself may need the trustee's operator. */
+async function decrypt(town: TownModel, ward: TownWard): Promise<void> {
+  const { network, clerks, trustee, warnings, setting } = town
+  if (await clerks.isHeld(ward)) {
+    const isReleased = network.record(ward.uuid).ending?.release !== undefined
+    assert.ok(setting.version === 6 && !isReleased, 'dead end: the trustee waits for its operator')
+    town.happens("an operator's permission in version 6", 1)
+    warnings.accept(ward, 'online')
+  }
+  trustee.decrypt(ward.uuid)
+  assert.ok(network.record(ward.uuid).result, 'lost votes: a ward has no result')
+  warnings.readResult(ward)
+}
+
+/** Plays the days of the provisional result, in which the clerks notice swapped columns and get more letters. */
+export async function reviewResult(town: TownModel): Promise<void> {
+  const { wards } = town
+  for (const ward of wards) if (ward.typed?.slip === 'swapped columns') await recount(town, ward)
+  await followAdvice(town)
+  for (const ward of wards) await addLateLetters(town, ward)
+  await followAdvice(town)
+}
+
+/** Does what the refusal of the declaration says, until the verdict stands or only a difference is left. */
+async function followAdvice(town: TownModel): Promise<void> {
+  const { wards, clerks } = town
+  if (clerks.adviseOnDeclaration(wards) === 'accept-difference') {
+    for (const ward of wards) await recount(town, ward)
+    for (const ward of wards)
+      if (ward.isHeldBack && isWithheld(town))
+        await accept(
+          town,
+          () => clerks.stateTotals(ward, ward.typed!),
+          () => 'paper totals',
+        )
+  }
+
+  if (clerks.adviseOnDeclaration(wards) === 'open-sealed') {
+    assert.ok(!(await clerks.declare(wards, [], true)), 'a declaration leaves out ballots that could decide')
+    await accept(
+      town,
+      () => clerks.openSealed(wards),
+      (ward) => findCause(town, ward),
+    )
+    for (const ward of wards) await decrypt(town, ward)
+  } else if (clerks.adviseOnDeclaration(wards) !== 'count-opened') return
+
+  for (const ward of wards)
+    if (ward.counted!.length < ward.stated!.length) await stateTotals(town, ward, ward.typed!)
+  // An opened box may show a slip, and a recount may seal ballots again.
+  if (wards.some(({ typed }) => typed!.slip) && clerks.adviseOnDeclaration(wards) === 'accept-difference')
+    await followAdvice(town)
+  else
+    assert.notEqual(
+      clerks.adviseOnDeclaration(wards)?.includes('open'),
+      true,
+      'dead end: ballots stay sealed',
+    )
+}
+
+/** Blames late letters if the ward would have no sealed ballots without them. */
+function findCause(town: TownModel, ward: TownWard): AcceptanceCause {
+  const wasPublic =
+    ward.counted!.length > 0 || town.network.record(ward.uuid).secrecy?.acceptedPaper !== undefined
+  return ward.hasNewLetters && wasPublic && countSealedOnline(town, ward) === 0
+    ? 'late letters'
+    : 'sealed ballots'
 }

@@ -4,16 +4,17 @@ import { addFigures, recordFigures } from '../../../client/index.ts'
 import { type DecidedElection, decide } from '../../../client/verdict/index.ts'
 import { CHOICES, lastVotes, MIN_ONLINE_BALLOTS, type PersonVote, plainVerdict, sums } from './people.ts'
 import type { TownModel } from './types.ts'
-import { wronglyStruck } from './voting.ts'
-import { boxOf, type TownWard } from './ward.ts'
+import { listOnlineVoters, listUnstruck, listWronglyStruck, type TownWard } from './ward.ts'
 
-/** Reads the decision as an observer does. Undefined if a ward has no result. */
-export function decisionOf({ wards, network, setting }: TownModel): DecidedElection | undefined {
+/** Reads the decision as an observer does. */
+export function decisionOf({ wards, network, setting }: TownModel): DecidedElection {
   const all = wards.map(({ uuid }) => recordFigures(network.record(uuid)))
-  if (all.some(({ result }) => result === undefined)) return undefined
   const sum = all.length > 1 ? addFigures(all)! : all[0]!
-  const figures = setting.hasQuorumByStrikes ? ({ ...sum, hasQuorumByStrikes: true } as const) : sum
-  return decide(figures)
+  return decide(setting.fault === 'quorum-by-strikes' ? { ...sum, hasQuorumByStrikes: true } : sum)
+}
+
+export function isWithheld(town: TownModel): boolean {
+  return verdictOf(decisionOf(town)) === 'withheld'
 }
 
 /** Writes a verdict in the words of `plainVerdict`, or as `withheld`. */
@@ -35,65 +36,94 @@ export function peoplesVerdict({ wards, setting }: TownModel, lot?: readonly num
 }
 
 /** Counts the ballots as the clerks stated them, with all mistakes. Sealed ones count only for the quorum. */
-export function countedVerdict({ wards, setting }: TownModel, lot: readonly number[]): string {
-  const online = wards.map(onlineVotes)
-  const onPaper = wards.flatMap(({ stated = [] }) => stated)
-  if (online.flat().length + onPaper.length < setting.quorum) return 'no-quorum'
-  const decrypted = online.filter(({ length }) => length >= MIN_ONLINE_BALLOTS).flat()
-  return plainVerdict(setting.contest, [...decrypted, ...onPaper], lot)
+export function countedVerdict(town: TownModel, lot: readonly number[]): string {
+  const { wards, setting } = town
+  const turnout = wards.flatMap((ward) => [...onlineVotes(ward), ...ward.counted!]).length
+  if (turnout < setting.quorum) return 'no-quorum'
+  const decrypted = wards.filter((ward) => countSealedOnline(town, ward) === 0).flatMap(onlineVotes)
+  return plainVerdict(setting.contest, [...decrypted, ...wards.flatMap(({ counted }) => counted!)], lot)
 }
 
-function onlineVotes({ people, struck }: TownWard): readonly PersonVote[] {
-  return lastVotes(people.filter((one) => !struck.has(one)).map((one) => ({ ...one, paper: undefined })))
+function onlineVotes(ward: TownWard): readonly PersonVote[] {
+  return listOnlineVoters(ward).map(({ online, weight }) => ({ choice: online!, weight }))
+}
+
+/** Counts the online ballots of a ward if its result shows none. */
+export function countSealedOnline({ network }: TownModel, ward: TownWard): number {
+  return network.record(ward.uuid).voted === 0 ? listOnlineVoters(ward).length : 0
+}
+
+/** Fails if a ward seals online ballots that could be public. The observer finds the opposite fault. */
+export function checkSealing(town: TownModel, ward: TownWard): void {
+  if (countSealedOnline(town, ward) + ward.stated!.length - ward.counted!.length === 0) return
+  town.events.add('sealed ballots')
+  assert.ok(!ward.countsEveryBallot, 'needlessly sealed: every ballot is to be counted')
+  if (countSealedOnline(town, ward) === 0) return
+
+  const least = town.setting.version === 6 ? MIN_ONLINE_BALLOTS : 10
+  const classes = [...Map.groupBy(onlineVotes(ward), ({ weight }) => weight).values()]
+  assert.ok(
+    classes.some(({ length }) => length < least),
+    'needlessly sealed: no subtotal is small',
+  )
 }
 
 /** What the figures of the wards can show. */
-export function visibleCauses(wards: readonly TownWard[]): {
-  surplus: number
-  missing: number
-  sealed: number
-} {
-  const causes = { surplus: 0, missing: 0, sealed: 0 }
-  for (const ward of wards) {
-    const { struck, stated = [] } = ward
-    const online = onlineVotes(ward).length
-    causes.surplus += Math.max(0, stated.length - struck.size)
+export function visibleCauses(
+  town: TownModel,
+): Record<'surplus' | 'missing' | 'sealed' | 'sealedPaper', number> {
+  const causes = { surplus: 0, missing: 0, sealed: 0, sealedPaper: 0 }
+  for (const ward of town.wards) {
+    const { struck, stated = [], counted = [] } = ward
+    causes.surplus += Math.max(0, counted.length - struck.size)
     causes.missing += Math.max(0, struck.size - stated.length)
-    causes.sealed += online < MIN_ONLINE_BALLOTS ? online : 0
+    causes.sealed += countSealedOnline(town, ward)
+    causes.sealedPaper += stated.length - counted.length
   }
   return causes
 }
 
-/** Names a mistake in a ward that no program can see, because the figures are those of a correct count. */
-export function invisibleError(ward: TownWard): string | undefined {
-  const { people, struck, offRoll, stated = [] } = ward
-  const box = boxOf(ward)
-  if (stated.length === box.length && JSON.stringify(stated) !== JSON.stringify(box))
-    return 'a ballot on the wrong pile'
-  const lacksStrikes = offRoll.length > 0 || people.some((one) => one.paper && !struck.has(one))
-  const addsBallots = stated.length > box.length || lacksStrikes
-  const dropsBallots = stated.length < box.length || wronglyStruck(ward).length > 0
-  return addsBallots && dropsBallots ? 'opposite mistakes in one ward' : undefined
+export function countUncertain(town: TownModel): number {
+  return Object.values(visibleCauses(town)).reduce((sum, ballots) => sum + ballots)
+}
+
+export function hasWrongStrikes(ward: TownWard): boolean {
+  return listUnstruck(ward).length + listWronglyStruck(ward).length > 0
 }
 
 /**
- * Fails unless a decision states the true numbers of uncertain ballots, whether its verdict stands or not.
+ * Names a mistake that the clerks have not noticed, and that no program can see, because the figures are those
+ * of a correct count.
  */
-export function checkCauses({ wards }: TownModel, { uncertain }: DecidedElection): void {
-  const { surplus = 0, missing = 0, sealed = 0 } = uncertain ?? {}
-  assert.deepEqual({ surplus, missing, sealed }, visibleCauses(wards), 'false numbers of uncertain ballots')
+export function invisibleError(ward: TownWard): string | undefined {
+  const { struck, offRoll, typed: { slip } = {} } = ward
+  if (slip === 'a ballot on the wrong pile') return slip
+  const addsBallots = slip === 'a ballot counted twice' || listUnstruck(ward).length > 0
+  const dropsBallots = slip === 'a ballot left in the box' || listWronglyStruck(ward).length > 0
+  const isTakenHome = [...struck].some(({ tookHome }) => tookHome)
+  const isHidden = (addsBallots && (dropsBallots || isTakenHome)) || (dropsBallots && offRoll.length > 0)
+  return isHidden ? 'opposite mistakes in one ward' : undefined
+}
+
+/** Fails unless a decision states the true numbers of uncertain ballots, whether its verdict stands or not. */
+export function checkCauses(town: TownModel): void {
+  const { surplus = 0, missing = 0, sealed = 0, sealedPaper = 0 } = decisionOf(town).uncertain ?? {}
+  const stated = { surplus, missing, sealed, sealedPaper }
+  assert.deepEqual(stated, visibleCauses(town), 'false numbers of uncertain ballots')
 }
 
 /** Fails unless a withheld verdict names its true cause, and that cause is large enough to matter. */
-export function checkWithheld(town: TownModel, decision: DecidedElection): void {
+export function checkWithheld(town: TownModel): void {
   const { wards, setting } = town
-  const { surplus, missing, sealed } = visibleCauses(wards)
-  const { verdict } = decision.questions[0]!
+  const { verdict } = decisionOf(town).questions[0]!
   assert.ok(verdict.kind === 'withheld' && verdict.gap === 'uncertain', 'withheld with a false cause')
-  assert.ok(surplus + missing + sealed > 0 || wards.some(invisibleError), 'withheld without a cause')
-  if (setting.weights !== 'equal' || setting.contest === 'ranking' || wards.some(invisibleError)) return
+  if (setting.weights !== 'equal' || wards.some(invisibleError)) return
+
+  const uncertain = countUncertain(town)
+  assert.ok(uncertain > 0, 'withheld without a cause')
   const votes = peoplesVotes(wards)
-  if (setting.quorum > 0 && Math.abs(votes.length - setting.quorum) <= surplus + missing) return
+  if (setting.contest === 'ranking') return
+  if (setting.quorum > 0 && Math.abs(votes.length - setting.quorum) <= uncertain) return
   const [first, second] = sums(votes, CHOICES[setting.contest].flat()).toSorted((a, b) => b - a)
-  assert.ok(first! - second! <= 2 * (surplus + missing + sealed), 'needlessly withheld: the lead is clear')
+  assert.ok(first! - second! <= 2 * uncertain, 'needlessly withheld: the lead is clear')
 }

@@ -3,9 +3,9 @@ import { strict as assert } from 'node:assert'
 import type { NetworkEvent } from '../../../client/records/index.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
-import { MIN_ONLINE_BALLOTS } from './people.ts'
+import { countSealedOnline } from './judge.ts'
 import type { TownModel } from './types.ts'
-import type { TownWard } from './ward.ts'
+import { listOnlineVoters, type TownWard } from './ward.ts'
 
 /** Gives the second validator's seat to a third one. */
 export function replaceValidator({ network: { chain } }: TownModel): void {
@@ -28,31 +28,29 @@ export async function checkEvents(town: TownModel): Promise<void> {
   assert.deepEqual(await (await recorded.listen())(), heard, 'a later listener gets other events')
   recorded.assertWitnessed(heard)
 
-  const offices = heard.flatMap((event) => ('office' in event ? `${event.name} ${event.type}` : []))
+  const offices = heard.flatMap((event) =>
+    'office' in event && event.office !== 'trustee' ? `${event.name} ${event.type}` : [],
+  )
   const cheat = town.setting.hasCheat ? ['registrar 3 left'] : []
   const lostKey = town.events.has('a lost key') ? ['registrar 2 left', 'registrar 4 joined', ...cheat] : []
   assert.deepEqual(offices.toSorted(), [...lostKey, 'validator 2 left', 'validator 3 joined'].sort())
   for (const last of town.wards)
     for (let ward: TownWard | undefined = last; ward !== undefined; ward = ward.original)
-      checkWard(ward, heard, ward === last)
+      checkWard(town, ward, heard, ward === last)
 }
 
-function checkWard(
-  { uuid, people, struck, letters }: TownWard,
-  heard: readonly NetworkEvent[],
-  isLast: boolean,
-): void {
+function checkWard(town: TownModel, ward: TownWard, heard: readonly NetworkEvent[], isLast: boolean): void {
+  const { uuid, letters } = ward
   const events = heard.filter(({ subject }) => subject === uuid)
   const course = events.flatMap(({ type }) => (type === 'changed' ? [] : type)).join()
   const expected = isLast
-    ? /^drafted,opened,closed,counted,declared$/
-    : /^drafted,opened,(closed,(counted,)?)?cancelled$/
+    ? /^drafted,opened,closed,(counted,){1,2}declared$/
+    : /^drafted,opened,(closed,(counted,){0,2})?cancelled$/
   assert.match(course, expected, "a ward's events are not what its clerks did")
   const replaced = events.filter((event) => event.type === 'changed' && event.change === 'replace')
   assert.ok(replaced.length >= letters.size, 'a new letter has no event')
 
-  const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length
-  const counted = events.find((event) => event.type === 'counted')
-  if (isLast)
-    assert.equal(counted?.voted, online < MIN_ONLINE_BALLOTS ? 0 : online, '"counted" has a false number')
+  const voted = listOnlineVoters(ward).length - countSealedOnline(town, ward)
+  const counted = events.findLast((event) => event.type === 'counted')
+  if (isLast) assert.equal(counted?.voted, voted, '"counted" has a false number')
 }

@@ -4,6 +4,8 @@ import { groupBy } from '../../../core/base/index.ts'
 import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { describeAcceptances } from './acceptances.ts'
+import { PLANTED_FAULTS } from './setting.ts'
 import { runTown, type TownRun } from './town.ts'
 
 const { values } = parseArgs({
@@ -12,19 +14,21 @@ const { values } = parseArgs({
     from: { type: 'string', default: '1' },
     seed: { type: 'string' },
     'no-desks': { type: 'boolean', default: false },
-    'old-plans': { type: 'boolean', default: false },
-    'quorum-by-strikes': { type: 'boolean', default: false },
+    large: { type: 'boolean', default: false },
+    fault: { type: 'string' },
   },
 })
 const seeds = values.seed
   ? [Number(values.seed)]
   : Array.from({ length: Number(values.seeds) }, (_, i) => i + Number(values.from))
-const flag = (['quorum-by-strikes', 'old-plans'] as const).find((name) => values[name])
-const rules = flag ?? 'current'
+const fault = PLANTED_FAULTS.find((name) => name === values.fault)
+if (fault !== values.fault) throw new Error(`--fault must be one of ${PLANTED_FAULTS.join(', ')}`)
+const options = { fault, isLarge: values.large, hasDesks: !values['no-desks'] }
+const flags = `${values.large ? ' --large' : ''}${fault ? ` --fault ${fault}` : ''}`
 const ends: string[] = []
 const events: string[] = []
 const findings: string[] = []
-const acceptances: (readonly string[])[] = []
+const acceptances: ReturnType<typeof describeAcceptances>[] = []
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`)
@@ -48,24 +52,28 @@ function printCounts(heading: string, lines: readonly string[]): void {
 await tryEnableNativeHasher()
 await inTemporaryDirectory(async (folder) => {
   for (const seed of seeds) {
-    const run = await withMemoized(() => runTown(seed, rules, folder, { hasDesks: !values['no-desks'] }))
+    const hasListener = options.hasDesks || seed % 10 === 0
+    const run = await withMemoized(() => runTown(seed, folder, { ...options, hasListener }))
     ends.push(run.isFault ? `FAULT: ${run.end}` : run.end)
     events.push(...run.town.events)
-    findings.push(...run.town.warnings.listFindings())
-    acceptances.push(run.town.warnings.listAcceptances())
+    findings.push(...run.town.warnings.findings)
+    acceptances.push(describeAcceptances(run.town))
     if (values.seed) printStory(run)
     if (seed % 100 === 0) print(`${seed} seeds`)
     if (!run.isFault) continue
     process.exitCode = 1
     print(`${run.end} (${[...run.town.events].join(', ')})`)
-    print(`  npm run town -- --seed ${seed}${flag ? ` --${flag}` : ''}`)
+    print(`  npm run town -- --seed ${seed}${flags}`)
   }
 })
 printCounts('Seeds with', events)
 printCounts('Findings', findings)
-const accepting = acceptances.filter((kinds) => kinds.length > 0)
 printCounts(
-  `${accepting.length} of ${seeds.length} seeds needed an accepted disclosure, for`,
-  accepting.flat(),
+  'Districts, by the acceptances that they needed',
+  acceptances.flatMap(({ districts }) => districts),
+)
+printCounts(
+  'Whole votes, by the acceptances that they needed',
+  acceptances.flatMap(({ votes }) => votes),
 )
 printCounts('Ends', ends)

@@ -1,4 +1,4 @@
-/** Runs the real ledger for the town, with a trustee, and serves it to the real client. */
+/** Runs the real ledger for the town, and serves it to the real client. */
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
@@ -19,11 +19,10 @@ import { aHub, aPeer, type PeerView, viewOf } from '../../support/client/certifi
 import { createClient } from '../../support/client/client.ts'
 import { RecordedChain } from '../../support/client/listeners.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
-import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { buildBlock } from '../../support/ledger/plain-transactions.ts'
 
 export const MINUTE_MS = 60_000
-export const TRUSTEE = 'validator 1'
+export const TRUSTEE = 'trustee 1'
 const BLOCK_MS = 100
 
 export class TownNetwork {
@@ -33,10 +32,17 @@ export class TownNetwork {
   readonly overheard: Transaction[] = []
   #view: PeerView | undefined
 
-  constructor() {
-    const genesis = ledger.aGenesis({ noticeBlocks: 2, heartbeatMs: 10 * MINUTE_MS })
+  constructor(protocolVersion: number) {
+    const genesis = ledger.aGenesis({
+      protocolVersion,
+      trustees: [ledger.aTrustee(TRUSTEE)],
+      noticeBlocks: 2,
+      heartbeatMs: 10 * MINUTE_MS,
+    })
     this.chain = ledger.aChain(genesis)
     this.recorded = new RecordedChain(this.chain)
+    // A client needs a certified block.
+    this.block([])
   }
 
   get time(): number {
@@ -91,15 +97,6 @@ export class TownNetwork {
     this.block([], this.time + durationMs)
   }
 
-  /** Lets the trustee decrypt whatever the ledger hands to it, without checks of its own. */
-  decrypt(uuid: string): void {
-    const { chain } = this
-    const isDue = (): boolean => this.record(uuid).phase === 'decrypting'
-    if (!isDue()) return
-    if (this.record(uuid).mixing === undefined) this.block([ledger.aDecryption(chain, uuid, TRUSTEE)])
-    for (const work of [aShuffle, aLongDecryption]) if (isDue()) this.block(work(chain, uuid, TRUSTEE))
-  }
-
   async connect(): Promise<NetworkConnection> {
     const { hub, transport } = await aHub()
     const view = (): PeerView => {
@@ -114,10 +111,16 @@ export class TownNetwork {
     const trust = { genesis: this.chain.genesis, networkId: this.chain.networkId }
     const client = createClient({ trust, peers: [peer.address] }, { transport })
     // Reads take most of a seed's time. A transaction is final at once here, so nothing has to be awaited.
-    const election = memoizeByKey(
-      (uuid: string) => client.election(uuid),
-      (uuid) => `${uuid} ${this.time}`,
-    )
-    return { trust, transport, client: { ...client, election, waitFor: election } }
+    const keyOf = (uuid = ''): string => `${uuid} ${this.time}`
+    const election = memoizeByKey((uuid: string) => client.election(uuid), keyOf)
+    const remembering = {
+      election,
+      waitFor: election,
+      acts: memoizeByKey((uuid: string) => client.acts(uuid), keyOf),
+      governance: memoizeByKey(() => client.governance(), keyOf),
+      genesis: memoizeByKey(() => client.genesis(), keyOf),
+      transaction: memoizeByKey((id: Uint8Array) => client.transaction(id)),
+    }
+    return { trust, transport, client: { ...client, ...remembering } }
   }
 }

@@ -1,11 +1,11 @@
 /**
- * Works out votes from public figures, by trying all choices. This file knows nothing of psephos.
+ * Works out subtotals from public figures, by brute force. This file knows nothing of psephos.
  *
  * The observer knows each voter's weight, and whose ballots a figure covers. If the clerks have miscounted,
- * it also knows the kind of the slip, but not whose ballot slipped.
+ * it also knows the kind of the slip, but not whose ballot slipped. Voters of one weight whom the same figures
+ * cover are a class. They can swap their choices unnoticed, so the search tries only how many chose what.
  */
 import { strict as assert } from 'node:assert'
-import type { PersonChoice } from './people.ts'
 
 export type CountingSlip =
   'a ballot left in the box' | 'a ballot counted twice' | 'a ballot on the wrong pile'
@@ -14,8 +14,6 @@ export interface ObservedBallot {
   /** Names the voter and the ballot box. A ballot that a copy keeps has the same id there. */
   readonly id: string
   readonly weight: number
-  /** The index of the true choice. It only serves to check the observer's conclusions. */
-  readonly truth: number
 }
 
 /** Paper totals, or the result of the online ballots. */
@@ -26,38 +24,73 @@ export interface PublicFigure {
   readonly slip?: CountingSlip | undefined
 }
 
-/** The simplest way to learn a vote. A difference needs several figures, and perhaps the weights, too. */
-export type LeakSource = 'a unanimous count' | 'a weight' | 'a difference'
-
-export interface LearnedVote {
-  readonly id: string
-  readonly source: LeakSource
+export interface LearnedSubtotal {
+  readonly ids: readonly string[]
+  /** How many of these voters made each choice. */
+  readonly counts: readonly number[]
+  /** The simplest way to learn it. A difference needs several figures, and perhaps the weights, too. */
+  readonly source: 'a small count' | 'a weight' | 'a difference'
 }
+
+interface VoterClass {
+  readonly ids: readonly string[]
+  readonly weight: number
+  readonly coveredBy: readonly number[]
+}
+
+/** What the figures would be without their slips, and the choices of the ballots that slipped. */
+interface Reading {
+  readonly sums: readonly (readonly number[])[]
+  readonly slipped: readonly (readonly [VoterClass, choice: number])[]
+}
+
+/** How many voters of each class made each choice. */
+type Explanation = readonly (readonly number[])[]
+
+const ENOUGH_VOTERS = 10
 
 export class TownObserver {
   readonly #figures: PublicFigure[] = []
-  readonly #known = new Set<string>()
+  readonly #accepted = new Set<string>()
 
-  /** Notes a figure, and returns the votes that follow from it and were secret before. */
-  read(figure: PublicFigure): readonly LearnedVote[] {
-    if (this.#figures.some((other) => JSON.stringify(other) === JSON.stringify(figure))) return []
+  /** Notes that subtotals of these ballots may be known. */
+  accept(ids: readonly string[]): void {
+    for (const id of ids) this.#accepted.add(id)
+  }
+
+  /** Notes a figure. Returns a subtotal of under ten voters that follows from it, and is not accepted. */
+  read(figure: PublicFigure): LearnedSubtotal | undefined {
+    if (this.#figures.some((other) => JSON.stringify(other) === JSON.stringify(figure))) return undefined
     this.#figures.push(figure)
 
-    const fromFigure = deduceVotes([figure])
+    const alone = this.#findSubtotal([figure])
+    if (alone)
+      return { ...alone, source: alone.ids.length === figure.ballots.length ? 'a small count' : 'a weight' }
     const connected = selectConnected(this.#figures, figure)
-    const fromAll = connected.length > 1 ? deduceVotes(connected) : fromFigure
-    const learned = fromAll.filter((id) => !this.#known.has(id))
-    for (const id of learned) this.#known.add(id)
-
-    const isUnanimous = figure.sums.filter((sum) => sum > 0).length === 1
-    const direct = isUnanimous ? 'a unanimous count' : 'a weight'
-    return learned.map((id) => ({ id, source: fromFigure.includes(id) ? direct : 'a difference' }))
+    const joint = connected.length > 1 ? this.#findSubtotal(connected) : undefined
+    return joint && { ...joint, source: 'a difference' }
   }
-}
 
-/** Returns the index of a choice among all possible ones. */
-export function indexOfChoice(choices: readonly PersonChoice[], choice: PersonChoice): number {
-  return choices.findIndex((other) => other.join() === choice.join())
+  /** Finds classes with under ten voters in all, whose count is the same in every explanation of the figures. */
+  #findSubtotal(figures: readonly PublicFigure[]): Omit<LearnedSubtotal, 'source'> | undefined {
+    const classes = listClasses(figures)
+    const small = classes.filter(({ ids }) => ids.length < ENOUGH_VOTERS)
+    const isSecret = ({ ids }: VoterClass): boolean => ids.some((id) => !this.#accepted.has(id))
+    if (!small.some(isSecret)) return undefined
+
+    const others = classes.filter((one) => !small.includes(one))
+    const explanations = listReadings(figures, classes).flatMap((reading) => explain(reading, small, others))
+    assert.ok(explanations.length > 0, 'no choices explain the public figures')
+
+    for (const group of listGroups(small, ENOUGH_VOTERS - 1).filter((one) => one.some(isSecret))) {
+      const count = (explanation: Explanation): readonly number[] =>
+        group.map((one) => explanation[small.indexOf(one)]!).reduce((a, b) => a.map((n, i) => n + b[i]!))
+      const counts = count(explanations[0]!)
+      if (explanations.every((other) => count(other).join() === counts.join()))
+        return { ids: group.flatMap(({ ids }) => ids), counts }
+    }
+    return undefined
+  }
 }
 
 /** Returns the figures that share ballots with this one, also by way of others. */
@@ -72,59 +105,91 @@ function covers({ ballots }: PublicFigure, { id }: ObservedBallot): boolean {
   return ballots.some((other) => other.id === id)
 }
 
-/** Returns the ids of the ballots that have the same choice in every explanation of all figures. */
-function deduceVotes(figures: readonly PublicFigure[]): readonly string[] {
-  // Ballots of one kind can swap their choices unnoticed, so the search gives them ascending choices only.
-  const ballots = [
-    ...new Map(figures.flatMap((figure) => figure.ballots).map((one) => [one.id, one])).values(),
-  ]
-    .map((ballot) => {
-      const coveredBy = figures.flatMap((figure, i) => (covers(figure, ballot) ? i : []))
-      return { ...ballot, coveredBy, kind: `${ballot.weight} in ${coveredBy}`, choice: 0 }
-    })
-    .sort((a, b) => b.weight - a.weight || a.kind.localeCompare(b.kind))
-  const possible = new Map(ballots.map(({ kind }) => [kind, new Set<number>()]))
-  const rests = figures.map(({ sums }) => [...sums])
-  const members = figures.map((_, i) => ballots.filter(({ coveredBy }) => coveredBy.includes(i)))
-
-  const search = (index: number): void => {
-    const ballot = ballots[index]
-    if (ballot === undefined) {
-      if (figures.every(({ slip }, i) => isExplained(rests[i]!, slip, members[i]!)))
-        for (const { kind, choice } of ballots) possible.get(kind)!.add(choice)
-      return
-    }
-
-    const { kind, weight, coveredBy } = ballot
-    const first = ballots[index - 1]?.kind === kind ? ballots[index - 1]!.choice : 0
-    for (let choice = first; choice < rests[0]!.length; choice++) {
-      ballot.choice = choice
-      for (const i of coveredBy) rests[i]![choice]! -= weight
-      // A slip can hide one ballot at most, and the first is the heaviest.
-      const fits = (i: number): boolean => rests[i]![choice]! >= (figures[i]!.slip ? -ballots[0]!.weight : 0)
-      if (coveredBy.every(fits)) search(index + 1)
-      for (const i of coveredBy) rests[i]![choice]! += weight
-    }
-  }
-  search(0)
-
-  for (const { id, kind, truth } of ballots)
-    assert.ok(possible.get(kind)!.has(truth), `the public figures exclude the true choice of ${id}`)
-  return ballots.filter(({ kind }) => possible.get(kind)!.size === 1).map(({ id }) => id)
+/** Lists first the classes that most figures cover, because they have the fewest possible counts. */
+function listClasses(figures: readonly PublicFigure[]): readonly VoterClass[] {
+  const ballots = new Map(figures.flatMap((figure) => figure.ballots).map((one) => [one.id, one]))
+  const covering = (ballot: ObservedBallot): readonly number[] =>
+    figures.flatMap((figure, i) => (covers(figure, ballot) ? i : []))
+  return [...Map.groupBy(ballots.values(), (ballot) => `${ballot.weight} in ${covering(ballot)}`).values()]
+    .map((alike) => ({
+      ids: alike.map(({ id }) => id),
+      weight: alike[0]!.weight,
+      coveredBy: covering(alike[0]!),
+    }))
+    .sort((a, b) => b.coveredBy.length - a.coveredBy.length || b.weight - a.weight)
 }
 
-/** Whether the slip of one ballot accounts for the rest of a figure, after all its ballots are subtracted. */
-function isExplained(
-  rest: readonly number[],
-  slip: CountingSlip | undefined,
-  ballots: readonly { readonly weight: number; readonly choice: number }[],
-): boolean {
-  const changed = rest.filter((sum) => sum !== 0).length
-  if (slip === undefined) return changed === 0
+/** Lists all sets of these classes with at most so many voters, the empty one included. */
+function listGroups([first, ...others]: readonly VoterClass[], most: number): readonly VoterClass[][] {
+  if (first === undefined) return [[]]
+  const withFirst = first.ids.length <= most ? listGroups(others, most - first.ids.length) : []
+  return [...withFirst.map((group) => [first, ...group]), ...listGroups(others, most)]
+}
 
-  return ballots.some(({ weight, choice }) => {
-    if (slip === 'a ballot left in the box') return changed === 1 && rest[choice] === -weight
-    if (slip === 'a ballot counted twice') return changed === 1 && rest[choice] === weight
-    return changed === 2 && rest[choice] === -weight && rest.includes(weight)
-  })
+/** Tries each class and choice for the ballot that has slipped in a figure. */
+function listReadings(figures: readonly PublicFigure[], classes: readonly VoterClass[]): readonly Reading[] {
+  let readings: readonly Reading[] = [{ sums: figures.map(({ sums }) => sums), slipped: [] }]
+  for (const [index, { sums, slip }] of figures.entries()) {
+    if (slip === undefined) continue
+    const choices = [...sums.keys()]
+    const undo = (weight: number, choice: number): readonly (readonly number[])[] => {
+      if (slip === 'a ballot counted twice') return [sums.with(choice, sums[choice]! - weight)]
+      const added = sums.with(choice, sums[choice]! + weight)
+      if (slip === 'a ballot left in the box') return [added]
+      return choices.flatMap((pile) => (pile === choice ? [] : [added.with(pile, sums[pile]! - weight)]))
+    }
+    const covered = classes.filter(({ coveredBy }) => coveredBy.includes(index))
+    const ballots = covered.flatMap((one) => choices.map((choice) => [one, choice] as const))
+    readings = readings.flatMap((reading) =>
+      ballots.flatMap((ballot) =>
+        undo(ballot[0].weight, ballot[1]).map((right) => ({
+          sums: reading.sums.with(index, right),
+          slipped: [...reading.slipped, ballot],
+        })),
+      ),
+    )
+  }
+  return readings
+}
+
+/** Lists all counts of the `small` classes with which some counts of the `others` give the figures. */
+function explain(
+  { sums, slipped }: Reading,
+  small: readonly VoterClass[],
+  others: readonly VoterClass[],
+): readonly Explanation[] {
+  const classes = [...small, ...others]
+  const known = new Map<string, readonly Explanation[]>()
+
+  const search = (index: number, rests: Reading['sums']): readonly Explanation[] => {
+    const one = classes[index]
+    if (one === undefined) return rests.flat().every((rest) => rest === 0) ? [[]] : []
+    const key = `${index} ${rests}`
+    if (known.has(key)) return known.get(key)!
+
+    const { ids, weight, coveredBy } = one
+    const limits = rests[0]!.map((_, choice) =>
+      Math.floor(Math.min(...coveredBy.map((i) => rests[i]![choice]!)) / weight),
+    )
+    const found: Explanation[] = []
+    for (const counts of splitVoters(ids.length, limits)) {
+      if (slipped.some(([of, choice]) => of === one && counts[choice] === 0)) continue
+      const left = rests.map((rest, i) =>
+        coveredBy.includes(i) ? rest.map((sum, choice) => sum - weight * counts[choice]!) : rest,
+      )
+      for (const tail of search(index + 1, left)) found.push(index < small.length ? [counts, ...tail] : [])
+      if (index >= small.length && found.length > 0) break
+    }
+    known.set(key, found)
+    return found
+  }
+  return search(0, sums)
+}
+
+/** Yields all ways to split so many voters among the choices, with at most `limits` for each. */
+function* splitVoters(voters: number, [limit, ...limits]: readonly number[]): Generator<readonly number[]> {
+  if (limit === undefined) return yield []
+  const room = limits.reduce((sum, other) => sum + other, 0)
+  for (let here = Math.max(0, voters - room); here <= Math.min(voters, limit); here++)
+    for (const rest of splitVoters(voters - here, limits)) yield [here, ...rest]
 }

@@ -7,12 +7,17 @@ export type TownContest = 'motion' | 'mayor' | 'ranking'
 export type PersonChoice = readonly number[]
 
 export interface Townsperson {
-  readonly name: string
+  /** The spelling on the town's present list. */
+  name: string
   readonly weight: number
   /** The last ballot for which the person got a receipt. */
   online?: PersonChoice | undefined
   /** The person's ballot in the ballot box. It replaces the online one. */
   paper?: PersonChoice | undefined
+  /** Whether the person got a paper ballot, and left with it. */
+  tookHome?: boolean
+  /** Whether the person turned out not to be eligible. The town's list still has the name. */
+  isRemoved?: boolean
 }
 
 export interface PersonVote {

@@ -8,19 +8,37 @@ import type { TownContest } from './people.ts'
  */
 export type ClerkTemper = 'careful' | 'heedful' | 'hasty'
 
-/** One vote each; one to three votes; or one or two votes, and a hundred for one person. */
-export type TownWeights = 'equal' | 'small' | 'large-holder'
+export type TownWeights = 'equal' | 'classes' | 'large-holder' | 'flats'
+
+/** What earlier releases did wrong. README.md describes each. */
+export const PLANTED_FAULTS = [
+  'refused-recount',
+  'inferred-invalid',
+  'small-subtotals',
+  'lost-voter',
+  'dead-key',
+  'quorum-by-strikes',
+] as const
+
+export type PlantedFault = (typeof PLANTED_FAULTS)[number]
+
+export interface TownOptions {
+  readonly fault?: PlantedFault | undefined
+  /** Whether each ward has 200 or more equal voters, who do not rank. */
+  readonly isLarge?: boolean
+}
 
 export interface TownSetting {
-  /** Whether a quorum counts strikes instead of paper ballots, as in release 0.7. The checks must find that. */
-  readonly hasQuorumByStrikes: boolean
-  /** Whether plans only warn and the trustee does not wait, as in release 0.9. The observer must find a leak. */
-  readonly hasOldPlans: boolean
+  readonly fault: PlantedFault | undefined
+  readonly version: 6 | 7
   readonly contest: TownContest
-  readonly wards: number
+  /** The number of people in each ward. */
+  readonly sizes: readonly number[]
   readonly weights: TownWeights
   /** The number of people who must vote in all wards together, or 0. */
   readonly quorum: number
+  /** Whether the town's law counts every ballot, so that the draft accepts all disclosures. */
+  readonly countsEveryBallot: boolean
   /** Whether the draft is the desk's, or a file with `paper: true`, whose count has a deadline. */
   readonly draftedBy: 'desk' | 'file'
   /** Two registrars must sign. */
@@ -30,24 +48,30 @@ export interface TownSetting {
   readonly temper: ClerkTemper
 }
 
-/** The rules of a run: today's, or faulty earlier ones. */
-export type TownRules = 'current' | 'quorum-by-strikes' | 'old-plans'
+/** About this share of the people votes, so that single ballots often decide the quorum. */
+const QUORUM_SHARE = 0.75
 
-/** About as many of a ward's twelve people vote, so that single ballots often decide the quorum. */
-const QUORUM_PER_WARD = 9
-
-export function drawSetting(dice: Dice, rules: TownRules): TownSetting {
-  const contest = dice.chance(0.1) ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
+export function drawSetting(dice: Dice, { fault, isLarge = false }: TownOptions): TownSetting {
+  const contest = dice.chance(0.08) && !isLarge ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
+  const unequal = dice.pick(['classes', 'classes', 'large-holder', 'flats'] as const)
+  const weights = dice.chance(0.3) && contest !== 'ranking' && !isLarge ? unequal : 'equal'
+  const usual = weights === 'classes' ? [40, 60, 60] : [12, 20, 30, 40, 60]
+  const sizes = Array.from({ length: dice.pick([1, 2, 2, 3]) }, () =>
+    dice.pick(isLarge ? [200, 200, 300, 400] : usual),
+  )
+  const people = sizes.reduce((sum, size) => sum + size)
   const registrars = dice.pick([2, 3] as const)
-  const wards = dice.pick([1, 2, 2, 3])
-  const unequal = dice.fork('weights').pick(['small', 'large-holder'] as const)
+  const isOld = dice.chance(0.15) && !isLarge
+
   return {
-    hasQuorumByStrikes: rules === 'quorum-by-strikes',
-    hasOldPlans: rules === 'old-plans',
+    fault,
+    // The ledger of version 7 would seal small tallies by itself.
+    version: isOld || fault === 'small-subtotals' ? 6 : 7,
     contest,
-    wards,
-    quorum: dice.fork('quorum').chance(0.3) ? QUORUM_PER_WARD * wards : 0,
-    weights: contest !== 'ranking' && dice.chance(0.2) ? unequal : 'equal',
+    sizes,
+    weights,
+    quorum: dice.chance(0.3) ? Math.round(QUORUM_SHARE * people) : 0,
+    countsEveryBallot: dice.chance(0.05) && !isLarge,
     draftedBy: dice.chance(0.75) ? 'desk' : 'file',
     registrars,
     hasCheat: registrars === 3 && dice.chance(0.5),

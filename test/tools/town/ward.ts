@@ -1,18 +1,26 @@
-/** Drafts the wards' elections, makes their codes, and casts ballots. Seeds share codes and ballots. */
+/** Drafts the wards' elections, makes their codes, and casts ballots. Seeds share codes and ciphertexts. */
 import { strict as assert } from 'node:assert'
-import { join } from 'node:path'
-import type { ListedVoter } from '../../../apps/office/importing/voters/voter-list.ts'
-import { entriesOf, writeCodeSet } from '../../../apps/office/register/codes/credentials.ts'
+import { mkdtemp, readFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { orFail } from '../../../apps/office/base/error.ts'
+import { readVoterList } from '../../../apps/office/importing/voters/voter-list.ts'
+import type { VotersFile } from '../../../apps/office/importing/voters/voters-file.ts'
+import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
+import { writeCodeSet } from '../../../apps/office/register/codes/credentials.ts'
+import {
+  credentialsIn,
+  loadAllCodes,
+  readCredentials,
+} from '../../../apps/office/register/codes/credentials-file.ts'
 import { pointsFor } from '../../../apps/office/register/codes/issue.ts'
-import { readRoll } from '../../../apps/office/register/codes/roll.ts'
 import { newSpares } from '../../../apps/office/register/codes/spare-lines.ts'
-import { toHex } from '../../../core/base/index.ts'
+import { toHex, utf8 } from '../../../core/base/index.ts'
 import {
   type AnyQuestion,
   createCredential,
   createUuid,
   credentialSecret,
-  type RollEntry,
+  publicCredential,
 } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import type { Provisions, QuestionRule } from '../../../core/election/rules/index.ts'
@@ -26,7 +34,8 @@ import {
 import { memoizeByKey } from '../../support/basics/memoized-arithmetic.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
-import { MINUTE_MS, type TownNetwork, TRUSTEE } from './network.ts'
+import { MINUTE_MS, type TownNetwork } from './network.ts'
+import type { CountingSlip } from './observer.ts'
 import {
   MIN_ONLINE_BALLOTS,
   type PersonChoice,
@@ -36,50 +45,75 @@ import {
   type Townsperson,
 } from './people.ts'
 import type { TownSetting, TownWeights } from './setting.ts'
+import type { TownTrustee } from './trustee.ts'
 
 /** How long a count with a deadline waits for its release. */
 export const RELEASE_MS: number = 30 * MINUTE_MS
-const PEOPLE = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus', 'Hana', 'Ines', 'Jon', 'Kim', 'Lou']
+const FIRST_NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eva', 'Finn', 'Gus', 'Hana', 'Ines', 'Jon']
 const CANDIDATES = ['Voss', 'Haddad', 'Okafor']
-const SPARES = 3
+const AREAS = [54, 61, 68, 75, 97, 120]
+/** Each weight gets a spare, so that any person can get a new letter. */
+const SPARES = AREAS.length + 1
+
+/** The paper ballots as the clerks type them. */
+export interface TypedTotals {
+  readonly votes: readonly PersonVote[]
+  readonly slip?: CountingSlip | 'swapped columns' | 'a lost digit'
+}
 
 /** A ward's present election, and the clerks' own notes on it. */
 export interface TownWard {
   readonly uuid: string
   readonly people: readonly Townsperson[]
   readonly codes: Codes
+  /** The code of each person on the roll. */
+  readonly ownCodes: ReadonlyMap<Townsperson, Code>
   /** The ward's election that this one corrects. */
   readonly original?: TownWard
   /** Names the ballot box, by the first election that used it. A copy may keep the box of its original. */
   readonly box: string
   /** The number of the spare letter that a person got. */
   readonly letters: Map<Townsperson, number>
-  /** The number of ballots that each code has cast. */
-  readonly casts: Map<string, number>
   /** The people whose strikes the clerks have signed, and not taken back. */
   readonly struck: Set<Townsperson>
   /** The paper ballots of people who are not on the roll, and so cannot be struck off. */
   readonly offRoll: PersonVote[]
+  /** All totals that have been public, also in the originals. */
+  readonly published: TypedTotals[]
+  /** The clerks' latest count of the box, also if psephos has refused it. */
+  typed?: TypedTotals
   /** The paper ballots in the totals that the clerks have signed. */
   stated?: readonly PersonVote[]
-  /** Whether `stated` lacks ballots, because psephos has refused to show their votes. */
+  /** Those of them that are not sealed. */
+  counted?: readonly PersonVote[]
+  /** Whether `stated` lacks ballots, because psephos has refused to show their votes. Only version 6 does. */
   isHeldBack?: boolean
+  /** Whether letters have come since the first totals, and since the last acceptance. */
+  hasNewLetters?: boolean
+  /** Whether the draft or the roll has accepted all disclosures. */
+  countsEveryBallot: boolean
 }
 
-/** The codes of the people and then of the spares, and the paths of their files. */
-interface Codes {
-  readonly voters: readonly ListedVoter[]
-  readonly secrets: readonly string[]
-  readonly entries: readonly RollEntry[]
-  readonly spares: readonly number[]
-  readonly rollHash: Uint8Array
+interface Code {
+  readonly secret: bigint
+  readonly credential: Uint8Array
+}
+
+export interface CodeFiles {
   readonly register: string
   readonly roll: string
+}
+
+interface Codes extends CodeFiles {
+  readonly byName: ReadonlyMap<string, Code>
+  readonly spares: readonly Code[]
 }
 
 /** What drafts need. `folder` gets the registers. */
 export interface DraftingContext {
   readonly network: TownNetwork
+  readonly connection: NetworkConnection
+  readonly trustee: TownTrustee
   readonly setting: TownSetting
   readonly folder: string
 }
@@ -102,13 +136,17 @@ function ruleOf({ contest }: TownSetting): QuestionRule {
   return { kind: 'motion', yes: 0, no: 1, majorities: [half] }
 }
 
-function draftOf({ network, setting }: DraftingContext, original?: ElectionRecord): AccompaniedDraft {
+async function buildDraft(
+  { network, connection, trustee, setting }: DraftingContext,
+  original?: ElectionRecord,
+): Promise<AccompaniedDraft> {
+  trustee.mayRotateBefore('a draft')
   const reconciles = setting.draftedBy === 'desk'
   const provisions: Provisions = {
     spares: SPARES,
     paper: true,
     release: true,
-    leastBallots: MIN_ONLINE_BALLOTS,
+    ...(!setting.countsEveryBallot && { leastBallots: MIN_ONLINE_BALLOTS }),
     ...(reconciles ? { reconcile: true } : { releaseMs: RELEASE_MS }),
   }
   const quorum = setting.quorum > 0 && { quorum: { counts: 'people', needs: setting.quorum } as const }
@@ -121,87 +159,101 @@ function draftOf({ network, setting }: DraftingContext, original?: ElectionRecor
       ...(original && { name: original.draft.name }),
       questions: [QUESTIONS[setting.contest]],
       registrars: original ? registrarsOf(original) : ledger.aDraft().registrars.slice(0, setting.registrars),
-      mandatoryTrustees: [ledger.aTrustee(TRUSTEE)],
+      mandatoryTrustees: await trustee.fetchParties(connection.client),
       opensAt,
       closesAt: opensAt + 40 * MINUTE_MS,
     },
   )
 }
 
-/** A ward has no more different weights than spares, so that each person can get a spare. */
 const WEIGHTS: Readonly<Record<TownWeights, (place: number) => number>> = {
   equal: () => 1,
-  small: (place) => 1 + (place % 3),
-  'large-holder': (place) => (place === 0 ? 100 : 1 + (place % 2)),
+  classes: (place) => (place % 2 === 0 ? 1 : 3),
+  'large-holder': (place) => (place === 0 ? 25 : 1),
+  flats: (place) => AREAS[place % AREAS.length]!,
 }
 
-function peopleOf(weights: TownWeights): readonly Townsperson[] {
-  return PEOPLE.map((name, i) => ({ name, weight: WEIGHTS[weights](i) }))
+function peopleOf(weights: TownWeights, size: number): readonly Townsperson[] {
+  return Array.from({ length: size }, (_, i) => ({
+    name: `${FIRST_NAMES[i % 10]} Meier ${Math.floor(i / 10) + 1}`,
+    weight: WEIGHTS[weights](i),
+  }))
 }
 
-const codesFor = memoizeByKey(async (folder: string, uuid: string, weights: TownWeights): Promise<Codes> => {
-  const voters = peopleOf(weights).map(({ name, weight }) => ({ name, weight: BigInt(weight) }))
+/** Returns the town's present list of these people. It has only names, and weights if they differ. */
+export function listOf(people: readonly Townsperson[]): VotersFile {
+  const isWeighted = people.some(({ weight }) => weight !== 1)
+  const lines = [{ name: 'name', weight: 'weight' }, ...people].map(({ name, weight }) =>
+    isWeighted ? `${name},${weight}` : name,
+  )
+  return { ...orFail(readVoterList(utf8(lines.join('\n')))), path: 'voters.csv' }
+}
+
+const codesFor = memoizeByKey(async (folder: string, uuid: string, weights: TownWeights, size: number) => {
+  const { voters, isWeighted } = listOf(peopleOf(weights, size))
   const lines = [...voters, ...newSpares(voters, SPARES)]
   const secrets = lines.map((_, i) => createCredential(ledger.seededRandom(`code ${i}`)))
-  const made = pointsFor(uuid, secrets)
-  const table = { voters: lines, isWeighted: weights !== 'equal', headings: {}, otherColumns: [] }
+  const table = { voters: lines, isWeighted, headings: {}, otherColumns: [] }
+  const out = await mkdtemp(join(folder, 'codes-'))
   const options = { election: uuid, listOnly: true }
-  const files = await writeCodeSet(join(folder, `${uuid}-${weights}`), table, made, options)
-  const { spares = [], hash: rollHash } = await readRoll(files.roll)
-  return { ...files, voters, secrets, entries: entriesOf(lines, made), spares, rollHash }
+  return loadCodes(uuid, await writeCodeSet(out, table, pointsFor(uuid, secrets), options))
 })
 
-const keysFor = memoizeByKey(
-  (networkId: Uint8Array, draft: AccompaniedDraft) =>
-    [ledger.mandatoryCommitmentBy, ledger.mandatoryKeyBy].map((step) => step(networkId, draft, TRUSTEE)),
-  (networkId, { uuid }) => toHex(networkId) + uuid,
-)
+/** Reads the letters that lie beside a register. */
+async function loadCodes(uuid: string, { register, roll }: CodeFiles): Promise<Codes> {
+  const holders = orFail(readCredentials(await readFile(await credentialsIn(dirname(register)))))
+  const codes = (await loadAllCodes(dirname(register))).map((code): Code => {
+    const secret = credentialSecret(uuid, code)
+    return { secret, credential: publicCredential(secret) }
+  })
+  const byName = new Map(holders.map(({ name }, i) => [name, codes[i]!]))
+  return { register, roll, byName, spares: codes.slice(holders.length) }
+}
 
-async function wardOf(
-  { folder, setting }: DraftingContext,
+function wardOf(
+  { setting }: DraftingContext,
   uuid: string,
   people: readonly Townsperson[],
-): Promise<TownWard> {
-  const codes = await codesFor(folder, uuid, setting.weights)
+  codes: Codes,
+): TownWard {
+  const holders = people.filter(({ name }) => codes.byName.has(name))
   return {
     uuid,
     box: uuid,
     people,
     codes,
+    ownCodes: new Map(holders.map((person) => [person, codes.byName.get(person.name)!])),
     letters: new Map(),
-    casts: new Map(),
     struck: new Set(),
     offRoll: [],
+    published: [],
+    countsEveryBallot: setting.countsEveryBallot,
   }
 }
 
-function publish({ network }: DraftingContext, drafts: readonly AccompaniedDraft[]): void {
-  const { chain } = network
-  assert.deepEqual(network.block(drafts.map((draft) => draftBy(chain, draft))), [])
-  assert.deepEqual(network.block(drafts.flatMap((draft) => keysFor(chain.networkId, draft))), [])
+function publish({ network, trustee }: DraftingContext, drafts: readonly AccompaniedDraft[]): void {
+  const published = network.block(drafts.map((draft) => draftBy(network.chain, draft)))
+  assert.deepEqual(published, [], 'dead end: a draft is refused')
+  trustee.mayRotateBefore('a key ceremony')
+  trustee.holdCeremonies(drafts)
 }
 
-/** Publishes the town's election with its keys and signed rolls. */
+/** Publishes the town's elections with their keys. The clerks must still sign the rolls. */
 export async function draftWards(place: DraftingContext): Promise<TownWard[]> {
-  const { network, setting } = place
-  const { networkId } = network.chain
-  const electorates = Array.from({ length: setting.wards }, (_, i) => `Ward ${i + 1}`)
-  const plain = electorates.map(() => draftOf(place))
+  const { network, setting, folder } = place
+  const { sizes, weights } = setting
+  const poll = { poll: 'Town', electorates: sizes.map((_, i) => `Ward ${i + 1}`) }
+  const plain = Array<AccompaniedDraft>(sizes.length).fill(await buildDraft(place))
   const drafts =
     plain.length === 1
       ? plain
-      : pollDrafts(networkId, ledger.keyOf('administrator 1'), { poll: 'Town', electorates }, plain).drafts
+      : pollDrafts(network.chain.networkId, ledger.keyOf('administrator 1'), poll, plain).drafts
   publish(place, drafts)
-  const wards = await Promise.all(drafts.map(({ uuid }) => wardOf(place, uuid, peopleOf(setting.weights))))
-  const rolls = wards.flatMap(({ uuid, codes: { entries, rollHash, spares } }, i) => [
-    ...ledger.aPreparation(networkId, drafts[i]!, entries, setting.weights !== 'equal').chunks,
-    ...['registrar 1', 'registrar 2'].map((name) => {
-      const body = { uuid, registrar: ledger.keyOf(name), rollHash, spares, step: 0 }
-      return ledger.signed(networkId, { kind: 'rollSignature', ...body }, name)
-    }),
-  ])
-  assert.deepEqual(network.block(rolls), [])
-  return wards
+  return Promise.all(
+    drafts.map(async ({ uuid }, i) =>
+      wardOf(place, uuid, peopleOf(weights, sizes[i]!), await codesFor(folder, uuid, weights, sizes[i]!)),
+    ),
+  )
 }
 
 /** Publishes the corrected copy of a ward's election. The clerks must still sign its roll. */
@@ -209,11 +261,32 @@ export async function draftCopy(
   place: DraftingContext,
   original: TownWard,
   keepsPaper: boolean,
+  makeCodes: (uuid: string) => Promise<CodeFiles>,
 ): Promise<TownWard> {
-  const draft = draftOf(place, place.network.record(original.uuid))
+  const draft = await buildDraft(place, place.network.record(original.uuid))
   publish(place, [draft])
-  const copy = await wardOf(place, draft.uuid, original.people)
-  return { ...copy, original, box: keepsPaper ? original.box : copy.box }
+  const { uuid } = draft
+  const { people, published, countsEveryBallot, box, offRoll } = original
+  const copy = wardOf(place, uuid, people, await loadCodes(uuid, await makeCodes(uuid)))
+  return { ...copy, original, published, countsEveryBallot, ...(keepsPaper && { box, offRoll }) }
+}
+
+export function listEligible({ people }: TownWard): readonly Townsperson[] {
+  return people.filter(({ isRemoved }) => !isRemoved)
+}
+
+/** Lists the people whose online ballots the ledger must count. */
+export function listOnlineVoters({ people, struck }: TownWard): readonly Townsperson[] {
+  return people.filter((person) => person.online !== undefined && !struck.has(person))
+}
+
+/** Lists the paper voters who lack their strike. */
+export function listUnstruck({ people, struck }: TownWard): readonly Townsperson[] {
+  return people.filter((person) => person.paper !== undefined && !struck.has(person))
+}
+
+export function listWronglyStruck({ struck }: TownWard): readonly Townsperson[] {
+  return [...struck].filter(({ paper, tookHome }) => paper === undefined && !tookHome)
 }
 
 /** Returns the ballots in a ward's box. */
@@ -227,29 +300,29 @@ export function marksOf(contest: TownContest, choice: PersonChoice): number[] {
 }
 
 const encrypted = memoizeByKey(
-  (election: Parameters<typeof createAnyBallot>[0], secret: bigint, marks: number[], nth: number) =>
-    createAnyBallot(election, secret, [marks], ledger.seededRandom(`${secret} ${marks} ${nth}`)),
-  ({ hash }, ...others) => toHex(hash) + others.join(' '),
+  (election: Parameters<typeof createAnyBallot>[0], marks: number[]) =>
+    createAnyBallot(election, 1n, [marks], ledger.seededRandom(`${marks}`)),
+  ({ hash }, marks) => toHex(hash) + marks,
 )
 
-/** Makes a ballot with the newest letter of a person. */
+/**
+ * Makes a ballot with the newest letter of a person. Equal choices share their ciphertexts, so the proofs are
+ * not valid. The height tells a person's ballots apart.
+ */
 export function ballotOf(
-  { network, setting }: DraftingContext,
+  { network: { chain }, setting }: DraftingContext,
   ward: TownWard,
   person: Townsperson,
   choice: PersonChoice,
 ): Transaction {
   const spare = ward.letters.get(person)
-  const code = ward.codes.secrets[spare ? PEOPLE.length + spare - 1 : ward.people.indexOf(person)]!
-  const nth = (ward.casts.get(code) ?? 0) + 1
-  ward.casts.set(code, nth)
-  const secret = credentialSecret(ward.uuid, code)
-  const election = ledger.anyBeleniosOf(network.chain, ward.uuid)
-  const ballot = encrypted(election, secret, marksOf(setting.contest, choice), nth)
-  return ledger.named(network.chain.state, ledger.cast(ballot), secret)
+  const { secret, credential } = spare ? ward.codes.spares[spare - 1]! : ward.ownCodes.get(person)!
+  const shared = encrypted(ledger.anyBeleniosOf(chain, ward.uuid), marksOf(setting.contest, choice))
+  const signature = { ...shared.signature, challenge: BigInt(chain.state.head.height) }
+  return ledger.named(chain.state, ledger.cast({ ...shared, credential, signature }), secret)
 }
 
 /** Returns a person's public credential as the register has it. */
-export function credentialOf({ people, codes }: TownWard, person: Townsperson): Uint8Array {
-  return codes.entries[people.indexOf(person)]!.credential
+export function credentialOf({ ownCodes }: TownWard, person: Townsperson): Uint8Array {
+  return ownCodes.get(person)!.credential
 }

@@ -1,41 +1,29 @@
 /** Compares the warnings and acceptances of each honest signature with what the signature has done. */
 import { strict as assert } from 'node:assert'
 import type { Problem } from '../../../apps/office/base/diagnostics/problem.ts'
-import type { PaperTotals } from '../../../core/ledger/index.ts'
-import {
-  type CountingSlip,
-  indexOfChoice,
-  type LearnedVote,
-  type ObservedBallot,
-  TownObserver,
-} from './observer.ts'
-import { CHOICES, type PersonChoice, type PersonVote, type TownContest } from './people.ts'
-import type { TownSetting } from './setting.ts'
-import { type DraftingContext, marksOf, type TownWard } from './ward.ts'
+import type { PaperTotals, Transaction } from '../../../core/ledger/index.ts'
+import { type ObservedBallot, type PublicFigure, TownObserver } from './observer.ts'
+import { CHOICES, MIN_ONLINE_BALLOTS, type PersonChoice, type TownContest } from './people.ts'
+import { findStatement, isMiscount, totalsOf } from './totals.ts'
+import type { TypedTotals } from './ward.ts'
+import { boxOf, type DraftingContext, listOnlineVoters, marksOf, type TownWard } from './ward.ts'
 
-/** From so many ballots on, a unanimous box is a result like any other. */
-const LARGE_BOX = 10
 const DISCARDING = ['ballots-struck', 'has-ballot', 'ballots-cancelled', 'ballots-too-few']
 
 export interface ClerkSignature {
   readonly act: string
   /** The problems that the clerk saw. */
   readonly problems: readonly Problem[]
-  /** The elections in which the clerk has accepted a disclosure by name. */
-  readonly accepted: readonly string[]
-}
-
-/** Whether there are signatures, and each has accepted a disclosure in this election. */
-export function isAccepted(signatures: readonly ClerkSignature[], uuid: string): boolean {
-  return signatures.length > 0 && signatures.every(({ accepted }) => accepted.includes(uuid))
+  /** All that the clerk sent, also if the ledger refused it. */
+  readonly transactions: readonly Transaction[]
 }
 
 export class WarningChecker {
+  /** A line for each thing to count. */
+  readonly findings: string[] = []
   readonly #context: DraftingContext
   readonly #tell: (line: string) => void
   readonly #observer = new TownObserver()
-  readonly #acceptances = new Set<string>()
-  readonly #findings: string[] = []
 
   constructor(context: DraftingContext, tell: (line: string) => void) {
     this.#context = context
@@ -43,95 +31,95 @@ export class WarningChecker {
   }
 
   /** Notes a signature. Fails if it takes online ballots out of the count without a warning. */
-  note(signature: ClerkSignature, discardsBallots: boolean): void {
-    const { act, problems, accepted } = signature
+  note({ act, problems }: ClerkSignature, discardsBallots: boolean): void {
     const codes = problems.map(({ code }) => code)
-    if (accepted.length > 0) this.#acceptances.add(act.startsWith('release') ? 'a release' : 'paper totals')
-    if (accepted.length > 0) this.#tell('  accepted a disclosure')
     if (codes.length > 0) this.#tell(`  warned of ${codes.join(', ')}`)
     if (!discardsBallots) return
 
-    this.#findings.push('signatures that discard online ballots')
+    this.findings.push('signatures that discard online ballots')
     const isWarned = codes.some((code) => DISCARDING.includes(code))
     assert.ok(isWarned, `unannounced: ballots stop counting when the clerks ${act.split(' ')[0]}`)
   }
 
-  /** Shows the observer paper totals. They are public from their first signature. */
-  readTotals(
-    signature: ClerkSignature,
-    { uuid, box, people, offRoll }: TownWard,
-    { ballots: size, counts, details }: PaperTotals,
-    slip: CountingSlip | undefined,
-  ): void {
-    const { setting } = this.#context
-    if (size === 0) return
-    const ballots = [
-      ...people.flatMap(({ name, weight, paper }) =>
-        paper ? observe(setting, `${name}'s paper in ${box}`, { weight, choice: paper }) : [],
-      ),
-      ...offRoll.map((vote, i) => observe(setting, `stranger ${i + 1}'s paper in ${box}`, vote)),
-    ]
-    const rankings = details!.numbers[0]!.flatMap(({ numbers, count }) => Array(count).fill(numbers))
-    const sums = sumUp(setting.contest, counts[0]!, rankings)
-    const learned = this.#observer.read({ ballots, sums, slip })
-    if (ballots.length >= LARGE_BOX && learned.some(({ source }) => source === 'a unanimous count'))
-      this.#noteLearned(learned, 'in a large box')
-    else this.#requireAcceptance(learned, isAccepted([signature], uuid))
+  /** Notes that the present ballots of a ward may be disclosed. Later letters may not. */
+  accept(ward: TownWard, ...channels: readonly ('paper' | 'online')[]): void {
+    const ballots = channels.flatMap((channel) => (channel === 'paper' ? listPaper(ward) : listOnline(ward)))
+    this.#observer.accept(ballots.map(({ id }) => id))
   }
 
-  /** Shows the observer a decrypted result. `isDisclosed` says that the clerks or the operator have accepted that. */
-  readResult({ uuid, people, struck }: TownWard, isDisclosed: boolean): void {
-    const { setting, network } = this.#context
-    const { result = [], mixing } = network.record(uuid)
-    const marks = [...(mixing?.votes ?? [])]
-    const rankings = Array.from({ length: marks.length / 3 }, (_, i) => marks.slice(3 * i, 3 * i + 3))
-    const sums = sumUp(setting.contest, result[0] ?? [], rankings)
-    if (sums.every((sum) => sum === 0)) return
+  /** Shows the observer all paper totals that a signature has in plain form. */
+  readTotals({ transactions }: ClerkSignature, ward: TownWard, typed: TypedTotals): void {
+    const { contest } = this.#context.setting
+    for (const totals of transactions.flatMap(extractTotals)) {
+      if (totals.ballots === 0) continue
+      if (totals.sealed) {
+        assert.ok(findStatement(contest, ward, totals), 'revealed: sealing totals have new figures')
+        continue
+      }
 
-    const ballots = people
-      .filter((person) => !struck.has(person))
-      .flatMap(({ name, weight, online }) =>
-        online ? observe(setting, `${name}'s online ballot in ${uuid}`, { weight, choice: online }) : [],
-      )
-    const learned = this.#observer.read({ ballots, sums })
+      const last = ward.published.at(-1)
+      if (last?.slip === 'a ballot counted twice' && !typed.slip && last.votes.length === totals.ballots) {
+        this.findings.push('late letters that took the place of a miscounted ballot')
+        this.accept(ward, 'paper')
+      }
 
-    // No plan can foresee that encrypted ballots are unanimous.
-    if (!isDisclosed && learned.some(({ source }) => source === 'a unanimous count'))
-      this.#noteLearned(learned, 'online, which no plan can foresee')
-    else this.#requireAcceptance(learned, isDisclosed)
-  }
-
-  /** Notes that the trustee's operator allows a count that has begun without a signature. */
-  noteAllowed(): void {
-    this.#tell('The operator allows the count.')
-    this.#acceptances.add('a count that the operator allowed')
-  }
-
-  #requireAcceptance(learned: readonly LearnedVote[], isDisclosed: boolean): void {
-    this.#noteLearned(learned, isDisclosed ? 'after an accepted disclosure' : 'without an acceptance')
-    assert.ok(isDisclosed || learned.length === 0, `revealed: a vote is learned from ${learned[0]?.source}`)
-  }
-
-  #noteLearned(learned: readonly LearnedVote[], circumstance: string): void {
-    for (const { id, source } of learned) {
-      this.#tell(`  The observer reads ${id} from ${source}.`)
-      this.#findings.push(`votes learned from ${source}, ${circumstance}`)
+      ward.published.push(typed)
+      // The observer sees through swapped columns and lost digits.
+      const slip = isMiscount(typed.slip) ? typed.slip : undefined
+      const { counts, details } = typed.slip && !slip ? totalsOf(contest, { votes: boxOf(ward) }) : totals
+      const rankings = details!.numbers[0]!.flatMap(({ numbers, count }) => Array(count).fill(numbers))
+      const sums = sumUp(contest, counts[0]!, rankings)
+      this.#read(ward, { ballots: listPaper(ward), sums, slip }, listOnline(ward))
     }
   }
 
-  /** Returns a line for each thing to count. */
-  listFindings(): readonly string[] {
-    return this.#findings
+  /** Shows the observer a decrypted result. */
+  readResult(ward: TownWard): void {
+    const { setting, network } = this.#context
+    const { result = [], mixing } = network.record(ward.uuid)
+    const marks = [...(mixing?.votes ?? [])]
+    const rankings = Array.from({ length: marks.length / 3 }, (_, i) => marks.slice(3 * i, 3 * i + 3))
+    const sums = sumUp(setting.contest, result[0] ?? [], rankings)
+    if (sums.some((sum) => sum > 0)) this.#read(ward, { ballots: listOnline(ward), sums }, listPaper(ward))
   }
 
-  /** Lists the kinds of figures that needed an accepted disclosure. */
-  listAcceptances(): readonly string[] {
-    return [...this.#acceptances]
+  #read(ward: TownWard, figure: PublicFigure, otherChannel: readonly ObservedBallot[]): void {
+    if (ward.countsEveryBallot) return
+    const { ballots, sums } = figure
+    const isWhole = this.#context.setting.sizes.length === 1 && otherChannel.length === 0
+    if (
+      isWhole &&
+      ballots.length >= MIN_ONLINE_BALLOTS &&
+      new Set(ballots.map(({ weight }) => weight)).size === 1
+    )
+      this.#observer.accept(ballots.map(({ id }) => id))
+
+    this.findings.push('figures that the observer has read')
+    if (sums.filter((sum) => sum > 0).length === 1) this.findings.push('unanimous figures among them')
+    const learned = this.#observer.read(figure)
+    if (learned === undefined) return
+    this.#tell(`  The observer reads ${learned.counts.join(':')} for ${learned.ids.join(', ')}.`)
+    assert.fail(`revealed: a subtotal is learned from ${learned.source}`)
   }
 }
 
-function observe({ contest }: TownSetting, id: string, { weight, choice }: PersonVote): ObservedBallot {
-  return { id, weight, truth: indexOfChoice(CHOICES[contest], choice) }
+function extractTotals(transaction: Transaction): readonly PaperTotals[] {
+  if (transaction.kind !== 'request' || transaction.isRetraction) return []
+  return transaction.request.parts.flatMap(({ act }) => (act.kind === 'totals' && act.totals) || [])
+}
+
+function listPaper({ box, people, offRoll }: TownWard): readonly ObservedBallot[] {
+  return [
+    ...people.flatMap(({ weight, paper }, i) => (paper ? { id: `paper ${i} in ${box}`, weight } : [])),
+    ...offRoll.map(({ weight }, i) => ({ id: `stranger ${i} in ${box}`, weight })),
+  ]
+}
+
+function listOnline(ward: TownWard): readonly ObservedBallot[] {
+  return listOnlineVoters(ward).map((person) => ({
+    id: `online ${ward.people.indexOf(person)} in ${ward.uuid}`,
+    weight: person.weight,
+  }))
 }
 
 /** Returns the votes for each possible choice, from the published counts or rankings. */

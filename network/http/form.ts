@@ -10,7 +10,7 @@
 
 /** The content type of the forms that {@link encodeForm} makes. */
 export const FORM_TYPE = 'multipart/form-data; boundary=psephos'
-/** The content type of a node's responses. Without its parameter, clients of release 0.9 would send no forms. */
+/** The content type of a node's responses. Its parameter tells clients that the node reads forms. */
 export const RESPONSE_TYPE = 'application/octet-stream; forms=1'
 
 /** Maximum bytes of a form's boundaries and headers. */

@@ -5,6 +5,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { byDepth } from '../support/basics/depth.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { missingParts } from '../support/promises/responses.ts'
 import { NEWEST_RELEASE } from '../support/releases/released.ts'
@@ -26,16 +27,18 @@ describe('the town of an earlier release', () => {
   it("goes on from 0.7, with its strikes, receipts of several papers, encrypted codes and the trustee's records", () =>
     carryOn('0.7'))
 
-  it('goes on from 0.8, with a node and a desk that were killed during voting, a consent, and a replaced key', () =>
-    carryOn('0.8'))
+  // Both releases stored this part of the story in the same forms.
+  for (const release of byDepth(['0.9'] as const, ['0.8', '0.9'] as const))
+    it(`goes on from ${release}, with a node and a desk that were killed during voting, a consent, and a replaced key`, () =>
+      carryOn(release))
 
-  it('goes on from 0.9, with all that and an invitation, and answers with the same fields', async () => {
+  it('goes on from 0.10, with an invitation, new keys, e-mails and a cursor, and answers with the same fields', async () => {
     const promised: Readonly<Record<string, readonly string[]>> = JSON.parse(
       readFileSync(new URL(`../fixtures/promises/${NEWEST_RELEASE}-answers.json`, import.meta.url), 'utf8'),
     )
     const missing = new Set<string>()
     await carryOn(NEWEST_RELEASE, (name, answer) => {
-      const parts = promised[name] ?? assert.fail(`0.9 was not asked for "${name}": make its fixture again`)
+      const parts = promised[name] ?? assert.fail(`"${name}" was not asked: make the fixture again`)
       for (const part of missingParts(parts, answer)) missing.add(`${name}: ${part}`)
     })
     assert.deepEqual([...missing], [])

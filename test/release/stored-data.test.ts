@@ -11,14 +11,16 @@ import { loadHomeNote } from '../../node/home/notes.ts'
 import { hashAndCompareChainHistory } from '../../node/offline/verified-history.ts'
 import { loadCleanStopRecord } from '../../node/safety/clean-stop.ts'
 import { openChainStore, openLevelDatabase, systemFiles } from '../../storage/index.ts'
+import { filesWithText } from '../support/desk/plain-codes.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { withTpm } from '../support/programs/tpm.ts'
+import type { ReleaseName } from '../support/releases/released.ts'
 import { DAEMONS, type FinishedTown, fetchResult, listElections } from './town/finished.ts'
 import { inFixture } from './town/fixture.ts'
-import { HOME, PASSPHRASE } from './town/plan.ts'
+import { ADMINISTRATOR, HOME, letterOf, MOTION, PASSPHRASE, voting } from './town/plan.ts'
 import type { ReleaseStage } from './town/stage.ts'
-import { theDesk } from './town/steps.ts'
+import { theDesk, untilReady } from './town/steps.ts'
 
 const GENESIS = '--genesis ./town/genesis.json'
 /** The hour at which the towns are opened. */
@@ -61,11 +63,53 @@ describe('a town of an older protocol version', () => {
         assert.match((await browser.open(`result?election=${plain}`)).text, /Yes/)
         assert.match((await browser.open(`draft?election=${unpublished}`)).text, /value="unpublished"/)
       }))
+
+  it('counts an open election, but takes no new draft, and its desk changes no file: release 0.5-late', () =>
+    inFixture('released-0.5-late', HOUR, async (stage, setHour) => {
+      const { plain } = JSON.parse(stage.read('ids.json'))
+      for (const line of DAEMONS['0.5-late']) await stage.start(line)
+      await untilReady(stage)
+      await stage.run(voting(plain, letterOf('plain', 0), '[[0,1]]'))
+      stage.write('next.json', { name: 'Next', opensAt: '+1d', closesAt: '+2d', questions: [MOTION] })
+      await assert.rejects(stage.run(`election draft ./next.json ${ADMINISTRATOR}`), /wrong-version/)
+
+      const files = (): readonly Buffer[] =>
+        ['journal.json', 'draft.json', 'voters-1.csv'].map((name) =>
+          readFileSync(stage.path(`desk/elections/${plain}/${name}`)),
+        )
+      const before = files()
+      const browser = await theDesk(stage)
+      await browser.post('unlock', { passphrase: PASSPHRASE })
+      assert.match((await browser.open(`paper?election=${plain}`)).text, /can only show it/)
+      assert.deepEqual(files(), before)
+
+      setHour(12)
+      await stage.reach(HOME, 'tallied', plain)
+      assert.deepEqual(await stage.outcome(HOME, plain), [[0, 1]])
+    }))
 })
 
-describe('the files of release 0.9', () => {
+describe('the files of release 0.9', () => filesOf('0.9'))
+describe('the files of release 0.10', () => {
+  filesOf('0.10')
+
+  it("have the desk's lists only encrypted, and the passphrase opens them", () =>
+    inFixture('released-0.10', HOUR, async (stage) => {
+      const { plain } = JSON.parse(stage.read('ids.json'))
+      assert.deepEqual(filesWithText(stage.path(`desk/elections/${plain}`), 'Ada'), [])
+      assert.match(stage.read(`desk/elections/${plain}/voters-1.csv`), /^psephos\/encrypted\/1 register\n/)
+
+      await stage.start(`start ${HOME}`)
+      const browser = await theDesk(stage)
+      await browser.post('unlock', { passphrase: PASSPHRASE })
+      assert.match((await browser.open(`voters?election=${plain}`)).text, /3 voters/)
+      assert.match((await browser.open(`paper-file?election=${plain}`)).text, /Cy/)
+    }))
+})
+
+function filesOf(release: ReleaseName): void {
   const inTown = (use: (stage: ReleaseStage) => Promise<void>): Promise<void> =>
-    inFixture('released-0.9', HOUR, use)
+    inFixture(`released-${release}`, HOUR, use)
 
   it('tell of the clean stop, the backup and the verified blocks of a home', () =>
     inTown(async (stage) => {
@@ -119,4 +163,4 @@ describe('the files of release 0.9', () => {
         `roll check ${made}/roll.json --election ${plain} --voters ./voters.csv --register ${made}/register.csv ${HOME}`,
       )
     }))
-})
+}

@@ -1,7 +1,11 @@
-/** A network of the newest release is upgraded one node at a time, while its elections are under way. */
+/**
+ * A network of the newest release is upgraded one node at a time, and then moves to the newest protocol version,
+ * while its elections are under way.
+ */
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -10,11 +14,8 @@ import { MAIN, type NodeProcess, requireBuild, until } from '../support/processe
 import { statusOf, testnet } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { NEWEST_RELEASE, requireReleased } from '../support/releases/released.ts'
-import { DAEMONS } from './town/finished.ts'
-import { inFixture } from './town/fixture.ts'
-import { ADMINISTRATOR, HOME, letterOf, MOTION, PASSPHRASE, SIGNED, voting } from './town/plan.ts'
+import { ADMINISTRATOR, HOME, letterOf, MOTION, SIGNED, voting } from './town/plan.ts'
 import { ReleaseStage } from './town/stage.ts'
-import { theDesk, untilReady } from './town/steps.ts'
 
 const SECOND = '--home ./town/node-2'
 const GENESIS = '--genesis ./town/genesis.json'
@@ -29,7 +30,7 @@ interface Releases {
 type Ids = Readonly<Record<'declared' | 'closed' | 'running', string>>
 
 describe(`a rolling upgrade from release ${NEWEST_RELEASE}`, () => {
-  it('keeps its elections, while both releases make blocks and decrypt together', function () {
+  it('keeps its elections, while both releases make blocks and decrypt together, and through a new version', function () {
     requireBuild()
     requireBeleniosTool(this)
     const released = requireReleased(this)
@@ -39,19 +40,17 @@ describe(`a rolling upgrade from release ${NEWEST_RELEASE}`, () => {
         const both = { old, young, setHour }
         try {
           const second = await startOld(old)
-          const [declared, closed] = await Promise.all([
-            prepare(old, 'declared', 3),
-            prepare(old, 'closed', 3),
-          ])
-          await old.reach(HOME, 'key', declared, closed)
+          const [closed, running] = await Promise.all([prepare(old, 'closed', 3), prepare(old, 'running', 5)])
+          await old.reach(HOME, 'key', closed, running)
 
           await second.stop()
           await young.start(`start ${SECOND}`)
-          const ids = { declared, closed, running: await prepare(old, 'running', 5) }
+          const ids = { closed, running, declared: await prepare(young, 'declared', 3) }
           await holdTogether(both, ids)
 
           await old.stop()
           await young.start(`start ${HOME}`)
+          await upgrade(young, NEWEST_VERSION)
           await finish(both, ids)
           await assertAccepted(young, ids)
         } finally {
@@ -59,53 +58,6 @@ describe(`a rolling upgrade from release ${NEWEST_RELEASE}`, () => {
         }
       }),
     )
-  })
-})
-
-describe('a network of protocol version 4 with a running election', () => {
-  it('is upgraded by the steps of the changelog, and loses no ballot and no strike', function () {
-    requireBuild()
-    const released = requireReleased(this)
-    return inFixture('released-0.5-late', 6, async (young, setHour) => {
-      const old = new ReleaseStage(young.directory, released)
-      const { plain } = JSON.parse(young.read('ids.json'))
-      const folder = `./desk/elections/${plain}`
-      const strike = `roll strike ${plain} ./ada.csv --register ${folder}/credentials/register.csv ${SIGNED}`
-      young.write('ada.csv', 'Ada\n')
-      young.write('count.json', { ballots: 1, result: [[1, 0]] })
-      young.write('next.json', { name: 'Next', opensAt: '+1d', closesAt: '+2d', questions: [MOTION] })
-      const draftNext = `election draft ./next.json ${ADMINISTRATOR}`
-
-      for (const line of DAEMONS['0.5-late']) await young.start(line)
-      await untilReady(young)
-      await young.run(voting(plain, letterOf('plain', 0), '[[0,1]]'))
-      await assert.rejects(young.run(draftNext), /wrong-version/)
-      for (const version of [5, 6]) await upgrade(young, version)
-      await young.run(voting(plain, letterOf('plain', 1), '[[0,1]]'))
-      await young.run(draftNext)
-
-      // A clerk who opens the new desk too early can go back, even after typing the passphrase.
-      const files = (): readonly Buffer[] =>
-        ['journal.json', 'draft.json', 'voters-1.csv'].map((name) =>
-          readFileSync(young.path(`${folder}/${name}`)),
-        )
-      const before = files()
-      const browser = await theDesk(young)
-      await browser.post('unlock', { passphrase: PASSPHRASE })
-      assert.match((await browser.open(`paper?election=${plain}`)).text, /can only show it/)
-      assert.deepEqual(files(), before)
-      await assert.rejects(young.run(strike), /wrong-version/)
-      await old.run(strike)
-
-      setHour(12)
-      await young.reach(HOME, 'tallied', plain)
-      await old.run(`election paper ${plain} ./count.json ${SIGNED}`)
-      const { result, paper } = await young.run<{ result: unknown; paper: Record<string, unknown> }>(
-        `election result ${plain} ${HOME}`,
-      )
-      assert.deepEqual([result, paper.result, paper.struck, paper.withdrawn], [[[0, 1]], [[1, 0]], 1, 1])
-      await young.run(`verify ${plain} ${HOME}`)
-    })
   })
 })
 
@@ -132,12 +84,12 @@ async function startOld(old: ReleaseStage): Promise<NodeProcess> {
       async () => (await statusOf(old.path(home))).height > 0 || undefined,
       MAX_WAIT_MS,
     )
-  old.write('voters.csv', 'name\nAda\nBen\nCy\n')
+  old.write('voters.csv', 'name\nAda\nBen\nCy\nDee\n')
   old.write('on-paper.csv', 'Ada\n')
   return second
 }
 
-/** Drafts an election and publishes its roll. Returns its uuid. */
+/** Drafts an election with the default terms, and publishes its roll. Returns its uuid. */
 async function prepare(by: ReleaseStage, name: string, closingHour: number): Promise<string> {
   const times = { opensAt: atHour(2), closesAt: atHour(closingHour) }
   by.write(`${name}.json`, { name, ...times, release: true, questions: [MOTION] })
@@ -150,13 +102,14 @@ async function prepare(by: ReleaseStage, name: string, closingHour: number): Pro
 /** Leaves one election declared, one closed and waiting for its release, and one open. */
 async function holdTogether(both: Releases, { declared, closed, running }: Ids): Promise<void> {
   const { old, young, setHour } = both
-  await young.reach(HOME, 'key', running)
+  await young.reach(HOME, 'key', declared)
   setHour(2)
   await young.reach(HOME, 'open', declared, closed, running)
   await Promise.all([
     voteAcross(both, declared, 'declared'),
+    young.run(voting(declared, letterOf('declared', 2), '[[0,1]]')),
     young.run(voting(closed, letterOf('closed', 0), '[[1,0]]')),
-    young.run(voting(closed, letterOf('closed', 1), '[[0,1]]')),
+    ...([1, 2, 3] as const).map((voter) => young.run(voting(closed, letterOf('closed', voter), '[[0,1]]'))),
     old.run(`${voting(running, letterOf('running', 0), '[[1,0]]')} --receipt ./running.receipt`),
   ])
 
@@ -175,16 +128,18 @@ async function holdTogether(both: Releases, { declared, closed, running }: Ids):
 }
 
 async function finish({ young, setHour }: Releases, { declared, closed, running }: Ids): Promise<void> {
-  await young.run(voting(running, letterOf('running', 1), '[[0,1]]'))
+  for (const voter of [1, 2] as const) await young.run(voting(running, letterOf('running', voter), '[[0,1]]'))
   await young.run(`roll strike ${closed} ./on-paper.csv --register ./closed/register.csv ${SIGNED}`)
 
   setHour(6)
   await young.reach(HOME, 'closed', closed, running)
-  await Promise.all([closed, running].map((uuid) => young.run(`election release ${uuid} ${SIGNED}`)))
+  await young.run(`election release ${running} ${SIGNED}`)
+  // After the strike, its three online ballots are a subtotal.
+  await young.run(`election release ${closed} --accept-disclosure --reason Statutes ${SIGNED}`)
   await young.reach(HOME, 'tallied', closed, running)
   await young.run(`election declare ${running} ${SIGNED}`)
   const outcomes = await Promise.all([declared, closed, running].map((uuid) => young.outcome(HOME, uuid)))
-  assert.deepEqual(outcomes, [[[2, 0]], [[0, 1]], [[1, 1]]])
+  assert.deepEqual(outcomes, [[[2, 1]], [[0, 3]], [[1, 2]]])
   for (const uuid of [closed, running]) await young.run(`verify ${uuid} ${SECOND}`)
   await young.run(`receipt check ./running.receipt ${HOME}`)
   await young.run('restore ./backup --home ./restored')

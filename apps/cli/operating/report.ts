@@ -56,25 +56,22 @@ const REPORT = z.looseObject({
   blockTime: TIME,
   peers: rowsOf({ id: TEXT, addresses: listOf(TEXT), height: NUMBER.optional(), ...RELEASE }),
   validators: listOf(
-    z
-      .looseObject({
-        ...fields<Validator>(TEXT, 'name', 'publicKey'),
-        ...fields<Validator>(NUMBER, 'index', 'silentMs'),
-        isSelf: FLAG,
-        isSilent: FLAG,
-        ...RELEASE,
-        state: z.enum(['up', 'not-voting', 'down', 'unknown']).optional(),
-        pulseAgoMs: NUMBER.optional(),
-        standsAt: NUMBER.optional(),
-        dialFailures: rowsOf({ address: TEXT, reason: TEXT }).optional(),
-        lastHeard: partOf({
-          ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
-          kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
-        }),
-        contradiction: partOf({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }),
-      })
-      // Release 0.9 reports no state.
-      .transform((validator) => ({ state: validator.isSilent ? 'down' : 'up', ...validator })),
+    z.looseObject({
+      ...fields<Validator>(TEXT, 'name', 'publicKey'),
+      ...fields<Validator>(NUMBER, 'index', 'silentMs'),
+      isSelf: FLAG,
+      isSilent: FLAG,
+      ...RELEASE,
+      state: z.enum(['up', 'not-voting', 'down', 'unknown']),
+      pulseAgoMs: NUMBER.optional(),
+      standsAt: NUMBER.optional(),
+      dialFailures: rowsOf({ address: TEXT, reason: TEXT }).optional(),
+      lastHeard: partOf({
+        ...fields<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),
+        kind: z.enum(['proposal', 'prepare', 'commit', 'roundChange']),
+      }),
+      contradiction: partOf({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }),
+    }),
   ),
   quorum: NUMBER,
   tolerance: z.looseObject({

@@ -1,14 +1,19 @@
-/** Officers need protocol version 6. Readers do not. */
+/** Officers need protocol version 6 or later. Readers do not. */
 
 import { strict as assert } from 'node:assert'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { saveOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
+import { Administrator } from '../../../apps/office/library/office.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { compareCredentials } from '../../../core/election/index.ts'
-import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
+import { elections, memberUuid, seriesId } from '../../../core/ledger/index.ts'
 import { COPY } from '../../support/client/voters-with-codes.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import { WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { allFields, anEditor } from '../../support/desk/draft-editor.ts'
 import { filesWithText } from '../../support/desk/plain-codes.ts'
+import { bringList } from '../../support/desk/registrar.ts'
 import { atSecond, frozenWith, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { upgradeTo } from '../../support/ledger/governance-builders.ts'
@@ -20,6 +25,8 @@ import {
   aTrustee,
   extend,
   keyOf,
+  privateKeyOf,
+  recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { inTown, says } from '../../support/office/town.ts'
@@ -113,5 +120,41 @@ describe('protocol version 5', () => {
         assert.deepEqual(filesWithText(folder, 'Quentin'), ['voters-1.csv'])
       },
       { protocolVersion: 5, registrars: 3 },
+    ))
+})
+
+// `test/release/` finishes elections of this version with the commands.
+describe('protocol version 6', () => {
+  it("takes the default terms of the desk and the library, and the desk's roll", () =>
+    atADesk(
+      async (scene) => {
+        const { browser, chain, folder, peer } = scene
+        const { election, press, publish } = await anEditor(scene, 'yes-no')
+        await bringList(
+          browser,
+          election,
+          `Name\n${Array.from({ length: 30 }, (_, i) => `Ada ${i}\n`).join('')}`,
+        )
+        await press('save', { paper: 'yes', paperPlace: 'Town hall' })
+        await publish()
+        await browser.send('codes', { election, passphrase: PASSPHRASE })
+        assert.ok(recordOf(chain, election).rolls.length > 0)
+
+        const meeting = allFields((await browser.open('new-meeting')).text)
+        await browser.send('new-meeting', { ...meeting, ...WRITTEN, passphrase: PASSPHRASE })
+
+        const [keyFile, name] = [join(folder, '../chair.key'), 'administrator 1']
+        await saveOfficeKey(keyFile, privateKeyOf(name), { office: 'administrator', name })
+        const genesisFile = join(folder, 'genesis.json')
+        const chair = await Administrator.open({ genesisFile, keyFile, peers: [peer], onWarning: () => {} })
+        try {
+          const plan = await chair.planDraft({ ...FILE, electorates: ['North', 'South'] })
+          await plan.sign({ accept: plan.problems.map(({ code }) => code) })
+        } finally {
+          await chair.close()
+        }
+        assert.equal(elections(chain.state).length, 4)
+      },
+      { protocolVersion: 6 },
     ))
 })

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync } from 'node:fs'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
+import { BARE_TERMS } from '../../support/office/publication.ts'
 import { ADMINISTRATOR, HOME, MOTION, SIGNED, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
 import { codeOf } from './steps.ts'
@@ -23,7 +24,8 @@ const TIMES = {
   timeZone: 'Europe/Athens',
   registrars: ['registrar-1'],
 }
-const TERMS = { ...TIMES, release: true, questions: [MOTION] }
+/** The town's elections are too small for the default terms, which `club.ts` has. */
+const TERMS = { ...BARE_TERMS, ...TIMES, release: true, questions: [MOTION] }
 
 interface Shape {
   readonly draft: object
@@ -76,6 +78,7 @@ const SHAPES: Readonly<Record<string, Shape>> = {
       ],
     },
     ballots: ['[[1,2,3],[1,2,3],[1,2,3]]', '[[3,1,2],[3,1,2],[1,3,2]]', '[[2,3,1],[2,3,1],[2,1,3]]'],
+    declaring: '--lot North East West --reason Drawn',
   },
   budgets: {
     draft: {
@@ -106,6 +109,11 @@ const SHAPES: Readonly<Record<string, Shape>> = {
   weights: {
     draft: { weightScale: 100, quorum: 'more than 50% of total weight' },
     ballots: ['[[1,0]]', '[[0,1]]'],
+  },
+  // Its direction mark needs layout 4.
+  marks: {
+    draft: { questions: [{ ...SEAT, answers: ['Kim', 'דנה\u200f כהן'] }] },
+    ballots: ['[[0,1]]'],
   },
   // Its online ballots stay sealed, and so are uncertain.
   sealed: {
@@ -201,7 +209,8 @@ export async function declareEachShape(
   const ending = all.map(async ({ name, id, parts, declaring = '' }) => {
     const uuids = parts.map(({ election }) => election)
     await stage.reach(HOME, 'closed', ...uuids)
-    if (name === 'sealed') await stage.run(`election paper ${id} ./sealed-count.json ${SIGNED}`)
+    if (name === 'sealed')
+      await stage.run(`election paper ${id} ./sealed-count.json --accept-disclosure --reason Law ${SIGNED}`)
     await stage.run(`election release ${id} ${SIGNED}`)
     await stage.reach(HOME, 'tallied', ...uuids)
     if (name === 'paper') await stage.run(`election paper ${id} ./count.json ${SIGNED}`)

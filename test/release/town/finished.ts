@@ -1,4 +1,4 @@
-/** The towns of older protocol versions, whose elections release 0.9 has finished (`finish-town.ts`). */
+/** The towns of older protocol versions, whose elections release 0.9 has finished. */
 import { HOME } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
 

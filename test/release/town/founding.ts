@@ -72,7 +72,7 @@ async function found(stage: ReleaseStage): Promise<string> {
   // The story asks for health and metrics at the port that node 2 had.
   const settings = 'town/node-1/node.yaml'
   stage.write(settings, stage.read(settings).replace(`:${PORTS.http - 1}`, `:${PORTS.http}`))
-  await stage.run(`trustee month-keys --out ./months.backup ${BACKUP} ${HOME}`)
+  await stage.run(`trustee backup --out ./months.backup ${BACKUP} ${HOME}`)
   await stage.start(`start ${HOME}`)
   await untilReady(stage)
   return network

@@ -11,6 +11,7 @@ export const PORTS = {
   school: 9378,
   schoolPages: 9379,
   desk: 9380,
+  clubPages: 9383,
 } as const
 
 /** Returns the web address of a server of the town. */
@@ -21,7 +22,7 @@ export const REGISTRAR: string = `--key ./town/registrar-1.key ${HOME}`
 export const PASSPHRASE = 'a passphrase for tests'
 export const ADMINISTRATOR: string = `--key ./town/administrator.key --yes ${HOME}`
 export const SIGNED: string = `--yes ${REGISTRAR}`
-const VOTERS = ['Ada', 'Ben', 'Cy'] as const
+const VOTERS = ['Ada', 'Ben', 'Cy', 'Dee'] as const
 
 export const MOTION = {
   question: 'Build?',
@@ -37,5 +38,5 @@ export const voting = (uuid: string, credential: string, answers: string): strin
   `vote ${uuid} --credential ./${credential} --answers ${answersFile(answers)} --keep ./kept ${HOME}`
 
 /** Returns the file with the credential of a voter, from 0, that the registrar made for an election. */
-export const letterOf = (election: string, voter: 0 | 1): string =>
+export const letterOf = (election: string, voter: 0 | 1 | 2 | 3): string =>
   `${election}/voters/${voter + 1}-${VOTERS[voter]}.txt`

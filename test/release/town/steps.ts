@@ -27,7 +27,7 @@ export async function untilReady(stage: ReleaseStage): Promise<void> {
 
 /** Saves one of the codes in a file, from 0, and returns the name of the new file. */
 export function codeOf(stage: ReleaseStage, file: string, place: number): string {
-  const name = `${file.replace('/', '-')}-${place}.txt`
+  const name = `${file.replaceAll('/', '-')}-${place}.txt`
   stage.write(name, codesIn(stage.path(file))[place] ?? '')
   return name
 }

@@ -15,10 +15,12 @@ const optionsOf = (name: 'village' | 'school'): string =>
 /** Leaves an invitation, and a clerk's reply that is not admitted yet. */
 export async function prepareVillage(stage: ReleaseStage): Promise<void> {
   const { network } = await stage.run<{ network: string }>(
-    `setup alone --network Votes --notice 2 ${optionsOf('village')}`,
+    `setup alone --network Votes --notice 2 --backup none ${optionsOf('village')}`,
   )
   await stage.start(START)
-  await stage.run('invite --home ./village --out ./invitation.json')
+  await until('the village invites', () =>
+    stage.run('invite --home ./village --out ./invitation.json').catch(() => undefined),
+  )
   const browser = await theDesk(stage, 'village-desk')
   const form = { invitation: readFileSync(stage.path('invitation.json')), id: network }
   await until(

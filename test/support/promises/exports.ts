@@ -8,20 +8,9 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: [
-    'MailingOptions',
-    'MailingPlan',
-    'MissedVoter',
-    'PaperCount',
-    'Report',
-    'RequestOptions',
-    'StrikeFiles',
-    'View',
-    'ViewPart',
-    'VoterChange',
-  ],
-  client: ['ElectionEvent', 'EventOptions', 'NetworkEvent'],
-  'client (browser)': ['ElectionEvent', 'EventOptions', 'NetworkEvent'],
+  office: [],
+  client: [],
+  'client (browser)': [],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -13,12 +13,12 @@ import { makeOnce } from './make-once.ts'
 import { NPM_FLAGS } from './package.ts'
 
 /** The releases whose stored data is in `test/fixtures`. */
-export const RELEASE_NAMES = ['0.4', '0.5', '0.5-late', '0.6', '0.7', '0.8', '0.9'] as const
+export const RELEASE_NAMES = ['0.4', '0.5', '0.5-late', '0.6', '0.7', '0.8', '0.9', '0.10'] as const
 export type ReleaseName = (typeof RELEASE_NAMES)[number]
 
 /** The only release that runs beside this one. */
-export const NEWEST_RELEASE = '0.9'
-export const RELEASE_COMMIT = '0a23d53128bf524125984c7ff335e8c038e642c0'
+export const NEWEST_RELEASE = '0.10'
+export const RELEASE_COMMIT = 'e413db10f3d3d4d537e34d90a3f3d7226443ff2d'
 
 /** Builds the command. The tests under systemd also need the pages and the licences, for a Debian package. */
 const BUILD = `

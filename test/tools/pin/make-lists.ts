@@ -1,7 +1,8 @@
 /**
  * Writes the commands, exports and settings of the newest release into `test/fixtures/promises`:
- * `node test/tools/pin/make-lists.ts`. Then empty the lists of `test/support/promises/exports.ts`. Routes,
- * metrics and fields need a running network, and come from `make-town.ts`.
+ * `node test/tools/pin/make-lists.ts`. Then empty the lists of `test/support/promises/exports.ts`, and delete
+ * the earlier release's two JSON files. Routes, metrics and fields need a running network, and come from
+ * `make-town.ts`.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'

@@ -28,38 +28,38 @@ const LENGTH_MAX = 100_000
 
 /** The file of each reader in `apps/office/`. */
 const FILES: Readonly<Record<keyof ReleaseReaders, string>> = {
-  readVoterList: 'reading/voters/voter-list.ts',
-  readRankings: 'reading/ballots/read.ts',
-  readPabulib: 'reading/budgets/read.ts',
+  readVoterList: 'importing/voters/voter-list.ts',
+  readRankings: 'counting/ballots/read.ts',
+  readPabulib: 'counting/budgets/read.ts',
   readHolders: 'register/codes/credentials-file.ts',
   readEnrolments: 'register/codes/enrolments-file.ts',
-  readList: 'reading/tables/read.ts',
+  readList: 'importing/tables/read.ts',
 }
 /** The parts of `readList` that have tests of their own. Their inputs are noted as its inputs. */
 const PARTS = {
-  readWorkbook: 'reading/tables/workbook.ts',
-  readDelimited: 'reading/tables/delimited.ts',
-  readTextBytes: 'encodings/decode-text.ts',
+  readWorkbook: 'importing/tables/workbook.ts',
+  readDelimited: 'importing/tables/delimited.ts',
+  readTextBytes: 'base/files/decode-text.ts',
 }
 
 /** The beginnings of the names of test files in that release. */
 const TESTS = [
-  'office/{reading,counting,voters,budgets}/',
-  'office/{letters/addresses,mail/recipients,files/spreadsheet,ballot-papers}',
+  'office/{importing,counting,register}/',
+  'office/{documents/addresses,mail/recipients,base/spreadsheet}',
   'cli/{count-,mappings,paper-,offline-commands}',
   'desk/voters{,/}',
-  'enrolment/{birth-dates,merge,name-parts,people,upgraded-server}',
+  'enrolment/{birth-dates,merge,name-parts,people}',
 ].map((pattern) => `test/{unit,integration}/${pattern}*.test.ts`)
 
 /** This test replays the readings of earlier releases, which have their own files. */
-const EARLIER = '**/reading/released.test.ts'
+const EARLIER = '**/importing/released.test.ts'
 
 /** Makes a function in a copy of the release note its input, unless another reader has called it. */
 function noteInputs(file: string, name: string, log: string): void {
   const source = readFileSync(file, 'utf8').replace(`export function ${name}(`, 'function unnoted(')
   const noting = `
-    export function ${name}(input, options) {
-      if (globalThis.isReading) return unnoted(input, options)
+    export function ${name}(input, options, ...rest) {
+      if (globalThis.isReading) return unnoted(input, options, ...rest)
       if (input.length <= ${LENGTH_MAX}) {
         const bytes = Buffer.from(input).toString('latin1')
         const reader = '${name in FILES ? name : 'readList'}'
@@ -68,7 +68,7 @@ function noteInputs(file: string, name: string, log: string): void {
         process.getBuiltinModule('fs').appendFileSync(${JSON.stringify(log)}, line + '\\n')
       }
       globalThis.isReading = true
-      try { return unnoted(input, options) } finally { globalThis.isReading = false }
+      try { return unnoted(input, options, ...rest) } finally { globalThis.isReading = false }
     }`
   writeFileSync(file, source + noting)
 }

@@ -26,6 +26,8 @@ describe('the declarations of release 0.7', () => declarationsOf('0.7', 2, [...S
 // Only `quorum` has layout 3. The other shapes have the layout of release 0.7.
 describe('the declarations of release 0.8', () => declarationsOf('0.8', 2, ['quorum']))
 describe('the declarations of release 0.9', () => declarationsOf('0.9', 2, ['quorum']))
+// Only `marks` has layout 4.
+describe('the declarations of release 0.10', () => declarationsOf('0.10', 3, ['marks']))
 
 function declarationsOf(release: ReleaseName, layout: number, shapes: readonly string[]): void {
   const files = new Map<string, string>()

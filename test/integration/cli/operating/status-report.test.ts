@@ -12,11 +12,6 @@ describe('the report of a node', () => {
     await network.stopAll()
     const text = reportText(readReport(utf8(JSON.stringify(report))))
     assert.match(text, /height/)
-    const validators = report.validators.map(({ state: _, ...ofRelease9 }) => ofRelease9)
-    assert.deepEqual(
-      readReport(utf8(JSON.stringify({ ...report, validators }))).validators.map(({ state }) => state),
-      ['up', 'up', 'up', 'up'],
-    )
     assert.match(text, /protocol +version (\d+); this node knows up to version \1\n/)
     const closed = { uuid: 'xVDErXArD7asnG', name: 'The bridge', awaits: 'standstill', until: 0 } as const
     const statuses = { ...report.statuses!, closed: 1, declared: 2 }

@@ -20,7 +20,6 @@ import {
   type ReleaseReaders,
   readingsFile,
 } from '../../../support/promises/readings.ts'
-import { NEWEST_RELEASE } from '../../../support/releases/released.ts'
 
 const READERS: ReleaseReaders = {
   readVoterList,
@@ -83,11 +82,11 @@ function withoutOversized(readings: readonly RecordedReading[]): readonly Record
   return readings.filter(({ outcome }) => !isDeepStrictEqual(outcome, { refused: 'file-too-large' }))
 }
 
-for (const release of ['0.6', '0.7', '0.8'])
+for (const release of ['0.6', '0.7', '0.8', '0.10'])
   describe(`the lists and sheets in the tests of release ${release}`, () => {
     it('are read or refused as in that release', () => {
       const readings = loadReadings(release)
-      assertUnchanged(release === NEWEST_RELEASE ? readings : byDepth(withoutOversized(readings), readings))
+      assertUnchanged(byDepth(withoutOversized(readings), readings))
     })
   })
 

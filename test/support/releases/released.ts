@@ -19,6 +19,8 @@ export type ReleaseName = (typeof RELEASE_NAMES)[number]
 /** The only release that runs beside this one. */
 export const NEWEST_RELEASE = '0.10'
 export const RELEASE_COMMIT = 'e413db10f3d3d4d537e34d90a3f3d7226443ff2d'
+/** The newest protocol version that the release knows. Its rules are fixed. */
+export const RELEASED_VERSION: number = 6
 
 /** Builds the command. The tests under systemd also need the pages and the licences, for a Debian package. */
 const BUILD = `

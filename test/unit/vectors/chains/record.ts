@@ -2,15 +2,18 @@
  * Records the chains of the newest protocol version: `node test/unit/vectors/chains/record.ts`. First add a
  * story for each new rule. Never record a released version again, because its chains exist in real networks.
  */
+import { strict as assert } from 'node:assert'
 import { encodeBlock, genesisFile, NEWEST_VERSION, RELEASE } from '../../../../core/ledger/index.ts'
 import { aChain, aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
+import { RELEASED_VERSION } from '../../../support/releases/released.ts'
 import { ENDING_STORIES } from './ending-stories.ts'
 import { RECONCILING_STORIES } from './reconciling-stories.ts'
 import { type RecordedChain, saveChains } from './recording.ts'
 import { STORIES } from './stories.ts'
 
 const version = NEWEST_VERSION
+assert.ok(version > RELEASED_VERSION, `version ${version} is released: add a new one`)
 
 const chains: RecordedChain[] = []
 for (const { name, from = 1, until = version, isUpgraded, begins, isReviewed, play } of [

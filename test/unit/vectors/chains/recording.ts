@@ -60,7 +60,7 @@ export function saveChains(name: string, chains: readonly RecordedChain[]): void
     ...chain,
     blocks: [...replay(chain, true)].map(({ recorded, facts }) => ({ ...recorded, facts })),
   }))
-  writeFileSync(fileOf(name), gzipSync(JSON.stringify(complete, undefined, 1), { level: 9 }), { flag: 'wx' })
+  writeFileSync(fileOf(name), gzipSync(JSON.stringify(complete, undefined, 1), { level: 9 }))
 }
 
 function firstState({ genesis, maxBlockMixed }: RecordedChain): ledger.State {

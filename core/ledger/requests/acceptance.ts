@@ -25,7 +25,8 @@ export function applyAcceptance(
   if (!isDisclosureReason(reason) || (act.kind !== 'release' && act.kind !== 'close')) return election
 
   const { record } = election
-  const acceptedPaper = Math.max(countKnownPaper(record), countFullySignedStrikes(record))
+  // A strike without a ballot must leave no room for a later letter.
+  const acceptedPaper = record.ending?.totals ? countKnownPaper(record) : countFullySignedStrikes(record)
   const opened = canOpenSealedBallots(record, time) ? { time, signers: supportersOf(made) } : undefined
   const accepted = withSecrecy(election, () => ({ acceptedPaper, opened }))
   if (!canOpenOnlineBallots(accepted.record, time)) return accepted

@@ -17,6 +17,7 @@ import {
   unstriking,
 } from '../../../support/ledger/endings.ts'
 import { aChainOfVersion, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
+import { accepting } from '../../../support/ledger/secrecy.ts'
 
 const RELEASE = { kind: 'release', figures: new Uint8Array(32) } as const
 const SECRET = { leastBallots: 3 }
@@ -183,6 +184,12 @@ describe('paper totals', () => {
     const scene = stated(20, 15, 6)
     agreeOn(scene.chain, scene.uuid, stating(paperTotals(14, 6)))
     assert.deepEqual(await signed(scene, paperTotals(14, 7)), [14, 6, 1])
+    assert.deepEqual(await signed(scene, paperTotals(15, 6)), [14, 6, 1])
+  })
+
+  it('keep a letter sealed that comes after an acceptance, although a voter took the ballot home', async () => {
+    const scene = stated(21, 14, 6)
+    extend(scene.chain, accepting(scene.chain, scene.uuid))
     assert.deepEqual(await signed(scene, paperTotals(15, 6)), [14, 6, 1])
   })
 

@@ -57,9 +57,8 @@ export class WarningChecker {
         continue
       }
 
-      const last = ward.published.at(-1)
-      if (last?.slip === 'a ballot counted twice' && !typed.slip && last.votes.length === totals.ballots) {
-        this.findings.push('late letters that took the place of a miscounted ballot')
+      if (hidesFewVoters(ward.published.at(-1), typed)) {
+        this.findings.push('miscounts that hide from psephos that a subtotal is small')
         this.accept(ward, 'paper')
       }
 
@@ -101,6 +100,14 @@ export class WarningChecker {
     this.#tell(`  The observer reads ${learned.counts.join(':')} for ${learned.ids.join(', ')}.`)
     assert.fail(`revealed: a subtotal is learned from ${learned.source}`)
   }
+}
+
+/** Whether under ten voters have joined a box, but a miscount makes them look like none, or like ten. */
+function hidesFewVoters(earlier: TypedTotals = { votes: [] }, later: TypedTotals): boolean {
+  const countVoters = ({ votes, slip }: TypedTotals): number =>
+    votes.length + Number(slip === 'a ballot left in the box') - Number(slip === 'a ballot counted twice')
+  const isFew = (voters: number): boolean => voters > 0 && voters < 10
+  return isFew(countVoters(later) - countVoters(earlier)) && !isFew(later.votes.length - earlier.votes.length)
 }
 
 function extractTotals(transaction: Transaction): readonly PaperTotals[] {

@@ -55,6 +55,7 @@ describe('whole elections under attack', () => {
     }
     for (let seed = 1; seed <= 12; seed++) if (!kinds.has(planOf(seed).kind)) await hold(seed)
     assert.deepEqual(kinds, new Set(KINDS))
+    await hold(1, 'other-totals@7')
   })
 
   it('run the same way for the same seed, also in a process that has remembered nothing', async () => {

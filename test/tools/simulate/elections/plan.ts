@@ -22,6 +22,7 @@ import {
   RECONCILING_VERSION,
   REGISTRARS,
   SAFE_VERSION,
+  SECRECY_VERSION,
   TRUSTEE_SETS,
   VOTERS,
 } from './world/cast.ts'
@@ -58,6 +59,7 @@ export const PROFILES: readonly string[] = Object.keys(TRICKS).flatMap((name) =>
   `${name}@${SAFE_VERSION}`,
   `${name}@${ENDINGS_VERSION}`,
   `${name}@${RECONCILING_VERSION}`,
+  `${name}@${SECRECY_VERSION}`,
 ])
 
 /** Returns the plan of a seed, with one of the {@link PROFILES} if it is given. */

@@ -1,12 +1,13 @@
 /**
  * Enters each block in the minutes of all elections of a run, and makes checkers that judge by these minutes.
  */
-import type {
-  Act,
-  ElectionRecord,
-  PlanChange,
-  RequestPart,
-  Transaction,
+import {
+  type Act,
+  type ElectionRecord,
+  type PlanChange,
+  type RequestPart,
+  requestId,
+  type Transaction,
 } from '../../../../../core/ledger/index.ts'
 import type { CreateElectionChecker, ElectionRunPlan, Final, Truth } from '../types.ts'
 import { ballotIdIn, electionIn, hex } from './chain.ts'
@@ -68,7 +69,10 @@ export class MinutedProceedings {
           ? transaction.request.parts
           : [{ uuid: transaction.uuid, act: transaction.request.change }]
       const { expiresAt } = request
-      const signature = { request: textOf(request), registrar: hex(registrar), expiresAt, isRetraction }
+      // Hidden totals and their open form are one request.
+      const isTotals = 'parts' in request && parts[0]!.act.kind === 'totals'
+      const id = isTotals ? hex(requestId(request)) : textOf(request)
+      const signature = { request: id, registrar: hex(registrar), expiresAt, isRetraction }
       this.#enterSignature(transaction, parts, signature, observer)
       return
     }

@@ -45,6 +45,8 @@ export const SAFE_VERSION = 4
 export const ENDINGS_VERSION = 5
 /** The first protocol version in which strikes are taken back, ballots stay sealed and results are voided. */
 export const RECONCILING_VERSION = 6
+/** The first protocol version in which paper totals are hidden, and small subtotals stay sealed. */
+export const SECRECY_VERSION = 7
 
 /** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
 export const CEREMONY_MS = 300_000

@@ -50,8 +50,10 @@ export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined 
     if (uncertain === undefined) return []
     const { tooMany, tooFew } = paperWeights(figures)
     const { revoked, sealedPaper } = uncertain
-    const lacking = tooFew + (sealedPaper?.unstruck.weight ?? 0n)
-    return [{ figures, ...uncertain, tooMany: tooMany + (revoked?.weight ?? 0n), tooFew: lacking }]
+    // The voter of a sealed letter without a strike may also have an online ballot that counts.
+    const unstruck = sealedPaper?.unstruck.weight ?? 0n
+    const extra = tooMany + (revoked?.weight ?? 0n) + unstruck
+    return [{ figures, ...uncertain, tooMany: extra, tooFew: tooFew + unstruck }]
   })
   if (parts.length === 0) return undefined
 

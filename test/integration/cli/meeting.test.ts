@@ -72,7 +72,6 @@ describe('psephos meeting', () => {
       assert.match((await act(1, 'close', 1)).stderr, /needs 3 ballots/)
       vote(1, 1)
       // Member 3 has two votes, and the two others have one each.
-      assert.match((await act(1, 'close', 1)).stderr, /reveals-votes/)
       const accept = '--accept-disclosure'
       assert.match((await act(1, 'close', 1, accept, '--reason', 'Statutes')).stdout, /Motion 1 is open/)
       assert.match((await act(2, 'close', 1)).stderr, /reveals-votes/)

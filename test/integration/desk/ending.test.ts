@@ -128,7 +128,7 @@ describe('the release of a count', () => {
   it('signs only the figures that it has shown, and waits for the second registrar', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
-      const election = aClosedVote(chain, PAPER, [3, 1])
+      const election = aClosedVote(chain, { paper: true, release: true }, [3, 1])
       agreeOnTotals(chain, election, 0, 0)
       assert.deepEqual(await duePages(browser, election), ['release'])
       const stale = await browser.open(`release?election=${election}`)

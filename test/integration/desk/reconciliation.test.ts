@@ -39,6 +39,7 @@ import {
 import type { CommandRun } from '../../support/processes/command-line.ts'
 
 const RECONCILED = { paper: true, release: true, reconcile: true, leastBallots: 3 } as const
+const EVERY_BALLOT = { paper: true, release: true, reconcile: true } as const
 const FILE = { paper: true, reconcile: true }
 
 /** Follows the link of a page whose address begins with `path`. */
@@ -96,7 +97,7 @@ describe('the release of an election with paper', () => {
   it('needs the totals, and an answer about a late list', () =>
     atADesk(async (scene) => {
       const { browser: first, chain, restart } = scene
-      const election = aClosedVote(chain, RECONCILED, [3, 2])
+      const election = aClosedVote(chain, EVERY_BALLOT, [3, 2])
       assert.deepEqual(await duePages(first, election), ['totals'])
       const { text } = await first.open(`release?election=${election}`)
       assert.match(text, /must first agree on the totals/)
@@ -138,7 +139,7 @@ describe('the release of an election with paper', () => {
       agreeOnTotals(chain, south, 1, 0)
       const browser = await restart()
       const asking = await browser.open(`release?election=${north}`)
-      assert.deepEqual(problemCodes(asking), ['ballots-too-few', 'paper-differs'])
+      assert.deepEqual(problemCodes(asking), ['count-sealed', 'paper-differs'])
       assert.equal(asking.text.match(/href="totals/g)?.length, 2)
       const preview = await browser.post('release', formFields(asking.text))
       const shown = visibleHtml(preview.text).replace(/(?:<[^>]*>|\s)+/g, ' ')
@@ -287,7 +288,7 @@ describe("the signature under a copy's roll", () => {
 
 describe('a result with a paper ballot that has no strike', () => {
   function aResult(chain: TestChain, votes: readonly [number, number]): string {
-    const election = aClosedVote(chain, RECONCILED, votes)
+    const election = aClosedVote(chain, EVERY_BALLOT, votes)
     agreeOnTotals(chain, election, 1, 0)
     agreeOn(chain, election, RELEASE)
     extend(chain, [])
@@ -305,7 +306,7 @@ describe('a result with a paper ballot that has no strike', () => {
       const after = await browser.send('change', { election, act: 'void', reason, passphrase })
       assert.match(after.text, /voided the result.*Hold the election again/s)
       assert.ok(isCancelledAfterCount(recordOf(chain, election)))
-      assert.deepEqual(provisionsOf(recordOf(chain, await publishCopy(browser, after))), RECONCILED)
+      assert.deepEqual(provisionsOf(recordOf(chain, await publishCopy(browser, after))), EVERY_BALLOT)
     }))
 
   it('cannot be voided if its verdict stands, even if another registrar asks', () =>

@@ -232,6 +232,17 @@ describe('paper totals', () => {
       })
     }))
 
+  it('withhold a verdict if the voter of a sealed letter without a strike may have voted online, too', () =>
+    atADesk(async (desk) => {
+      const uuid = aBox(desk, 12)
+      agreeOnTotals(desk.chain, uuid, 2, 10)
+      releaseAndCount(desk.chain, uuid)
+      await withFrontEnds(desk, async (ends) => {
+        assert.deepEqual(await agree(desk, ends, uuid, [2, 11]), [2, 10, 1])
+        assert.equal(await declare(ends, uuid), 'difference-open')
+      })
+    }))
+
   it('publish a late letter if both registrars accept that with the totals', () =>
     atADesk(async (desk) => {
       const uuid = aBox(desk, 12)

@@ -43,7 +43,7 @@ const TITLES: Readonly<Record<Kind, string>> = {
 
 const LEFT_OUT = /Your signature does not cover/
 
-const READABLE = /the result can show how a person voted/
+const SEALING = /stays? sealed\. You can open/
 
 const isSeries = (kind: Kind): boolean => kind === 'papers' || kind === 'meeting'
 const hasEnded = ({ cancelled, isCorrected }: Story): boolean => cancelled !== undefined && !isCorrected
@@ -93,23 +93,19 @@ async function checkRelease(desk: DeskScene, row: Row): Promise<void> {
         assert.match(text, /ballots that count/i, where)
         assert.deepEqual(problems.flatMap(doubtsIn), expected, where)
 
-        const readable = problems.find((line) => READABLE.test(line)) ?? ''
-        assert.equal(/Bridge|South/.test(readable), hasOneOrTwoBallots(row), where)
-        if (kind === 'poll' && ids.id === row.ids.group) assert.match(readable, /North/, where)
+        assert.equal(
+          problems.some((line) => SEALING.test(line)),
+          story.leastBallots !== undefined,
+          where,
+        )
 
         // Which elections a signature covers depends on the id.
-        const shared = problems.filter((line) => !LEFT_OUT.test(line) && line !== readable)
+        const shared = problems.filter((line) => !LEFT_OUT.test(line))
         first ??= shared
         assert.deepEqual(shared, first, where)
         if (hasEnded(story) && ids.id === row.ids.group) assert.match(problems.join(), LEFT_OUT, where)
       }
   })
-}
-
-/** Whether the story's own election decrypts so few online ballots that its result shows them. */
-function hasOneOrTwoBallots({ kind, story }: Row): boolean {
-  const ballots = story.voters.slice(kind === 'poll' ? 1 : 0).replace(/[^VH]/g, '').length
-  return !hasEnded(story) && story.leastBallots === undefined && (ballots === 1 || ballots === 2)
 }
 
 async function checkDeclaration(desk: DeskScene, row: Row): Promise<void> {

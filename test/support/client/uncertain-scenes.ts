@@ -6,7 +6,7 @@ import { closeElection, extend, type TestChain } from '../ledger/ledger-builders
 import { aLongDecryption, aShuffle } from '../ledger/mixing-builders.ts'
 import { MOTION } from './ending-scenes.ts'
 
-const provisions = { paper: true, release: true, leastBallots: 2 } as const
+const provisions = { paper: true, release: true } as const
 type YesAndNo = readonly [number, number]
 
 /**
@@ -21,7 +21,9 @@ export function aCountedMotion(
   needs?: number,
 ): string {
   const quorum = needs === undefined ? {} : { quorum: { counts: 'people', needs } as const }
-  const draft = aDraftWith({ rules: { questions: [MOTION], ...quorum }, provisions }, soon(chain))
+  // A lone online ballot stays sealed. All other counts are accepted by the draft.
+  const terms = online[0] + online[1] === 1 ? { ...provisions, leastBallots: 2 } : provisions
+  const draft = aDraftWith({ rules: { questions: [MOTION], ...quorum }, provisions: terms }, soon(chain))
   const { uuid } = draft
   voted(chain, [draft], ...online)
   if (struck > 0) strikeOff(chain, uuid, ...Array.from({ length: struck }, (_, i) => 6 - i))

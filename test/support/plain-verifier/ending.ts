@@ -53,8 +53,8 @@ export function checkEnding(
 function isCountAccepted({ draft, secrecy }: PlainRecord, acts: PlainRequested['acts']): boolean {
   const [stated] = secrecy ?? []
   if (!stated?.isAcceptedWithRoll && !stated?.acceptedPaper.length) return false
-  const accepting = acts.filter(({ isAccepting, whole }) =>
-    stated.isAcceptedWithRoll ? isAccepting : whole?.reason.startsWith('Disclosure accepted: '),
+  const accepting = acts.filter(({ fingerprints, whole }) =>
+    stated.isAcceptedWithRoll ? fingerprints : whole?.reason.startsWith('Disclosure accepted: '),
   )
   const seats = new Set(accepting.flatMap(({ seat }) => (seat < 0 ? [] : seat)))
   demand(seats.size >= draft.registrarThreshold, 'too few registrars accepted the disclosure')

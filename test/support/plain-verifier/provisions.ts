@@ -4,7 +4,7 @@ import type { PlainRecord } from './record.ts'
 interface Provisions {
   readonly oneBallot?: true
   readonly returnCodes?: true
-  readonly closing?: { readonly reopenMs: number }
+  readonly closing?: { readonly reopenMs: number; readonly leastVoters: number }
   readonly paper?: boolean
   readonly release?: true
   readonly releaseMs?: number

@@ -35,8 +35,8 @@ import {
  * fields.
  */
 export interface PlainAct {
-  /** Set in a signature under a roll that accepts disclosures. */
-  readonly isAccepting?: boolean
+  /** Only a signature under a roll that accepts disclosures has this form of its fingerprint. */
+  readonly fingerprints?: readonly Hex[]
   readonly kind: number
   readonly signature: Hex
   readonly author: Hex
@@ -102,7 +102,7 @@ const BODIES: Readonly<Record<number, PlainSszType<Partial<PlainAct> & { author:
   34: container({ ...common, returnKey: RETURN_KEY }),
   35: container({ author: b32, whole: WHOLE_REQUEST, isRetraction: boolean }),
   37: container({ ...signature, step: u32, spares: list(u32, 2000), fingerprint: b32 }),
-  48: container({ ...signature, step: u32, spares: list(u32, 2000), fingerprint: list(b32, 1) }),
+  48: container({ ...signature, step: u32, spares: list(u32, 2000), fingerprints: list(b32, 1) }),
 }
 const OLDER_KINDS: Readonly<Record<number, number>> = {
   22: 3,
@@ -158,7 +158,7 @@ export function signedActs(
     const act = {
       step: 0,
       ...body,
-      ...(form === 48 && { fingerprint: body.fingerprint?.[0], isAccepting: true }),
+      ...(body.fingerprints?.[0] && { fingerprint: body.fingerprints[0] }),
       time,
       seat: seatOf(record, body.author),
       kind: OLDER_KINDS[form] ?? form,

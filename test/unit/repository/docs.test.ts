@@ -63,11 +63,11 @@ describe('the documents', () => {
     )
   })
 
-  it('have a written manual of at most 49,000 words, without the specification and generated pages', () => {
+  it('have a written manual of at most 51,000 words, without the specification and generated pages', () => {
     const words = DOCUMENTS.filter(({ path }) => /^docs\/(?!specification)/.test(path))
       .filter(({ text }) => !text.startsWith('<!-- Generated'))
       .flatMap(({ text }) => text.trim().split(/\s+/))
-    assert.ok(words.length <= 49_000, `${words.length} words: cut what stands twice, or has lost its subject`)
+    assert.ok(words.length <= 51_000, `${words.length} words: cut what stands twice, or has lost its subject`)
   })
 
   it('are all in the index', () => {

@@ -23,10 +23,6 @@ function withOnlySealedUncertain(record: ElectionRecord): ElectionFigures {
   if (figures.uncertain === undefined) return figures
 
   const { sealed, sealedWeight } = figures.uncertain
-  const paper = record.secrecy?.sealedPaper
-  const uncertain = { surplus: 0, missing: 0, weightDifference: 0n, sealed, sealedWeight }
-  return {
-    ...figures,
-    uncertain: { ...uncertain, ...(paper && { sealedPaper: { ...paper, unstruck: paper } }) },
-  }
+  const { ballots: missing = 0, weight = 0n } = record.secrecy?.sealedPaper ?? {}
+  return { ...figures, uncertain: { surplus: 0, missing, weightDifference: -weight, sealed, sealedWeight } }
 }

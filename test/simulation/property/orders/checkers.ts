@@ -34,7 +34,9 @@ const yesAmong = (ballots: readonly TestBallotName[]): number =>
 /** Whether an electorate has too few ballots to decrypt them. From version 6 on, its count goes on without. */
 function isSealed({ draft, model }: OrderStep, electorate: TestElectorate): boolean {
   const { length } = countingOf(model).filter((name) => BALLOTS[name].electorate === electorate)
-  return model.isReconciled && draft !== 'plain' && length > 0 && length < LEAST_BALLOTS
+  return (
+    model.isReconciled && draft !== 'plain' && length > 0 && length < (model.hasSecrecy ? 10 : LEAST_BALLOTS)
+  )
 }
 
 function* countsOnce(step: OrderStep): Iterable<string> {

@@ -48,6 +48,8 @@ export interface ModelSignature {
 export interface OrderModel {
   /** Whether the poll follows the rules that protocol version 6 added. */
   readonly isReconciled: boolean
+  /** From version 7 on, a district of under ten ballots stays sealed. */
+  readonly hasSecrecy: boolean
   /** The ballots that were accepted. */
   readonly cast: readonly TestBallotName[]
   /** Each person's last ballot with a valid code. */
@@ -69,6 +71,7 @@ export interface OrderModel {
 export function firstModel(version: number): OrderModel {
   return {
     isReconciled: version >= 6,
+    hasSecrecy: version >= 7,
     cast: FIRST_BALLOTS,
     last: FIRST_BALLOTS,
     standing: [],

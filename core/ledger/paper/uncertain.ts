@@ -40,18 +40,25 @@ export function countUnmatchedAndSealedBallots(record: ElectionRecord): Uncertai
     sealed: reconciliation?.sealed?.ballots ?? 0,
     sealedWeight: reconciliation?.sealed?.weight ?? 0n,
     weightDifference,
-    ...present({ sealedPaper: totals?.sealed && countSealedPaper(record, totals.sealed, -difference) }),
+    ...present({
+      sealedPaper: totals?.sealed && countSealedPaper(record, totals.sealed, difference, weightDifference),
+    }),
   }
 }
 
-/** A letter has no strike if it comes after the count has begun. With weights, it may be the heaviest one. */
+/**
+ * A letter has no strike if it comes after the count has begun. With weights, only strikes of exactly the sealed
+ * weight cover the sealed ballots, because a missing ballot can be much lighter than such a letter.
+ */
 function countSealedPaper(
   { roll }: ElectionRecord,
   sealed: SealedBallots,
-  missing: number,
+  difference: number,
+  weightDifference: bigint | undefined,
 ): UncertainBallots['sealedPaper'] {
-  const ballots = Math.max(0, sealed.ballots - Math.max(0, missing))
-  const weight = roll?.isWeighted && ballots > 0 ? sealed.weight : BigInt(ballots)
+  const ballots = Math.max(0, sealed.ballots + Math.min(0, difference))
+  const isCovered = ballots === 0 && weightDifference === -sealed.weight
+  const weight = roll?.isWeighted && !isCovered ? sealed.weight : BigInt(ballots)
   return { ballots: sealed.ballots, unstruck: { ballots, weight } }
 }
 

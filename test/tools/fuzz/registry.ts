@@ -32,6 +32,7 @@ import type { FuzzTarget } from './types.ts'
 export const EXCEPTIONS: Readonly<Record<string, string>> = {
   'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and findPointFaults',
   'core/crypto/kernel/kernel-texts.ts readTexts': 'inside auditArchive',
+  'client/links.ts readLink': 'has a property test of its own, in test/unit/client/links.test.ts',
   'core/election/archive/tar.ts parseOctal': 'inside the readers of archives',
   'core/election/audit/plain-files.ts readPlainFiles': 'inside auditArchive',
   'core/election/formats/json.ts decodeJson':
@@ -49,6 +50,7 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
  * peer or open a file and hand the bytes to a decoder that is a target.
  */
 export const READERS: Readonly<Record<string, string>> = {
+  'node/offline/check-keys.ts readPublicKeys': 'the readers of key files',
   'core/election/dkg/share.ts openShare': 'decryptShare',
   'core/election/return-codes/key.ts openReturnShare': 'decodeTransaction',
   'core/election/return-codes/envelopes.ts openEnvelopes': 'verifyEnvelopes, parseOpeningText',

@@ -13,6 +13,7 @@ import {
   agreedTotals,
   applies,
   awaitsCount,
+  countKnownPaper,
   countsEveryBallot,
   type ElectionRecord,
   findBallotShortage,
@@ -75,6 +76,7 @@ export async function withConsequences<P extends ActPlan>(
     disclosure = addDisclosure(disclosure, planned, subtotals)
     consequences.push(
       ...listLostBallots(planned, discarded),
+      ...listDroppedSealed(planned),
       ...(await fetchValidRevokedCodes(client, planned)),
       ...subtotals,
     )
@@ -136,7 +138,7 @@ function toProblem(code: Consequence['code'], consequences: readonly Consequence
   return {
     code,
     message,
-    isAdvisory: true,
+    isAdvisory: code !== 'sealed-dropped',
     ...(canChange && { remedy: 'change-plans' }),
     ...(voters.length > 0 && { field: voters }),
   }
@@ -195,6 +197,14 @@ function listLostBallots(planned: PlannedAct, discarded: readonly string[]): rea
   if (!isOffered && causesShortage(planned, voted))
     lost.push({ code: 'ballots-too-few', record, ballots: voted })
   return lost
+}
+
+/** Lists the sealed paper ballots that new totals no longer mention. No figure may show afterwards that they exist. */
+function listDroppedSealed({ record, act }: PlannedAct): readonly Consequence[] {
+  if (act.kind !== 'totals' || act.totals === undefined || record.secrecy?.sealedPaper === undefined)
+    return []
+  const ballots = countKnownPaper(record) - act.totals.ballots - (act.totals.sealed?.ballots ?? 0)
+  return ballots > 0 ? [{ code: 'sealed-dropped', record, ballots }] : []
 }
 
 /** Whether the ballots after the act are too few for a count, and this act causes that or makes it final. */

@@ -74,8 +74,6 @@ function isSmallDifference(record: ElectionRecord, earlier: PaperStatement, late
 
   // Fewer ballots correct a miscount, unless a voter has left the box with them.
   if (ballots === 0 || (small === later && (hasSameVoters || difference === undefined))) return false
-  // Figures that no further ballots can explain correct a slip, unless a letter has come as well.
-  if (difference === undefined && hasSameVoters && large.totals.ballots <= large.strikes) return false
   const weights = large.weights && withoutWeights(large.weights, small.weights ?? [])
   return isSmallSubtotal(difference ?? { ballots }, weights, false)
 }

@@ -156,3 +156,17 @@ describe('sealed online ballots', () => {
     assertRefused(chain, second!, 'change-invalid', 'check')
   })
 })
+
+describe('a sealed letter without a strike', () => {
+  it('is uncertain by its own weight, although a lighter ballot is missing', () => {
+    const chain = aNetwork()
+    openWithRoll(chain, RECONCILING, { weights: [1n, 1n, 50n] })
+    end.strikeOff(chain, UUID, 0)
+    reach(chain, 20)
+    const details = { weight: 0n, invalid: [0n], numbers: [[]] }
+    const totals = { ballots: 0, counts: [[0n, 0n]], details, sealed: { ballots: 1, weight: 50n } }
+    end.agreeOn(chain, UUID, { kind: 'totals', totals })
+    const { sealedPaper } = ledger.countUnmatchedAndSealedBallots(recordOf(chain, UUID))
+    assert.equal(sealedPaper?.unstruck.weight, 50n)
+  })
+})

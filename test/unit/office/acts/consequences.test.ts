@@ -165,7 +165,6 @@ describe('paper totals', () => {
       const scene = stated(21, 14, 6, version)
       for (const [yes, no] of [
         [6, 14],
-        [6, 15],
         [13, 6],
       ] as const)
         assert.deepEqual(await signed(scene, paperTotals(yes, no)), [yes, no, 0])
@@ -194,6 +193,7 @@ describe('paper totals', () => {
   })
 
   it('withdraw swapped totals if their correction comes with a late letter', async () => {
+    assert.deepEqual(await signed(stated(21, 14, 6), paperTotals(6, 15)), [0, 0, 21])
     const scene = stated(20, 14, 6)
     strikeOff(scene.chain, scene.uuid, 20)
     assert.deepEqual(await signed(scene, paperTotals(6, 15)), [0, 0, 21])
@@ -204,6 +204,24 @@ describe('paper totals', () => {
     const scene = stated(20, 14, 6)
     agreeOn(scene.chain, scene.uuid, unstriking(0))
     assert.deepEqual(await signed(scene, paperTotals(13, 6)), [0, 0, 19])
+  })
+
+  it('need an answer before they drop sealed ballots', async () => {
+    const scene = aBox(20)
+    agreeOn(scene.chain, scene.uuid, stating({ ...paperTotals(14, 6), sealed: { ballots: 1, weight: 1n } }))
+    const { problems } = await preview(scene, stating(paperTotals(6, 14)))
+    assert.deepEqual(
+      problems.map(({ code, isAdvisory }) => [code, isAdvisory]),
+      [['sealed-dropped', false]],
+    )
+  })
+
+  it('keep a letter sealed after an accepted box, although a voter took the ballot home', async () => {
+    const scene = aBox(3)
+    extend(scene.chain, accepting(scene.chain, scene.uuid))
+    assert.deepEqual(await signed(scene, paperTotals(1, 1)), [1, 1, 0])
+    agreeOn(scene.chain, scene.uuid, stating(paperTotals(1, 1)))
+    assert.deepEqual(await signed(scene, paperTotals(2, 1)), [1, 1, 1])
   })
 
   it('keep a box sealed that has a large holder, also one without a strike', async () => {

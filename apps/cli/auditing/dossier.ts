@@ -4,6 +4,7 @@
  */
 import { type DossierFile, listZip } from '../../../client/archive/index.ts'
 import {
+  allRecords,
   archiveStatusOf,
   companionFileOf,
   currentRecords,
@@ -60,8 +61,10 @@ export interface CertifiedVote {
   readonly archives: readonly MatchedArchive[]
   /** What the audit of each archive has found, by its election. */
   readonly boards: ReadonlyMap<string, ReportContent['board']>
-  /** The protocol version under which the declaration was written. */
-  readonly version?: number | undefined
+  /** The id that the declaration names, if there is one. */
+  readonly id?: string
+  /** The lowest protocol version that the writer of the files must have known. */
+  readonly version: number
 }
 
 const textOf = ({ content }: DossierFile): string => new TextDecoder().decode(content)
@@ -118,10 +121,12 @@ export async function checkFiles(
 ): Promise<readonly string[]> {
   const release = main && releaseOfReport(textOf(main))
   // The first protocol version that only releases with proofs in their reports know is 7.
-  if (main && (vote.version ?? 0) > (REPORT_RELEASES.get(release ?? '') ?? 6))
+  if (main && vote.version > (REPORT_RELEASES.get(release ?? '') ?? 6))
     throw differs(main, 'it lacks the proof that the reports of its time have')
   const isCurrent = release === THIS_RELEASE
   const proved = main && (await checkReport(main, vote.archives, vote))
+  if (proved && vote.id !== undefined && vote.id !== (proved.group?.id ?? listSubjects(proved)[0]))
+    throw differs(main, 'it is not the report of the whole vote')
 
   const isGenuine = async (file: DossierFile): Promise<boolean> => {
     const beside = vote.archives.filter((archive) => folderOf(archive) === folderOf(file))
@@ -155,15 +160,21 @@ export async function checkFiles(
 /** The files whose words depend on the release. */
 const WORDED = /^(?:report|result|question)/
 
+/** Returns the uuids of the elections that a report is about. Its proof can have others, which it does not show. */
+function listSubjects({ group, members }: VerifiedReport): readonly string[] {
+  return (group ? allRecords(group) : [members[0]!.read.record]).map(({ draft }) => draft.uuid)
+}
+
 /** Checks a report, which must be about the elections of these archives. */
 async function checkReport(
   file: DossierFile,
   archives: readonly MatchedArchive[],
-  { trust, boards, results }: CertifiedVote,
+  { trust, boards, results, records }: CertifiedVote,
 ): Promise<VerifiedReport | undefined> {
   const report = await proveReport(file, trust, boards)
-  const uuids = report?.members.map(({ read }) => read.record.draft.uuid)
-  if (uuids && archives.some(({ record }) => !uuids.includes(record!.draft.uuid)))
+  const uuids = report && listSubjects(report)
+  const isAbout = ({ draft }: ElectionRecord): boolean => uuids!.includes(draft.uuid)
+  if (uuids && !(records.some(isAbout) && archives.every(({ record }) => isAbout(record!))))
     throw differs(file, 'it is about other elections')
 
   const difference = await compareResults(textOf(file), results)

@@ -18,7 +18,7 @@ import {
   resultView,
 } from '../../../client/verdict/index.ts'
 import { compact, isoTime, mapAsync, maxOf, minOf, shell, unique } from '../../../core/base/index.ts'
-import { hasResult, statusOf } from '../../../core/ledger/index.ts'
+import { applies, hasResult, statusOf } from '../../../core/ledger/index.ts'
 import {
   auditFailure,
   describeFailure,
@@ -104,6 +104,12 @@ export async function runVerifyFile(
   const forged = [main, ...lesser].find(({ difference }) => difference !== undefined)
   const parts = results.flatMap((result) => result.parts)
   const records = parts.map(({ record }) => record).filter(hasResult)
+  const stranger = lesser.find((other) => !isPartOf(other, main))
+  if (stranger)
+    throw new OfficeError(
+      'dossier-differs',
+      `${stranger.name} is the declaration of another vote. Verify the dossier as it was saved`,
+    )
 
   // One archive may stand alone, as in the dossier that release 0.9 made for one electorate of a poll.
   const isAlone =
@@ -184,6 +190,13 @@ export async function runVerifyFile(
       'declaration-differs',
       `${forged.name} differs from its proof: ${forged.difference}. Rely only on the result above`,
     )
+}
+
+/** Whether a declaration is about the same vote as the main one, or about some of its elections. */
+function isPartOf(other: VerifiedDeclaration, main: VerifiedDeclaration): boolean {
+  const uuidsOf = ({ results }: VerifiedDeclaration): ReadonlySet<string> =>
+    new Set(results.flatMap(({ parts }) => parts.map(({ record }) => record.draft.uuid)))
+  return other.id === main.id || uuidsOf(other).isSubsetOf(uuidsOf(main))
 }
 
 type OpenFile = Omit<OpenDossier, 'others'> & {
@@ -278,7 +291,7 @@ async function checkDeclared(
   const version = maxOf(parts, ({ block }) => orFail(decodeSignedHead(block.head)).header.version ?? 1)
   return checkVote(
     papers,
-    { records: all, results: [...figures, ...listResults(all)], archives: matched, version },
+    { id, records: all, results: [...figures, ...listResults(all)], archives: matched, version },
     options,
     context,
   )
@@ -358,7 +371,9 @@ async function verifyUndeclared(
     )
 
   const matched = archives.length > 0 ? matchArchives(path, archives, shown, true) : []
-  const vote = { records, results: listResults(records, group), archives: matched }
+  // The network may have been upgraded since the files were written, so only the records tell the version.
+  const version = shown.some((record) => applies('secrecy', record)) ? 7 : 1
+  const vote = { records, results: listResults(records, group), archives: matched, version }
   const { notes, partly } = await checkVote(papers, vote, options, context)
   const sums = kind === 'report' ? listResults([], proved?.group && group) : []
   const results = [...sums, ...listResults(shown.filter(hasResult))].map((figures) =>

@@ -1,6 +1,7 @@
 /** The end of an election in `records`, `export` and `verify`: the declaration, the report, and failed counts. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { zipSync } from 'fflate'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { compareResults } from '../../../apps/office/documents/report/result-facts.ts'
 import { recordFigures } from '../../../client/index.ts'
@@ -79,6 +80,13 @@ async function fails(running: Promise<CommandRun>, message: RegExp): Promise<str
   assert.equal(exitCode, 1, stdout)
   assert.match(stderr, message)
   return stdout
+}
+
+/** Verifies a zip of these files. */
+function verifyZip({ run, path }: ChainCommands, files: Record<string, string>): Promise<CommandRun> {
+  const entries = Object.entries(files).map(([name, file]) => [name, readFileSync(file)])
+  writeFileSync(path('dossier.zip'), zipSync(Object.fromEntries(entries)))
+  return run('verify', path('dossier.zip'), '--threads', '1')
 }
 
 const PROOF = /<!--(.*)-->/
@@ -265,6 +273,23 @@ describe('the declaration of a result', () => {
         await succeeds(offline(commands, file, '--archive', path('all'), '--json')),
       )
       assert.equal(archives.length, 2)
+
+      await succeeds(run('records', north, '--html', path('north.html')))
+      const ofNorth = {
+        'declaration.html': await written(commands, north),
+        'election.bel': archives[0].archive,
+      }
+      const ofPoll = { 'declaration.html': file, 'election.bel': archives[0].archive }
+      await succeeds(verifyZip(commands, { ...ofPoll, '1/declaration.html': ofNorth['declaration.html'] }))
+      await fails(
+        verifyZip(commands, { ...ofPoll, 'report.html': path('north.html') }),
+        /not the report of the whole vote/,
+      )
+      await fails(
+        verifyZip(commands, { ...ofNorth, '7/declaration.html': await written(commands, COPY) }),
+        /dossier-differs: .*7\/declaration.html .* another vote/,
+      )
+
       rmSync(archives[1].archive)
       await fails(offline(commands, file, '--archive', path('all')), /has no archive of/)
       const page = readFileSync(file, 'utf8')
@@ -339,6 +364,14 @@ describe('a report', () => {
         [page.replace('"members":[', '"members":[7,'), /report-differs: the proof .* is damaged/],
         [page.replace(/"release":"[^"]*/, '"release":"99.0.0'), /upgrade-needed/],
         [swapped.replace(PROOF, ''), /wrong-file/],
+        [
+          page.replace('</main>', '<p>Ada</p></main>').replace(/\}-->\n$/, ',"release":"0.10.0"}-->\n'),
+          /report-differs/,
+        ],
+        [
+          page.replace('"days":', '"revoked":{"ballots":5,"weight":{"$bigint":"5"}},"days":'),
+          /report-differs: .*not provisional/,
+        ],
       ] as const)
         await fails(offline(commands, commands.write('forged.html', forged)), message)
     })
@@ -347,9 +380,16 @@ describe('a report', () => {
   it('is compared with the network while its result is provisional', () => {
     const { chain, uuid } = aClosedMayor()
     countMayor(chain, uuid)
-    return withChainCommands(chain, async ({ run, path }) => {
+    return withChainCommands(chain, async (commands) => {
+      const { run, path, write } = commands
       await succeeds(run('records', uuid, '--html', path('report.html')))
       await succeeds(run('verify', path('report.html')))
+      await succeeds(run('export', uuid, '--out', path('one.bel')))
+      const stripped = write('stripped.html', readFileSync(path('report.html'), 'utf8').replace(PROOF, ''))
+      await fails(
+        verifyZip(commands, { 'election.bel': path('one.bel'), 'report.html': stripped }),
+        /lacks the proof/,
+      )
       declareMayor(chain, uuid)
       await fails(run('verify', path('report.html')), /report-differs: .*genuine, but superseded/)
     })

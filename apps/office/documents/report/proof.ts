@@ -31,7 +31,7 @@ import {
 import { fromBase64, indexBy, isObject, present, toBase64, toHex } from '../../../../core/base/index.ts'
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
 import { decodeJson } from '../../../../core/election/index.ts'
-import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
@@ -203,7 +203,8 @@ export async function verifyReport(
 ): Promise<VerifiedReport> {
   try {
     const json = file.slice(file.lastIndexOf(OPENING) + '<!--'.length, file.lastIndexOf('-->'))
-    const stated = FILE.parse(JSON.parse(json, revive))
+    // JSON can repeat a key. Only the first release counts, because callers go by that.
+    const stated = FILE.parse({ ...JSON.parse(json, revive), release: releaseOfReport(file) })
     if (stated.network !== toHex(trust.networkId))
       throw new OfficeError(
         'wrong-network',
@@ -236,6 +237,12 @@ async function proveStated(
     const { elections, genesis: offices } = orFail(verifyDeclarationProof(decoded, trust))
     const { record, ceremony, position, block } = elections[0]!
     if (ceremony === undefined) throw new OfficeError('bad-proof', 'the proof lacks the key ceremony')
+    // Nothing proves these ballots, and only a provisional result is compared with the network.
+    if (revoked !== undefined && statusOf(record) !== 'tallied')
+      throw new OfficeError(
+        'report-differs',
+        'the report has ballots of revoked codes, but its result is not provisional. Get a new report',
+      )
     positions.set(record.draft.uuid, position)
 
     const { height, time } = block

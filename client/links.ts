@@ -18,7 +18,7 @@ export interface VotersLink {
   readonly id?: string | undefined
   /** The voting code as it stands in the link. It can be mistyped or cut off. */
   readonly code?: string | undefined
-  /** In place of `id`: a text that can be an id or a voting code. It must not be sent. */
+  /** In place of `id`: a text that can be an id, a voting code, or a damaged one. It must not be sent. */
   readonly unclear?: string
 }
 
@@ -47,7 +47,7 @@ export function writeLink(link: PageLink, site?: string, search = ''): string {
 
 /**
  * Reads a link to a page, or its part after `#`. Tolerates percent-encoding, even if applied twice, appended
- * parameters, and the blanks and quote marks that scanners, mail programs and people add.
+ * parameters, and the blanks, quote marks and final punctuation that scanners, mail programs and people add.
  */
 export function readLink(page: 'vote', text: string): VotersLink
 export function readLink(page: 'results', text: string): ObserversLink
@@ -55,6 +55,7 @@ export function readLink(page: PageLink['page'], text: string): PageLink {
   const link = decodePercents(text)
     .normalize('NFKC')
     .replace(/[\s>\p{C}]/gu, '')
+    .replace(/[^\p{L}\p{N}/]+$/u, '')
   if (page === 'results') {
     const [, id, place] = /#([^/?&]*)\/?([^/?&]*)/.exec(link) ?? []
     return { page, id: id || undefined, place: place || undefined }
@@ -62,8 +63,10 @@ export function readLink(page: PageLink['page'], text: string): PageLink {
 
   const fragment = link.includes('#') ? link : `#${link.split('/').filter(Boolean).slice(-2).join('/')}`
   const [, id, code] = NAMED.exec(fragment) ?? []
-  if (id !== undefined && code === undefined && isLikeCode(id)) return { page, unclear: id }
-  return { page, id, code: code || undefined }
+  if (id !== undefined && (code !== undefined || !isLikeCode(id)))
+    return { page, id, code: code || undefined }
+  const unclear = id ?? /#(.+)/.exec(fragment)?.[1]
+  return unclear === undefined ? { page, id, code } : { page, unclear }
 }
 
 function decodePercents(text: string): string {

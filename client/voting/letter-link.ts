@@ -44,7 +44,7 @@ export function parseLetterLink(
 ): Result<LetterLink, CodedError<'link-malformed' | 'credential-mistyped'>> {
   const { id, unclear, code: written = '' } = readLink('vote', fragment)
   const election = id ?? unclear
-  if (election === undefined)
+  if (election === undefined || !isUuid(election))
     return refuse(
       'link-malformed',
       'this is not the link of a letter, which ends in #ELECTION/CODE; scan the QR code again, or ' +

@@ -71,6 +71,7 @@ describe("the voters' page forgets a voting code", () => {
       openWithCodes(chain, {})
       openWithCodes(chain, {}, { uuid: COPY, name: 'The other vote', opensAt: atSecond(14) })
       await open(`broken/${ADA}`)
+      await press(page, 'Go to the first page')
       await press(page, 'The other vote')
       await assertForgotten(page)
     }))

@@ -42,6 +42,17 @@ describe('a link to the pages', () => {
     )
   })
 
+  it('is read without the punctuation of its sentence, and is unclear if it is damaged otherwise', () => {
+    const id = 'Abcdefghijkmn2'
+    for (const end of ['.', ')', '"', '%22).', '/,', '。']) {
+      assert.equal(readLink('vote', `#${id}${end}`).id, id, end)
+      assert.equal(readLink('results', `#${id}${end}`).id, id, end)
+    }
+    for (const unclear of [id.slice(0, -1), `${id}.Thanks`, `0${id}`])
+      assert.deepEqual(readLink('vote', `#${unclear}`), { page: 'vote', unclear })
+    for (const text of ['', '#']) assert.equal(readLink('vote', text).unclear, undefined)
+  })
+
   it('never gives a voting code or a log-in as the id, which the page would send', () => {
     fc.assert(
       fc.property(CODES, (code) => {

@@ -77,6 +77,8 @@ describe('pasted answers', () => {
       [box('Bo\vLee\ta', 'statement'), /Line 1 must have the answer/],
       [box('Bo\ta\vCy\tb', 'statement'), /at most one more column/],
       [box('Bo\t4', 'cost'), /with a budget/],
+      [box('Bo\t1.500 €\nCy\t700 €\n\nSum\t2.200 €', 'cost'), /Line 4 looks like a total/],
+      [box('All\t0.30\nBo\t0.10\nCy\t0.20', 'cost'), /Line 1 looks like a total/],
       [box('Bo\n'.repeat(256)), /at most 256/],
     ] as const) {
       const { form, errors } = addPastedAnswers(formFor(draft, typed), TEXTS)

@@ -3,10 +3,11 @@
  * desk does not guess what a second column means, and never splits a line at a comma.
  */
 
+import { sumOf } from '../../../../core/base/index.ts'
 import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
-import { readDelimited } from '../../../office/importing/index.ts'
+import { listAmounts, readDelimited } from '../../../office/importing/index.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { details } from '../frame/components.ts'
 import { field, selectField } from '../frame/fields.ts'
@@ -90,7 +91,21 @@ function splitAnswers(text: string, second: string, t: Messages): readonly Paste
     if (extra !== undefined && second !== 'statement' && second !== 'cost') return t.unclear({ line })
     answers.push(extra === undefined ? { answer } : { answer, [second]: extra.replace(SOFT_BREAKS, '\n') })
   }
-  return answers
+  const total = findTotal(answers)
+  return total === undefined ? answers : t.total({ line: rows[total]!.number })
+}
+
+/** Returns the index of the last or first answer, if its cost is the sum of two or more others. */
+function findTotal(answers: readonly PastedAnswer[]): number | undefined {
+  const readings = answers.map(({ cost = '' }) => listAmounts(cost))
+  // A cost such as 12.500 has a larger and a smaller reading.
+  for (const reading of [0, -1]) {
+    const cents = readings.map((amounts) => Math.round(Number(amounts.at(reading) ?? 0) * 100))
+    const half = sumOf(cents, (amount) => amount) / 2
+    const index = [cents.length - 1, 0].find((at) => cents[at] === half)
+    if (index !== undefined && cents.filter(Boolean).length > 2) return index
+  }
+  return undefined
 }
 
 /** Splits a text into lines and cells; undefined if its quotation marks leave that in doubt. */

@@ -9,15 +9,19 @@ import { GROUPED, normaliseSigns } from './numbers.ts'
 
 /** Splits a cell into the text before its number, the number, and the text after it. */
 const PARTS = /^(\D{0,12}?)(\d(?:[\d., ]{0,30}\d)?)(\D{0,12})$/
-/** The signs and usual abbreviations of currencies, in capitals. */
-const UNIT =
-  /^(?:(?:A|AU|C|CA|HK|MX|NT|NZ|R|S|US)?\$|\p{Sc}|EUROS?|S?FR|KR|ZŁ|KČ|FT|LEI|ЛВ|Р|РУБ|ГРН|[円元원]|ر\.س|د\.إ|ج\.م)\.?$/u
+/** The usual abbreviations of currencies in capitals, each with the ISO codes that it can mean. */
+const ABBREVIATIONS =
+  'A$ AUD,AU$ AUD,C$ CAD NIO,CA$ CAD,HK$ HKD,MX$ MXN,NT$ TWD,NZ$ NZD,R$ BRL,S$ SGD,US$ USD,EURO EUR,EUROS EUR,' +
+  'FR CHF BIF CDF DJF GNF KMF RWF XAF XOF XPF,SFR CHF,KR DKK ISK NOK SEK,ZŁ PLN,KČ CZK,FT HUF,LEI MDL RON,ЛВ BGN,' +
+  'Р BYN RUB,РУБ BYN RUB,ГРН UAH,円 JPY,元 CNY HKD MOP TWD,원 KRW,ر.س SAR,د.إ AED,ج.م EGP'
 
 /** Returns each amount that a text can mean, the larger first: `12500` and `12.5` for `12.500`. */
 export function listAmounts(text: string, currency = ''): readonly string[] {
   // A dash after the decimal sign stands for no cents.
   const cell = normaliseSigns(text.replace(/\p{Cf}/gu, '')).replace(/(?<=\d[.,])[-–—]{1,2}/, '00')
   const [, before = '', number = '', after = ''] = PARTS.exec(cell) ?? []
+  // `$.50` is half a dollar, but Italians write `€.50` for fifty euros.
+  if (/\p{Sc}\.$/u.test(before)) return []
   if (![before, after].every((unit) => isUnitOf(unit.trim().toUpperCase(), normaliseSigns(currency))))
     return []
 
@@ -38,18 +42,22 @@ export function amountIn(text: string, currency?: string): number | undefined {
 /** Whether a text beside a number is empty, or names a currency that can be this one. */
 function isUnitOf(unit: string, currency: string): boolean {
   if (unit === '' || unit === currency.toUpperCase()) return true
-  const [own, stated] = [signOf(unit), signOf(currency.toUpperCase())]
-  return own === undefined ? UNIT.test(unit) : stated === undefined || own === stated
+  const [own, stated] = [listCurrencies(unit), listCurrencies(currency.toUpperCase())]
+  return stated.length === 0 ? own.length > 0 : own.some((code) => stated.includes(code))
 }
 
-/** Returns the sign of a currency, or its ISO code if it has none. */
-function signOf(unit: string): string | undefined {
-  if (!Intl.supportedValuesOf('currency').includes(unit))
-    return UNIT.test(unit) ? /\p{Sc}/u.exec(unit)?.[0] : undefined
-  const shown = (0).toLocaleString('en', {
-    style: 'currency',
-    currency: unit,
-    currencyDisplay: 'narrowSymbol',
-  })
-  return /\p{Sc}/u.exec(shown)?.[0] ?? unit
+/** Each abbreviation, code and sign with its ISO codes. It is filled at its first use, because that is slow. */
+let knownUnits: readonly (readonly string[])[] | undefined
+
+/** Returns the ISO codes that an abbreviation, a code or a sign can mean. */
+function listCurrencies(unit: string): readonly string[] {
+  knownUnits ??= [
+    ...ABBREVIATIONS.split(',').map((entry) => entry.split(' ')),
+    ...Intl.supportedValuesOf('currency').flatMap((currency) => {
+      const shown = (0).toLocaleString('en', { style: 'currency', currency, currencyDisplay: 'narrowSymbol' })
+      return [currency, ...(shown.match(/\p{Sc}/gu) ?? [])].map((name) => [name, currency])
+    }),
+  ]
+  const wanted = unit.replace(/\.$/, '')
+  return knownUnits.flatMap(([name, ...codes]) => (name === wanted ? codes : []))
 }

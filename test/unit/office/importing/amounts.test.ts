@@ -22,6 +22,23 @@ describe('an amount of money', () => {
     }
   })
 
+  it('takes an abbreviation only for its own currency', () => {
+    for (const [text, own, other] of [
+      ['100 zł', 'PLN', 'EUR'],
+      ['100 kr.', 'DKK', '€'],
+      ['100円', '¥', 'EUR'],
+      ['US$ 100', '$', 'CAD'],
+      ['$100', 'CAD', 'Euro'],
+      ['Fr.100', 'CHF', 'zł'],
+    ] as const)
+      assert.deepEqual([amountIn(text, own), amountIn(text, other)], [100, undefined], text)
+  })
+
+  it('is refused if a point stands between its sign and its digits', () => {
+    for (const text of ['$.50', 'US$.50', '€.99']) assert.deepEqual(listAmounts(text), [], text)
+    assert.equal(amountIn('€. 50'), 50)
+  })
+
   it('has no multiple, minus, range, third decimal or other currency', () => {
     const multiples = ['5k', '1,5 Mio', '12 T€', '12 k€', 'M$ 3', '12 TEUR', '3万円', '1E+06', '10²']
     for (const text of [

@@ -52,6 +52,7 @@ const PAPERS = {
   'question-2': 'Who?',
   'answer-2-1': 'Eve',
   'answer-2-2': 'Fay',
+  'max-2': '1',
 }
 
 /** A vote: the ids of its pages with a list of voters, and the uuids of its elections with ballots. */

@@ -103,7 +103,7 @@ describe('changes of plans at the desk', () => {
     assert.equal(wrong({ spares: 2000, leastVoters: 3, earliestClosing: '2027-05-04 08:00' }), '')
     assert.equal(
       wrong({ spares: 2001, leastVoters: 2, earliestClosing: '2027-05-04 08:00' }),
-      'leastVoters,spares',
+      'leastBallots,spares',
     )
     assert.equal(wrong({ earliestClosing: DRAFT.closesAt, leastVoters: 3 }), 'earliest-date')
     assert.equal(wrong({ latestClosing: DRAFT.closesAt, reopenWithin: '2h' }), 'latest-date')

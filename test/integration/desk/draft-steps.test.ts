@@ -99,6 +99,9 @@ describe('the steps of a draft', () => {
         await reviewAfter({ 'has-earliest': 'yes' }),
         /6 voters, but an early end needs 10 ballots/,
       )
+      const { text } = await saveStep(scene, election, 'letters', { leastBallots: '2' })
+      const page = await scene.browser.open(`publish?election=${election}`)
+      assert.match(text + page.text, /An early end needs at least 3 people/)
       assert.match(await reviewAfter({ leastBallots: '7' }), /6 voters, but the count needs 7 ballots/)
       assert.doesNotMatch(await reviewAfter({ leastBallots: '6' }), /6 voters, but|Deadline/)
       await publish()

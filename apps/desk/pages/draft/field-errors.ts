@@ -27,6 +27,7 @@ const NAMES: Readonly<Record<string, string>> = {
   exchange: 'access',
   votingOnPaper: 'paper',
   maker: 'has-maker',
+  leastVoters: 'leastBallots',
   weight: 'eligible-weight',
   translations: 'drop-translations',
 }

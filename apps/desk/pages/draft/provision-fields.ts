@@ -3,7 +3,7 @@
 import { joinSentences } from '../../../../client/format/index.ts'
 import { isVacancy } from '../../../../client/index.ts'
 import { objectFrom, toHex } from '../../../../core/base/index.ts'
-import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
+import { MAX_REOPEN_MS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
 import {
@@ -140,7 +140,7 @@ function findStatedMinimum({ leastBallots, leastVoters }: DraftContent): unknown
 function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
   const text = form.text('leastBallots')
   const typed = text === '' ? undefined : storedNumber(text)
-  const early = typeof typed === 'number' ? Math.max(typed, MIN_EARLY_VOTERS) : undefined
+  const early = typeof typed === 'number' ? typed : undefined
   const endsEarly = form.isYes('has-earliest')
 
   if (text === textIn(findStatedMinimum(draft)))

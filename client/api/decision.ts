@@ -69,7 +69,7 @@ export interface Uncertainty {
   readonly sealed: number
   /** The number of paper ballots that stay sealed for that reason. `missing` leaves them out. Missing if it is 0. */
   readonly sealedPaper?: number
-  /** Set if the registrars can still open the sealed ballots. */
+  /** Set if the registrars can still open the sealed ballots, and have not. */
   readonly canOpen?: true
   /**
    * The maximum number of counted ballots whose codes were revoked on the meeting's roster or on another ballot

@@ -54,6 +54,7 @@ export function agreedActs(
   const describeDated = (act: MadeAct | undefined, change: string) => act && describe(act, dated(act, change))
   const ends = [
     describeDated(release, t.kinds.release),
+    describeDated(record.secrecy?.opened, t.kinds.release),
     describeDated(totals, t.kinds.totals),
     describeDated(declaration, t.kinds.declare),
   ]

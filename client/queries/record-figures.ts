@@ -8,6 +8,7 @@ import {
   areSameTotals,
   canOpenSealedBallots,
   companionOf,
+  countKnownPaper,
   countUnmatchedAndSealedBallots,
   type ElectionRecord,
   eligibleOf,
@@ -124,7 +125,8 @@ function uncertainFigures(record: RecordWithRevoked): Partial<ElectionFigures> {
   if (!isReconciled && statusOf(record) === 'declared') return {}
 
   const { revoked } = record
-  const canOpen = canOpenSealedBallots(record, 0) || undefined
+  const isAccepted = (record.secrecy?.acceptedPaper ?? -1) >= countKnownPaper(record)
+  const canOpen = (canOpenSealedBallots(record, 0) && !isAccepted) || undefined
   const isUncertain = revoked !== undefined || hasUnmatchedOrSealedBallots(record)
   return {
     ...(isReconciled && { isReconciled }),

@@ -25,6 +25,11 @@ export function declareAdvice(
         shell`  psephos election release ${id} --accept-disclosure --reason TEXT ${registrar}`,
         'Sealed paper ballots then need their totals again.',
       ]
+    if (provisional.some(({ uncertain }) => uncertain?.sealedPaper))
+      return [
+        'The sealed paper ballots are opened, so the registrars must sign the totals of all paper ballots:',
+        shell`  psephos election paper UUID FILE ${registrar}`,
+      ]
     const lacksBallots = provisional.some(
       ({ uncertain, questions }) => uncertain?.missing && questions.some(({ isUncertain }) => isUncertain),
     )

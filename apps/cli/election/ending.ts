@@ -62,6 +62,12 @@ export async function releaseCounts(
       'The count no longer waits for a release. To wait for the result: ' +
         shell`psephos election result ${id} --wait ${context.given.network}`,
     )
+  for (const { draft, secrecy } of reported.made ? plan.records : [])
+    if (secrecy?.sealedPaper && accepting.acceptDisclosure)
+      context.say(
+        'To count the paper ballots that were sealed, sign all their totals: ' +
+          shell`psephos election paper ${draft.uuid} FILE ${context.given.registrar}`,
+      )
   const reconciliations = plan.records.filter((record) => !isRoster(record)).map(reconciliationJson)
   context.end({ ...reported, leftOut: leftOutJson(plan), reconciliations })
 }

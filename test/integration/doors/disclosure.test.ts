@@ -151,6 +151,7 @@ describe('three online ballots beside a box of twenty', () => {
 
         const [, link = ''] = /href="([^"]*open=yes[^"]*)"/.exec(text) ?? []
         const page = await ends.browser.open(link.replaceAll('&amp;', '&'))
+        assert.doesNotMatch(page.text, /Yours is the last signature/)
         assert.equal((await ends.browser.sign(page)).status, 422)
         await signAtDesk(ends, page, REASON)
         assert.equal(recordOf(desk.chain, uuid).phase, 'tallied')

@@ -30,7 +30,9 @@ export function drawDisclosure(
   }
   if (disclosure.asked === undefined) {
     const reason = field({ name, label: t.reason, hint: t.hint, value }, errors)
-    return disclosure.isOptional ? foldedFields(t.optional, reason) : [paragraph(t.refused), reason]
+    return disclosure.isOptional
+      ? foldedFields(t.optional, reason)
+      : [!disclosure.codes.includes('sealed-opened') && paragraph(t.refused), reason]
   }
 
   return [

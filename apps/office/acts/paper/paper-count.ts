@@ -33,7 +33,7 @@ import {
 } from '../../network/queries/hidden-totals.ts'
 import { draftNames, recordsIn } from '../../network/queries/records.ts'
 import { type AnyRequested, idOf, pendingOf, waitingActs } from '../../network/queries/request-status.ts'
-import { standsFor } from '../../network/queries/sealed-totals.ts'
+import { standsFor, subtractTotals } from '../../network/queries/sealed-totals.ts'
 import { signaturesOf } from '../../network/queries/signatures.ts'
 import {
   lastTotals,
@@ -81,7 +81,12 @@ export function planTotals(
     totals ? { ...rest, totals } : [],
   )
   const same = standing.filter((stated) => standsFor(record, stated.totals, totals))
-  const rivals = standing.filter((stated) => stated.registrar !== last?.registrar && !same.includes(stated))
+  const isSealedPart = (other: PaperTotals): boolean =>
+    other.sealed !== undefined && subtractTotals(record, totals, other)?.ballots === other.sealed.ballots
+  const rivals = standing.filter(
+    (stated) =>
+      stated.registrar !== last?.registrar && !same.includes(stated) && !isSealedPart(stated.totals),
+  )
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
     other && !standsFor(record, other, totals) ? other : undefined
 

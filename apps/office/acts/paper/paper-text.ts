@@ -128,7 +128,8 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
     )
   }
 
-  const difference = totals.ballots - votersOnPaper(record)
+  const sealed = totals.sealed?.ballots ?? 0
+  const difference = totals.ballots + sealed - votersOnPaper(record)
   const causes =
     (record.tickets?.opened ?? 0) === 0
       ? 'Ask the registrars why.'
@@ -136,7 +137,8 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
   const gap = `${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'}`
   const comparison =
     difference === 0 ? 'as many as voters struck off.' : `${gap} than voters struck off. ${causes}`
-  const counted = `${wording.count(totals.ballots, 'paper ballot was', 'paper ballots were')} counted: ${comparison}`
+  const rest = sealed > 0 ? `, and ${wording.count(sealed, 'stays', 'stay')} sealed` : ''
+  const counted = `${wording.count(totals.ballots, 'paper ballot was', 'paper ballots were')} counted${rest}: ${comparison}`
   return count('challenging') === 0
     ? counted
     : `${counted} ${wording.count(count('challenging'), 'registrar states', 'registrars state')} other totals, ` +

@@ -15,6 +15,7 @@ import {
   type ElectionRecord,
   faultOfChange,
   findRegistrarActError,
+  hasResult,
   isBeforeCount,
   isDisclosureReason,
   isOnlineCountAccepted,
@@ -27,6 +28,7 @@ import {
   provisionsOf,
   registrarSeatOf,
   registrarsOf,
+  releaseFigures,
   statusOf,
   successionsOf,
   supportersOf,
@@ -127,10 +129,12 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
   switch (act.kind) {
     case 'unstrike':
       return whole && record.unstrikes?.find(({ id }) => equalBytes(id, whole.id))
-    case 'release':
-      return applies('secrecy', record) && isDisclosureReason(request.reason)
-        ? findAcceptance(record)
-        : ending?.release
+    case 'release': {
+      // A release with the figures of a result opens sealed ballots, also while its plan has no reason yet.
+      const isOpening = hasResult(record) && equalBytes(act.figures, releaseFigures(record))
+      const isAccepting = applies('secrecy', record) && (isOpening || isDisclosureReason(request.reason))
+      return isAccepting ? findAcceptance(record) : ending?.release
+    }
     case 'declare': {
       const made = ending?.declaration
       const isAlike = act.acceptsDifference === record.reconciliation?.isAccepted

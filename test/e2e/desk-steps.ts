@@ -204,14 +204,14 @@ export const STEPS: readonly ClerkStep[] = [
     name: 'the files about voters are deleted',
     makesRoom: true,
     act: async (browser, { closed: election }) => {
-      for (const what of ['codes', 'register', 'lists', 'attendance'])
+      for (const what of ['codes', 'register', 'lists', 'paper', 'attendance'])
         await browser.send('destroy', { election, what })
       return browser.open(`put-away?election=${election}`)
     },
     page: ({ closed }) => `put-away?election=${closed}`,
     check: async ({ folder, closed }, { text }) => {
       assert.match(text, /no more files about the voters/)
-      assert.equal(text.match(/Deleted on/g)?.length, 4)
+      assert.equal(text.match(/Deleted on/g)?.length, 5)
       const own = join(folder, 'elections', closed)
       assert.deepEqual(await readdir(join(own, 'credentials')), ['roll.json'])
       assert.ok(!(await readdir(own)).some((name) => /voters|voted/.test(name)))

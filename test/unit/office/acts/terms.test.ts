@@ -109,7 +109,12 @@ describe('the terms: an election whose times differ from those in the file of it
     const chain = aChain(aGenesis({ trustees: draft.mandatoryTrustees }))
     extend(chain, [aPreparation(chain.networkId, draft, aRoll(1)).draft])
     const network = {
-      knownOffices: async () => ({ ...chain.genesis, next: chain.genesis, nameOf: () => '' }),
+      knownOffices: async () => ({
+        ...chain.genesis,
+        next: chain.genesis,
+        nameOf: () => '',
+        institutionOf: () => undefined,
+      }),
     }
     const record = recordOf(chain, uuid)
     const { text } = await custodySection({ texts: TEXTS, network } as never, { record } as never)

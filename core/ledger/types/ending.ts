@@ -2,6 +2,7 @@
 import type { BoardHead } from '../../election/index.ts'
 import type { Cause } from '../reasons.ts'
 import type { Withdrawal } from './changes.ts'
+import type { SealedBallots } from './paper.ts'
 import type { Lot } from './requests.ts'
 
 /** Why the count of a closed election has not begun. */
@@ -79,11 +80,6 @@ export interface Reconciliation {
   readonly isAccepted?: true
   /** The voters' last online ballots, if the count leaves them out because they are too few. */
   readonly sealed?: SealedBallots
-}
-
-export interface SealedBallots {
-  readonly ballots: number
-  readonly weight: bigint
 }
 
 /** What the registrars have accepted, and what is sealed; see record/secrecy.ts. */

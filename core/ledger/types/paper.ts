@@ -1,6 +1,10 @@
 /** The state of an election's votes on paper. */
 import type { Counts } from '../../election/index.ts'
-import type { SealedBallots } from './ending.ts'
+
+export interface SealedBallots {
+  readonly ballots: number
+  readonly weight: bigint
+}
 
 export interface PaperTotals {
   /** Number of paper ballots in the ballot box, including invalid ones. */

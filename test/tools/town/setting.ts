@@ -78,3 +78,10 @@ export function drawSetting(dice: Dice, { fault, isLarge = false }: TownOptions)
     temper: dice.pick(['careful', 'heedful', 'hasty'] as const),
   }
 }
+
+/** The source of a seed's random events. */
+export interface TownChances {
+  readonly dice: Dice
+  /** Decides whether an event happens, and notes it. */
+  readonly happens: (event: string, chance: number) => boolean
+}

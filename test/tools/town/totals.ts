@@ -3,15 +3,18 @@ import { isDeepStrictEqual } from 'node:util'
 import { type PaperTotals, pilesOf } from '../../../core/ledger/index.ts'
 import type { CountingSlip } from './observer.ts'
 import { CHOICES, type PersonVote, sums, type TownContest } from './people.ts'
-import type { TownModel } from './types.ts'
-import { boxOf, marksOf, type TownWard, type TypedTotals } from './ward.ts'
+import type { TownChances } from './setting.ts'
+import { boxOf, type DraftingContext, marksOf, type TownWard, type TypedTotals } from './ward.ts'
 
 export function isMiscount(slip: TypedTotals['slip']): slip is CountingSlip {
   return slip?.startsWith('a ballot') === true
 }
 
 /** Returns the paper ballots as the clerks type them first. */
-export function typeTotals({ dice, setting, happens }: TownModel, ward: TownWard): TypedTotals {
+export function typeTotals(
+  { dice, setting, happens }: DraftingContext & TownChances,
+  ward: TownWard,
+): TypedTotals {
   const votes = boxOf(ward)
   const slips = (slip: NonNullable<TypedTotals['slip']>, chance: number, typed: readonly PersonVote[]) =>
     !isDeepStrictEqual(typed, votes) && happens(slip, chance) ? { votes: typed, slip } : undefined

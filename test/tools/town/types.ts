@@ -1,6 +1,6 @@
-import type { Dice } from '../simulate/types.ts'
 import type { TownClerks } from './clerks.ts'
 import type { PersonChoice } from './people.ts'
+import type { TownChances } from './setting.ts'
 import type { DraftingContext, TownWard } from './ward.ts'
 import type { WarningChecker } from './warnings.ts'
 
@@ -15,8 +15,7 @@ export interface NeededAcceptance {
 export type AcceptanceCause = 'the roll' | 'sealed ballots' | 'late letters' | 'paper totals' | 'the release'
 
 /** All that the steps of one seed share. */
-export interface TownModel extends DraftingContext {
-  readonly dice: Dice
+export interface TownModel extends DraftingContext, TownChances {
   readonly wards: TownWard[]
   readonly clerks: TownClerks
   readonly warnings: WarningChecker
@@ -24,6 +23,4 @@ export interface TownModel extends DraftingContext {
   readonly mood: { readonly favourite: PersonChoice; readonly lead: number }
   readonly events: Set<string>
   readonly acceptances: NeededAcceptance[]
-  /** Decides whether an event happens, and notes it. */
-  readonly happens: (event: string, chance: number) => boolean
 }

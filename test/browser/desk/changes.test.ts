@@ -50,7 +50,7 @@ describe('changes of plans by clicks', () => {
       await replaceStolen(scene, letterLink(town.pages[0]!, uuid, codes[0]!))
       await cast(spares[0]!, 0)
       for (const name of ['All tasks', 'Changes and corrections', 'Extend voting']) await pat.click(name)
-      await moveEnd(scene, '15:00', 'Some letters arrived late')
+      await moveEnd(scene, uuid, '15:00', 'Some letters arrived late')
       await reopenAfterStandstill(scene, uuid)
       await cast(codes[1]!, 0)
       await addVoter(scene)
@@ -83,8 +83,12 @@ async function replaceStolen(scene: TownScene, stolenLink: string): Promise<void
   await leaveAt(scene, thief, 'The office has replaced this voting code')
 }
 
-async function moveEnd(scene: TownScene, time: string, reason: string): Promise<void> {
-  await scene.pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Time').fill(time)
+/** Moves the end to another time of the same day. */
+async function moveEnd(scene: TownScene, uuid: string, time: string, reason: string): Promise<void> {
+  const closing = closingOf((await scene.town.client.election(uuid)).record)
+  const end = scene.pat.page.getByRole('group', { name: 'New end of voting' })
+  await end.getByLabel('Date').fill(new Date(closing).toISOString().slice(0, 10))
+  await end.getByLabel('Time').fill(time)
   await agreeOn(scene, reason)
 }
 
@@ -97,9 +101,7 @@ async function reopenAfterStandstill(scene: TownScene, uuid: string): Promise<vo
   await recordOnce(scene, uuid, awaitsCount)
   await doTask(pat, 'Decide what to do about too few ballots')
   await pat.click('Reopen the voting')
-  const sameDay = new Date(closing).toISOString().slice(0, 10)
-  await pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Date').fill(sameDay)
-  await moveEnd(scene, '20:00', 'The power failed')
+  await moveEnd(scene, uuid, '20:00', 'The power failed')
   await recordOnce(scene, uuid, (record) => closingOf(record) === closing + 5 * HOUR_MS)
 }
 

@@ -170,6 +170,8 @@ function drawDrafts(album: Album): Promise<void> {
     const { browser } = scene
     await album.open(browser, 'unlock?next=keys')
     await album.openAll(browser, await aDraftAtTheDesk(browser))
+    const onPaper = await aDraftAtTheDesk(browser, { paper: 'yes', paperPlace: 'Town hall' })
+    await album.open(browser, `publish?election=${onPaper}`)
     for (const template of TEMPLATES) {
       const { election } = await anEditor(scene, template)
       for (const step of FORM_STEPS) await album.open(browser, `draft?election=${election}&step=${step}`)
@@ -360,6 +362,17 @@ function drawPaperTotals(album: Album): Promise<void> {
   )
 }
 
+function drawCorrectedList(album: Album): Promise<void> {
+  return withSpares(async (scene) => {
+    await bringList(scene.browser, scene.uuid, 'Name\nAda\nBen\nCy\n')
+    await signRoll(scene)
+    const election = await scene.correct()
+    const browser = await scene.restart()
+    await bringList(browser, election, 'Name\nAda\nBenno\nDora\n')
+    await album.open(browser, `codes?election=${election}`)
+  })
+}
+
 function drawEnrolment(album: Album): Promise<void> {
   return withEnrolmentClerk({ access: 'hidden' }, async ({ browser, place, bring, exchanges }) => {
     await album.openAll(browser, place.election, ['election', 'enrolment', 'missing', 'exchanged'])
@@ -412,6 +425,7 @@ const SCENES = [
   drawOneElection,
   drawReturnCodes,
   drawPaperTotals,
+  drawCorrectedList,
   drawBallotPapers,
   drawShortPaper,
   drawEnrolment,

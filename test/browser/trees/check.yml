@@ -20,6 +20,7 @@
       - listitem: Ada Müller
   - definition:
     - button "Change Who shall lead the council?": Change
+  - paragraph: Every ballot is counted, even if the result then shows how some people voted.
   - text: "One trustee has the whole key, and alone could read every ballot: node-1."
   - button "Cast my ballot"
   - group: Test this device

@@ -35,8 +35,8 @@ const DRAFT = aDraftWith(
 const { uuid } = DRAFT
 
 /** Opens an election, in which three voters vote. */
-async function opened(): Promise<NodeChain> {
-  const genesis = aGenesis({ validators: 4 })
+async function opened(version: { readonly protocolVersion?: number } = {}): Promise<NodeChain> {
+  const genesis = aGenesis({ validators: 4, ...version })
   const on = await aNodeChain({ genesis, signers: [0, 1, 2] })
   const trustee = startTrusteeOn(on, 'City')
   const { draft, chunks, signatures } = aPreparation(on.networkId, DRAFT, aRoll(3))
@@ -51,8 +51,8 @@ async function opened(): Promise<NodeChain> {
 }
 
 /** Holds an election until it closes at `to`. Some voters are struck off after the move. */
-async function closedAt(to: number, onPaper: readonly number[] = []): Promise<NodeChain> {
-  const on = await opened()
+async function closedAt(to: number, onPaper: readonly number[] = [], version = {}): Promise<NodeChain> {
+  const on = await opened(version)
   const move: PlanChange = { kind: 'move', from: PLANNED, to }
   await on.extend([1, 2].map((registrar) => aSignature(chainViewOf(on), uuid, registrar, aRequest(move))))
   if (onPaper.length > 0)
@@ -162,8 +162,13 @@ describe('a trustee of an election whose closing has moved', () => {
     assert.equal(await decryptsAt(on, EARLIEST - MINUTE_MS, { certified }), false)
   })
 
-  it('T22 waits for its operator if strikes leave too few ballots after an early closing', async () => {
-    const on = await closedAt(EARLY, [0])
+  it('T22 gets no ballots if strikes leave too few after an early closing', async () => {
+    const { voted, reconciliation } = recordOn(await closedAt(EARLY, [0]), uuid)
+    assert.deepEqual([voted, reconciliation?.sealed?.ballots], [0, 2])
+  })
+
+  it('T22 waits for its operator in that case in protocol version 6', async () => {
+    const on = await closedAt(EARLY, [0], { protocolVersion: 6 })
     const read = { record: recordOn(on, uuid), ceremony: electionCeremony(chainViewOf(on).state, uuid)! }
     assert.match(waitingText(read) ?? '', new RegExp(`City .*; it has 2 of the 3 .*trustee allow ${uuid} `))
     const decryptions = createMemoryDecryptionRecords()

@@ -68,7 +68,7 @@ async function showReview(
   const voters = series && !progress.isPublishing ? await loadAcceptedList(folder, progress) : undefined
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, { ...allotment, doubts: [] }))
-  const shown = { ...withDeskFacts(plan.value, uuid, draft), offersEveryBallot: true }
+  const shown = withDeskFacts(plan.value, uuid, draft)
   if (snapshot.administrator === undefined) {
     return refusal(
       await showPart(texts, viewDrafts(shown)),
@@ -129,7 +129,8 @@ export function withDeskFacts(
   uuid: string,
   { paperPlace }: DraftContent,
 ): PublicationPlan {
-  return { ...plan, paperPlace, documentAt: (question) => draftDocumentLink(uuid, question) }
+  const documentAt = (question: number): string => draftDocumentLink(uuid, question)
+  return { ...plan, paperPlace, documentAt, offersEveryBallot: true }
 }
 
 /** Offers to count every ballot if some could stay sealed, and to take that back. */

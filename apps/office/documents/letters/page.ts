@@ -279,7 +279,7 @@ code { font: 9.5pt "Liberation Mono", Consolas, monospace }
 @media print { main { max-width: none; padding: 0 } header { display: none } section { padding: 0; border: 0 }
   address { height: 67mm; padding: 35mm 0 0 3mm; margin: 0 }
   .head ~ p { font-size: 10pt; line-height: 1.35 }
-  address ~ p, .window ~ p { font-size: 9.5pt; line-height: 1.27 }
+  address ~ p, .window ~ p { margin: .45em 0; font-size: 9.5pt; line-height: 1.27 }
   address ~ h2:not(address + h2) { margin: 1.1em 0 .3em } address ~ p svg { width: 32mm; height: 32mm }
   :lang(ja) address { height: 42mm; padding-top: 0 }
   [dir=rtl] address { width: 85mm; margin-inline-start: auto }

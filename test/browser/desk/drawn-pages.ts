@@ -364,11 +364,11 @@ function drawPaperTotals(album: Album): Promise<void> {
 
 function drawCorrectedList(album: Album): Promise<void> {
   return withSpares(async (scene) => {
-    await bringList(scene.browser, scene.uuid, 'Name\nAda\nBen\nCy\n')
+    await bringList(scene.browser, scene.uuid, LIST)
     await signRoll(scene)
     const election = await scene.correct()
     const browser = await scene.restart()
-    await bringList(browser, election, 'Name\nAda\nBenno\nDora\n')
+    await bringList(browser, election, 'Name,Weight\nAda,1\nBenno,1\nCyril,2\n')
     await album.open(browser, `codes?election=${election}`)
   })
 }

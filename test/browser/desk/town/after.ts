@@ -23,11 +23,6 @@ export async function countPaper({ pat, sam }: TownScene): Promise<void> {
           .and(page.locator(`[name^=p${i + 1}-]`))
           .fill(text)
     await clerk.click('Check the totals')
-    // Two wards have so few paper ballots that their totals show the votes.
-    if (clerk === pat) {
-      await clerk.unfold('Count every ballot')
-      await clerk.type('Reason for accepting the disclosure', 'The charter counts every ballot')
-    } else await page.getByLabel('I accept the disclosure, too').check()
     await clerk.sign(clerk === pat ? 'Sign these totals' : 'Sign the totals and release the count')
   }
 }

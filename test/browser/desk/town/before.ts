@@ -45,6 +45,10 @@ export async function publish({ pat }: TownScene, list: string): Promise<string>
   await answerOnPaper(pat, true)
   await pat.type('Where and until when', 'Town hall, until noon on the last day')
   await continueTo(pat, 'Review')
+  // Millbrook has so few ballots that they would otherwise stay sealed.
+  await pat.unfold('If your law counts every ballot')
+  await tick(pat, page.getByLabel('Count every ballot'))
+  await pat.click(/^Save$/)
   await pat.sign('Publish this election')
   return new URL(page.url()).searchParams.get('election')!
 }

@@ -312,7 +312,7 @@ describe('correcting an election', () => {
         leastVoters: 3,
         spares: 2000,
       }
-      await says(draft(most), /extended.*Minimum of ballots: 3.*7 days.*remove voters: Yes.*needed: 2\/3/s)
+      await says(draft(most), /extended.*Minimum of ballots: 3.*7 days.*remove voters: Yes.*needed: 2 of 3/s)
       for (const [fields, text] of [
         [{ spares: 2001 }, /"spares": must be/],
         [{ leastVoters: 2 }, /from 3 on/],

@@ -46,6 +46,7 @@ describe('several ballot papers at the desk', () => {
         [`question-${n}`, `Seat ${n}?`],
         [`answer-${n}-1`, 'Ada'],
         [`answer-${n}-2`, 'Ben'],
+        [`max-${n}`, '1'],
       ])
       const first = await beginDraft(browser)
       const heads = {

@@ -145,7 +145,7 @@ describe('the release of an election with paper', () => {
       const shown = visibleHtml(preview.text).replace(/(?:<[^>]*>|\s)+/g, ' ')
       assert.match(
         shown,
-        /Ward 1 .* 3 0 ≠ 1 .*Ward 2 .*Electronic ballots that stay sealed[^.]*: 1\. \d 0 2 ≠ 1/,
+        /Ward 1 .* 3 0 0 ≠ 1 .*Ward 2 .*Electronic ballots that stay sealed[^.]*: 1\. \d 0 2 ≠ 1/,
       )
       assert.match((await browser.sign(preview)).text, /You have signed/)
     }))

@@ -228,7 +228,7 @@ const REQUESTS: readonly Row[] = [
     desk: ({ browser, uuid }) => browser.open(`declare?election=${uuid}`),
     command: ({ uuid }) => ['election', 'declare', uuid],
     library: (registrar, { uuid }) => registrar.planDeclaration(uuid),
-    facts: ['provisional', 'registrar 2'],
+    facts: ['nobody can correct the result', 'registrar 2'],
     isSigned: waitsFor('declare'),
   },
 ]

@@ -38,7 +38,7 @@ describe('desk, command and library show the same facts before', () => {
         { ...plan, view: { ...plan.view, finality: undefined } },
         warnings,
         [desk, command],
-        ['Shall it be rebuilt?', '2/2', 'registrar 2'],
+        ['Shall it be rebuilt?', '2 of 2', 'registrar 2'],
       )
 
       await plan.sign({ accept: plan.problems.map(({ code }) => code) })

@@ -4,7 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { awaitsCount } from '../../../core/ledger/index.ts'
+import { awaitsCount, countsEveryBallot } from '../../../core/ledger/index.ts'
 import { type PapersScene, succeeded, WARD_LIST } from '../../support/desk/ballot-papers.ts'
 import { change, correctPaper, makeKey, registerOf, withOpenPapers } from '../../support/desk/corrections.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
@@ -19,7 +19,7 @@ import {
 } from '../../support/doors/doors.ts'
 import { withFrontEnds, withReaders } from '../../support/doors/scene.ts'
 import { CANDIDATES } from '../../support/doors/stories.ts'
-import { type Answer, doubtsIn, plainText } from '../../support/doors/words.ts'
+import { type Answer, doubtsIn } from '../../support/doors/words.ts'
 import { agreeOn, decryptBy, RELEASE } from '../../support/ledger/endings.ts'
 import { beleniosOf, cast, extend, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
@@ -121,9 +121,9 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
           [false, [['remove', 'made']]],
         )
         assert.deepEqual(await registrar.requests(id), [])
-        // The removal leaves two ballots.
-        const warnings = await warningsOf(scene, 'election', 'release', id)
-        assert.match(warnings.join('\n'), /^"Mayor": the result can show/m)
+        // The removal leaves two ballots, but the election counts every ballot.
+        assert.ok(countsEveryBallot(recordOf(chain, copy)))
+        assert.deepEqual(await warningsOf(scene, 'election', 'release', id), [])
         await (await registrar.planRelease(id)).sign()
         await clerk.sign(await clerk.open(`release?election=${id}`))
       })
@@ -184,7 +184,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       await expectAnswer({ claims: ['Voss'], lacks: [] })
     }))
 
-  it('says that the trustees must allow the count, if the removal follows an early closing', () =>
+  it('says that the ballots stay sealed, if the removal follows an early closing', () =>
     withOpenPapers(async (scene) => {
       const { id, chain } = scene
       const earliest = Math.ceil(Date.now() / 1000) * 1000 + 1_000_000
@@ -200,28 +200,18 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
             assert.match([...problems, text].join(), warning, name)
           }
         }
-        await expectWarning(/at least 3 ballots.*will have fewer.*will wait until the trustees allow it/)
+        await expectWarning(/2 electronic ballots are too few to keep votes secret/)
         await ends.browser.sign(await ends.browser.open(`release?election=${id}`))
         await (await ends.registrar.planRelease(copy)).sign({ accept: ['revoked-ballot'] })
-        await expectWarning(
-          /at least 3 ballots\. It will have fewer, so the count will wait until the trustees/,
-        )
+        await expectWarning(/Unless you accept that disclosure, 2 ballots stay sealed/)
       })
       const others = scene.records().filter(awaitsCount)
       for (const uuid of [...others.map(({ draft }) => draft.uuid), copy]) agreeOn(chain, uuid, RELEASE)
       extend(chain, [])
       while (recordOf(chain, copy).phase === 'sorting') extend(chain, [])
 
-      for (const args of [copy, id].flatMap((asked) => [
-        ['show', asked],
-        ['result', asked],
-      ])) {
-        const { stdout, stderr } = await scene.as('', 'election', ...args)
-        assert.match(
-          plainText(stdout + stderr),
-          /trustee 1.*; it has 2 of the 3 ballots.*psephos trustee allow/,
-        )
-      }
+      const { voted, reconciliation } = recordOf(chain, copy)
+      assert.deepEqual([voted, reconciliation?.sealed?.ballots], [0, 2])
     }))
 
   it('warns without the registers, and takes them under the id of the copy', () =>

@@ -76,7 +76,7 @@ function audited(options: ToolElectionOptions): {
 }
 
 describe('a ballot with a false signature', () => {
-  it("fails the audit, but the official tool only from 3.4 on, as the auditors' guide says", function () {
+  it("fails the audit, and the official tool's too, unless that is the version of which the auditors' guide warns", function () {
     requireBeleniosTool(this)
     const files = unpack(
       readFileSync(join(import.meta.dirname, '../vectors/belenios/small-weights-blank.bel')),
@@ -87,7 +87,7 @@ describe('a ballot with a false signature', () => {
 
     assert.equal(auditArchive(archive).ok, false)
     const isRefused = refusedByTool(archive).some((complaint) => complaint.startsWith('verify:'))
-    assert.equal(isRefused, isToolAtLeast(3, 4))
+    assert.ok(isRefused || (isToolAtLeast(3, 3) && !isToolAtLeast(3, 4)))
   })
 })
 

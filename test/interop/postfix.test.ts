@@ -101,7 +101,7 @@ describe('e-mails through Postfix', () => {
 
         try {
           const first = start()
-          await says('must sign')
+          await says('further registrars must sign')
           const codes = join(directory, `codes-${ID}`)
           await writeFile(
             join(directory, 'own.csv'),

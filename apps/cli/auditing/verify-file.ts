@@ -18,7 +18,7 @@ import {
   resultView,
 } from '../../../client/verdict/index.ts'
 import { compact, isoTime, mapAsync, maxOf, minOf, shell, unique } from '../../../core/base/index.ts'
-import { applies, hasResult, statusOf } from '../../../core/ledger/index.ts'
+import { hasResult, statusOf } from '../../../core/ledger/index.ts'
 import {
   auditFailure,
   describeFailure,
@@ -45,6 +45,7 @@ import {
   type DeclaredResult,
   declaredFigures,
   isDirectory,
+  leastReportVersion,
   loadArchiveFacts,
   type MatchedArchive,
   matchArchives,
@@ -372,7 +373,7 @@ async function verifyUndeclared(
 
   const matched = archives.length > 0 ? matchArchives(path, archives, shown, true) : []
   // The network may have been upgraded since the files were written, so only the records tell the version.
-  const version = shown.some((record) => applies('secrecy', record)) ? 7 : 1
+  const version = leastReportVersion(shown)
   const vote = { records, results: listResults(records, group), archives: matched, version }
   const { notes, partly } = await checkVote(papers, vote, options, context)
   const sums = kind === 'report' ? listResults([], proved?.group && group) : []

@@ -31,7 +31,7 @@ import {
 import { fromBase64, indexBy, isObject, present, toBase64, toHex } from '../../../../core/base/index.ts'
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
 import { decodeJson } from '../../../../core/election/index.ts'
-import { companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import { applies, companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
@@ -304,4 +304,9 @@ function revive(_: string, value: unknown): unknown {
   if (!isObject(value)) return value
   if ('$bytes' in value) return fromBase64(String(value.$bytes))
   return '$bigint' in value ? BigInt(String(value.$bigint)) : value
+}
+
+/** Returns the protocol version that the writer of a report about these elections must at least have known. */
+export function leastReportVersion(records: readonly ElectionRecord[]): number {
+  return records.some((record) => applies('secrecy', record)) ? 7 : 1
 }

@@ -50,7 +50,7 @@ export function planRollSecrecy(rolls: readonly WeighedRoll[]): Pick<ActPlan, 'p
 
   const isOptional = problems.length === 0 || undecided.every(({ election }) => election.roll !== undefined)
   const codes = isOptional ? [] : problems.map(({ code }) => code)
-  // A registrar sees whom the draft's choice exposes.
+  // A registrar sees which voters the draft's choice exposes.
   for (const { election, groups, scale } of rolls) {
     const text = provisionsOf(election).leastBallots === undefined && describeExposure(groups, true, scale)
     if (text && !problems.some(({ code }) => code === 'weights'))

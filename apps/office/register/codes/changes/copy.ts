@@ -195,7 +195,7 @@ export interface CopiedVoter extends ListedVoter, TracedPerson {
 
 /**
  * Returns a list without the removed voters, and with the added ones, who keep their own scale. Fails with
- * `voter-unclear` if a new name can be a former voter whom the list lacks. Its values have the labels of both.
+ * `voter-unclear` if a new name can belong to a missing former voter. Its values have the labels of both.
  */
 export function correctList(
   list: readonly ListedVoter[],

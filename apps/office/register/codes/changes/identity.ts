@@ -36,16 +36,16 @@ export interface FormerVoter extends TracedPerson {
 export interface MatchedVoters<V, P> {
   /** Who each voter of the list was. */
   readonly pairs: ReadonlyMap<V, P>
-  /** The voters of `pairs` whom the former register would not find. */
+  /** The paired voters that a search of the former register would miss. */
   readonly renamed: ReadonlySet<V>
-  /** The voters of the list who are no former voter, and those of them about whom the clerk has said nothing. */
+  /** The list's new voters, and those among them that the clerk has not confirmed as new. */
   readonly newcomers: readonly V[]
   readonly unanswered: readonly V[]
   /** The former voters who are not on the list. */
   readonly missing: readonly P[]
 }
 
-/** Pairs the voters of a list with the former voters. Fails if an answer names nobody who is left to pair. */
+/** Pairs the voters of a list with the former voters. Fails if an answer names no unpaired voter. */
 export function matchVoters<V extends ListedPerson, P extends FormerVoter>(
   list: readonly V[],
   former: readonly P[],

@@ -10,11 +10,11 @@ function target(name: string, take: FuzzTarget['take']): FuzzTarget {
 
 const isSample = (input: Uint8Array): boolean => input.every((byte, at) => byte === SAMPLE[at])
 
-/** Uses this much processor time, however busy the machine is. */
+/** Uses this much processor time on this thread, however busy the machine and the other threads are. */
 function work(ms: number): void {
-  const begin = process.cpuUsage()
+  const begin = process.threadCpuUsage()
   for (let spent = 0; spent < ms;) {
-    const { user, system } = process.cpuUsage(begin)
+    const { user, system } = process.threadCpuUsage(begin)
     spent = (user + system) / 1000
   }
 }

@@ -40,6 +40,8 @@ interface Version {
   readonly hasSecrecy?: boolean
   /** Whether the ledger tells a trustee's routine change of keys from the removal of a key. */
   readonly hasRotations?: boolean
+  /** Whether budgets can have limits, points, packed ballots and the funding rules of cities. */
+  readonly hasCityBudgets?: boolean
   /** Present if the network rests while nothing is due (blocks/idle.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
@@ -69,7 +71,7 @@ export const VERSIONS: readonly Version[] = [
   VERSION_4,
   { ...VERSION_4, hasEndings: true },
   VERSION_6,
-  { ...VERSION_6, hasSecrecy: true, hasRotations: true },
+  { ...VERSION_6, hasSecrecy: true, hasRotations: true, hasCityBudgets: true },
 ]
 
 assert(VERSIONS.length === NEWEST_VERSION - OLDEST_VERSION + 1, 'each version that a release knows has rules')
@@ -100,6 +102,8 @@ const BLOCK_RULES = {
   membership: 'hasEndings',
   /** A rule may list what its base counts, name answers that cannot win, and have cents or a scale. */
   finerRules: 'hasEndings',
+  /** A budget may have the `CITY_FIELDS`, and its ballots prove their limits. */
+  cityBudgets: 'hasCityBudgets',
   /** A change of offices is never far ahead, and overtakes later ones. A distant motion allows rests. */
   overtaking: 'hasReconciliation',
   /** A registrar's successor needs only the remaining registrars, or the administrator if none remains. */

@@ -8,9 +8,11 @@
  */
 import { list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
+import { shownAnswers } from './budget-question.ts'
 import * as limits from './limits.ts'
 import { requireOptional } from './optional-fields.ts'
 import { requireFlag, requireName } from './provisions.ts'
+import type { ElectionRules } from './types.ts'
 
 /** Names a file by its size and by the SHA-256 of each of its pieces, in hexadecimal. */
 export interface FileReference {
@@ -52,13 +54,21 @@ export function filesOf({ organiser, booklet, questions = [] }: Appearance = {})
 }
 
 /** Reads an appearance from untrusted JSON. Call it only inside `checkedJson`. */
-export function requireAppearance(json: unknown, asked: readonly AnyQuestion[]): Appearance {
+export function requireAppearance(
+  json: unknown,
+  asked: readonly AnyQuestion[],
+  rules?: ElectionRules,
+): Appearance {
   const fields = object(json, 'appearance', [], ['organiser', 'questions', 'booklet'])
   const appearance: Appearance = requireOptional(fields, {
     organiser: requireOrganiser,
     questions: (questions) =>
       list(questions, 'appearance', [asked.length, asked.length], (question) => question).map((question, i) =>
-        requireQuestion(question, `question ${i + 1}`, asked[i]!.answers.flat().length),
+        requireQuestion(
+          question,
+          `question ${i + 1}`,
+          shownAnswers(asked[i]!, rules?.questions[i]).flat().length,
+        ),
       ),
     booklet: (file) => requireFile(file, 'booklet', limits.MAX_BOOKLET_BYTES),
   })

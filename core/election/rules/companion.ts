@@ -122,13 +122,15 @@ function parseCompanion(encoded: string, questions: readonly AnyQuestion[]): Com
   if (bytes > MAX_COMPANION_BYTES)
     throwJsonError('rules and translations', `${bytes} bytes altogether, at most ${MAX_COMPANION_BYTES}`)
 
+  // The rules are read first. They can list the projects that the appearance is about.
+  let rules: ElectionRules | undefined
   const readers = {
-    rules: (json: unknown) => requireRules(json, questions),
+    rules: (json: unknown) => (rules = requireRules(json, questions)),
     timeZone: requireTag,
     provisions: requireProvisions,
     series: requireSeries,
     corrects: requireUuid,
-    appearance: (json: unknown) => requireAppearance(json, questions),
+    appearance: (json: unknown) => requireAppearance(json, questions, rules),
     translations: (json: unknown) => requireTranslations(json, text),
   }
   const fields = object(JSON.parse(encoded), 'companion', ['format'], Object.keys(readers))

@@ -7,10 +7,12 @@ export {
   type QuestionAppearance,
 } from './appearance.ts'
 export * from './base.ts'
+export * from './budget-question.ts'
 export * from './companion.ts'
 export * from './limits.ts'
 export * from './money.ts'
-export { parseRules, requireCurrency } from './parse.ts'
+export { parseRules } from './parse.ts'
+export { CITY_FIELDS, requireCurrency } from './parse-budget.ts'
 export {
   type ClosingRange,
   type ElectionSeries,

@@ -8,6 +8,14 @@ export const MAX_SEATS = 1000
 export const MAX_DENOMINATOR = 1_000_000
 /** Maximum budget if an amount has cents. Sums of that size are still exact as floating-point numbers. */
 export const MAX_BUDGET_WITH_CENTS = 100_000_000_000
+/** Maximum number of projects on a packed ballot: one for each bit of a ciphertext's 30 bytes. */
+export const MAX_PACKED_PROJECTS = 240
+/** Maximum number of points on a ballot, and of the votes for one place of a ranking. */
+export const MAX_BALLOT_POINTS = 1000
+/** Maximum number of a budget's categories, and of its groups of exclusive projects. */
+export const MAX_PROJECT_GROUPS = 64
+/** Maximum length of a project's name in UTF-16 units. */
+export const MAX_PROJECT_NAME_LENGTH = 512
 /** Maximum length of a budget's currency, such as `EUR` or `zł`. It is too short to hold a sentence. */
 export const MAX_CURRENCY_LENGTH = 8
 /** Maximum length of the name of a time zone or of a language tag. */

@@ -7,28 +7,21 @@
 
 import type { CodedError, Result } from '../../base/index.ts'
 import { isObject } from '../../base/index.ts'
-import { checkedJson, list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
+import { checkedJson, list, object, oneOf, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import { MISTAKES } from '../counting/preferences.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { Question } from '../types.ts'
 import { BASE_ERRORS, baseError, statedBase } from './base.ts'
-import {
-  MAX_BUDGET_WITH_CENTS,
-  MAX_CURRENCY_LENGTH,
-  MAX_DENOMINATOR,
-  MAX_SEATS,
-  MAX_WEIGHT_SCALE,
-} from './limits.ts'
-import { hasCents } from './money.ts'
+import { MAX_DENOMINATOR, MAX_SEATS, MAX_WEIGHT_SCALE } from './limits.ts'
 import { requireOptional, within } from './optional-fields.ts'
+import { requireBudget } from './parse-budget.ts'
+import { CONTEST_KEYS, requireContest } from './parse-contest.ts'
 import {
   APPORTIONMENTS,
   BASE_PARTS,
   BASES,
-  type BudgetRule,
   COMPARISONS,
-  type ContestRule,
   type ElectionRules,
   type ListsRule,
   type Majority,
@@ -38,7 +31,6 @@ import {
   type RequiredShare,
   type SeatsRule,
   type StatedBase,
-  type TieRule,
   type TurnoutQuorum,
 } from './types.ts'
 
@@ -46,7 +38,6 @@ type Fields = Readonly<Record<string, unknown>>
 
 const POSITIVE = [1, Number.MAX_SAFE_INTEGER] as const
 const SHARE_KEYS = ['comparison', 'numerator', 'denominator']
-const CONTEST_KEYS = ['tieOrder', 'cannotWin']
 const KINDS = ['none', 'motion', 'seats', 'lists', 'budget', 'ranked'] as const
 
 /** Reads the rules for these questions. A refusal names the first field that is wrong. */
@@ -84,7 +75,7 @@ function requireRule(json: unknown, where: string, question: AnyQuestion): Quest
     case 'lists':
       return requireLists(json, where, isLists(question) ? question : requirePlain(question, where))
     case 'budget':
-      return requireBudget(json, where, requirePlain(question, where))
+      return requireBudget(json, where, question)
     case 'ranked':
       return requireRanked(json, where, question)
   }
@@ -118,7 +109,12 @@ function requireSeats(json: unknown, where: string, question: Question): SeatsRu
   const majority =
     fields.majority === undefined ? undefined : requireMajority(fields.majority, `${where}, majority`)
   if (majority) checkBase(where, majority.base, { ...fields, kind: 'seats' }, question)
-  return { kind: 'seats', seats, ...(majority && { majority }), ...requireContest(fields, where, question) }
+  return {
+    kind: 'seats',
+    seats,
+    ...(majority && { majority }),
+    ...requireContest(fields, where, question.answers.length),
+  }
 }
 
 function requireLists(json: unknown, where: string, question: AnyQuestion): ListsRule {
@@ -133,55 +129,8 @@ function requireLists(json: unknown, where: string, question: AnyQuestion): List
     }),
     candidates: oneOf(fields.candidates, `${where}, candidates`, ['list-order', 'personal-votes']),
     unfilled: oneOf(fields.unfilled, `${where}, unfilled`, ['stay-empty', 'pass-on']),
-    ...requireContest(fields, where, question),
+    ...requireContest(fields, where, question.answers.length),
   }
-}
-
-function requireBudget(json: unknown, where: string, question: Question): BudgetRule {
-  const keys = ['kind', 'amount', 'currency', 'costs', 'tooCostly']
-  const fields = object(json, where, keys, ['minimumVotes', ...CONTEST_KEYS])
-  const amount = requireAmount(fields.amount, `${where}, budget`, POSITIVE)
-  const projects = question.answers.length
-  const requireCost = (cost: unknown, location: string): number => requireAmount(cost, location, [0, amount])
-
-  const rule: BudgetRule = {
-    kind: 'budget',
-    amount,
-    currency: requireCurrency(fields.currency, `${where}, currency`),
-    costs: list(fields.costs, `${where}, costs`, [projects, projects], requireCost),
-    tooCostly: oneOf(fields.tooCostly, `${where}, tooCostly`, ['skip', 'stop']),
-    ...(fields.minimumVotes !== undefined && {
-      minimumVotes: wholeNumber(fields.minimumVotes, `${where}, minimumVotes`, POSITIVE),
-    }),
-    ...requireContest(fields, where, question),
-  }
-
-  if (hasCents(rule) && amount > MAX_BUDGET_WITH_CENTS)
-    throwJsonError(`${where}, budget`, `above ${MAX_BUDGET_WITH_CENTS}, all amounts must be whole numbers`)
-  if (rule.cannotWin?.some((answer) => rule.costs[answer] !== 0))
-    throwJsonError(`${where}, costs`, 'an answer that cannot win must cost 0')
-  return rule
-}
-
-function requireAmount(json: unknown, where: string, [min, max]: readonly [number, number]): number {
-  const isDecimal = typeof json === 'number' && /^\d+\.\d\d?$/.test(String(json))
-  return isDecimal && json >= min && json <= max ? json : wholeNumber(json, where, [min, max])
-}
-
-/**
- * Matches the characters of a currency. It excludes Latin and Arabic digits, spaces and direction marks,
- * which could change the amount beside it. The ranges are spelled out, because Unicode's classes differ
- * between engines.
- */
-const CURRENCY =
-  /^[A-Za-z$.\u00a2-\u00a5\u00c0-\u02af\u0370-\u05ff\u0620-\u064a\u0900-\u0e4f\u20a0-\u20cf\u3041-\ud7a3\uffe0-\uffe6]+$/
-
-/** Reads the currency of a budget. Call it only inside `checkedJson`. */
-export function requireCurrency(json: unknown, where: string): string {
-  const currency = text(json, where)
-  if (currency.length > MAX_CURRENCY_LENGTH || !CURRENCY.test(currency))
-    throwJsonError(where, `must be a sign or a word of at most ${MAX_CURRENCY_LENGTH} letters, such as EUR`)
-  return currency
 }
 
 function requireRanked(json: unknown, where: string, question: AnyQuestion): RankedRule {
@@ -190,24 +139,6 @@ function requireRanked(json: unknown, where: string, question: AnyQuestion): Ran
   if (method !== 'instant-runoff' && method !== 'stv' && method !== 'scottish-stv')
     throwJsonError(where, 'only instant-runoff, stv and scottish-stv have a rule for mistakes')
   return { kind: 'ranked', mistakes: oneOf(fields.mistakes, `${where}, mistakes`, MISTAKES) }
-}
-
-function requireContest(fields: Fields, where: string, question: AnyQuestion): ContestRule {
-  const ties = requireTies(fields.tieOrder, where, question)
-  if (fields.cannotWin === undefined) return ties
-
-  const last = question.answers.length - 1
-
-  const named = list(fields.cannotWin, `${where}, cannotWin`, [1, last], within([0, last]))
-  return { ...ties, cannotWin: [...question.answers.keys()].filter((answer) => named.includes(answer)) }
-}
-
-function requireTies(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
-  if (json === undefined) return {}
-
-  const tieOrder = list(json, `${where}, tieOrder`, [length, length], within([0, length - 1]))
-  if (new Set(tieOrder).size < length) throwJsonError(`${where}, tieOrder`, 'must name each answer once')
-  return { tieOrder }
 }
 
 function requireMajority(json: unknown, where: string): Majority {

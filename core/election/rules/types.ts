@@ -116,7 +116,10 @@ export interface ListsRule extends ContestRule {
   readonly unfilled: 'stay-empty' | 'pass-on'
 }
 
-/** Projects are funded in the order of their votes. Amounts have at most two decimal places. */
+/**
+ * Projects are funded in the order of their votes, or by Equal Shares. They are the question's answers, unless
+ * `ballot` lists them. Amounts have at most two decimal places.
+ */
 export interface BudgetRule extends ContestRule {
   readonly kind: 'budget'
   /** The money that the projects can get. @fraction */
@@ -127,6 +130,65 @@ export interface BudgetRule extends ContestRule {
   /** Whether the count skips a project that costs more than is left, or stops there. */
   readonly tooCostly: 'skip' | 'stop'
   readonly minimumVotes?: number
+  /** Set if voters give points or ranks, or if their ballots become public. */
+  readonly ballot?: BudgetBallot
+  /** What the projects on one ballot may cost together. */
+  readonly spending?: BallotRange
+  readonly categories?: readonly ProjectCategory[]
+  /** Groups of projects, each ascending. At most one project of a group is funded. */
+  readonly exclusive?: readonly (readonly number[])[]
+  /** Poznań's rule: the first project that does not fit is funded if this percentage of its cost is left. */
+  readonly partFunding?: number
+  readonly equalShares?: EqualSharesRule
+}
+
+/** A range with at least one end. */
+export interface BallotRange {
+  /** @fraction */
+  readonly min?: number
+  /** @fraction */
+  readonly max?: number
+}
+
+/** A category of projects. A project can be in several. */
+export interface ProjectCategory {
+  readonly name: string
+  /** Its projects, ascending. */
+  readonly projects: readonly number[]
+  /** The most money that these projects can get. @fraction */
+  readonly amount?: number
+  /** What these projects on one ballot may cost together. */
+  readonly spending?: BallotRange
+  /** How many of these projects one ballot may have. */
+  readonly choices?: BallotRange
+}
+
+/** The Method of Equal Shares. It needs a ballot of the kind `approvals`. */
+export interface EqualSharesRule {
+  /** `add1` raises each voter's share by one unit of the currency, for as long as the result fits the budget. */
+  readonly completion: 'none' | 'add1'
+  /** Funding by votes applies instead if more voters prefer its result. */
+  readonly comparison?: true
+}
+
+/**
+ * A ballot whose Belenios question encodes the projects.
+ * - `points`: voters divide points. Only sums become public.
+ * - `ranks`, `approvals`: the ballot is packed into one ciphertext, and becomes public without a name.
+ */
+export interface BudgetBallot {
+  readonly kind: 'points' | 'ranks' | 'approvals'
+  /** The names of the projects. */
+  readonly projects: readonly string[]
+  /** The fewest and the most points or projects on a ballot that is not blank. */
+  readonly min: number
+  readonly max: number
+  /** Whether voters are offered a blank vote. */
+  readonly blank?: true
+  /** For `points`: the most points for one project. */
+  readonly most?: number
+  /** For `ranks`: the votes that each of the `max` places gives. */
+  readonly values?: readonly number[]
 }
 
 /** Says how a method with rounds treats a ranking with a mistake. The question itself states the method. */

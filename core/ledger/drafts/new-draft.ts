@@ -2,7 +2,7 @@
 
 import { equalBytes, groupBy, memoize, present, refuse, toHex, utf8 } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
+import { CITY_FIELDS, ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
 import { findCopyError, findCopyOfUnusedCopyError, findElectorateCopyError } from '../changes/copy.ts'
 import { PASSED } from '../checks.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
@@ -120,7 +120,9 @@ function findCompanionVersionError(drafted: WithCompanion, at: CheckContext): st
   const { rules } = companionOf(drafted)
   if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(findNewerForms).length))
     return 'further bases, answers that cannot win, cents and weightScale need protocol version 5'
-  return undefined
+
+  const field = CITY_FIELDS.find((name) => rules?.questions.some((rule) => name in rule))
+  return field && !applies('cityBudgets', at) ? `${field} in a budget needs protocol version 7` : undefined
 }
 
 function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: ApplyContext): State {

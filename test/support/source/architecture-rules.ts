@@ -112,6 +112,7 @@ export const FURTHER_ENTRIES: readonly string[] = [
   'client/api.ts',
   'core/crypto/ccm/index.ts',
   'core/election/audit/index.ts',
+  'core/election/budgets/index.ts',
   'core/election/counting/index.ts',
   'core/election/internal.ts',
   'core/election/files/index.ts',

@@ -1,0 +1,37 @@
+/** Derives the Belenios question that encodes the ballot of a budget. `core/election/budgets/` fills and reads it. */
+import { tabulate } from '../../base/index.ts'
+import type { AnyQuestion } from '../question-types.ts'
+import type { BudgetBallot, QuestionRule } from './types.ts'
+
+/** Returns the names of what voters choose from: the question's answers, or the projects that these encode. */
+export function shownAnswers<Q extends Pick<AnyQuestion, 'answers'>>(
+  question: Q,
+  rule: QuestionRule | undefined,
+): Q['answers'] | readonly string[] {
+  return (rule?.kind === 'budget' && rule.ballot?.projects) || question.answers
+}
+
+/** Returns the fewest numbers whose subsets add up to exactly the numbers from 0 to `most`: 1, 2, 4 and 3 for 10. */
+export function splitIntoDigits(most: bigint): readonly bigint[] {
+  const digits: bigint[] = []
+  for (let covered = 0n; covered < most; covered += digits.at(-1)!)
+    digits.push(most - covered > covered ? covered + 1n : most - covered)
+  return digits
+}
+
+/** Builds the question. With points, each project has one answer for each of its digits. Otherwise each answer is a byte. */
+export function buildBudgetQuestion(question: string, ballot: BudgetBallot): AnyQuestion {
+  const { kind, projects, max, most = 1 } = ballot
+  if (kind === 'points') {
+    const digits = splitIntoDigits(BigInt(most))
+    const answers = projects.flatMap((_, i) => digits.map((points) => `project ${i + 1}: ${points}`))
+    return { question, answers, blank: ballot.blank === true, min: 0, max: Math.min(max, answers.length) }
+  }
+
+  const [bytes, label] = kind === 'ranks' ? [max, 'place'] : [Math.ceil(projects.length / 8), 'byte']
+  const extra = JSON.stringify({
+    type: 'Budget',
+    method: kind === 'ranks' ? 'PackedRanks' : 'PackedApprovals',
+  })
+  return { type: 'NonHomomorphic', question, answers: tabulate(bytes, (i) => `${label} ${i + 1}`), extra }
+}

@@ -23,6 +23,7 @@ import {
   isElectionAct,
   isEncodedBallot,
   provisionsOf,
+  shownDraft,
   type Transaction,
   transactionId,
 } from '../../core/ledger/index.ts'
@@ -85,7 +86,7 @@ async function fetchActs(reader: ChainReader, uuid: string): Promise<FoundActs> 
   const genesis = await readGenesis(reader)
   const hasSpares = provisionsOf(read.record).spares !== undefined
   const collection = createCollection(
-    { genesis, draft: read.record.draft, isMeeting: isMeetingRoll(read.record), hasSpares },
+    { genesis, draft: shownDraft(read.record), isMeeting: isMeetingRoll(read.record), hasSpares },
     convictions,
   )
 

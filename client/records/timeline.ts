@@ -20,6 +20,7 @@ import {
   lacksReturnKey,
   openingOf,
   placeOfOwner,
+  shownDraft,
   statusOf,
   successionsOf,
 } from '../../core/ledger/index.ts'
@@ -256,7 +257,10 @@ function agreedPhrase(
     case 'totals':
       return ['totalsAgreed', phrase('totalsAgreed', { names, ballots: act.totals.ballots })]
     case 'declare':
-      return ['declared', phrase('declared', { names, request: requestPhrase(act, reason, record.draft) })]
+      return [
+        'declared',
+        phrase('declared', { names, request: requestPhrase(act, reason, shownDraft(record)) }),
+      ]
     case 'succeed': {
       const { name } = successionsOf(record).find(
         ({ office, joining }) => office === act.office && equalBytes(joining, act.joining),
@@ -277,7 +281,7 @@ function agreedPhrase(
         'changed',
         phrase(effect, {
           names,
-          request: requestPhrase(meaningOf(act, isMeetingRoll(record)), reason, record.draft),
+          request: requestPhrase(meaningOf(act, isMeetingRoll(record)), reason, shownDraft(record)),
         }),
       ]
     }

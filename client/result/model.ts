@@ -15,6 +15,7 @@ import {
   lacksPaperTotals,
   statedEligible,
 } from './figures.ts'
+import { countProjects, type ProjectVotes } from './projects.ts'
 import { amountsOf, type ResultRow, type VoteAmounts, voteRows } from './rows.ts'
 
 /** The result of an election, or the summed result of a poll's electorates. */
@@ -42,8 +43,8 @@ export type VoteColumn = 'votes' | 'weightedVotes' | keyof VoteAmounts
 
 export type QuestionResult = VotesResult | NumbersResult
 
-/** The result of a question whose votes are added up. */
-export interface VotesResult {
+/** The result of a question whose votes are added up. The answers of a budget are its projects. */
+export interface VotesResult extends Pick<ProjectVotes, 'marks' | 'faulty'> {
   readonly kind: 'votes'
   readonly question: Question | ListsQuestion
   readonly rows: readonly ResultRow[]
@@ -105,6 +106,8 @@ export function resultModel(figures: ElectionFigures): ResultModel {
   const lacksPaper = lacksPaperDetails(figures)
   const paperCounts = paper?.totals?.counts
   const questions = figures.questions.map((question, i): QuestionResult => {
+    const projects = countProjects(figures, i)
+    if (projects !== undefined) return { kind: 'votes', ...projects }
     if ('type' in question && question.type === 'NonHomomorphic')
       return { kind: 'numbers', question, ballots: allNumbers(figures, i), lacksPaper }
     const rows = voteRows(question, result?.[i], paperCounts && (paperCounts[i] ?? []))

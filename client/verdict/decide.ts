@@ -213,12 +213,13 @@ function sumVotes(
 ): SummedVotes {
   const asked = result.questions[index] as VotesResult
   const rows = answerRows(asked)
+  const stated = invalidIn(figures, index)
   return {
     totals: {
       question: asked.question,
       votes: rows.map(({ sum }) => sum),
       blank: asked.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n,
-      invalid: invalidIn(figures, index),
+      invalid: stated === undefined ? undefined : stated + (asked.faulty?.sum ?? 0n),
       ballots: result.base?.votes,
       eligible: countEligible(figures, 'weights'),
     },

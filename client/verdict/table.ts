@@ -106,10 +106,16 @@ function listRows(question: DecidedVotes, locale: VerdictLocale): readonly Unfor
       kind: 'invalid',
       name: t.invalid,
       isWinner: false,
-      votes: amountsOf(0, invalid),
+      votes: invalidVotes(question),
       isInBase: shown.parts.includes('invalid'),
     })
   return entries
+}
+
+/** Splits the invalid ballots. Only packed ones can be electronic. */
+export function invalidVotes({ invalid, faulty }: DecidedVotes): VoteAmounts {
+  if (faulty === undefined) return amountsOf(0, invalid)
+  return faulty.paper === undefined ? faulty : amountsOf(faulty.electronic, invalid - faulty.electronic)
 }
 
 /** Sorts rows by their votes, each with its number before sorting. */

@@ -17,6 +17,7 @@ import {
   seriesAmong,
 } from '../../../client/index.ts'
 import { groupTable } from '../../../client/records/index.ts'
+import { shownCounts } from '../../../client/result/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
@@ -270,13 +271,13 @@ function showElectionResult(
   const json = {
     election: id,
     height,
-    result: toIntegers(result),
+    result: toIntegers(shownCounts(figures, result, 'electronic')),
     ...resultFields(decision),
     ...changedFields(record),
     ballots: record.ballots,
     voted: record.voted,
     paper: record.paper && paperView(record, genesis),
-    sum: paper && toIntegers(addCounts(result, paper.counts)),
+    sum: paper && toIntegers(shownCounts(figures, addCounts(result, paper.counts), 'sum')),
   }
   return { lines, json, figures: [figures] }
 }
@@ -329,7 +330,9 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
   }
   for (const name of group.missing) lines.push(headingOf(name), 'No result: it is not drafted')
 
-  const result = votes.map(({ record }) => (record.result ? toIntegers(record.result) : null))
+  const result = votes.map(({ record }) =>
+    record.result ? toIntegers(shownCounts(recordFigures(record), record.result, 'electronic')) : null,
+  )
   const missing = group.missing.length > 0 && { missing: group.missing }
   return {
     lines,

@@ -6,7 +6,7 @@
 
 import { auditFigures, type CheckedCompanion, checkCompanion } from '../../../client/archive/index.ts'
 import { blankIn } from '../../../client/counting/index.ts'
-import type { ElectionFigures } from '../../../client/result/index.ts'
+import { type ElectionFigures, shownCounts } from '../../../client/result/index.ts'
 import {
   type DecidedNumbers,
   type DecisionField,
@@ -69,9 +69,13 @@ export async function decideAudited(
   const companion = checkCompanion({ description: report.description ?? '', questions }, file)
   if (!report.ok || report.result === undefined) return { companion, fields: {} }
 
-  const decision = decide(await loadFigures(report, companion, record))
+  const figures = await loadFigures(report, companion, record)
+  const decision = decide(figures)
+  const counts = shownCounts(figures, figures.result ?? [], 'electronic')
   const results = report.outcomes.map((outcome, i) => {
     const decided = decision.questions[i]!
+    if (decided.question !== figures.questions[i])
+      return { ...outcomeJson(outcome), answers: decided.question.answers, votes: counts[i]!.map(toInteger) }
     return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && summariseCount(decided)) }
   })
 

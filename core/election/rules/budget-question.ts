@@ -11,6 +11,13 @@ export function shownAnswers<Q extends Pick<AnyQuestion, 'answers'>>(
   return (rule?.kind === 'budget' && rule.ballot?.projects) || question.answers
 }
 
+/** Returns a question as people see it. That of a budget is plain, and its `min` and `max` count projects or points. */
+export function shownQuestion(question: AnyQuestion, rule: QuestionRule | undefined): AnyQuestion {
+  if (rule?.kind !== 'budget' || rule.ballot === undefined) return question
+  const { projects, min, max, blank = false } = rule.ballot
+  return { question: question.question, answers: projects, blank, min, max }
+}
+
 /** Returns the fewest numbers whose subsets add up to exactly the numbers from 0 to `most`: 1, 2, 4 and 3 for 10. */
 export function splitIntoDigits(most: bigint): readonly bigint[] {
   const digits: bigint[] = []

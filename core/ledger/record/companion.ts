@@ -7,6 +7,7 @@ import {
   type Companion,
   decodeCompanion,
   MAX_COMPANION_BYTES,
+  shownQuestion,
   splitDescription,
 } from '../../election/rules/index.ts'
 import { MAX_DRAFT_BYTES, MAX_TRANSACTION_BYTES } from '../limits.ts'
@@ -57,6 +58,16 @@ export const companionOf: (election: WithCompanion) => Companion = memoizeByDraf
   const decoded = companion === undefined ? undefined : decodeCompanion(companion, draft)
   return decoded?.ok === true ? decoded.value : {}
 })
+
+/** Returns the draft with the projects of each budget in place of its encoded answers. Never encrypt with it. */
+export function shownDraft(election: WithCompanion): ElectionDraft {
+  const { draft } = election
+  const { rules } = companionOf(election)
+  return {
+    ...draft,
+    questions: draft.questions.map((question, i) => shownQuestion(question, rules?.questions[i])),
+  }
+}
 
 /** Describes why a companion, or the lack of one, does not fit a draft; undefined if it fits. */
 export const findCompanionError: (election: WithCompanion) => string | undefined = memoizeByDraft(

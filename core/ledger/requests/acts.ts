@@ -11,6 +11,7 @@ import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-total
 import { hasUnmatchedOrSealedBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
+import { shownDraft } from '../record/companion.ts'
 import { provisionsOf, votersOnPaper } from '../record/course.ts'
 import {
   computeElectionGroupKey,
@@ -139,11 +140,12 @@ function findDeclarationError(record: ElectionRecord, act: DeclarationAct): stri
   if (lacksRequiredPaperTotals(record)) return NO_TOTALS
   if (!equalBytes(figures, resultFigures(record))) return 'the paper totals have changed since this request'
 
+  const { questions } = shownDraft(record)
   const isValidLot = ({ question, order }: Lot, i: number): boolean =>
     question > (lots[i - 1]?.question ?? -1) &&
     order.length >= 2 &&
     new Set(order).size === order.length &&
-    order.every((answer) => answer < (record.draft.questions[question]?.answers.length ?? 0))
+    order.every((answer) => answer < (questions[question]?.answers.length ?? 0))
   return lots.every(isValidLot) ? undefined : 'a lot must order two or more different answers of one question'
 }
 

@@ -1,6 +1,8 @@
 /** The figures of a result of each kind, for the tests of screens. 300 of 500 voters vote electronically. */
 import type { ElectionFigures } from '../../../client/index.ts'
-import type { AnyQuestion } from '../../../core/election/index.ts'
+import { sumOf } from '../../../core/base/index.ts'
+import { type BudgetQuestion, encodeMarks, type ProjectMarks } from '../../../core/election/budgets/index.ts'
+import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
 import type { QuestionRule } from '../../../core/election/rules/index.ts'
 import type { PaperPile } from '../../../core/ledger/index.ts'
 
@@ -37,6 +39,26 @@ export function aRunoff(answers: readonly string[], piles: readonly PaperPile[])
     { type: 'NonHomomorphic', question: 'Mayor', answers, extra },
     { result: [[]], numbers: [ballots] },
   )
+}
+
+/** Creates the figures of a budget from the marks of its ballots. `raw` are further packed ballots. */
+export function aBudgetResult(
+  budget: BudgetQuestion,
+  ballots: readonly ProjectMarks[],
+  raw: readonly (readonly number[])[] = [],
+): ElectionFigures {
+  const { question, rule } = budget
+  const encoded = [...ballots.map((marks) => encodeMarks(budget, marks)), ...raw]
+  const sums = encoded[0]!.map((_, i) => BigInt(sumOf(encoded, (numbers) => numbers[i]!)))
+  const { length } = encoded
+  return figuresWith(question, {
+    ...(isNumbers(question) ? { result: [[]], numbers: [encoded] } : { result: [sums] }),
+    roll: { voters: 2 * length, totalWeight: BigInt(2 * length), isWeighted: false },
+    ballots: length,
+    voted: length,
+    votedWeight: BigInt(length),
+    rules: { questions: [rule] },
+  })
 }
 
 /** Adds 40 paper ballots. */

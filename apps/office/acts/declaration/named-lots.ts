@@ -3,6 +3,7 @@
 import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import { itemsAt } from '../../../../core/base/index.ts'
+import { shownDraft } from '../../../../core/ledger/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
@@ -47,8 +48,8 @@ function findOrder(
 export function requireDeclaredLot(group: ElectionGroup, names: readonly string[]): void {
   // Each electorate of a poll has the same lots.
   const members = contestsIn(group).flatMap((contest) => contest.slice(0, 1))
-  const drawn = currentRecords({ members }).flatMap(({ draft, ending }) =>
-    (ending?.declaration?.lots ?? []).flatMap((lot) => namesInLot(draft, lot)),
+  const drawn = currentRecords({ members }).flatMap((record) =>
+    (record.ending?.declaration?.lots ?? []).flatMap((lot) => namesInLot(shownDraft(record), lot)),
   )
   if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
 

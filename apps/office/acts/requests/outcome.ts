@@ -3,7 +3,13 @@
 import { changeText } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { groupBy, isoTime, toHex } from '../../../../core/base/index.ts'
-import { type ElectionDraft, isPlanChange, type Lot, type WholeAct } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionDraft,
+  isPlanChange,
+  type Lot,
+  shownDraft,
+  type WholeAct,
+} from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, toIntegers } from '../../base/format/text.ts'
@@ -31,7 +37,7 @@ export function requestLines({ record, request }: AnyRequested, genesis: Names):
   ].map(oneLine)
 }
 
-function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: Names): readonly string[] {
+function detailLines(act: WholeAct, record: AnyRequested['record'], genesis: Names): readonly string[] {
   switch (act.kind) {
     case 'unstrike':
       return [`Voters: ${act.voters.length + act.tickets.length}`]
@@ -42,7 +48,7 @@ function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: 
     case 'declare': {
       const lots = act.lots.map(
         (lot) =>
-          `Lot for question ${lot.question + 1}, in the order of winning: ${namesInLot(draft, lot).join(', ')}`,
+          `Lot for question ${lot.question + 1}, in the order of winning: ${namesInLot(shownDraft(record), lot).join(', ')}`,
       )
       return act.acceptsDifference ? ['It accepts the uncertain ballots.', ...lots] : lots
     }

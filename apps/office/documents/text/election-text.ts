@@ -22,6 +22,7 @@ import {
   trusteeViews,
   waitingText,
 } from '../../../../client/index.ts'
+import { shownCounts } from '../../../../client/result/index.ts'
 import {
   type DecidedElection,
   decide,
@@ -185,7 +186,7 @@ export function electionJson(
     voted: record.voted,
     votedWeight: record.votedWeight,
     weightScale: statedScale(record),
-    result: record.result && toIntegers(record.result),
+    result: record.result && toIntegers(shownCounts(recordFigures(record), record.result, 'electronic')),
     ...resultFields(decide(recordFigures(record))),
     ...(exchanges.length > 0 && { exchanges: exchanges.map(exchangeStatusView) }),
   }

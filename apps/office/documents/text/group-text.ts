@@ -13,10 +13,12 @@ import {
   type GroupResult,
   gapOf,
   pollFigures,
+  publishedPollFigures,
   recordFigures,
   summariseTurnout,
   waitingText,
 } from '../../../../client/index.ts'
+import { shownCounts, type VoteAmounts } from '../../../../client/result/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { compact, setOf, unique } from '../../../../core/base/index.ts'
 import { addCounts, type Counts } from '../../../../core/election/index.ts'
@@ -199,7 +201,7 @@ export function pollResultJson(poll: GroupResult): object {
         ...courseFields(record),
         ballots,
         voted,
-        ...resultJson(result, paper),
+        ...resultJson(recordFigures(record), result, paper),
         ...resultFields(decide(recordFigures(record))),
       }
     }),
@@ -209,7 +211,10 @@ export function pollResultJson(poll: GroupResult): object {
 /** Returns the combined result of all electorates as JSON. Their rankings and grades are counted together. */
 function sumJson(poll: GroupResult): object {
   const figures = pollFigures(poll)
-  return { ...resultJson(poll.sum, poll.paper), ...(figures && resultFields(decide(figures))) }
+  return {
+    ...resultJson(publishedPollFigures(poll), poll.sum, poll.paper),
+    ...(figures && resultFields(decide(figures))),
+  }
 }
 
 function electorateText({ read, result }: CountedMember, wording: Wording): string {
@@ -225,14 +230,20 @@ function electorateText({ read, result }: CountedMember, wording: Wording): stri
     .trimEnd()
 }
 
-function resultJson(result: Counts | undefined, paper: PaperTotals | undefined): object {
+function resultJson(
+  figures: ElectionFigures | undefined,
+  result: Counts | undefined,
+  paper: PaperTotals | undefined,
+): object {
   if (result === undefined) return {}
-  if (paper === undefined) return { result: toIntegers(result) }
+  const show = (counts: Counts, column: keyof VoteAmounts): unknown =>
+    toIntegers(figures ? shownCounts(figures, counts, column) : counts)
+  if (paper === undefined) return { result: show(result, 'electronic') }
   const { ballots, counts } = paper
   return {
-    result: toIntegers(result),
-    paper: { ballots, result: toIntegers(counts) },
-    sum: toIntegers(addCounts(result, counts)),
+    result: show(result, 'electronic'),
+    paper: { ballots, result: show(counts, 'paper') },
+    sum: show(addCounts(result, counts), 'sum'),
   }
 }
 

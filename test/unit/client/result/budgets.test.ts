@@ -1,0 +1,80 @@
+/** The verdict on each kind of budget. Projects cost 600, 400.01, 300, 200 and 100 of 1,000 EUR. */
+import assert from 'node:assert/strict'
+import { resultFields, resultText } from '../../../../apps/office/base/terminal/result-text.ts'
+import { addFigures, type ElectionFigures } from '../../../../client/index.ts'
+import { shownCounts } from '../../../../client/result/index.ts'
+import { decide, decisionJson, openTies } from '../../../../client/verdict/index.ts'
+import { encodeMarks } from '../../../../core/election/budgets/index.ts'
+import { aBudgetResult } from '../../../support/client/sample-results.ts'
+import { aBudget } from '../../../support/election/budgets.ts'
+
+const POINTS = aBudget({}, { kind: 'points', min: 1, max: 5, most: 3, blank: true })
+const RANKS = aBudget({}, { kind: 'ranks', min: 1, max: 2, values: [3, 1] })
+const ENCODED = /project \d+: \d|byte \d|place \d/
+
+const points = aBudgetResult(POINTS, [
+  [3, 2, 0, 0, 0],
+  [3, 0, 1, 0, 0],
+  [0, 3, 0, 0, 2],
+  [0, 0, 0, 0, 0],
+])
+/** The last ballot names a project twice. */
+const ranks = aBudgetResult(
+  RANKS,
+  [
+    [1, 2, 0, 0, 0],
+    [1, 0, 0, 0, 2],
+    [0, 1, 0, 0, 0],
+  ],
+  [[3, 3]],
+)
+
+function outcomeOf(figures: ElectionFigures) {
+  const { status, winners, answers } = decisionJson(decide(figures)).questions[0]!
+  const votes = answers!.toSorted((a, b) => a.number - b.number).map(({ votes }) => votes)
+  return { status, winners: winners.map(({ number }) => number), votes }
+}
+
+describe('the verdict on a budget', () => {
+  it('adds up the digits of points', () => {
+    assert.deepEqual(outcomeOf(points), { status: 'funded', winners: [0, 4, 2], votes: [6, 5, 1, 0, 2] })
+    assert.deepEqual(shownCounts(points, points.result!, 'electronic'), [[1n, 6n, 5n, 1n, 0n, 2n]])
+  })
+
+  it('gives each place its value, and counts a packed ballot that breaks the rule as invalid', () => {
+    assert.deepEqual(outcomeOf(ranks), { status: 'funded', winners: [0, 4], votes: [6, 4, 0, 0, 1] })
+    assert.match(resultText(decide(ranks)), /Invalid +1/)
+  })
+
+  it('includes piles of paper ballots, and the other districts of a poll', () => {
+    const piles = [{ numbers: encodeMarks(RANKS, [0, 1, 0, 2, 0]), count: 2 }]
+    const totals = { ballots: 3, counts: [[]], details: { weight: 3n, invalid: [1n], numbers: [piles] } }
+    const both = { ...ranks, paper: { struck: 3, undecided: 0, leftOut: 0, totals } }
+    assert.deepEqual(outcomeOf(both), { status: 'funded', winners: [1, 3, 4], votes: [6, 10, 0, 2, 1] })
+    assert.match(resultText(decide(both)), /Invalid +1 +1 +2/)
+    assert.deepEqual(outcomeOf(addFigures([ranks, both])!).votes, [12, 14, 0, 2, 2])
+  })
+
+  it('never funds a withdrawn project', () => {
+    for (const figures of [points, ranks])
+      assert.equal(outcomeOf({ ...figures, withdrawn: [{ question: 0, answer: 0 }] }).winners[0], 1)
+  })
+
+  it('names the projects of a tie, and follows a lot', () => {
+    const tied = aBudgetResult(RANKS, [
+      [1, 0, 0, 0, 0],
+      [0, 1, 0, 0, 0],
+    ])
+    assert.deepEqual(openTies(decide(tied))[0]!.names, ['Project 1', 'Project 2'])
+    assert.deepEqual(outcomeOf({ ...tied, lots: [{ question: 0, order: [1, 0] }] }).winners, [1])
+  })
+
+  it('shows no encoded answer, and no winner without the companion', () => {
+    for (const figures of [points, ranks]) {
+      const { rules: _, ...archive } = { ...figures, gap: 'rules' as const }
+      for (const decision of [decide(figures), decide(archive)])
+        assert.doesNotMatch(resultText(decision) + JSON.stringify(resultFields(decision)), ENCODED)
+      assert.deepEqual(outcomeOf(archive), { status: 'withheld', winners: [], votes: [] })
+    }
+  })
+})

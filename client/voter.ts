@@ -29,9 +29,10 @@ import { orThrow, PsephosError } from './error.ts'
 import { parseAndVerifyCheckpoint } from './light/checkpoint-file.ts'
 import type { TrustedHead } from './light/light-block.ts'
 import {
-  correctionOf,
   listedElections,
+  loadProjectFields,
   paperOf,
+  readApiElection,
   recordBehind,
   toApiElection,
   votesOf,
@@ -187,7 +188,7 @@ export function voterOf(session: Session): Voter {
       // Load the WebAssembly kernels now, because a voter who views a running election usually types a credential
       // next.
       if (!hasEnded(read.record)) void loadKernels()
-      return Object.assign(toApiElection(read), await correctionOf(reader(), read.record))
+      return readApiElection(reader(), read)
     },
     booklet: async (election) => (await loadFiles()).fetchBooklet(reader(), await recordOf(election)),
     logo: async (election) => (await loadFiles()).fetchLogo(reader(), await recordOf(election)),
@@ -242,9 +243,10 @@ export function voterOf(session: Session): Voter {
     },
     result: async (id) => {
       // The code for groups of elections is not needed for one election.
-      if (isPollId(id)) return votesOf(await (await loadResults()).readPollVotes(reader(), id))
+      if (isPollId(id)) return (await loadResults()).readPollVotes(reader(), id)
       const { readResult } = await awaitModule(import('./queries/result.ts'))
-      return votesOf((await readResult(reader(), id)).result)
+      const { record, result } = await readResult(reader(), id)
+      return (await loadProjectFields([record])).result ?? votesOf(result)
     },
     decision: async (id) => (await loadFollower()).readDecision(reader(), id),
     followDecision: async function* (id, options) {
@@ -259,9 +261,15 @@ export function voterOf(session: Session): Voter {
       ).readPollResult(reader(), id)
       return present({
         ...poll,
-        electorates: members.map(({ name, read }) => ({ name, election: toApiElection(read) })),
+        electorates: await Promise.all(
+          members.map(async ({ name, read }) => ({
+            name,
+            election: Object.assign(toApiElection(read), await loadProjectFields([read.record])),
+          })),
+        ),
         result: sum && votesOf(sum),
         paper: paper && paperOf(paper),
+        ...(sum && (await loadProjectFields(members.map(({ read }) => read.record)))),
       })
     },
     prepareLogIn: async ({ election, earlierEntry }) =>

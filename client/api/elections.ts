@@ -146,12 +146,13 @@ export interface Election extends ReadAt, Companion, ChangedPlans {
   readonly ballots: number
   /**
    * The result of the electronic ballots, once the election is tallied. Questions of kind `numbers` have an
-   * empty row.
+   * empty row. A budget has the votes or points of its projects.
    */
   readonly result?: ElectronicVotes
   /**
    * The decrypted ballots of each question of kind `numbers`, in random order. Other questions have an empty
-   * row. Present only if the election is tallied and has a question of kind `numbers`.
+   * row. Present only if the election is tallied and has a question of kind `numbers`. A budget with public
+   * ballots has the marks of each valid one.
    */
   readonly numbers?: readonly Votes[]
   /** The verified verdict at this height, once there is a result. Only `Voter.follow` sets it. */

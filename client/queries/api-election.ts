@@ -25,6 +25,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, WithdrawnAnswer } from '../api.ts'
 import type { CertifiedElection } from '../types.ts'
+import type { ProjectFields } from './api-projects.ts'
 import { toApiQuestion } from './api-question.ts'
 import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'
 import { splitTelephone } from './telephone.ts'
@@ -86,6 +87,24 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
   return election
 }
 
+/** Converts an election, with the fields that need a further read or further code. */
+export async function readApiElection(reader: ChainReader, read: CertifiedElection): Promise<Election> {
+  const { record } = read
+  return Object.assign(
+    toApiElection(read),
+    await correctionOf(reader, record),
+    await loadProjectFields([record]),
+  )
+}
+
+/** Returns the fields that replace a budget's encoded votes in an election or a poll. Others have none. */
+export async function loadProjectFields(records: readonly ElectionRecord[]): Promise<ProjectFields> {
+  const isEncoded = (record: ElectionRecord): boolean =>
+    (record.result ?? agreedTotals(record)) !== undefined &&
+    !!companionOf(record).rules?.questions.some((rule) => 'ballot' in rule)
+  return records.some(isEncoded) ? (await import('./api-projects.ts')).buildProjectFields(records) : {}
+}
+
 function endingOf(
   record: ElectionRecord,
 ): Pick<Election, 'awaits' | 'releasedAt' | 'finality' | 'declaration'> {
@@ -140,7 +159,7 @@ function withdrawnAnswers(record: ElectionRecord): readonly WithdrawnAnswer[] {
 /**
  * Reads why the election that this one replaces has ended. Empty unless the registrars accepted this copy.
  */
-export async function correctionOf(
+async function correctionOf(
   reader: ChainReader,
   copy: ElectionRecord,
 ): Promise<Pick<Election, 'correction'>> {

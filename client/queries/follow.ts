@@ -12,7 +12,7 @@ import type { DecisionProgress, Election, ElectionDecision } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { FOLLOW_PAUSE_MS } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'
-import { correctionOf, toApiElection } from './api-election.ts'
+import { readApiElection } from './api-election.ts'
 import { type ChainReader, readElection, retryWhileBusy } from './certified-reads.ts'
 import { type OpenReader, startFollowing } from './following.ts'
 import {
@@ -128,8 +128,7 @@ async function describeGroup(
   const hasResult = counted.members.some(({ result }) => result !== undefined)
 
   const elections: Election[] = []
-  for (const { read } of votesIn(group))
-    elections.push(Object.assign(toApiElection(read), await correctionOf(reader, read.record)))
+  for (const { read } of votesIn(group)) elections.push(await readApiElection(reader, read))
 
   const { name, kind } = group
   return { name, kind, elections, ...(hasResult && groupDecision(counted)), isFinal: isFinal(group) }

@@ -30,7 +30,7 @@ import {
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
 import type { ChangeHint } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead } from '../types.ts'
-import { correctionOf, toApiElection } from './api-election.ts'
+import { readApiElection } from './api-election.ts'
 import { certifiedVoterIn, statusFrom } from './ballots.ts'
 import {
   ballotCheck,
@@ -112,7 +112,7 @@ export async function lookUpPaper(
 ): Promise<OwnPaper> {
   const { read: bare, voter } = await lookUp(reader, uuid, credential, { ...news, wantsOffices: true })
   const read = await withVotes(reader, bare)
-  const election = Object.assign(toApiElection(read), await correctionOf(reader, read.record))
+  const election = await readApiElection(reader, read)
   return { election, status: await statusFrom(reader, certifiedVoterIn(uuid, voter), credential, read) }
 }
 

@@ -13,8 +13,10 @@ import {
   lacksRequiredPaperTotals,
   type PaperTotals,
 } from '../../core/ledger/index.ts'
+import type { Votes } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import type { gapInSum } from '../result/figures.ts'
+import { loadProjectFields, votesOf } from './api-election.ts'
 import type { ChainReader } from './certified-reads.ts'
 import {
   allRecords,
@@ -29,10 +31,13 @@ import { loadKernelFor, notTallied, resultOf } from './result.ts'
 import { withOtherQuestions } from './same-questions.ts'
 
 /** Recomputes the electronic votes of all electorates of a poll, or of the election that had its id first. */
-export async function readPollVotes(reader: ChainReader, id: string): Promise<Counts> {
+export async function readPollVotes(reader: ChainReader, id: string): Promise<Votes> {
   const { members, sum } = requireResult(await readGroupResult(reader, id))
   const lacking = members.filter(({ result }) => result === undefined).map(({ name }) => name)
-  if (lacking.length === 0) return sum ?? members[0]!.result!
+  if (lacking.length === 0)
+    return (
+      (await loadProjectFields(currentRecords({ members }))).result ?? votesOf(sum ?? members[0]!.result!)
+    )
   throw new PsephosError('not-tallied', `poll ${id} lacks the result of ${lacking.join(', ')}`)
 }
 

@@ -36,8 +36,10 @@ export function countProjects(figures: ElectionFigures, index: number): ProjectV
   const asked = shownQuestion(encoded, rule) as Question
   const { blank } = asked
   if (rule.ballot.kind === 'points') {
-    const sum = (counts: readonly bigint[] = []): readonly bigint[] =>
-      counts.length === 0 ? [] : [...counts.slice(0, Number(blank)), ...sumProjectVotes(budget, counts)]
+    const sum = (stated: readonly bigint[] = []): readonly bigint[] => {
+      const counts = tabulate(Number(blank) + encoded.answers.length, (choice) => stated[choice] ?? 0n)
+      return [...counts.slice(0, Number(blank)), ...sumProjectVotes(budget, counts)]
+    }
     return {
       question: asked,
       rows: voteRows(asked, sum(result?.[index]), paper?.totals && sum(paper.totals.counts[index])),
@@ -67,10 +69,10 @@ export function countProjects(figures: ElectionFigures, index: number): ProjectV
 
 /** Returns one column of votes in the order of the tally, with each budget's projects in place of its encoded answers. */
 export function shownCounts(figures: ElectionFigures, counts: Counts, column: keyof VoteAmounts): Counts {
-  return counts.map((row, index) => {
+  return figures.questions.map((question, index) => {
     const rows = countProjects(figures, index)?.rows
-    if (rows === undefined) return row
-    const { blank } = shownQuestion(figures.questions[index]!, figures.rules?.questions[index]) as Question
+    if (rows === undefined) return counts[index] ?? []
+    const { blank } = shownQuestion(question, figures.rules?.questions[index]) as Question
     return inChoiceOrder(rows).flatMap((row) => (blank || row.kind !== 'blank' ? [row[column] ?? 0n] : []))
   })
 }

@@ -32,6 +32,7 @@ import {
 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { sourceOf } from '../../../core/election/index.ts'
+import { shownAnswers } from '../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { writeDossierTables } from '../../desk/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
@@ -282,11 +283,13 @@ function isUnusualPart(name: string): boolean {
 function listFigures(
   bytes: Uint8Array,
   isWorkbook: boolean,
-  { questions }: ElectionFigures,
+  { questions, rules }: ElectionFigures,
 ): readonly string[] {
   const sheets = isWorkbook ? readList(bytes) : undefined
   const rows = sheets?.ok ? (sheets.value.sheets.at(-1)?.rows ?? []).map(({ cells }) => cells.join(' ')) : []
-  const names = questions.flatMap(({ question, answers }) => [question, ...answers.flat()]).filter(Boolean)
+  const names = questions
+    .flatMap((asked, i) => [asked.question, ...shownAnswers(asked, rules?.questions[i]).flat()])
+    .filter(Boolean)
   const known = new RegExp(
     names
       .sort((a, b) => b.length - a.length)

@@ -1,5 +1,6 @@
 /** `psephos election files`: saves an election's logo, pictures and documents, and shows its statements. */
 
+import { shownDraft } from '../../../core/ledger/index.ts'
 import { oneLine, requireFree } from '../../office/base/index.ts'
 import { fetchPublished, profileLines, savePublished } from '../../office/importing/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
@@ -20,7 +21,7 @@ export async function runFiles(
     const files = await savePublished(out, published)
 
     for (const [i, profiles] of (published.booklet?.profiles ?? []).entries())
-      for (const [answer, name] of record.draft.questions[i]!.answers.flat().entries())
+      for (const [answer, name] of shownDraft(record).questions[i]!.answers.flat().entries())
         context.say(
           `question ${i + 1}, answer ${answer + 1}: ${oneLine(name)}`,
           ...profileLines(profiles[answer]),

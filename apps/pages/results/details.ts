@@ -13,6 +13,7 @@ import {
 import { costText } from '../../../client/rules/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
+import { type QuestionRule, shownAnswers, shownQuestion } from '../../../core/election/rules/index.ts'
 import {
   allTrustees,
   closingOf,
@@ -82,23 +83,25 @@ export function drawQuestions(
   { questions, rules }: ElectionFigures,
 ): readonly ElementChild[] {
   const { texts } = locale
-  const drawChoiceRule = (question: AnyQuestion): ElementChild => {
-    if (isNumbers(question) || isLists(question)) return undefined
+  const drawChoiceRule = (question: AnyQuestion, rule?: QuestionRule): ElementChild => {
+    if ((rule && 'ballot' in rule) || isNumbers(question) || isLists(question)) return undefined
     const { min, max, blank } = question
     return paragraph(texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
   }
 
   return questions.flatMap((question, i) => [
     h3(userText(question.question)),
-    drawChoiceRule(question),
+    drawChoiceRule(question, rules?.questions[i]),
     (isNumbers(question) || rules !== undefined) &&
-      drawLater(locale, (drawer) => drawer.rule(question, rules, i)),
+      drawLater(locale, (drawer) => drawer.rule(shownQuestion(question, rules?.questions[i]), rules, i)),
     ul(
-      question.answers.flat().map((answer, index) => {
-        // A project of a budget has a cost.
-        const cost = costText(index, rules?.questions[i], locale)
-        return li(userText(answer), cost && ` (${cost})`)
-      }),
+      shownAnswers(question, rules?.questions[i])
+        .flat()
+        .map((answer, index) => {
+          // A project of a budget has a cost.
+          const cost = costText(index, rules?.questions[i], locale)
+          return li(userText(answer), cost && ` (${cost})`)
+        }),
     ),
   ])
 }

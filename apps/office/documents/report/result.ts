@@ -38,7 +38,11 @@ export function resultSections(
     const content = decision.isTallied
       ? drawingHtml(drawQuestion(shown))
       : answersHtml(decided, shown, locale)
-    return html`<h3>${userText(shown.question)} <small>(${describeRule(decided.question, locale)})</small></h3>${content}`
+    // The rule of a budget with points or places says how voters choose.
+    const choice =
+      decided.question === figures.questions[i] &&
+      html` <small>(${describeRule(decided.question, locale)})</small>`
+    return html`<h3>${userText(shown.question)}${choice || undefined}</h3>${content}`
   })
 
   const unchecked = figures.paper?.totals && note(locale.results.paperUnchecked)

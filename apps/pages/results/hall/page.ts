@@ -16,6 +16,7 @@ import {
   STALE_AFTER_MS,
   turnoutOf,
 } from '../../../../client/index.ts'
+import { shownAnswers } from '../../../../core/election/rules/index.ts'
 import {
   cancellationOf,
   companionOf,
@@ -211,7 +212,9 @@ function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): r
     element(
       'ul',
       { class: 'hall-answers' },
-      question.answers.flat().map((answer) => li(userText(answer))),
+      shownAnswers(question, figures.rules?.questions[0])
+        .flat()
+        .map((answer) => li(userText(answer))),
     ),
     standing,
     why,

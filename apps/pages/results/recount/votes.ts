@@ -5,9 +5,11 @@ import {
   type ElectionFigures,
   recordFigures,
 } from '../../../../client/index.ts'
+import { shownCounts } from '../../../../client/result/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
+import { shownQuestion } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type ElementChild, paragraph } from '../../parts/element.ts'
 import { type ObserverLocale, section } from '../parts.ts'
@@ -67,18 +69,21 @@ function drawComparisons(
   certified: ElectionFigures,
 ): readonly ElementChild[] {
   const { recount } = locale.texts
-  return certified.questions.map((question, i) => {
+  const { questions, rules } = certified
+  const inRecord = shownCounts(certified, certified.result ?? [], 'electronic')
+  const inArchive =
+    fromArchive.result &&
+    shownCounts({ ...fromArchive, questions, ...(rules && { rules }) }, fromArchive.result, 'electronic')
+  return questions.map((question, i) => {
     const inFile = fromArchive.questions[i]
     const isSame = inFile !== undefined && encodeLabels(inFile) === encodeLabels(question)
-    const recounted = isSame ? fromArchive.result?.[i] : undefined
+    const recounted = isSame ? inArchive?.[i] : undefined
     const columns = [
       ...(recounted === undefined ? [] : [{ heading: recount.recounted, votes: recounted }]),
-      { heading: recount.certified, votes: certified.result?.[i] ?? [] },
+      { heading: recount.certified, votes: inRecord[i] ?? [] },
     ]
-    return (
-      !isNumbers(question) &&
-      drawLater(locale, (drawer) => drawer.comparison(question, columns, certified.rules))
-    )
+    const shown = shownQuestion(question, rules?.questions[i])
+    return !isNumbers(shown) && drawLater(locale, (drawer) => drawer.comparison(shown, columns, rules))
   })
 }
 

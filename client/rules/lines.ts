@@ -9,16 +9,21 @@ import {
   baseOf,
   type ContestRule,
   type ElectionRules,
+  hasPublicBallots,
   type ListsRule,
   type Majority,
   majoritiesOf,
   type QuestionRule,
   type RequiredShare,
   type StatedBase,
+  sortByCost,
 } from '../../core/election/rules/index.ts'
 import { votesText } from '../format/index.ts'
-import { amountText } from './money.ts'
-import { type RuleLocale, type RuleTexts, weightText } from './texts.ts'
+import { fundingLines, limitLines } from './budget.ts'
+import { type RuleLocale, type RuleTexts } from './texts.ts'
+
+/** Maximum number of projects that a sentence names if it need not. */
+const MAX_NAMED_PROJECTS = 10
 
 /** The answers of a question. A question with lists has a row for each list, which begins with its name. */
 export interface QuestionAnswers {
@@ -61,10 +66,10 @@ export function ruleLines(
       return listLines(question, rule, locale)
     case 'budget':
       return compact([
-        t.budget({ amount: amountText(rule.amount, rule, locale) }),
-        t.tooCostly[rule.tooCostly],
-        rule.minimumVotes !== undefined && t.minimumVotes({ votes: weightText(rule.minimumVotes, locale) }),
+        ...fundingLines(answerNames(question, rule), rule, locale),
         ...contestLines(question, rule, locale),
+        ...limitLines(rule, locale),
+        hasPublicBallots(rule) && t.budgets.publicBallots,
       ])
     case 'ranked':
       return [t.mistakes[rule.mistakes]]
@@ -80,7 +85,7 @@ export function meaningLines(
   { rules: t, name, format }: RuleLocale,
 ): readonly string[] {
   if (rule !== undefined && 'cannotWin' in rule) {
-    const names = itemsAt(answerNames(question), rule.cannotWin).map(name)
+    const names = itemsAt(answerNames(question, rule), rule.cannotWin).map(name)
     return [t.cannotWin({ names: format.all(names) })]
   }
 
@@ -112,7 +117,8 @@ export function impliedLines(
   })
 
   if (!('seats' in rule) && rule.kind !== 'budget') return lines
-  const names = answerNames(question).filter((_, answer) => !abstentions.includes(answer))
+  const names = answerNames(question, rule).filter((_, answer) => !abstentions.includes(answer))
+  if (rule.kind === 'budget' && names.length > MAX_NAMED_PROJECTS) return lines
   return [...lines, t.canWin({ names: format.all(names.map(locale.name)) })]
 }
 
@@ -140,9 +146,17 @@ function contestLines(
   const { rules: t, format, name } = locale
   const order = rule.tieOrder?.filter((answer) => !rule.cannotWin?.includes(answer))
   const ties = order
-    ? t.tieOrder({ order: format.all(itemsAt(answerNames(question), order).map(name)) })
+    ? (describeLongOrder(rule, t) ??
+      t.tieOrder({ order: format.all(itemsAt(answerNames(question, rule), order).map(name)) }))
     : t.tiesOpen
   return [...meaningLines(question, rule, locale), ties]
+}
+
+/** Says how many projects are ordered for ties, if their order follows from their costs or their places. */
+function describeLongOrder(rule: ContestRule & QuestionRule, { budgets: t }: RuleTexts): string | undefined {
+  if (rule.kind !== 'budget' || rule.costs.length <= MAX_NAMED_PROJECTS) return undefined
+  if (`${rule.tieOrder}` === `${sortByCost(rule)}`) return t.cheaperFirst
+  return rule.tieOrder?.every((project, i) => project === i) ? t.earlierFirst : undefined
 }
 
 /** A count for which each language takes its plural of decimal numbers. */
@@ -213,7 +227,8 @@ function partsText(parts: readonly BasePart[], { rules: t, format }: RuleLocale)
   return format.all(parts.map((part) => t.parts[part]))
 }
 
-/** Returns the name of each answer, or of each list. */
-export function answerNames({ answers }: QuestionAnswers): readonly string[] {
-  return answers.map((answer) => (typeof answer === 'string' ? answer : (answer[0] ?? '')))
+/** Returns the name of each answer, or of each list. With its rule, a budget's question gives its projects. */
+export function answerNames({ answers }: QuestionAnswers, rule?: QuestionRule): readonly string[] {
+  const shown = (rule?.kind === 'budget' && rule.ballot?.projects) || answers
+  return shown.map((answer) => (typeof answer === 'string' ? answer : (answer[0] ?? '')))
 }

@@ -59,9 +59,10 @@ function questionLines(
 }
 
 /** The cost comes first, so that no name can pose as it. */
-function linesOfAnswer({ text, cost, candidates = [], ...profile }: WordedAnswer): readonly string[] {
+function linesOfAnswer({ text, cost, category, candidates = [], ...profile }: WordedAnswer): readonly string[] {
   return [
     `   - ${oneLine(cost ? `${cost}: ${text}` : text)}`,
+    ...(category ? [`       ${oneLine(category)}`] : []),
     ...profileLines(profile),
     ...candidates.flatMap(linesOfAnswer).map(indent),
   ]

@@ -1,7 +1,7 @@
 /** Derives the Belenios question that encodes the ballot of a budget. `core/election/budgets/` fills and reads it. */
 import { tabulate } from '../../base/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
-import type { BudgetBallot, QuestionRule } from './types.ts'
+import type { BudgetBallot, ElectionRules, QuestionRule } from './types.ts'
 
 /** Returns the names of what voters choose from: the question's answers, or the projects that these encode. */
 export function shownAnswers<Q extends Pick<AnyQuestion, 'answers'>>(
@@ -16,6 +16,23 @@ export function shownQuestion(question: AnyQuestion, rule: QuestionRule | undefi
   if (rule?.kind !== 'budget' || rule.ballot === undefined) return question
   const { projects, min, max, blank = false } = rule.ballot
   return { question: question.question, answers: projects, blank, min, max }
+}
+
+/** Lists the texts that voters read in the questions, with a budget's projects and categories. */
+export function listQuestionTexts(
+  questions: readonly AnyQuestion[],
+  rules: ElectionRules | undefined,
+): readonly string[] {
+  return questions.flatMap((asked, i) => {
+    const rule = rules?.questions[i]
+    const categories = (rule?.kind === 'budget' && rule.categories) || []
+    return [asked.question, ...shownAnswers(asked, rule).flat(), ...categories.map(({ name }) => name)]
+  })
+}
+
+/** Whether the ballots of a budget become public, without names. */
+export function hasPublicBallots(rule: QuestionRule | undefined): boolean {
+  return rule?.kind === 'budget' && rule.ballot !== undefined && rule.ballot.kind !== 'points'
 }
 
 /** Returns the fewest numbers whose subsets add up to exactly the numbers from 0 to `most`: 1, 2, 4 and 3 for 10. */

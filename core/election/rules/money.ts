@@ -20,6 +20,11 @@ export function leftAfter(rule: Amounts, projects: readonly number[]): number {
   return addExactly([rule.amount, -costOf(rule, projects)])
 }
 
+/** Returns the projects from the cheapest on. Those with the same cost keep their order. */
+export function sortByCost({ costs }: Pick<Amounts, 'costs'>): readonly number[] {
+  return [...costs.keys()].sort((a, b) => costs[a]! - costs[b]!)
+}
+
 function addExactly(amounts: readonly number[]): number {
   // Whole amounts can be too large to be counted in cents.
   const scale = amounts.every(Number.isInteger) ? 1 : 100

@@ -5,7 +5,7 @@
 import { equalBytes, memoize, unreachable } from '../../base/index.ts'
 import { isLists } from '../../election/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
-import { abstentionsOf, type ClosingRange } from '../../election/rules/index.ts'
+import { abstentionsOf, type ClosingRange, shownAnswers } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
 import { canResultBeVoided } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
@@ -218,11 +218,12 @@ function findCandidateWithdrawalError(
   if (provisions?.withdrawals !== true) return 'the draft does not allow candidates to withdraw'
 
   const asked = record.draft.questions[question]
-  if (asked === undefined || answer >= asked.answers.length) return 'the election has no such answer'
+  const rule = rules?.questions[question] ?? { kind: 'none' }
+  const answers = asked ? shownAnswers(asked, rule).length : 0
+  if (asked === undefined || answer >= answers) return 'the election has no such answer'
   const candidates = isLists(asked) ? asked.answers[answer]!.length - 1 : 0
   if (candidate !== undefined && candidate >= candidates) return 'the election has no such candidate'
 
-  const rule = rules?.questions[question] ?? { kind: 'none' }
   if (rule.kind === 'motion') return 'an answer to a motion cannot withdraw'
   const abstentions = abstentionsOf(rule, asked)
   if (abstentions.includes(answer)) return 'this answer is an abstention, so it cannot withdraw'
@@ -233,7 +234,7 @@ function findCandidateWithdrawalError(
     return 'this candidate has withdrawn already'
 
   const withdrawnAnswers = earlier.filter((other) => other.candidate === undefined)
-  const answersLeft = asked.answers.length - abstentions.length - withdrawnAnswers.length
+  const answersLeft = answers - abstentions.length - withdrawnAnswers.length
   if (candidate === undefined && answersLeft === 1)
     return 'no other answer is left; cancel the election instead'
   return withdrawals.length < limits.MAX_WITHDRAWALS

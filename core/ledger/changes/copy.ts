@@ -9,7 +9,7 @@
  */
 import { unwrap } from '../../base/index.ts'
 import { anyQuestionsJson } from '../../election/index.ts'
-import { encodeCompanion, splitDescription } from '../../election/rules/index.ts'
+import { encodeCompanion, listQuestionTexts, splitDescription } from '../../election/rules/index.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
@@ -82,13 +82,9 @@ export function findElectorateCopyError(copy: WithCompanion, find: FindElection)
 /** Whether two elections explain their answers in the same words and files. Their names may differ. */
 export function haveSameTexts(first: WithCompanion, second: WithCompanion): boolean {
   const encodeTexts = (election: WithCompanion): string => {
-    const { translations = {}, appearance } = companionOf(election)
+    const { translations = {}, appearance, rules } = companionOf(election)
     const { text } = splitDescription(election.draft.description)
-    const questionTexts = election.draft.questions.flatMap(({ question, answers }) => [
-      question,
-      ...answers.flat(),
-    ])
-    const originals = new Set([text, ...questionTexts])
+    const originals = new Set([text, ...listQuestionTexts(election.draft.questions, rules)])
     const translated = Object.entries(translations).flatMap(([language, pairs]) =>
       Object.entries(pairs).flatMap((pair) => (originals.has(pair[0]) ? [[language, ...pair]] : [])),
     )

@@ -9,7 +9,7 @@ import type { Random } from '../../crypto/index.ts'
 import { dealReturnKey, findReturnKeyError, returnLinesError } from '../../election/return-codes/index.ts'
 import { PASSED } from '../checks.ts'
 import { contextOf } from '../dkg/ceremony.ts'
-import type { WithCompanion } from '../record/companion.ts'
+import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { lacksReturnKey } from '../record/preconditions.ts'
 import { buildDraftWithCurrentOfficers, printerOf } from '../record/registrars.ts'
@@ -70,6 +70,9 @@ export function findReturnCodesError(drafted: WithCompanion): string | undefined
   if (opensByHand) return 'an election with return codes cannot open by hand'
   // Mandatory trustees get no share, and with a threshold of 1 each member would get the whole secret.
   if (drafted.draft.trusteeThreshold < 2) return 'return codes need a threshold of at least 2 trustees'
+  // The digits would be those of the encoded answers, which no voter can read.
+  if (companionOf(drafted).rules?.questions.some((rule) => 'ballot' in rule))
+    return 'a budget with points, ranks or public ballots cannot have return codes'
   return returnLinesError(drafted.draft.questions)
 }
 

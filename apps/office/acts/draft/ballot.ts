@@ -5,19 +5,21 @@ import { methodText, tieRules } from '../../../../client/counting/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import { readDescription } from '../../../../client/index.ts'
 import {
+  categoriesOf,
   costText,
   impliedLines,
   localeForRules,
+  markingText,
   quorumLines,
   ruleLines,
 } from '../../../../client/rules/index.ts'
 import { countLocaleOf } from '../../../../client/verdict/index.ts'
-import { compact, groupBy, setOf } from '../../../../core/base/index.ts'
+import { compact, groupBy, present, setOf } from '../../../../core/base/index.ts'
 import type { Booklet, Picture } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type { Appearance, PaperSeries } from '../../../../core/election/rules/index.ts'
-import { companionOf, isRoster, type WithCompanion } from '../../../../core/ledger/index.ts'
+import { type Appearance, type PaperSeries, type QuestionRule, shownQuestion } from '../../../../core/election/rules/index.ts'
+import { companionOf, isRoster, shownDraft, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 import type { Part, ViewLocale } from '../view.ts'
@@ -94,19 +96,24 @@ export function wordQuestions(
 
   const t = locale.office.terms
   const { rules } = companionOf(election)
-  const questions = election.draft.questions.map((question, i, all): WordedQuestion => {
+  const questions = shownDraft(election).questions.map((question, i, all): WordedQuestion => {
     const rule = rules?.questions[i]
     const { grades = [], isBlankAllowed } = (isNumbers(question) && statedMethod(question)) || {}
     const { document, randomOrder } = appearance.questions?.[i] ?? {}
     const answers = question.answers
       .flat()
-      .map((text, k) => ({ text, cost: costText(k, rule, locale), ...booklet?.profiles[i]?.[k] }))
+      .map((text, k) => ({
+        text,
+        cost: costText(k, rule, locale),
+        ...present({ category: categoryText(k, rule, locale) }),
+        ...booklet?.profiles[i]?.[k],
+      }))
     const lists = isLists(question) && question.answers.map(({ length }) => answers.splice(0, length))
 
     return {
       number: all.length > 1 ? t.question({ number: i + 1 }) : undefined,
       text: question.question,
-      rule: describeRule(question, locale),
+      rule: describeRule(question, locale, rule),
       grades,
       document: document && { name: document.name, bytes: document.file.bytes, address: documentAt?.(i) },
       // The rule of a multiple-choice question already says whether a blank vote is allowed.
@@ -124,9 +131,17 @@ export function wordQuestions(
   return { questions, quorum: joinSentences(quorumLines(rules, locale)) }
 }
 
-/** Says how voters answer a question: by choosing, ranking or grading. */
-export function describeRule(question: AnyQuestion, { office, counting }: ViewLocale): string {
+function categoryText(project: number, rule: QuestionRule | undefined, locale: ViewLocale): string | undefined {
+  const names = categoriesOf(project, rule).map(locale.name)
+  return names.length > 0 ? locale.office.terms.category({ names: locale.format.names(names) }) : undefined
+}
+
+/** Says how voters answer a question: by choosing, ranking, grading or giving points. */
+export function describeRule(question: AnyQuestion, locale: ViewLocale, rule?: QuestionRule): string {
+  const { office, counting } = locale
   const t = office.terms.rule
+  if (rule?.kind === 'budget' && rule.ballot)
+    return joinSentences([markingText(rule, locale), rule.ballot.blank && locale.rules.budgets.blank])
   if (isLists(question)) return t.lists
   if (!isNumbers(question))
     return t.choice({ ...rangeValues(question.min, question.max), isBlankAllowed: question.blank })
@@ -145,8 +160,8 @@ export function describeDecision(
   index: number,
   locale: ViewLocale,
 ): readonly string[] {
-  const question = election.draft.questions[index]!
   const { rules } = companionOf(election)
+  const question = shownQuestion(election.draft.questions[index]!, rules?.questions[index])
   const counting = countLocaleOf(locale)
   const isCounted = isNumbers(question) && !exchangeIn([question])
   const method = isCounted && methodText(question, counting)

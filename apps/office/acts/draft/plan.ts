@@ -24,6 +24,7 @@ import {
   isRoster,
   provisionsOf,
   registrarsOf,
+  shownDraft,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { type Problem, problemLine } from '../../base/diagnostics/problem.ts'
@@ -76,6 +77,7 @@ import { weightsOf, weightWarning } from '../../register/codes/weight-report.ts'
 import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../plan.ts'
 import { toProblems } from '../plan.ts'
+import { budgetWarnings, findBudgetFault } from './budgets.ts'
 import { custodyProblems } from './custody.ts'
 import { asElection, rulesIn } from './preview.ts'
 import {
@@ -180,6 +182,8 @@ export async function planPublication(
 
   const plan = publicationOf({ ...elections.value, json }, context)
   const draft = plan.content.drafts[0]!
+  const unfit = findBudgetFault(plan.content.drafts, context)
+  if (unfit) return unfit
   if (corrects === undefined) return findQuorumFault(plan, context) ?? ok(plan)
   if (original === undefined)
     return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
@@ -299,7 +303,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
   const ofEach = custodies.map((custody, i) => [
     ...custodyProblems(custody),
     ...(schedules[i] ? exchangeProblems(schedules[i], drafts[i]!, timeZone) : []),
-    ...labelProblems(listLabels(drafts[i]!.questions), translations),
+    ...labelProblems(listLabels(shownDraft(asElection(drafts[i]!)).questions), translations),
   ])
   const namesakes = findNamesakes(drafts, json, context.liveElections)
   // People vote in a meeting while it lasts, however soon or short that is.
@@ -320,6 +324,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     warnings: [
       ...namesakeWarnings(namesakes, first),
       ...drafts.flatMap(seatWarnings),
+      ...drafts.flatMap(budgetWarnings),
       ...signerWarnings(drafts, poll?.names ?? [], context.genesis),
       ...(isMeeting ? [] : timeWarnings(more, first, timeZone, now)),
       ...zoneWarnings(timeZone, now),

@@ -3,9 +3,12 @@
 import { originLines, provisionLines } from '../../../../client/changes/index.ts'
 import { PLAIN_ENGLISH, tieRules } from '../../../../client/counting/index.ts'
 import {
+  categoriesOf,
   costText,
   ENGLISH_RULES,
   localeForRules,
+  markingText,
+  mayExceedBudget,
   quorumLines,
   ruleLines,
 } from '../../../../client/rules/index.ts'
@@ -18,7 +21,7 @@ import {
   type NumbersQuestion,
 } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type { ElectionRules, QuestionRule } from '../../../../core/election/rules/index.ts'
+import { type ElectionRules, type QuestionRule, shownAnswers } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   companionOf,
@@ -61,7 +64,7 @@ export function rulePreview(
   index: number,
 ): readonly string[] {
   const rule = rules?.questions[index]
-  const note = rule?.kind === 'budget' ? ['The projects on one ballot may cost more than the budget.'] : []
+  const note = mayExceedBudget(rule) ? ['The projects on one ballot may cost more than the budget.'] : []
   return [...ruleLines(question, rule, localeForRules(rules, ENGLISH_RULES)), ...note].map(belowQuestion)
 }
 
@@ -80,7 +83,10 @@ export function withCosts(answers: readonly string[], rule: QuestionRule | undef
 export function answerLines(question: AnyQuestion, rule?: QuestionRule): readonly string[] {
   if (exchangeIn([question])) return []
   if (!isLists(question))
-    return withCosts(question.answers.flat(), rule).map((answer) => `   - ${oneLine(answer)}`)
+    return withCosts(shownAnswers(question, rule), rule).flatMap((answer, k) => [
+      `   - ${oneLine(answer)}`,
+      ...categoriesOf(k, rule).map((name) => `       Category: ${oneLine(name)}`),
+    ])
   return question.answers.flatMap(([list = '', ...candidates]) => [
     `   - ${oneLine(list)}`,
     ...candidates.map((candidate) => `     - ${oneLine(candidate)}`),
@@ -123,7 +129,11 @@ function countingText(question: NumbersQuestion): string {
 }
 
 /** Says how many answers a voter may choose. */
-export function ruleText(question: AnyQuestion): string {
+export function ruleText(question: AnyQuestion, rule?: QuestionRule): string {
+  if (rule?.kind === 'budget' && rule.ballot) {
+    const task = markingText(rule, ENGLISH_RULES)!.toLowerCase().replace('. ', '; ').slice(0, -1)
+    return rule.ballot.blank ? `${task}; or vote blank` : task
+  }
   if (isLists(question)) return 'choose one list, and at least one candidate of it'
   if (isNumbers(question)) return countingText(question)
   const { min, max, blank } = question

@@ -7,10 +7,11 @@ import { historyLines, originLines } from '../../../../client/changes/index.ts'
 import { custodyLines } from '../../../../client/custody/index.ts'
 import { type Client, type Custody, readDescription, readOriginals } from '../../../../client/index.ts'
 import { writeLink } from '../../../../client/links.ts'
+import { mayExceedBudget } from '../../../../client/rules/index.ts'
 import { compact } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { hasPublicBallots, MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import {
   closingOf,
   companionOf,
@@ -21,6 +22,7 @@ import {
   lacksCompanion,
   maxWaitBeforeCountMsOf,
   provisionsOf,
+  shownDraft,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -89,6 +91,7 @@ export function viewPowers(
       const isAccepted = countsEveryBallot(election) || original?.secrecy?.isAcceptedWithRoll
       const countsAll = isAccepted && !exchangeIn(election.draft.questions)
       return [
+        companionOf(election).rules?.questions.some(hasPublicBallots) && locale.rules.budgets.publicBallots,
         countsAll && locale.changes.provisions.everyBallot,
         withdrawals && t.withdrawals,
         oneBallot && t.oneBallot,
@@ -188,7 +191,8 @@ function listFinerRules(
       t.longestWait({ duration: format.duration(maxWaitBeforeCountMsOf(election)) }),
     countMs !== undefined && t.longestCount({ duration: format.duration(countMs) }),
     isCompulsory && office.terms.noAbstention,
-    rules.some(({ kind }) => kind === 'budget') && office.terms.overBudget,
-    draft.questions.some(isNumbers) && !exchangeIn(draft.questions) && office.terms.rankings,
+    rules.some(mayExceedBudget) && office.terms.overBudget,
+    rules.some((rule) => 'ballot' in rule && rule.ballot.kind === 'points') && office.terms.pointSums,
+    shownDraft(election).questions.some(isNumbers) && !exchangeIn(draft.questions) && office.terms.rankings,
   ]
 }

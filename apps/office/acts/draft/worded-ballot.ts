@@ -36,6 +36,8 @@ export interface WordedQuestion {
 export interface WordedAnswer extends Profile {
   readonly text: string
   readonly cost: string | undefined
+  /** A line that names a project's categories. */
+  readonly category?: string
   /** Set if the answer is a list of candidates. */
   readonly candidates?: readonly WordedAnswer[]
 }

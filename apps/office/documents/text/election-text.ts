@@ -317,7 +317,7 @@ function phaseText(record: ElectionRecord): string {
 export function questionsText(uuid: string, decision: DecidedElection): string {
   const verdicts = verdictLines(decision)
   const questions = decision.questions.map(({ question, rule }, i) => [
-    `${i + 1}. ${oneLine(question.question)} (${ruleText(question)})`,
+    `${i + 1}. ${oneLine(question.question)} (${ruleText(question, rule)})`,
     ...verdicts[i]!,
     ...answerLines(question, rule),
     ...tieLines(question),

@@ -10,11 +10,12 @@ import { readDescription, splitTelephone, withoutTelephone } from '../../../../c
 import { equalBytes, isoTime, objectFrom, present, toHex } from '../../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type {
-  Majority,
-  QuestionRule,
-  RequiredShare,
-  TurnoutQuorum,
+import {
+  type Majority,
+  type QuestionRule,
+  type RequiredShare,
+  shownAnswers,
+  type TurnoutQuorum,
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
@@ -34,6 +35,7 @@ import {
   provisionsOf,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
+import { writeBudget } from './budgets/write.ts'
 import { DEFAULT_TERMS, keptTermsOf, withTerms } from './default-terms.ts'
 import { writtenEligible } from './eligible.ts'
 import { writtenDuration } from './provisions.ts'
@@ -138,7 +140,7 @@ export function contentFields(record: ElectionRecord): Fields {
   const { rules, timeZone, series, appearance, translations: all } = companionOf(record)
   const { text } = readDescription(draft.description)
   // A copy belongs to no series, so it cannot translate the series' name.
-  const texts = new Set(shortTexts({ ...draft, description: text }, appearance))
+  const texts = new Set(shortTexts({ ...draft, description: text }, { appearance, rules }))
   const translations = series ? selectTranslations(texts, all) : all
   const provisions = provisionsOf(record)
   const { spares, returnCodes, paper, release, releaseMs, countMs, leastBallots, reconcile, maker } =
@@ -150,9 +152,10 @@ export function contentFields(record: ElectionRecord): Fields {
     name: draft.name,
     description,
     telephone,
-    questions: draft.questions.map((question, i) =>
-      present({ ...questionFields(question), ...ruleFields(question, rules?.questions[i], weightScale) }),
-    ),
+    questions: draft.questions.map((asked, i) => {
+      const ruled = ruleFields(asked, rules?.questions[i], weightScale)
+      return present({ ...(ruled.ballot ? { question: asked.question } : questionFields(asked)), ...ruled })
+    }),
     quorum: rules?.quorum && quorumText(rules.quorum, weightScale),
     eligible: writtenEligible(record),
     weightScale,
@@ -233,7 +236,7 @@ function questionFields(asked: AnyQuestion): Fields {
 
 /** Writes a rule in the form that `rules.ts` reads. */
 function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }, scale?: number): Fields {
-  const names = question.answers.map((answer) => [answer].flat()[0]!)
+  const names = shownAnswers(question, rule).map((answer) => [answer].flat()[0]!)
   const tieOrder = 'tieOrder' in rule ? rule.tieOrder.map((answer) => names[answer]) : undefined
   const cannotWin = 'cannotWin' in rule ? rule.cannotWin.map((answer) => names[answer]) : undefined
 
@@ -266,12 +269,8 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
         cannotWin,
       }
     }
-    case 'budget': {
-      const { amount, currency, tooCostly } = rule
-      const minimumVotes = rule.minimumVotes && writtenVotes(rule.minimumVotes, scale)
-      const costs = objectFrom(names, (_, k) => rule.costs[k])
-      return { budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder, cannotWin }
-    }
+    case 'budget':
+      return writeBudget(rule, names, scale)
   }
 }
 

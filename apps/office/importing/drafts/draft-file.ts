@@ -168,6 +168,8 @@ export function checkContent(file: WrittenContent, now: number, draft: DraftFiel
     opensAt < closesAt ? { opensAt, closesAt, now } : undefined,
     draft,
   )
+  if (provisions.returnCodes && ruled?.rules?.questions.some((rule) => 'ballot' in rule))
+    draft.at('returnCodes').note('return-codes-unfit')
   return ruled && { ...ruled, opensAt, closesAt, provisions }
 }
 

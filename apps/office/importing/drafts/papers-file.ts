@@ -129,6 +129,5 @@ function listTexts(
     bookletIn(draft)
       ?.profiles.flat()
       .flatMap(({ statement }) => statement ?? []) ?? []
-  const { appearance } = companionOf({ ...draft, draft })
-  return [...shortTexts({ ...draft, description }, appearance), ...statements]
+  return [...shortTexts({ ...draft, description }, companionOf({ ...draft, draft })), ...statements]
 }

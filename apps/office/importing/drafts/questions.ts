@@ -50,7 +50,7 @@ function toBeleniosForm(question: unknown, field: DraftField): object | string |
   if (!isObject(question)) return question as undefined
   if ('method' in question) {
     if (/^equal.?shares/i.test(`${question.method}`))
-      return 'Equal Shares needs each voter\'s choices, but psephos reveals only the totals; leave out "method" to fund by votes'
+      return 'Equal Shares is a rule of a budget; replace "method" by equalShares: {completion: add1}'
     if (!checkCount(question, 'seats', 1, field)) return undefined
     const read = RANKED.safeParse(question)
     return read.success ? toCountedForm(read.data, field) : describeIssue(read.error)
@@ -129,6 +129,15 @@ function describeIssue({ issues }: z.ZodError): string {
     : `"${fieldPath}": ${message}`
   if (unknown === undefined) return fault
   return `unknown field "${unknown.keys[0]}"${issue ? `, and ${fault}` : ''}; the reference of drafts lists all fields`
+}
+
+/** Returns the index of the answer with this name. Call it only inside `checkedJson`. */
+export function requireAnswer(name: unknown, where: string, names: readonly string[]): number {
+  if (typeof name === 'string' && names.includes(name)) return names.indexOf(name)
+  return throwJsonError(
+    where,
+    `the question has no answer ${JSON.stringify(name)}; write it exactly as there`,
+  )
 }
 
 /** Reads the order in which the answers of a question win a tie. */

@@ -7,26 +7,27 @@
 import type { Result } from '../../../../core/base/index.ts'
 import { hasFields, isObject, setOf, without } from '../../../../core/base/index.ts'
 import { object, oneOf, throwJsonError } from '../../../../core/base/json/index.ts'
-import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
+import { type AnyQuestion, isLists, isNumbers, type Question } from '../../../../core/election/index.ts'
 import {
   APPORTIONMENTS,
   BASE_ERRORS,
   baseError,
   baseOf,
+  type BudgetBallot,
+  buildBudgetQuestion,
   type ElectionRules,
-  MAX_CURRENCY_LENGTH,
   MAX_SEATS,
   MAX_WEIGHT_SCALE,
   type Majority,
   type MajorityBase,
   parseRules,
   type QuestionRule,
-  requireCurrency,
+  sortByCost,
 } from '../../../../core/election/rules/index.ts'
-import { amountIn, listAmounts } from '../tables/amounts.ts'
+import { COSTS_EXAMPLE, parseBudget } from './budgets/read.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
-import { checkQuestions, checkTieOrder } from './questions.ts'
-import { RULE } from './schema.ts'
+import { checkQuestions, checkTieOrder, requireAnswer } from './questions.ts'
+import { CITY_BUDGET, RULE } from './schema.ts'
 import {
   QUORUM_WORDS,
   requireMajority,
@@ -45,7 +46,10 @@ const FIELDS = {
   motion: { needed: ['motion', 'majority'], optional: [] },
   seats: { needed: ['seats'], optional: ['majority', ...CONTEST] },
   lists: { needed: ['seats', 'method'], optional: ['threshold', 'candidates', 'unfilled', ...CONTEST] },
-  budget: { needed: ['budget', 'currency', 'costs', 'tooCostly'], optional: ['minimumVotes', ...CONTEST] },
+  budget: {
+    needed: ['budget', 'currency', 'costs', 'tooCostly'],
+    optional: ['minimumVotes', ...CONTEST, ...CITY_BUDGET.keyof().options],
+  },
   ranked: { needed: ['mistakes'], optional: [] },
 } as const satisfies Record<string, Record<string, readonly (keyof typeof RULE)[]>>
 
@@ -57,7 +61,7 @@ const EXAMPLES = {
   method: APPORTIONMENTS.join(' or '),
   budget: '100000',
   currency: 'EUR',
-  costs: '{Park: 40000, Pool: 75000}',
+  costs: COSTS_EXAMPLE,
   tooCostly: 'skip or stop',
   mistakes: 'count-until',
 }
@@ -95,7 +99,10 @@ export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestion
   const parts = file.questions.map(splitRule)
   const field = draft.at('questions')
   const questions = checkQuestions(
-    parts.map(({ question }) => question),
+    // `parseBudget` reads the numbers of points, which can exceed the number of answers.
+    parts.map(({ question, rule }) =>
+      rule.ballot === 'points' ? { ...(question as object), min: 1, max: 1 } : question,
+    ),
     field,
   )
   const scale = draft.at('weightScale').read(whole(weightScale, 1, MAX_WEIGHT_SCALE), 'number-invalid') ?? 1
@@ -104,7 +111,7 @@ export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestion
   const isFixed = Object.values(QUORUM_WORDS.fixed).includes(splitPhrase(quorum).ending)
   const code = isFixed ? 'number-invalid' : 'share-invalid'
   const json = {
-    questions: questions?.map((question, i) => parseRule(parts[i]!.rule, field.at(i), question, scale)),
+    questions: questions?.map((question, i) => parseRule(parts[i]!, field.at(i), question, scale)),
     ...(quorum !== undefined && {
       quorum: draft.at('quorum').read((at) => requireQuorum(quorum, at, scale), code),
     }),
@@ -113,8 +120,12 @@ export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestion
   }
 
   if (questions === undefined || !draft.isValid) return undefined
-  const rules = field.take(parseRules(json, questions))
-  return rules && { questions, rules }
+  const encoded = questions.map((asked, i) => {
+    const ballot = json.questions![i]!.ballot as BudgetBallot | undefined
+    return ballot ? buildBudgetQuestion(asked.question, ballot) : asked
+  })
+  const rules = field.take(parseRules(json, encoded))
+  return rules && { questions: encoded, rules }
 }
 
 /** Whether a draft file has any field of a rule. */
@@ -149,8 +160,15 @@ interface Asked {
 }
 
 /** Converts a question's rule to the JSON that `parseRules` checks. */
-function parseRule(fields: Fields, field: DraftField, question: AnyQuestion, scale: number): Fields {
+function parseRule(
+  written: ReturnType<typeof splitRule>,
+  field: DraftField,
+  question: AnyQuestion,
+  scale: number,
+): Fields {
   const { where } = field
+  // Equal Shares never stops at a project that costs too much.
+  const fields: Fields = 'equalShares' in written.rule ? { tooCostly: 'skip', ...written.rule } : written.rule
   if (!hasFields(fields)) return { kind: 'none' }
 
   const kind = chooseKind(fields, where, question)
@@ -173,8 +191,11 @@ function parseRule(fields: Fields, field: DraftField, question: AnyQuestion, sca
       return { kind, ...parseSeats(fields, field, asked) }
     case 'lists':
       return { kind, ...parseLists(fields, field, asked), ...parseContest(fields, field, asked) }
-    case 'budget':
-      return { kind, ...parseBudget(fields, field, asked, scale) }
+    case 'budget': {
+      const { min, max } = written.question as Fields
+      const rule = parseBudget({ ...fields, min, max }, field, { ...asked, question: question as Question, scale })
+      return { ...rule, ...parseContest(fields, field, asked, rule.costs) }
+    }
     case 'ranked':
       return { kind, ...fields }
   }
@@ -286,61 +307,6 @@ function parseLists(fields: Fields, field: DraftField, asked: Asked): Fields {
   }
 }
 
-function parseBudget(fields: Fields, field: DraftField, asked: Asked, scale: number): Fields {
-  const { budget, currency, tooCostly, minimumVotes } = fields
-  const amount = parseAmount(budget, field.at('budget'), `${currency}`, 1)
-  const costs = listCosts(fields.costs, field.at('costs').where, asked).map((written, k) => {
-    const cost = parseAmount(written, field.at('costs', k), `${currency}`, 0) ?? 0
-    if (cost > (amount ?? Infinity))
-      field.at('costs', k).refuse('cost-high', `must be an amount from 0 to ${amount}`, { number: k + 1 })
-    return cost
-  })
-  const max = MAX_CURRENCY_LENGTH
-  return {
-    amount,
-    currency: field.at('currency').read((at) => requireCurrency(currency, at), 'currency-invalid', { max }),
-    costs,
-    tooCostly,
-    ...(minimumVotes !== undefined && {
-      minimumVotes: field.at('minimumVotes').read(votes(minimumVotes, 1, scale), 'number-invalid'),
-    }),
-    ...parseContest(fields, field, asked, costs),
-  }
-}
-
-/** Reads an amount of at least `min`. It refuses leading zeros, because YAML splits [1,000] into 1 and 000. */
-function parseAmount(written: unknown, field: DraftField, currency: string, min: number): number | undefined {
-  const text = typeof written === 'string' || typeof written === 'number' ? `${written}` : ''
-  const [large = '', small] = listAmounts(text, currency)
-  if (small !== undefined)
-    return field.refuse(
-      'amount-unclear',
-      `${text} can mean ${large} or ${small}; write it like 1500 or 99.50`,
-      {
-        text,
-      },
-    )
-
-  const amount = /^0\d/.test(text) ? undefined : amountIn(text, currency)
-  if (amount !== undefined && amount >= min) return amount
-  return field.refuse('amount-invalid', `must be an amount from ${min} on, written like 1500 or 99.50`, {
-    min,
-  })
-}
-
-/** Returns the written cost of each answer. The file has them by name, or in the order of the answers. */
-function listCosts(costs: unknown, where: string, { names, cannotWin = [] }: Asked): readonly unknown[] {
-  if (Array.isArray(costs) && costs.length === names.length)
-    return costs.map((cost, k) => (cost === '' && cannotWin.includes(k) ? 0 : cost))
-  if (!isFields(costs))
-    throwJsonError(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
-  for (const name of Object.keys(costs)) requireAnswer(name, where, names)
-  return names.map((name, k) => {
-    if (Object.hasOwn(costs, name)) return costs[name]
-    return cannotWin.includes(k) ? 0 : throwJsonError(where, `"${name}" has none`)
-  })
-}
-
 function parseContest(fields: Fields, field: DraftField, asked: Asked, costs?: readonly number[]): Fields {
   return { cannotWin: asked.cannotWin, ...parseTies(fields, field, asked, costs) }
 }
@@ -362,16 +328,7 @@ function parseTies(
 
   const rule = oneOf(ties, `${where}, ties`, ['open', 'answer-order', ...(costs ? ['cheaper-first'] : [])])
   if (rule === 'open') return {}
-  const order = [...names.keys()]
-  return { tieOrder: rule === 'cheaper-first' ? order.sort((a, b) => costs![a]! - costs![b]!) : order }
-}
-
-function requireAnswer(name: unknown, where: string, names: readonly string[]): number {
-  if (typeof name === 'string' && names.includes(name)) return names.indexOf(name)
-  return throwJsonError(
-    where,
-    `the question has no answer ${JSON.stringify(name)}; write it exactly as there`,
-  )
+  return { tieOrder: costs && rule === 'cheaper-first' ? sortByCost({ costs }) : [...names.keys()] }
 }
 
 function parseEligible(written: unknown, quorum: unknown, field: DraftField, scale: number): Fields {

@@ -112,6 +112,56 @@ const LIST_SEATS = {
   ),
 }
 
+export const BALLOT_KINDS = ['ticks', 'points', 'ranks', 'approvals'] as const
+
+const RANGE = z.union([
+  NUMERAL,
+  named(
+    'BallotRange',
+    z.strictObject({ min: optional(NUMERAL, 'The least.'), max: optional(NUMERAL, 'The most.') }),
+    'A limit of one ballot. A single number is its `max`.',
+  ),
+])
+
+export const CATEGORY = z.strictObject({
+  name: TEXT.describe('The name that voters see.'),
+  projects: optional(z.array(TEXT), 'Its projects. Default: those that the imported file gives it.'),
+  budget: optional(NUMERAL, 'The most money that these projects can get.'),
+  spending: optional(RANGE, 'What these projects on one ballot may cost together.'),
+  choices: optional(RANGE, 'How many of them one ballot may have.'),
+})
+
+export const EQUAL_SHARES = z.strictObject({
+  completion: z.enum(['add1', 'none']).describe("`add1` raises the voters' shares while the result fits."),
+  comparison: optional(FLAG, 'Funding by votes applies instead if more voters prefer its result.'),
+})
+
+/** The fields of a budget that need protocol version 7. */
+export const CITY_BUDGET = z.strictObject({
+  ballot: optional(
+    z.enum(BALLOT_KINDS),
+    'How voters mark projects. With `points`, `min` and `max` count points. `approvals` are ticks on public ' +
+      'ballots. Default: `ticks`.',
+  ),
+  maxPerProject: optional(z.int().min(1), 'The most points for one project. Default: `max`.'),
+  placeValues: optional(z.array(z.int()), 'For `ranks`, the votes that each place gives: `[3, 2, 1]`.'),
+  publicBallots: optional(
+    FLAG,
+    'Accepts that each ballot becomes public without a name. Ranks and Equal Shares need it.',
+  ),
+  spending: optional(RANGE, 'What the projects on one ballot may cost together. Default: no limit.'),
+  categories: optional(z.array(named('ProjectCategory', CATEGORY)), 'The categories of the projects.'),
+  exclusive: optional(z.array(z.array(TEXT)), 'Groups of projects of which at most one is funded.'),
+  partFunding: optional(
+    NUMERAL,
+    'The first project that does not fit is funded if this much of its cost is left, such as `80%`.',
+  ),
+  equalShares: optional(
+    named('EqualShares', EQUAL_SHARES),
+    'Funds by the Method of Equal Shares. It needs `ties` or `tieOrder`.',
+  ),
+})
+
 const MOTION_OR_BUDGET = {
   motion: optional(
     z.strictObject({
@@ -135,13 +185,14 @@ const MOTION_OR_BUDGET = {
   currency: optional(z.string(), 'The currency of the budget, such as `EUR`.'),
   costs: optional(
     z.union([z.record(z.string(), NUMERAL), z.array(NUMERAL)]),
-    'The cost of each project, by name or in the order of the answers. The cost of one ballot is not limited.',
+    'The cost of each project, by name or in the order of the answers.',
   ),
   tooCostly: optional(
     z.enum(['skip', 'stop']),
     'Whether the count skips a project that costs more than is left, or stops there.',
   ),
   minimumVotes: optional(NUMERAL, 'The votes that a project needs to be funded.'),
+  ...CITY_BUDGET.shape,
 }
 
 const MISTAKE_RULE = optional(

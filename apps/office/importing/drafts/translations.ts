@@ -26,9 +26,9 @@ import {
 } from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import {
-  type Appearance,
   type Companion,
   encodeCompanion,
+  listQuestionTexts,
   withCompanionLine,
 } from '../../../../core/election/rules/index.ts'
 import {
@@ -71,6 +71,7 @@ const TEXT_FIELDS = [
   'candidates',
   'statement',
   'document',
+  'categories',
 ]
 
 function hasText(json: unknown, text: string): boolean {
@@ -118,8 +119,8 @@ export function attachCompanion(
   if (lacksCompanion({ draft }))
     return refuse('draft-invalid', '"description": remove its last line; psephos adds "Companion:" itself')
 
-  const { translations, appearance, series } = attachments
-  const texts = [...shortTexts(draft, appearance), ...(series ? [series.name] : [])]
+  const { translations, series } = attachments
+  const texts = [...shortTexts(draft, attachments), ...(series ? [series.name] : [])]
   return catchRejection(() => {
     const description = certifyDescription(
       draft.description,
@@ -184,13 +185,13 @@ function certifyDescription(
 /** Lists the texts that a companion can translate: all except the statements. */
 export function shortTexts(
   { name, description, questions }: Texts,
-  appearance: Appearance = {},
+  { appearance = {}, rules }: DraftAttachments,
 ): readonly string[] {
   const named = [appearance.organiser, ...(appearance.questions ?? []).map(({ document }) => document)]
   return [
     name,
     description,
-    ...questions.flatMap(({ question, answers }) => [question, ...answers.flat()]),
+    ...listQuestionTexts(questions, rules),
     ...collect(named, (part) => part?.name),
   ]
 }

@@ -177,3 +177,12 @@ export async function unlessUnknown<T>(response: Promise<T>): Promise<T | undefi
     throw error
   }
 }
+
+/** Awaits a module that web pages load on demand. Throws `no-peer` if it fails to load. */
+export async function awaitModule<T>(part: Promise<T>): Promise<T> {
+  try {
+    return await part
+  } catch (error) {
+    throw new PsephosError('no-peer', 'a part of this page did not load; try again', error)
+  }
+}

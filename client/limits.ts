@@ -113,7 +113,7 @@ export const RECEIPT_CHARACTERS_MAX: number = 16 * 1024 * 1024
 /** Maximum number of receipts in one file. No series has more ballot papers or motions. */
 export const RECEIPTS_MAX = 128
 /**
- * Maximum length of a challenge file (see `voting/challenge.ts`), in characters. The file holds a receipt,
+ * Maximum length of a challenge file (see `voting/challenge-file.ts`), in characters. The file holds a receipt,
  * the ballot and the election as quoted JSON, and the randomness of all proofs.
  */
 export const CHALLENGE_CHARACTERS_MAX: number = 20 * 1024 * 1024

@@ -157,8 +157,12 @@ export interface ChallengeContent {
   readonly fingerprint: string
   readonly commitment: string
   readonly ballot: UnsignedAnyBallot
-  /** The chosen answers of each question, as text. */
-  readonly choices: readonly { readonly question: string; readonly chosen: readonly string[] }[]
+  /** The chosen answers of each question, as text. A budget with points, ranks or Equal Shares also has its marks. */
+  readonly choices: readonly {
+    readonly question: string
+    readonly chosen: readonly string[]
+    readonly marks?: readonly number[]
+  }[]
   /**
    * The height of the block that certifies the election's hash, as the challenge file proves. Absent if the
    * caller gave no genesis file to check that proof against.

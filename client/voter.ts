@@ -25,7 +25,7 @@ import type { Database } from '../storage/index.ts'
 import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, Voter } from './api.ts'
 import { type ConnectDependencies, connect } from './connection/connect.ts'
 import { logInAddress } from './enrolment/address.ts'
-import { orThrow, PsephosError } from './error.ts'
+import { awaitModule, orThrow, PsephosError } from './error.ts'
 import { parseAndVerifyCheckpoint } from './light/checkpoint-file.ts'
 import type { TrustedHead } from './light/light-block.ts'
 import {
@@ -330,15 +330,6 @@ function loadDigits(): Promise<typeof import('./voting/return-codes.ts')> {
 
 function loadFiles(): Promise<typeof import('./queries/files.ts')> {
   return awaitModule(import('./queries/files.ts'))
-}
-
-/** Awaits a module that web pages load on demand. Throws `no-peer` if it fails to load. */
-export async function awaitModule<T>(part: Promise<T>): Promise<T> {
-  try {
-    return await part
-  } catch (error) {
-    throw new PsephosError('no-peer', 'a part of this page did not load; try again', error)
-  }
 }
 
 function headOf({ height, time, blockId, validators }: TrustedHead): Head {

@@ -21,6 +21,8 @@ export interface Choice {
    * - `kind: 'numbers'`: a number from 0 to 255 for each answer, whose meaning depends on the counting
    *   method. For a ranking: 1 for the first place, 2 for the second, and 0 for answers without a place. For
    *   grades: 1 for the best grade, 2 for the next. For points: the points. A ballot of zeros is blank.
+   * - a budget whose rule has `ballot`: a number for each of its `projects`: the points, the place from 1, or 1 if
+   *   it is chosen. Other projects have 0, and a ballot of zeros is blank.
    */
   readonly answers: readonly (readonly number[])[]
 }

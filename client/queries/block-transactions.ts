@@ -3,7 +3,7 @@
 import { toBase64, toHex, unique, unwrap } from '../../core/base/index.ts'
 import { ballotId, tracker } from '../../core/election/index.ts'
 import {
-  computeReplacingTransactionId,
+  computeWrappedTransactionId,
   decodeTransaction,
   type Transaction,
   type TransactionKind,
@@ -32,7 +32,7 @@ export function describeTransaction(
   const transaction = unwrap(decodeTransaction(bytes))
   const ballot = transaction.kind === 'ballot' ? ballotId(transaction.ballot) : undefined
   return {
-    id: toHex(computeReplacingTransactionId(bytes) ?? ballot ?? transactionId(transaction)),
+    id: toHex(computeWrappedTransactionId(bytes) ?? ballot ?? transactionId(transaction)),
     kind: transaction.kind,
     elections: electionsNamedBy(transaction),
     ...(ballot && { tracker: tracker(ballot) }),

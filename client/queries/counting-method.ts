@@ -1,7 +1,7 @@
 /** Describes how voters answer a question of kind `numbers`, and how the answers are counted. */
 
 import { present, sortNumbers } from '../../core/base/index.ts'
-import type { AnyElection } from '../../core/election/index.ts'
+import { type AnyElection, type AnyQuestion, isNumbers } from '../../core/election/index.ts'
 import { type StatedMethod, statedMethod } from '../../core/election/internal.ts'
 import type { Question } from '../api.ts'
 import { toApiQuestion } from './api-question.ts'
@@ -35,6 +35,13 @@ export function methodOf({ kind, question, answers, extra }: Question): Question
     }),
   )
   return stated && { ...stated, ...numbersOf(stated) }
+}
+
+/** Whether a question states a method that this release cannot read, so that the meaning of its numbers is unknown. */
+export function hasUnknownMethod(question: AnyQuestion): boolean {
+  return (
+    isNumbers(question) && /"method"\s*:/.test(question.extra ?? '') && statedMethod(question) === undefined
+  )
 }
 
 function numbersOf({

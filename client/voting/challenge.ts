@@ -1,78 +1,24 @@
-/**
- * Creates and verifies challenges. To challenge a ballot, the voter has the device reveal how it encrypted
- * the ballot, instead of casting it. The device saves this data as a JSON file, which another device verifies
- * (T39). `core/election/ballots/opening.ts` explains the idea and the data that is revealed.
- *
- * The file contains no signature and no part of the private credential, so nobody can cast a ballot from it.
- * It does reveal the voter's answers and the public credential.
- *
- * The file's keys are, in this order: psephos ("challenge"), version (1), note, network, election (its JSON),
- * commitment (base64), answers, randomness (base64), ballot (its JSON without a signature), and the keys
- * listed in certified-part.ts. The values under those last keys prove the election's hash, and that the
- * credential is on the election's roll.
- *
- * The file is one line of canonical JSON. Line breaks before and after it are ignored, because copying can
- * change them.
- *
- * Remaining risks (docs/security/risks.md):
- * - A challenge tests only a ballot that is not cast, so a device that guesses when it is tested passes. A
- *   node can spoil a voter's challenge.
- * - The random numbers that encrypted a ballot prove its vote to a coercer.
- */
+/** Verifies a challenge file (`challenge-file.ts`) on another device than the one that made it (T39). */
 
-import { equalBytes, ok, type Result, refuse, toBase64, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type Result, refuse, sortBy, toBase64, toHex } from '../../core/base/index.ts'
+import { decodeMarks, type ProjectMarks } from '../../core/election/budgets/index.ts'
 import {
   type AnyElection,
   anyBallotCommitment,
-  arrayShape,
-  base64HashShape,
-  base64Shape,
-  decodeJson,
-  hashShape,
-  integerShape,
-  literalShape,
-  type Opening,
-  objectShape,
   parseAnyElection,
   parseUnsignedAnyBallot,
-  textShape,
   type UnsignedAnyBallot,
-  unsignedAnyBallotJson,
   verifyOpening,
 } from '../../core/election/index.ts'
+import { type BudgetBallot, decodeCompanion } from '../../core/election/rules/index.ts'
 import { refusePart } from '../error.ts'
-import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
+import { CHALLENGE_CHARACTERS_MAX } from '../limits.ts'
 import { toApiQuestion } from '../queries/api-question.ts'
 import { chosenIn } from '../queries/chosen-answers.ts'
 import { uncountableIn } from '../queries/counting-method.ts'
 import type { ChallengeContent, TrustRoot } from '../types.ts'
-import {
-  CERTIFIED_PART,
-  type CertifiedPart,
-  type CertifiedPartRejection,
-  verifyCertifiedPart,
-} from './certified-part.ts'
-
-const NOTE =
-  'This ballot was opened to check the device that made it. It has no signature, does not count and cannot be cast.'
-
-/** The greatest rank, grade or number of points that a ballot can give an answer. */
-const NUMBER_MAX = 255
-
-const CHALLENGE = objectShape({
-  psephos: literalShape('challenge'),
-  version: literalShape(1),
-  note: literalShape(NOTE),
-  network: hashShape,
-  election: textShape(CHALLENGE_CHARACTERS_MAX),
-  commitment: base64HashShape,
-  answers: arrayShape(arrayShape(integerShape(0, NUMBER_MAX), CHALLENGE_LIST_MAX), CHALLENGE_LIST_MAX),
-  randomness: base64Shape(CHALLENGE_CHARACTERS_MAX),
-  ballot: textShape(CHALLENGE_CHARACTERS_MAX),
-  ...CERTIFIED_PART,
-})
-
-type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
+import { type CertifiedPartRejection, verifyCertifiedPart } from './certified-part.ts'
+import { type ChallengeFile, decodeChallenge } from './challenge-file.ts'
 
 /**
  * Why a challenge file is refused: it is malformed, is for another network or election, or proves that the
@@ -81,32 +27,6 @@ type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
 export type ChallengeRejection = CertifiedPartRejection<
   'challenge-malformed' | 'wrong-election' | 'device-lies'
 >
-
-/** The inputs for creating a challenge file. */
-export interface ChallengeParts {
-  readonly networkId: Uint8Array
-  /** Proves that the credential is on the roll. It says nothing about any ballot. */
-  readonly certified: CertifiedPart
-  readonly election: AnyElection
-  readonly ballot: UnsignedAnyBallot
-  readonly opening: Opening
-}
-
-/** Returns the text of a challenge file, which reveals a ballot's answers and randomness. */
-export function createChallenge({ networkId, certified, election, ballot, opening }: ChallengeParts): string {
-  const json = CHALLENGE.write({
-    psephos: 'challenge',
-    version: 1,
-    note: NOTE,
-    network: networkId,
-    election: election.json,
-    commitment: anyBallotCommitment(ballot),
-    ballot: unsignedAnyBallotJson(ballot),
-    ...opening,
-    ...certified,
-  })
-  return `${json}\n`
-}
 
 /** The values that a challenge is compared with. Each is optional. */
 export interface ChallengeChecks {
@@ -138,7 +58,7 @@ export function verifyChallenge(
   // Trim the text, because copying can change the line breaks around it. An overlong text is passed on as it
   // is, and `decodeJson` refuses it.
   const text = json.length > CHALLENGE_CHARACTERS_MAX + 1 ? json : json.trim()
-  const file = decodeJson(CHALLENGE, text, CHALLENGE_CHARACTERS_MAX)
+  const file = decodeChallenge(text)
   if (!file.ok) return refusePart('challenge-malformed', 'this is not a complete challenge', file)
 
   const election = parseAnyElection(file.value.election)
@@ -186,11 +106,47 @@ function verifyFile(
     return refuse('device-lies', `${uncountable}: the device encrypted an answer that would not be counted`)
 
   const { uuid, name, fingerprint } = claimed
-  const choices = claimed.questions.map((question, index) => {
-    return { question: question.question, chosen: chosenIn(toApiQuestion(question), file.answers[index]!) }
-  })
+  const choices = readChoices(file, claimed)
+  if (!choices.ok) return choices
   const proved = certified.value && { certifiedAt: certified.value.height }
-  return ok({ uuid, name, fingerprint, commitment: actual, ballot, choices, ...proved })
+  return ok({ uuid, name, fingerprint, commitment: actual, ballot, choices: choices.value, ...proved })
+}
+
+/** Names what the ballot chooses. The election's hash covers the companion, which names a budget's projects. */
+function readChoices(
+  { companion, answers }: ChallengeFile,
+  election: AnyElection,
+): Result<ChallengeContent['choices'], ChallengeRejection> {
+  const decoded = companion === undefined ? ok(undefined) : decodeCompanion(companion, election)
+  if (!decoded.ok) return refusePart('challenge-malformed', 'companion', decoded)
+
+  const choices: ChallengeContent['choices'][number][] = []
+  for (const [index, question] of election.questions.entries()) {
+    const rule = decoded.value?.rules?.questions[index]
+    if (rule?.kind !== 'budget' || rule.ballot === undefined) {
+      choices.push({
+        question: question.question,
+        chosen: chosenIn(toApiQuestion(question), answers[index]!),
+      })
+      continue
+    }
+
+    const marks = decodeMarks({ rule, question }, answers[index]!)
+    if (marks === undefined)
+      return refuse(
+        'device-lies',
+        `question ${index + 1}: the device encrypted an answer that would not be counted`,
+      )
+    choices.push({ question: question.question, chosen: nameMarks(rule.ballot, marks), marks })
+  }
+  return ok(choices)
+}
+
+function nameMarks({ kind, projects }: BudgetBallot, marks: ProjectMarks): readonly string[] {
+  const marked = projects.map((name, i) => ({ name, mark: marks[i]! })).filter(({ mark }) => mark > 0)
+  if (marked.length === 0) return ['(blank)']
+  if (kind === 'ranks') return sortBy(marked, ({ mark }) => mark).map(({ name, mark }) => `${mark}. ${name}`)
+  return marked.map(({ name, mark }) => (kind === 'points' ? `${name}: ${mark}` : name))
 }
 
 /** Returns the election hash that the challenge file proves, and the block height of that proof. */

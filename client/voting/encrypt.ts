@@ -19,8 +19,10 @@ import {
   type UnsignedAnyBallot,
 } from '../../core/election/index.ts'
 import { encryptAnyBallot, signAnyBallot } from '../../core/election/internal.ts'
-import { orThrow, PsephosError } from '../error.ts'
-import { uncountableIn } from '../queries/counting-method.ts'
+import type { ElectionRules } from '../../core/election/rules/index.ts'
+import { awaitModule, orThrow, PsephosError } from '../error.ts'
+import { hasUnknownMethod, uncountableIn } from '../queries/counting-method.ts'
+import type { EncodedAnswers } from './budget-answers.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
 /**
@@ -31,10 +33,27 @@ export interface EncryptedVote {
   readonly sign: (secret: bigint, random: Random) => SignedBallot
 }
 
-/**
- * Encrypts a voter's answers, which have the format of `Choice.answers`. Throws `answers-invalid` with the
- * reason if the election does not allow them.
- */
+/** Converts `Choice.answers` to the numbers to encrypt. Throws `answers-invalid` for a broken limit or an unknown method. */
+export async function encodeAnswers(
+  election: AnyElection,
+  rules: ElectionRules | undefined,
+  answers: readonly (readonly number[])[],
+): Promise<EncodedAnswers> {
+  const unknown = election.questions.findIndex(
+    (question, index) => rules?.questions[index]?.kind !== 'budget' && hasUnknownMethod(question),
+  )
+  if (unknown >= 0)
+    throw new PsephosError(
+      'answers-invalid',
+      `question ${unknown + 1} states a counting method that this psephos does not know; use a newer one`,
+    )
+
+  if (!rules?.questions.some((rule) => 'ballot' in rule || 'spending' in rule || 'categories' in rule))
+    return { numbers: answers }
+  return (await awaitModule(import('./budget-answers.ts'))).encodeBudgetAnswers(election, rules, answers)
+}
+
+/** Encrypts the numbers of {@link encodeAnswers}. Throws `answers-invalid` if the election does not allow them. */
 export function encryptAnswers(
   election: AnyElection,
   credential: Uint8Array,

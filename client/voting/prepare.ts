@@ -31,8 +31,8 @@ import { noVoteText } from '../queries/exchanges.ts'
 import { lookUp, recentLookUp } from '../queries/look-up.ts'
 import { castBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
-import { createChallenge } from './challenge.ts'
-import { encryptAnswers } from './encrypt.ts'
+import { createChallenge } from './challenge-file.ts'
+import { encodeAnswers, encryptAnswers } from './encrypt.ts'
 import { openingText } from './opening-text.ts'
 import { fetchVoterRejection, notOpenText } from './rejections.ts'
 import { prepareReplacement, timeLookUp } from './replacement.ts'
@@ -75,13 +75,20 @@ export async function prepareBallot(
   const election = requireOpenElection(record)
   const { counting, time, height } = requireElection(uuid, voter)
   const lookedUp = { record, counting: counting && countedBallotIn(counting).ballotId, isPrompt: isPrompt() }
-  const nameBallot = prepareReplacement(reader, lookedUp, secret, () => signWith(secret, reader.random))
+  const nameBallot = prepareReplacement(reader, lookedUp, secret, () => {
+    const signed = signWith(secret, reader.random)
+    return prove
+      ? { ...signed, limitProof: prove({ ballot: signed.ballot, ...opening }, reader.random) }
+      : signed
+  })
 
+  const { rules } = companionOf(record)
+  const { numbers, prove } = await encodeAnswers(election, rules, answers)
   const recorder = recorded(reader.random)
-  const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, recorder.random)
+  const { unsigned, sign: signWith } = encryptAnswers(election, credential, numbers, recorder.random)
   // Capture the randomness used so far. A challenge reveals these bytes, so they must not include the
   // signature's randomness, which is drawn later.
-  const opening = { answers: answers.map((answer) => [...answer]), randomness: recorder.drawn() }
+  const opening = { answers: numbers.map((answer) => [...answer]), randomness: recorder.drawn() }
 
   if (counting === undefined) throw notOnRoll(record)
   const rejection = await fetchVoterRejection(reader, read, counting, height)
@@ -125,6 +132,7 @@ export async function prepareBallot(
         networkId: reader.trust.networkId,
         certified: certifiedPart(voter, headerProof.value, reader.trust),
         election,
+        companion: rules?.questions.some((rule) => 'ballot' in rule) ? record.companion : undefined,
         ballot: unsigned,
         opening,
       })

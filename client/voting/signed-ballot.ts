@@ -10,4 +10,6 @@ export interface SignedBallot {
   readonly accelerator?: Uint8Array
   /** Present if the ballot names one that it replaces (`replacement.ts`). */
   readonly replacement?: BallotReplacement
+  /** Present if a budget of the election limits its ballots (`budget-answers.ts`). */
+  readonly limitProof?: Uint8Array
 }

@@ -25,6 +25,7 @@ export { bulkSecretsFor } from './bulk-secrets.ts'
 export * from './coordinates.ts'
 export * from './eighths.ts'
 export {
+  decodeCurvePoint,
   encodePoint,
   encodePoints,
   GENERATOR,

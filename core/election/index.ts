@@ -144,6 +144,7 @@ export {
   integerShape,
   literalShape,
   objectShape,
+  optional as optionalField,
   type Shape,
   textShape,
 } from './formats/json.ts'

@@ -108,6 +108,7 @@ export type BallotRefusalCode =
   | 'list-proof'
   | 'nonzero-proof'
   | 'numbers-proof'
+  | 'limit-proof'
   | 'bad-signature'
 export interface BallotRefusal extends CodedError<BallotRefusalCode> {
   readonly place: Place

@@ -164,9 +164,9 @@ export class BallotRecheck {
       const { transaction, id } = decoded.value
       if (transaction.kind !== 'ballot' || chain.isTransactionVerified(id)) continue
 
-      const election = findElection(transaction.ballot.uuid)
-      if (election === undefined) throw createInvalidFinalBallotError(height, id, 'unknown-election')
-      jobs.push(createBallotVerifyJob(election, decoded.value))
+      const job = createBallotVerifyJob(chain.state(), decoded.value)
+      if (job === undefined) throw createInvalidFinalBallotError(height, id, 'unknown-election')
+      jobs.push(job)
     }
     return jobs
   }

@@ -23,7 +23,6 @@ import {
   type Block,
   type BlockHeader,
   type BlockRejection,
-  beleniosElection,
   buildWholeBlock,
   checkArrangement,
   checkHeader,
@@ -34,7 +33,7 @@ import {
   evictEndedElectionLists,
   executeWholeBlock,
   type Genesis,
-  listReplacingBallotBeleniosIds,
+  listWrappedBallotIds,
   loadStateWithoutEndedLists,
   neededBallots,
   type Rejection,
@@ -455,11 +454,9 @@ export class Chain {
    * anyway.
    */
   async #verifyBallots(state: State, ballots: readonly Decoded[]): Promise<Result<void, BlockRejection>> {
-    const jobs = ballots.flatMap((decoded) => {
-      const { transaction } = decoded
-      const election = transaction.kind === 'ballot' && beleniosElection(state, transaction.ballot.uuid)
-      return election ? [createBallotVerifyJob(election, decoded, decoded.accelerator)] : []
-    })
+    const jobs = ballots.flatMap(
+      (decoded) => createBallotVerifyJob(state, decoded, decoded.accelerator) ?? [],
+    )
 
     const outcomes = await this.#dependencies.verifier.verify(jobs, 'urgent')
     if (outcomes === 'busy') return refuse('rejected-transaction', 'the node is stopping')
@@ -525,7 +522,7 @@ function toStorableBlock({ height, block, certificate }: CommittedBlock): Finali
     block: block.bytes,
     certificate,
     transactionIds: block.transactions.map(({ hash }) => hash),
-    otherIds: listReplacingBallotBeleniosIds(block.transactions),
+    otherIds: listWrappedBallotIds(block.transactions),
     subjects: subjectsOf(block.transactions.map(({ transaction }) => transaction)),
     changes: block.execution.changes.map(markHistory),
     areProofsDeferred: block.areProofsDeferred,

@@ -3,7 +3,7 @@ import {
   areElectionListsEvicted,
   checkTransaction,
   type Decoded,
-  findReplacingBallotBeleniosId,
+  findWrappedBallotId,
   isOnBoard,
   type State,
 } from '../../core/ledger/index.ts'
@@ -63,7 +63,7 @@ export function checkMempoolAdmission(
     return checkTransaction(state, transaction, startOfNextMinute(time)).ok ? EARLY : TOO_MANY
 
   const { uuid } = transaction.ballot
-  const ballotId = findReplacingBallotBeleniosId({ transaction }) ?? hash
+  const ballotId = findWrappedBallotId({ transaction }) ?? hash
   if (areElectionListsEvicted(state, uuid)) return { ...checked.error, unlessFinal: ballotId }
   return isOnBoard(state, uuid, ballotId) ? ON_BOARD : checked.error
 }

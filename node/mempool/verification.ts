@@ -3,7 +3,6 @@ import { assert, batchesOf } from '../../core/base/index.ts'
 import type { BallotOutcome } from '../../core/election/index.ts'
 import {
   applies,
-  beleniosElection,
   checkTransaction,
   dependsOnState,
   protocolVersionAt,
@@ -150,12 +149,11 @@ async function verifyBallots(
   const state = chain.state()
   const jobs: BallotJob[] = []
   for (const entry of entries) {
-    assert(entry.transaction.kind === 'ballot', 'these are ballots')
-    const election = beleniosElection(state, entry.transaction.ballot.uuid)
-    assert(election !== undefined, 'the mempool has checked that the election is open')
     // Ask for an accelerator if this node is the first to gossip the ballot, so that other nodes can verify
     // the ballot faster.
-    jobs.push(createBallotVerifyJob(election, entry, entry.accelerator, entry.isOurs))
+    const job = createBallotVerifyJob(state, entry, entry.accelerator, entry.isOurs)
+    assert(job !== undefined, 'the mempool has checked that the election is open')
+    jobs.push(job)
   }
 
   let outcomes = await verifier.verify(jobs, 'normal')

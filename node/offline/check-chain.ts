@@ -23,7 +23,7 @@ import {
   genesisAt,
   genesisState,
   listElectionBriefs,
-  listReplacingBallotBeleniosIds,
+  listWrappedBallotIds,
   loadElectionLists,
   loadStateWithoutEndedLists,
   type StartCacheItem,
@@ -182,10 +182,7 @@ async function checkIndexes(
   tryCheck: TryCheck,
   report: ReportFault,
 ): Promise<void> {
-  const ids = [
-    ...transactions.map(({ hash }) => hash).entries(),
-    ...listReplacingBallotBeleniosIds(transactions),
-  ]
+  const ids = [...transactions.map(({ hash }) => hash).entries(), ...listWrappedBallotIds(transactions)]
   for (const id of (await tryCheck(() => store.findUnindexedIds(height, ids))) ?? [])
     report(`the index does not have transaction ${toHex(id)} of block ${height}`)
 

@@ -5,7 +5,7 @@
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
   areElectionListsEvicted,
-  computeReplacingTransactionId,
+  computeWrappedTransactionId,
   encodeBallotProof,
   isOnBoard,
   proveBallot,
@@ -43,7 +43,7 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
     await waitForBatch()
     const outcomes = await submissions.submit([cast], from, signal)
 
-    const id = toHex(computeReplacingTransactionId(cast.bytes) ?? ballotId)
+    const id = toHex(computeWrappedTransactionId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>
       mempool.findWaiting(id) === undefined || clock.monotonic() >= deadline || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots

@@ -33,7 +33,6 @@ import {
   type UnsignedAnyBallot,
 } from '../question-types.ts'
 import { choiceCount } from '../setup/questions.ts'
-import type { Question } from '../types.ts'
 import { encryptAnyBallot } from './create-ballot.ts'
 import { describeDifference } from './opening-difference.ts'
 
@@ -74,9 +73,9 @@ function countDraws(question: AnyQuestion): number {
   return choiceCount(question) + 2 * branches + (isLists(question) ? 3 : 0)
 }
 
-/** Returns the r of each ciphertext of each question. An answer draws these before those of its proofs. */
+/** Returns the r of each ciphertext of each plain question. An answer draws these before those of its proofs. */
 export function extractChoiceRandomness(
-  questions: readonly Question[],
+  questions: readonly AnyQuestion[],
   randomness: Uint8Array,
 ): readonly (readonly bigint[])[] {
   return questions.map((question, index) => {

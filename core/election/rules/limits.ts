@@ -14,6 +14,10 @@ export const MAX_PACKED_PROJECTS = 240
 export const MAX_BALLOT_POINTS = 1000
 /** Maximum number of a budget's categories, and of its groups of exclusive projects. */
 export const MAX_PROJECT_GROUPS = 64
+/** Maximum number of limits that one ballot proves. Each costs a validator a sum over the question's ciphertexts. */
+export const MAX_PROVED_LIMITS = 64
+/** Maximum number of digits in all these limits. A limit of a million, with costs in cents, has 27. */
+export const MAX_LIMIT_DIGITS = 512
 /** Maximum length of a project's name in UTF-16 units. */
 export const MAX_PROJECT_NAME_LENGTH = 512
 /** Maximum length of a budget's currency, such as `EUR` or `zł`. It is too short to hold a sentence. */

@@ -1,5 +1,12 @@
 /** Checks, verifies and counts ballots. A block applies all its ballots together. */
+
 import { assert, copyWith, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
+import {
+  limitProofBytes,
+  MAX_LIMIT_PROOF_BYTES,
+  toLimitClaim,
+  verifyLimitProofs,
+} from '../../election/budgets/index.ts'
 import {
   ballotId,
   headAfterBallots,
@@ -9,9 +16,10 @@ import {
   verifyReplacement,
 } from '../../election/index.ts'
 import { formatPlace } from '../../election/internal.ts'
-import { MAX_BALLOTS } from '../limits.ts'
+import { MAX_BALLOT_BYTES, MAX_BALLOTS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { storeVoterMixnetCiphertexts } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
+import { provedLimitsOf } from '../record/ballot-limits.ts'
 import { isUnusedSpare, revocationOf } from '../record/course.ts'
 import { hasBit } from '../state/bit-set.ts'
 import {
@@ -26,7 +34,7 @@ import {
 import { encodeBoardDbKey, packBoardEntries } from '../state/image.ts'
 import { withRecentBallotsAdded } from '../state/recent-ballots.ts'
 import { findBallotRollIndex, voterWeightAt } from '../state/roll.ts'
-import { type Decoded, findReplacingBallotBeleniosId } from '../transactions/decoded.ts'
+import { type Decoded, findWrappedBallotId } from '../transactions/decoded.ts'
 import type {
   ApplyContext,
   ApplyResult,
@@ -38,6 +46,11 @@ import type {
 } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { ballotRatePeriodBoundsAt, checkFurtherBallot } from './further-ballot.ts'
+
+assert(
+  MAX_BALLOT_BYTES + MAX_LIMIT_PROOF_BYTES + 256 < MAX_TRANSACTION_BYTES,
+  'a ballot fits with its limit proof',
+)
 
 export const BALLOT: KindRules<'ballot'> = {
   since: 1,
@@ -57,13 +70,20 @@ function checkBallot(
   at: CheckContext,
 ): Checked {
   const { record, roll } = election
-  const { ballot, replacement } = transaction
+  const { ballot, replacement, limitProof } = transaction
   if (replacement !== undefined && !applies('replacements', record))
     return refuse('wrong-version', 'only a ballot of an election of protocol version 5 names another one')
   if (record.course?.heldUntil !== undefined)
     return refuse('not-open', 'the voting has ended, unless the registrars reopen it')
   if (record.electionHash === undefined || !equalBytes(record.electionHash, ballot.electionHash))
     return refuse('wrong-election', 'the ballot was made for another election')
+
+  const proofBytes = limitProofBytes(provedLimitsOf(record))
+  if (limitProof?.length !== (proofBytes || undefined))
+    return refuse(
+      'ballot-invalid',
+      `limit-proof: this election needs ${proofBytes ? `one of ${proofBytes} bytes` : 'none'}; reload the page or install a newer psephos`,
+    )
 
   const rollIndex = roll && findBallotRollIndex(roll, ballot)
   if (rollIndex === undefined)
@@ -95,13 +115,18 @@ function checkBoardRoom(ballots: number): Checked {
     : refuse('board-full', `the board has ${MAX_BALLOTS} ballots and takes no more`)
 }
 
-function verifyBallot({ ballot, replacement }: TransactionOf<'ballot'>, { find }: StateContext): Checked {
+function verifyBallot(transaction: TransactionOf<'ballot'>, { find }: StateContext): Checked {
+  const { ballot, replacement, limitProof } = transaction
   const entry = find(ballot.uuid)
   const election = entry && requireElectionListsLoaded(entry).election
-  if (election === undefined) return refuse('not-open', 'the election has no key yet')
+  if (entry === undefined || election === undefined) return refuse('not-open', 'the election has no key yet')
 
-  const proved = verifyAnyBallots(election, [ballot])[0]!
-  const verified = proved.ok && replacement ? verifyReplacement(ballot, replacement) : proved
+  let verified = verifyAnyBallots(election, [ballot])[0]!
+  if (verified.ok && replacement) verified = verifyReplacement(ballot, replacement)
+  if (verified.ok && limitProof) {
+    const claim = toLimitClaim(ballot, ballotId(ballot), limitProof)
+    verified = verifyLimitProofs(election, provedLimitsOf(entry.record), [claim])[0]!
+  }
   if (verified.ok) return ok(undefined)
 
   const { code, detail, place } = verified.error
@@ -137,7 +162,7 @@ function addBallotToBlock(
     cast.further += 1
   }
 
-  const innerId = findReplacingBallotBeleniosId(decoded)
+  const innerId = findWrappedBallotId(decoded)
   const { hash, id, accelerator } = decoded
   cast.ballots.push({
     ballot,

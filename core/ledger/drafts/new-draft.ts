@@ -1,6 +1,7 @@
 /** Adds a new election. `draft.ts` has the rules for a draft that do not depend on the state. */
 
 import { equalBytes, groupBy, memoize, present, refuse, toHex, utf8 } from '../../base/index.ts'
+import { findLimitsError } from '../../election/budgets/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { CITY_FIELDS, ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
 import { findCopyError, findCopyOfUnusedCopyError, findElectorateCopyError } from '../changes/copy.ts'
@@ -9,6 +10,7 @@ import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
+import { provedLimitsOf } from '../record/ballot-limits.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { companionOf, findCompanionError, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
@@ -95,6 +97,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     findQuotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
     findExchangeWithCompanionError(transaction) ??
     findCompanionError(transaction) ??
+    findLimitsError(provedLimitsOf(transaction)) ??
     findClosingRangeError(transaction) ??
     findReturnCodesError(transaction) ??
     findSeriesMembershipError(transaction, at) ??

@@ -3,9 +3,11 @@
  * has used. `draft-quota.ts` enforces the limits.
  */
 
-import { sumOf, toHex, utf8 } from '../../base/index.ts'
+import { present, sumOf, toHex, utf8 } from '../../base/index.ts'
+import { countDigits } from '../../election/budgets/index.ts'
 import { choiceCount } from '../../election/index.ts'
 import type { ElectionRecord } from '../types.ts'
+import { provedLimitsOf } from './ballot-limits.ts'
 import { memoizeByDraft, type WithCompanion } from './companion.ts'
 import { draftCodec } from './record.ts'
 import { allTrustees } from './trustees.ts'
@@ -14,7 +16,7 @@ import { allTrustees } from './trustees.ts'
 export type SizedRecord = WithCompanion & Pick<ElectionRecord, 'pieces'>
 
 /**
- * Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony.
+ * Measures an election in places: one, and more for files and a large draft, companion, tally, limit proof or ceremony.
  */
 export function measureElectionQuotaCost(election: SizedRecord): number {
   return memoryCostOf(election) + (election.pieces?.own ?? 0)
@@ -22,7 +24,8 @@ export function measureElectionQuotaCost(election: SizedRecord): number {
 
 const memoryCostOf = memoizeByDraft(({ draft, companion }) => {
   const bytes = draftCodec.encode(draft).length + utf8(companion ?? '').length
-  const choices = sumOf(draft.questions, choiceCount)
+  const choices =
+    sumOf(draft.questions, choiceCount) + countDigits(provedLimitsOf({ draft, ...present({ companion }) }))
   const coefficients = draft.trustees.length * draft.trusteeThreshold
   const parts = [bytes / 4096, choices / 16, allTrustees(draft).length / 8, coefficients / 256]
   return 1 + sumOf(parts, Math.floor)

@@ -10,7 +10,7 @@ import { type AnyElection, ballotId, ballotIdOf, EncodedBallot } from '../../ele
 import type { Transaction } from './transaction.ts'
 import {
   ballotOffsetOf,
-  computeReplacingTransactionId,
+  computeWrappedTransactionId,
   decodeTransaction,
   encodedBallot,
   isEncodedBallot,
@@ -78,12 +78,12 @@ export function attachId(
   findElection: FindBelenios = findNoElection,
 ): Decoded {
   const hash =
-    computeReplacingTransactionId(bytes) ?? computeNonReplacingTransactionId(transaction, bytes, findElection)
+    computeWrappedTransactionId(bytes) ?? computeBareTransactionId(transaction, bytes, findElection)
   return { transaction, bytes, hash, id: toHex(hash) }
 }
 
-/** Computes the id of a transaction without a replacement. A known election makes a ballot's id cheaper. */
-function computeNonReplacingTransactionId(
+/** Computes the id of a transaction that is no wrapped ballot. A known election makes a ballot's id cheaper. */
+function computeBareTransactionId(
   transaction: Transaction,
   bytes: Uint8Array,
   findElection: FindBelenios,
@@ -95,23 +95,19 @@ function computeNonReplacingTransactionId(
   return transactionId(transaction)
 }
 
-/**
- * Returns the id of a ballot with a replacement, which differs from its transaction's id; otherwise
- * undefined.
- */
-export function findReplacingBallotBeleniosId({
-  transaction,
-}: Pick<Decoded, 'transaction'>): Uint8Array | undefined {
-  return transaction.kind === 'ballot' && transaction.replacement ? ballotId(transaction.ballot) : undefined
+/** Returns the id of a ballot with a replacement or a limit proof, whose transaction has another id; otherwise undefined. */
+export function findWrappedBallotId({ transaction }: Pick<Decoded, 'transaction'>): Uint8Array | undefined {
+  const isWrapped = transaction.kind === 'ballot' && (transaction.replacement ?? transaction.limitProof)
+  return isWrapped ? ballotId(transaction.ballot) : undefined
 }
 
-/** Lists the ids of a block's ballots with a replacement, each after its index. Nodes index them, too. */
-export function listReplacingBallotBeleniosIds(
+/** Lists the ids of a block's wrapped ballots, each after its index. Nodes index them, too. */
+export function listWrappedBallotIds(
   transactions: readonly Decoded[],
 ): readonly (readonly [number, Uint8Array])[] {
   const ids: [number, Uint8Array][] = []
   for (let index = 0; index < transactions.length; index++) {
-    const id = findReplacingBallotBeleniosId(transactions[index]!)
+    const id = findWrappedBallotId(transactions[index]!)
     if (id !== undefined) ids.push([index, id])
   }
   return ids

@@ -3,7 +3,8 @@
  *
  * On the wire and in blocks, a transaction begins with one byte for its kind. The rest depends on the kind:
  * - a ballot: its compact form;
- * - a ballot with a replacement: the replaced ballot's id, the 64-byte signature, then the compact form;
+ * - a *wrapped* ballot: a replacement (the replaced ballot's id and the 64-byte signature), a limit proof (its
+ *   length in two bytes, little-endian, and the proof), or both, and then the compact form;
  * - evidence or a `mixingPiece`: its SSZ encoding;
  * - any other kind: a 64-byte signature, then the SSZ encoding of the body.
  *
@@ -97,6 +98,9 @@ type LongerKind = keyof typeof LONGER_NUMBERS
 
 /** The first byte of a ballot with a replacement. */
 const REPLACING = 36
+/** The first byte of a ballot with a limit proof, and of one that also has a replacement. */
+const LIMITED = 49
+const REPLACING_LIMITED = 50
 /** The first byte of a `rollSignature` with a fingerprint. */
 const SEALED_SIGNATURE_NUMBER = 37
 /** The first byte of a `rollSignature` with `acceptsDisclosure`. */
@@ -106,7 +110,7 @@ const ID_BYTES = 32
 const FORMS = [
   ...Object.entries(NUMBERS),
   ...Object.entries(LONGER_NUMBERS),
-  ['ballot', REPLACING] as const,
+  ...[REPLACING, LIMITED, REPLACING_LIMITED].map((number) => ['ballot', number] as const),
   ['rollSignature', SEALED_SIGNATURE_NUMBER] as const,
   ['rollSignature', ACCEPTING_SIGNATURE_NUMBER] as const,
 ]
@@ -365,21 +369,43 @@ export function encodeTransaction(transaction: Transaction): Uint8Array {
   return concat(firstByte, transaction.signature, body)
 }
 
-function encodeBallotTransaction({ ballot, replacement }: TransactionOf<'ballot'>): Uint8Array {
-  if (replacement === undefined) return concat(encodeTransactionKind('ballot'), encodeAnyBallot(ballot))
-
-  const { replaced, signature } = replacement
-  assert(replaced.length === ID_BYTES && signature.length === SIGNATURE_BYTES, 'a replacement has its size')
-  return concat(Uint8Array.of(REPLACING), replaced, signature, encodeAnyBallot(ballot))
+function encodeBallotTransaction({ ballot, replacement, limitProof }: TransactionOf<'ballot'>): Uint8Array {
+  const [bare, limited] = replacement ? [REPLACING, REPLACING_LIMITED] : [NUMBERS.ballot, LIMITED]
+  const parts: Uint8Array[] = [Uint8Array.of(limitProof ? limited : bare)]
+  if (replacement) {
+    const { replaced, signature } = replacement
+    assert(replaced.length === ID_BYTES && signature.length === SIGNATURE_BYTES, 'a replacement has its size')
+    parts.push(replaced, signature)
+  }
+  if (limitProof) {
+    assert(limitProof.length < 2 ** 16, "a limit proof's length fits two bytes")
+    parts.push(Uint8Array.of(limitProof.length, limitProof.length >> 8), limitProof)
+  }
+  return concat(...parts, encodeAnyBallot(ballot))
 }
 
 export function isEncodedBallot(transaction: Uint8Array): boolean {
-  return transaction[0] === NUMBERS.ballot || transaction[0] === REPLACING
+  return transaction[0] === NUMBERS.ballot || isWrapped(transaction)
 }
 
-/** Returns the offset of a ballot's compact form in its transaction: after the kind and any replacement. */
+function isWrapped(transaction: Uint8Array): boolean {
+  return transaction[0] === REPLACING || hasLimitProof(transaction)
+}
+
+function hasLimitProof(transaction: Uint8Array): boolean {
+  return transaction[0] === LIMITED || transaction[0] === REPLACING_LIMITED
+}
+
+function replacementEndOf(transaction: Uint8Array): number {
+  return transaction[0] === REPLACING || transaction[0] === REPLACING_LIMITED
+    ? 1 + ID_BYTES + SIGNATURE_BYTES
+    : 1
+}
+
+/** Returns the offset of a ballot's compact form in its transaction: after the kind, any replacement and any proof. */
 export function ballotOffsetOf(transaction: Uint8Array): number {
-  return transaction[0] === REPLACING ? 1 + ID_BYTES + SIGNATURE_BYTES : 1
+  const at = replacementEndOf(transaction)
+  return hasLimitProof(transaction) ? at + 2 + (transaction[at] ?? 0) + 256 * (transaction[at + 1] ?? 0) : at
 }
 
 /** Returns a view of the ballot's compact form within its transaction. */
@@ -389,10 +415,16 @@ export function encodedBallot(transaction: Uint8Array): Uint8Array {
 
 /** Completes the decoding of a transaction whose ballot is decoded. */
 export function toBallotTransaction(bytes: Uint8Array, ballot: AnyBallot): TransactionOf<'ballot'> {
-  if (bytes[0] !== REPLACING) return { kind: 'ballot', ballot }
-  const replaced = Uint8Array.from(bytes.subarray(1, 1 + ID_BYTES))
-  const signature = Uint8Array.from(bytes.subarray(1 + ID_BYTES, ballotOffsetOf(bytes)))
-  return { kind: 'ballot', ballot, replacement: { replaced, signature } }
+  if (!isWrapped(bytes)) return { kind: 'ballot', ballot }
+
+  const copy = (from: number, to: number): Uint8Array => new Uint8Array(bytes.subarray(from, to))
+  const end = replacementEndOf(bytes)
+  return {
+    kind: 'ballot',
+    ballot,
+    ...(end > 1 && { replacement: { replaced: copy(1, 1 + ID_BYTES), signature: copy(1 + ID_BYTES, end) } }),
+    ...(hasLimitProof(bytes) && { limitProof: copy(end + 2, ballotOffsetOf(bytes)) }),
+  }
 }
 
 export const decodeTransaction: ssz.SszDecode<Transaction> = (bytes) => {
@@ -440,18 +472,19 @@ function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uin
 }
 
 /**
- * Computes the 32-byte id of a transaction: for a ballot without a replacement its Belenios id, otherwise
- * SHA-256 of a domain tag and the encoded transaction. So an id always covers all bytes of its transaction.
+ * Computes the 32-byte id of a transaction: for a ballot that is not wrapped its Belenios id, otherwise
+ * SHA-256 of a domain tag and the encoded transaction. So an id always covers all bytes of its transaction, and a
+ * copy with a missing or false proof never has the id of the honest transaction.
  */
 export function transactionId(transaction: Transaction): Uint8Array {
-  if (transaction.kind === 'ballot' && transaction.replacement === undefined)
+  if (transaction.kind === 'ballot' && !transaction.replacement && !transaction.limitProof)
     return ballotId(transaction.ballot)
   return hashTransactionBytesToId(encodeTransaction(transaction))
 }
 
-/** Returns the id of an encoded ballot with a replacement; undefined for any other transaction. */
-export function computeReplacingTransactionId(transaction: Uint8Array): Uint8Array | undefined {
-  return transaction[0] === REPLACING ? hashTransactionBytesToId(transaction) : undefined
+/** Returns the id of an encoded, wrapped ballot; undefined for any other transaction. */
+export function computeWrappedTransactionId(transaction: Uint8Array): Uint8Array | undefined {
+  return isWrapped(transaction) ? hashTransactionBytesToId(transaction) : undefined
 }
 
 function hashTransactionBytesToId(transaction: Uint8Array): Uint8Array {

@@ -139,9 +139,14 @@ export type Transaction =
   /**
    * A voter's ballot. The transaction needs no signature of its own, because the Belenios ballot is already
    * signed, and that signature covers the election's hash. From protocol version 5 on, a further ballot needs
-   * a `replacement`; see ballots/further-ballot.ts.
+   * a `replacement`; see ballots/further-ballot.ts. If a budget has limits, each ballot needs a `limitProof`.
    */
-  | { readonly kind: 'ballot'; readonly ballot: AnyBallot; readonly replacement?: BallotReplacement }
+  | {
+      readonly kind: 'ballot'
+      readonly ballot: AnyBallot
+      readonly replacement?: BallotReplacement
+      readonly limitProof?: Uint8Array
+    }
   | {
       readonly kind: 'partialDecryption'
       readonly uuid: string

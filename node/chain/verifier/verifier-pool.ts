@@ -37,7 +37,7 @@ import {
   WORKER_BATCHES,
   WORKER_YOUNG_MIB,
 } from './limits.ts'
-import type { BallotJob, BallotVerifier } from './verifier.ts'
+import type { BallotJob, BallotVerifier, LimitJob } from './verifier.ts'
 import type { BatchElection, BatchResults, VerifierBatch } from './verifier-worker.ts'
 
 export interface VerifierPoolOptions {
@@ -298,11 +298,22 @@ class VerifierPool implements BallotVerifier {
     const lengths = parts.map(({ length }) => length)
 
     const replacements = new Map<number, BallotReplacement>()
-    for (const [index, { job }] of ballots.entries())
+    const limited = new Map<number, LimitJob>()
+    for (const [index, { job }] of ballots.entries()) {
       if (job.replacement) replacements.set(index, job.replacement)
+      if (job.limited) limited.set(index, job.limited)
+    }
 
     const wantsAccelerator = ballots.map(({ job }) => job.wantsAccelerator === true)
-    const batch: VerifierBatch = { number, elections, bytes, lengths, wantsAccelerator, replacements }
+    const batch: VerifierBatch = {
+      number,
+      elections,
+      bytes,
+      lengths,
+      wantsAccelerator,
+      replacements,
+      limited,
+    }
 
     if (thread.batches.size === 0) thread.batchStartedAt = performance.now()
     thread.batches.set(number, ballots)

@@ -3,10 +3,12 @@
  * state is a cache of elections (`election-cache.ts`), so that `verifier-pool.ts` need not send their JSON
  * again.
  */
+
 import { getPriority, setPriority } from 'node:os'
 import { parentPort } from 'node:worker_threads'
 import { assert, unwrap } from '../../../core/base/index.ts'
 import { arithmetic } from '../../../core/crypto/index.ts'
+import { toLimitClaim, verifyLimitProofs } from '../../../core/election/budgets/index.ts'
 import type {
   AnyElection,
   BallotOutcome,
@@ -25,6 +27,7 @@ import {
 import { systemRandom } from '../../system/random.ts'
 import { VerifierElectionCache } from './election-cache.ts'
 import { WORKER_NICENESS } from './limits.ts'
+import type { LimitJob } from './verifier.ts'
 
 /** An election that occurs in a batch, and the number of the batch's ballots that belong to it. */
 export interface BatchElection {
@@ -52,6 +55,8 @@ export interface VerifierBatch {
   readonly wantsAccelerator: readonly boolean[]
   /** The replacements of those ballots that have one, by the ballot's index. */
   readonly replacements: ReadonlyMap<number, BallotReplacement>
+  /** The limit proofs, likewise. */
+  readonly limited: ReadonlyMap<number, LimitJob>
 }
 
 /** The results for a batch. */
@@ -91,6 +96,16 @@ function verifyBallotBatch(batch: VerifierBatch): BatchResults {
     if (!outcome.verdict.ok) continue
     const verdict = verifyReplacement(unwrap(decodeAnyBallot(ballot.encoded)), replacement)
     outcomes[index] = { ...outcome, verdict }
+  }
+
+  const limited = [...batch.limited].filter(([index]) => outcomes[index]!.verdict.ok)
+  for (const [limits, group] of Map.groupBy(limited, ([, job]) => job.limits)) {
+    const claims = group.map(([index, { ballotId, proof }]) =>
+      toLimitClaim(unwrap(decodeAnyBallot(ballots[index]!.encoded)), ballotId, proof),
+    )
+    const verdicts = verifyLimitProofs(ballots[group[0]![0]]!.election, limits, claims)
+    for (const [i, [index]] of group.entries())
+      outcomes[index] = { ...outcomes[index]!, verdict: verdicts[i]! }
   }
 
   return {

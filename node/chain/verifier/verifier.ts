@@ -5,15 +5,32 @@
  */
 
 import { assert } from '../../../core/base/index.ts'
-import type {
-  AnyBallot,
-  AnyElection,
-  BallotOutcome,
-  BallotReplacement,
+import type { ProvedLimit } from '../../../core/election/budgets/index.ts'
+import {
+  type AnyBallot,
+  type AnyElection,
+  type BallotOutcome,
+  type BallotReplacement,
+  ballotId,
 } from '../../../core/election/index.ts'
-import type { MixJob } from '../../../core/ledger/index.ts'
-import { type Decoded, encodedBallot } from '../../../core/ledger/index.ts'
+import {
+  beleniosElection,
+  type Decoded,
+  electionRecord,
+  encodedBallot,
+  type MixJob,
+  provedLimitsOf,
+  type State,
+} from '../../../core/ledger/index.ts'
 import type { VerificationPriority } from '../../system/meter.ts'
+
+/** A ballot's limit proof, with what it is about. */
+export interface LimitJob {
+  /** The same list for all ballots of an election. */
+  readonly limits: readonly ProvedLimit[]
+  readonly ballotId: Uint8Array
+  readonly proof: Uint8Array
+}
 
 export interface BallotJob {
   readonly election: AnyElection
@@ -22,6 +39,8 @@ export interface BallotJob {
   readonly encoded: Uint8Array
   /** Must be verified, too, because the transaction's id covers it. */
   readonly replacement?: BallotReplacement | undefined
+  /** Likewise. The ledger's cheap checks refuse a ballot that lacks a needed proof. */
+  readonly limited?: LimitJob | undefined
   /** The transaction's id in hexadecimal. */
   readonly id: string
   readonly accelerator?: Uint8Array | undefined
@@ -32,16 +51,30 @@ export interface BallotJob {
   readonly wantsAccelerator?: boolean
 }
 
+/** Builds the job for a ballot. Returns undefined if its election is unknown, or has no key yet. */
 export function createBallotVerifyJob(
-  election: AnyElection,
+  state: State,
   { transaction, bytes, id }: Decoded,
   accelerator?: Uint8Array,
   wantsAccelerator = false,
-): BallotJob {
+): BallotJob | undefined {
   assert(transaction.kind === 'ballot', 'only ballots are verified here')
-  const encoded = encodedBallot(bytes)
-  const { ballot, replacement } = transaction
-  return { election, ballot, encoded, replacement, id, accelerator, wantsAccelerator }
+  const { ballot, replacement, limitProof: proof } = transaction
+  const election = beleniosElection(state, ballot.uuid)
+  if (election === undefined) return undefined
+
+  const record = proof && electionRecord(state, ballot.uuid)
+  const limited = proof && { limits: record ? provedLimitsOf(record) : [], ballotId: ballotId(ballot), proof }
+  return {
+    election,
+    ballot,
+    encoded: encodedBallot(bytes),
+    replacement,
+    limited,
+    id,
+    accelerator,
+    wantsAccelerator,
+  }
 }
 
 export interface BallotVerifier {

@@ -2,7 +2,7 @@
 
 import { decodeSignedHead } from '../../../client/light/light-block.ts'
 import { certifiedPart } from '../../../client/voting/certified-part.ts'
-import type { ChallengeParts } from '../../../client/voting/challenge.ts'
+import type { ChallengeParts } from '../../../client/voting/challenge-file.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type Ballot,

@@ -1,4 +1,6 @@
 /** A verifier of ballots without threads. */
+import { ok } from '../../../core/base/index.ts'
+import { toLimitClaim, verifyLimitProofs } from '../../../core/election/budgets/index.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -27,6 +29,20 @@ export interface InlineVerifierOptions {
   readonly maxJobs?: number
 }
 
+/** Verifies a ballot's replacement and limit proof, if it has them. */
+export function verifyWrapping({
+  election,
+  ballot,
+  replacement,
+  limited,
+}: BallotJob): BallotOutcome['verdict'] {
+  const signed = replacement ? verifyReplacement(ballot, replacement) : ok(undefined)
+  if (!signed.ok || limited === undefined) return signed
+  return verifyLimitProofs(election, limited.limits, [
+    toLimitClaim(ballot, limited.ballotId, limited.proof),
+  ])[0]!
+}
+
 /** Verifies in this thread, one ballot after the other, and lets other work run in between. */
 export function createInlineVerifier(options: InlineVerifierOptions): BallotVerifier {
   const maxJobs = options.maxJobs ?? MAX_VERIFIER_JOBS
@@ -42,9 +58,8 @@ export function createInlineVerifier(options: InlineVerifierOptions): BallotVeri
       const waiting = queues.urgent.shift() ?? queues.normal.shift() ?? queues.background.shift()
       if (waiting === undefined) break
       // Accelerators only help with batches, so they are ignored here.
-      const { election, ballot, replacement } = waiting.job
-      const proved = verify(election, ballot)
-      const verdict = proved.ok && replacement ? verifyReplacement(ballot, replacement) : proved
+      const proved = verify(waiting.job.election, waiting.job.ballot)
+      const verdict = proved.ok ? verifyWrapping(waiting.job) : proved
       waiting.done({ verdict, accelerator: 'none' })
       await options.clock.pause()
     }

@@ -8,7 +8,7 @@ import decodeQR from 'qr/decode.js'
 import { CHALLENGES_MAX } from '../../../apps/cli/limits.ts'
 import { ballotName, letterLink, verifyChallenge } from '../../../client/index.ts'
 import { READ_IN_LINE_MS } from '../../../client/limits.ts'
-import { createChallenge } from '../../../client/voting/challenge.ts'
+import { createChallenge } from '../../../client/voting/challenge-file.ts'
 import { toBase64, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   type AnyBallot,

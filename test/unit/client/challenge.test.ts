@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../../../client/limits.ts'
-import { type ChallengeChecks, createChallenge, verifyChallenge } from '../../../client/voting/challenge.ts'
+import { type ChallengeChecks, verifyChallenge } from '../../../client/voting/challenge.ts'
+import { createChallenge } from '../../../client/voting/challenge-file.ts'
 import { toBase64, unwrap } from '../../../core/base/index.ts'
 import { ballotCommitment, createElection, recorded } from '../../../core/election/index.ts'
 import { createAnyElection, encryptAnyBallot, type NumbersQuestion } from '../../../core/election/internal.ts'

@@ -2,6 +2,7 @@
  * Verifies ballots as the threads of a node do: in their bytes, and with accelerators. Each verdict is
  * computed once in a process.
  */
+
 import { toHex, unwrap } from '../../../../../core/base/index.ts'
 import { arithmetic } from '../../../../../core/crypto/index.ts'
 import {
@@ -9,12 +10,12 @@ import {
   decodeAnyBallot,
   isHomomorphic,
   verifyAnyBallots,
-  verifyReplacement,
   verifySentBallots,
 } from '../../../../../core/election/index.ts'
 import type { BallotJob, BallotVerifier } from '../../../../../node/chain/verifier/verifier.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
+import { verifyWrapping } from '../../../../support/node/inline-verifier.ts'
 
 const outcomeOf = memoizeByKey(
   ({ election, encoded, accelerator, wantsAccelerator = false }: BallotJob): BallotOutcome => {
@@ -32,14 +33,13 @@ const outcomeOf = memoizeByKey(
     [election.fingerprint, toHex(encoded), accelerator && toHex(accelerator), wantsAccelerator].join(),
 )
 
-function withReplacement(job: BallotJob): BallotOutcome {
+function withWrapping(job: BallotJob): BallotOutcome {
   const outcome = outcomeOf(job)
-  if (!outcome.verdict.ok || job.replacement === undefined) return outcome
-  return { ...outcome, verdict: verifyReplacement(job.ballot, job.replacement) }
+  return outcome.verdict.ok ? { ...outcome, verdict: verifyWrapping(job) } : outcome
 }
 
 export const VERIFIER: BallotVerifier = {
-  verify: async (jobs) => jobs.map(withReplacement),
+  verify: async (jobs) => jobs.map(withWrapping),
   countPending: () => 0,
   waitForRoom: async () => undefined,
   stop: async () => undefined,

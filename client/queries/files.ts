@@ -35,10 +35,10 @@ export async function fetchBooklet(
   reader: ChainReader,
   record: ElectionRecord,
 ): Promise<Booklet | undefined> {
-  const { appearance } = companionOf(record)
+  const { appearance, rules } = companionOf(record)
   if (appearance?.booklet === undefined) return undefined
   const bytes = await fetchFile(reader, record, appearance.booklet)
-  return orThrow(decodeBooklet(bytes, appearance, record.draft.questions))
+  return orThrow(decodeBooklet(bytes, appearance, record.draft.questions, rules))
 }
 
 /** Fetches the PDF document of a question, counted from 0; undefined if it has none. */

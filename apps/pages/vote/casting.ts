@@ -21,6 +21,7 @@ import {
   type CastOutcome,
   electionOf,
   emptyMemory,
+  kindAt,
   type SessionMemory,
   type VoterSession,
 } from './session.ts'
@@ -55,7 +56,7 @@ export function prepareVoterBallot(session: VoterSession): Promise<PreparedBallo
   const { uuid, questions } = electionOf(session)
   const answers = questions.map((question, index) => {
     const choice = memory.choices[index] ?? NO_CHOICE
-    return session.kinds?.of(question)?.numbers(question, choice) ?? encodeChoice(question, choice)
+    return kindAt(session, index)?.numbers(question, choice) ?? encodeChoice(question, choice)
   })
 
   memory.prepared ??= session

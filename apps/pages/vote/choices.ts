@@ -14,6 +14,8 @@ export interface VoterChoice {
   /** For each answer, the grade or the points that the voter gave it, or 0 if the voter gave none. */
   readonly grades?: readonly number[]
   readonly isBlank: boolean
+  /** Whether the choice misses a minimum of a budget. */
+  readonly isShort?: boolean
 }
 
 /** The choice for a question that the voter has skipped. */
@@ -35,11 +37,11 @@ export function isSkipped({ answers, isBlank }: VoterChoice): boolean {
 /** Returns the reason why a choice is not allowed, or undefined if the choice is allowed. */
 export function excessOf(
   { min, max }: Question,
-  { answers, isBlank }: VoterChoice,
+  { answers, isBlank, isShort }: VoterChoice,
 ): ChoiceExcess | undefined {
   const chosen = answers.length
   if (isBlank) return undefined
-  if (chosen < min) return { kind: 'too-few', chosen }
+  if (chosen < min || isShort) return { kind: 'too-few', chosen }
   return chosen > max ? { kind: 'too-many', chosen } : undefined
 }
 

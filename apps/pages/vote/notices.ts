@@ -68,7 +68,8 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
         chosen === undefined && drawReason(session, reason),
       ])
       const isRanked = methodOf(question)?.numbers === 'ranking'
-      lines.push(paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))
+      const { cannotWin } = session.budgets?.wording(index) ?? texts()
+      lines.push(paragraph(isRanked ? texts().rankingPassesOn : cannotWin))
       return chosen === undefined ? notice('act', lines) : div(lines)
     },
     mark: (index, root) => {

@@ -32,6 +32,7 @@ const loadKinds = laterPart(() => import('./kinds/kinds.ts'))
 const loadAppearance = laterPart(() => import('./appearance/appearance.ts'))
 const loadDigits = laterPart(() => import('./return-codes/digits.ts'))
 const loadRules = laterPart(() => import('./rules.ts'))
+const loadBudgets = laterPart(() => import('./budget/budget.ts'))
 
 /** Reads an election and loads its scripts. If `uuid` names an exchange, reads the exchange's election. */
 export async function readElection(
@@ -53,21 +54,26 @@ export async function loadScripts(
   election: Election,
   needsPictures = true,
 ): Promise<Election> {
-  const { questions } = election
   const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
-  if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))
+  if (election.rules !== undefined || election.questions.some((question) => seatsOf(question) > 1))
     session.rules ??= await (await loadRules()).openRules(session, seatsOf)
 
   const addNotices = async (): Promise<void> => {
     if (election.provisions ?? election.corrects ?? election.series)
       session.notices ??= await (await loadNotices()).loadNotices(session, voter.methodOf)
   }
-  await Promise.all([addNotices(), addEndScripts(session, [election])])
+  const addBudgets = async (): Promise<void> => {
+    if (!election.rules?.questions.some(({ kind }) => kind === 'budget')) return
+    session.budgets ??= await (await loadBudgets()).openBudgets(session)
+    Object.assign(election, { questions: session.budgets.shown(election) })
+  }
+  await Promise.all([addNotices(), addBudgets(), addEndScripts(session, [election])])
 
   if (election.appearance !== undefined)
     session.appearance ??= await (await loadAppearance()).loadAppearance(session, voter)
   if (takesBallots(election) && needsPictures) session.appearance?.preload(election)
 
+  const { questions } = election
   if (questions.every(({ kind }) => kind === undefined)) return election
   session.kinds ??= await (await loadKinds()).openKinds(session.addTexts, voter.methodOf)
   return Object.assign(election, { questions: questions.map(session.kinds.allowed) })

@@ -1,12 +1,7 @@
-/**
- * Shows voters the rules of an election, and what the projects of a budget cost. The page loads this file
- * only if an election has rules, or a ranking for several seats.
- */
+/** Shows voters the rules of an election. The page loads this file only for rules, or a ranking for several seats. */
 import { createFormat, joinSentences } from '../../../client/format/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import {
-  amountText,
-  costText,
   localeForRules,
   meaningLines,
   type QuestionAnswers,
@@ -14,7 +9,6 @@ import {
   type RuleLocale,
   ruleLines,
 } from '../../../client/rules/index.ts'
-import { type BudgetRule, costOf } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote-rules.ts'
 import { type ElementChild, element, isolated, paragraph } from '../parts/element.ts'
@@ -38,13 +32,7 @@ export async function openRules(
 
   const questionAt = (index: number): Question => electionOf(session).questions[index]!
   const ruleAt = (index: number) => electionOf(session).rules?.questions[index]
-  const budgetAt = (index: number): BudgetRule | undefined => {
-    const rule = ruleAt(index)
-    return rule?.kind === 'budget' ? rule : undefined
-  }
 
-  const formatAmount = (value: number, rule: BudgetRule): string =>
-    amountText(value, rule, words()).replace(' ', '\u00a0')
   const drawRuleLines = (lines: readonly string[]): ElementChild =>
     lines.length > 0 &&
     element('p', { class: 'rules' }, joinSentences([...lines, electionOf(session).poll && texts().wholePoll]))
@@ -72,20 +60,6 @@ export async function openRules(
         localeForRules(electionOf(session).rules, words()),
       )
       return lines.length > 0 && folded(texts().counting, drawRuleLines(lines))
-    },
-    cost: (index, answer) => {
-      const cost = costText(answer, ruleAt(index), words())?.replace(' ', '\u00a0')
-      return cost && element('span', { class: 'cost' }, ' ', element('bdi', {}, cost))
-    },
-    sum: (index, { answers }) => {
-      const rule = budgetAt(index)
-      if (rule === undefined) return undefined
-      const sum = costOf(rule, answers)
-      const chosen = texts().sum({
-        sum: isolated(formatAmount(sum, rule)),
-        budget: isolated(formatAmount(rule.amount, rule)),
-      })
-      return joinSentences([chosen, sum > rule.amount && texts().overBudget])
     },
   }
 }

@@ -4,7 +4,14 @@
  */
 
 import type { CustodyLines } from '../../../client/custody/index.ts'
-import type { Election, ListedElection, PreparedBallot, Voter, VoterStatus } from '../../../client/pages.ts'
+import type {
+  Election,
+  ListedElection,
+  PreparedBallot,
+  Question,
+  Voter,
+  VoterStatus,
+} from '../../../client/pages.ts'
 import type { Texts } from '../../locales/compiled/vote.ts'
 import type { Language } from '../../locales/index.ts'
 import type { ElementChild } from '../parts/element.ts'
@@ -12,7 +19,7 @@ import type { PageFrame, PageLetterhead, PageScreen } from '../parts/frame.ts'
 import type { PageTranslation } from '../parts/translation.ts'
 import type { VoterChoice } from './choices.ts'
 import type { EnrolmentLoader, EnrolmentModule, EnrolmentView } from './enrolment/part.ts'
-import type { MethodOf, QuestionRenderers } from './kinds/kind.ts'
+import type { MethodOf, QuestionRenderer, QuestionRenderers } from './kinds/kind.ts'
 import type { ArrivedBallot, OwnBallot, OwnBallots } from './receipts.ts'
 
 /** A screen to which the browser's Back button can return. */
@@ -150,10 +157,18 @@ export interface ShownRules {
   /** Says which answer carries a motion, if that is not plain. It is never folded. */
   sides(index: number): ElementChild
   counting(index: number): ElementChild
-  /** Draws the cost of an answer, if the question is a budget. */
-  cost(index: number, answer: number): ElementChild
-  /** Says what the chosen answers cost together, if the question is a budget. */
-  sum(index: number, choice: VoterChoice): string | undefined
+}
+
+/** Draws the budgets of the current election. */
+export interface ShownBudgets {
+  /** Returns an election's questions. Those of budgets have their projects as answers. */
+  shown(election: Election): readonly Question[]
+  /** Returns the kind of a question; undefined if it is no budget. */
+  of(index: number): QuestionRenderer | undefined
+  /** Returns the texts about projects that replace those about candidates, if the question is a budget. */
+  wording(index: number): Readonly<Record<'statement' | 'randomOrder' | 'cannotWin', string>> | undefined
+  /** Says that the chosen projects become public, if they do. */
+  secrecy(): ElementChild
 }
 
 /** Draws the appearance of an election. `place` is the index of a question of the current election. */
@@ -284,6 +299,8 @@ export interface VoterSession {
   kinds?: QuestionRenderers
   /** Loaded only if the election has rules. */
   rules?: ShownRules
+  /** Loaded only if the election has a budget. */
+  budgets?: ShownBudgets
   /** Loaded only if the election has an appearance. */
   appearance?: ShownAppearance
   /** Loaded only if the election has provisions, is a corrected copy or belongs to a series. */
@@ -342,6 +359,11 @@ export function shownId({ guide, election }: VoterSession): string | undefined {
 export function electionOf({ election }: VoterSession): Election {
   if (election === undefined) throw new Error('no election is chosen yet')
   return election
+}
+
+/** Returns the kind of a question of the current election; undefined for an ordinary question. */
+export function kindAt(session: VoterSession, index: number): QuestionRenderer | undefined {
+  return session.budgets?.of(index) ?? session.kinds?.of(electionOf(session).questions[index]!)
 }
 
 /** Whether a voter's first ballot in the current election is final. */

@@ -1,5 +1,5 @@
 /** Lists the limits that a budget's rule sets to one ballot. */
-import { sumBigInts } from '../../base/index.ts'
+import { memoize, sumBigInts } from '../../base/index.ts'
 import { type BallotRange, type BudgetRule, splitIntoDigits } from '../rules/index.ts'
 import type { Question } from '../types.ts'
 
@@ -23,7 +23,10 @@ export function toCents(amount: number): bigint {
 }
 
 /** Lists the limits on the chosen or ranked projects, apart from their number. */
-export function listProjectLimits({ costs, spending, categories = [] }: BudgetRule): readonly ProjectLimit[] {
+export const listProjectLimits: (rule: BudgetRule) => readonly ProjectLimit[] =
+  /* @__PURE__ */ memoize(buildLimits)
+
+function buildLimits({ costs, spending, categories = [] }: BudgetRule): readonly ProjectLimit[] {
   const build = (
     kind: ProjectLimit['kind'],
     range: BallotRange | undefined,

@@ -5,12 +5,15 @@
  */
 import { type CodedError, concatAll, equalBytes, fromUtf8, type Result, utf8 } from '../../base/index.ts'
 import { checkedJson, list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
+import type { AnyQuestion } from '../question-types.ts'
 import {
   type Appearance,
+  type ElectionRules,
   MAX_BOOKLET_BYTES,
   MAX_PICTURE_BYTES,
   MAX_STATEMENT_LENGTH,
   requireTranslations,
+  shownAnswers,
   translationPairs,
 } from '../rules/index.ts'
 import { decodePicture } from './picture.ts'
@@ -28,11 +31,12 @@ export function encodeBooklet({ profiles, translations }: Booklet): Uint8Array {
   return concatAll([utf8(`${line}\n`), ...pictures])
 }
 
-/** Reads the booklet of an election with this appearance and these questions. Checks each picture. */
+/** Reads the booklet of an election with this appearance and these questions and rules. Checks each picture. */
 export function decodeBooklet(
   bytes: Uint8Array,
   { questions = [] }: Appearance,
-  asked: readonly { readonly answers: readonly (string | readonly string[])[] }[],
+  asked: readonly Pick<AnyQuestion, 'answers'>[],
+  rules?: ElectionRules,
 ): Result<Booklet, CodedError<'file-invalid'>> {
   return checkedJson('file-invalid', () => {
     if (bytes.length > MAX_BOOKLET_BYTES)
@@ -65,11 +69,13 @@ export function decodeBooklet(
     )
       throwJsonError('booklet', 'translates a text that is no statement')
 
-    const profiles = asked.map(({ answers }, i) =>
-      answers.flat().map((_, answer) => ({
-        ...(questions[i]?.statements?.includes(answer) && { statement: statements.shift()! }),
-        ...(questions[i]?.pictures?.includes(answer) && { picture: pictures.shift()! }),
-      })),
+    const profiles = asked.map((question, i) =>
+      shownAnswers(question, rules?.questions[i])
+        .flat()
+        .map((_, answer) => ({
+          ...(questions[i]?.statements?.includes(answer) && { statement: statements.shift()! }),
+          ...(questions[i]?.pictures?.includes(answer) && { picture: pictures.shift()! }),
+        })),
     )
     const booklet = { profiles, translations }
     return equalBytes(encodeBooklet(booklet), bytes)

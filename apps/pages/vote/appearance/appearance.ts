@@ -4,7 +4,7 @@
  */
 import { shownOrder } from '../../../../client/drawing/index.ts'
 import type { Election } from '../../../../client/pages.ts'
-import { loadTexts, TEXTS } from '../../../locales/compiled/vote-appearance.ts'
+import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { element } from '../../parts/element.ts'
 import { createLetterhead } from '../../parts/letterhead.ts'
 import { electionOf, type ShownAppearance, type VoterSession, type VotersClient } from '../session.ts'
@@ -17,6 +17,7 @@ const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8A
 /** Loads the texts around pictures, statements and documents in the page's language. */
 export async function loadAppearance(session: VoterSession, voter: VotersClient): Promise<ShownAppearance> {
   const texts = await session.addTexts(TEXTS, loadTexts)
+  const textsAt = (index: number): Texts => ({ ...texts(), ...session.budgets?.wording(index) })
 
   let last: { readonly key: string; readonly booklet: AwaitedBooklet } | undefined
   const loadBooklet = (election: Election): AwaitedBooklet => {
@@ -31,7 +32,15 @@ export async function loadAppearance(session: VoterSession, voter: VotersClient)
     const appearance = election.appearance?.questions?.[index]
     if ((appearance?.pictures ?? appearance?.statements) === undefined) return undefined
     const { answers } = election.questions[index]!
-    return { ...appearance, place: index, answers, booklet: loadBooklet(election), texts: texts() }
+    const isLazy = election.rules?.questions[index]?.kind === 'budget'
+    return {
+      ...appearance,
+      place: index,
+      answers,
+      booklet: loadBooklet(election),
+      texts: textsAt(index),
+      isLazy,
+    }
   }
 
   return {
@@ -54,7 +63,8 @@ export async function loadAppearance(session: VoterSession, voter: VotersClient)
       const hasLists = election.questions[index]!.kind === 'lists'
       return [
         document && drawDocumentOffer(document, () => voter.document(election, index), texts()),
-        randomOrder && element('p', { class: 'aside' }, hasLists ? texts().randomLists : texts().randomOrder),
+        randomOrder &&
+          element('p', { class: 'aside' }, hasLists ? texts().randomLists : textsAt(index).randomOrder),
       ]
     },
     progress: (index) => {

@@ -17,6 +17,8 @@ export interface ProfiledQuestion extends QuestionAppearance {
   readonly answers: readonly string[]
   readonly booklet: AwaitedBooklet
   readonly texts: Texts
+  /** Whether pictures are decoded only near the window. Hundreds of large ones would fill a phone's memory. */
+  readonly isLazy: boolean
 }
 
 /** Says that the booklet is missing, until it has arrived. */
@@ -39,12 +41,21 @@ export function withProfile(question: ProfiledQuestion, answer: number, row: HTM
   return profile
 }
 
-function drawPortrait({ booklet, place: index }: ProfiledQuestion, answer: number): HTMLElement {
+function drawPortrait({ booklet, place: index, isLazy }: ProfiledQuestion, answer: number): HTMLElement {
   const canvas = createCanvas('portrait')
-  booklet.watch(() => {
+  let isNear = !isLazy
+  const update = (): void => {
     const picture = booklet.content?.profiles[index]?.[answer]?.picture
-    if (picture !== undefined) void paint(canvas, picture)
-  })
+    if (picture !== undefined && isNear) void paint(canvas, picture)
+    else canvas.width = 1
+  }
+  booklet.watch(update)
+
+  const onMove = (entries: readonly IntersectionObserverEntry[]): void => {
+    isNear = entries.at(-1)!.isIntersecting
+    update()
+  }
+  if (isLazy) new IntersectionObserver(onMove, { rootMargin: '200%' }).observe(canvas)
   return canvas
 }
 

@@ -18,6 +18,8 @@ export interface QuestionRenderer {
   controls?(context: QuestionContext): readonly ElementChild[]
   /** Draws the content below the answers. */
   below?(context: QuestionContext): ElementChild
+  /** Draws the buttons in place of the usual ones. */
+  actions?(): ElementChild
   /** Updates the elements from {@link controls} and {@link below} to show the current choice. */
   show?(context: QuestionContext, root: ParentNode): void
   /**

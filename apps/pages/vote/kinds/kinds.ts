@@ -7,12 +7,22 @@ import type { Question } from '../../../../client/pages.ts'
 // import, the bundler would split that shared code into more files.
 import '../../parts/errors.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
-import type { PageTranslation } from '../../parts/translation.ts'
+import { commonTexts, type PageTranslation } from '../../parts/translation.ts'
 import { createGradesKind } from './grades.ts'
 import type { MethodOf, QuestionRenderer, QuestionRenderers } from './kind.ts'
 import { createListsKind } from './lists.ts'
 import { createApprovalKind, createPointsKind } from './points.ts'
 import { createRankingKind } from './ranking.ts'
+
+const refusal = (): string => commonTexts().errors['upgrade-needed']
+
+/** Offers nothing to choose, because the page cannot know what its numbers would mean to an unknown method. */
+const UNKNOWN: QuestionRenderer = {
+  hint: refusal,
+  controls: () => [],
+  mistake: () => ({ text: refusal(), field: 'range' }),
+  numbers: () => [],
+}
 
 /** Loads the texts for the special kinds of question in the page's language, and returns those kinds. */
 export async function openKinds(
@@ -26,12 +36,15 @@ export async function openKinds(
     grades: createGradesKind(texts, methodOf),
     points: createPointsKind(texts, methodOf),
     approval: createApprovalKind(texts),
+    unknown: UNKNOWN,
   }
 
   const nameOf = (question: Question): keyof typeof kinds | undefined => {
     if (question.kind !== 'numbers') return question.kind
-    // If the counting method is unknown, treat the question as a ranking, in which 1 is the best number.
-    const { numbers, most } = methodOf(question) ?? { numbers: 'ranking', most: 0 }
+    const method = methodOf(question)
+    // A question that states no method is a ranking, in which 1 is the best number.
+    if (method === undefined) return question.extra === undefined ? 'ranking' : 'unknown'
+    const { numbers, most } = method
     return numbers === 'points' && most === 1 ? 'approval' : numbers
   }
 
@@ -44,6 +57,7 @@ export async function openKinds(
     allowed: (question) => {
       const name = nameOf(question)
       if (name === undefined) return question
+      if (name === 'unknown') return { ...question, min: 1, blank: false }
       const max = question.answers.length
       // The minimum number of answers that the voter must choose. It is two for lists (the list and one
       // candidate), all answers for grades, and one otherwise.

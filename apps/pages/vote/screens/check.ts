@@ -12,7 +12,6 @@ import {
   legend,
   li,
   paragraph,
-  quietLine,
   SECONDARY,
   ul,
   userText,
@@ -22,7 +21,7 @@ import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castNow, prepareVoterBallot } from '../casting.ts'
 import { isSkipped, NO_CHOICE, type VoterChoice } from '../choices.ts'
-import { electionOf, isOneBallot, type VoterSession } from '../session.ts'
+import { electionOf, isOneBallot, kindAt, type VoterSession } from '../session.ts'
 import { drawCustodyWarning, drawRulesFold } from './custody.ts'
 import { drawEndsSoon } from './ending.ts'
 import { actions, folded, strong } from './parts.ts'
@@ -71,7 +70,7 @@ export function drawSecrecy(session: VoterSession): readonly ElementChild[] {
   const { questions, countsEveryBallot } = electionOf(session)
   const secrecy = session.kinds?.secrecy(questions)
   const counting = countsEveryBallot ? paragraph(session.texts().everyBallot) : session.notices?.minimum()
-  return [secrecy && paragraph(secrecy), counting]
+  return [session.budgets?.secrecy(), secrecy && paragraph(secrecy), counting]
 }
 
 /** Says whether the ballot is final, and whether it replaces another. */
@@ -105,13 +104,9 @@ function drawChoice(session: VoterSession, index: number, choice: VoterChoice): 
   if (choice.isBlank) return [ul(li(texts.blankVote))]
   if (isSkipped(choice)) return [texts.nothingChosen]
 
-  const chosen = choice.answers.map((answer) =>
-    li(userText(question.answers[answer] ?? ''), session.rules?.cost(index, answer)),
-  )
-  const sum = session.rules?.sum(index, choice)
+  const chosen = choice.answers.map((answer) => li(userText(question.answers[answer] ?? '')))
   return [
-    session.kinds?.of(question)?.words?.(question, choice) ?? ul(chosen),
-    sum !== undefined && quietLine(sum),
+    kindAt(session, index)?.words?.(question, choice) ?? ul(chosen),
     session.notices?.withdrawals(index, choice.answers),
   ]
 }

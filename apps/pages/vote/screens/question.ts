@@ -1,6 +1,6 @@
 /**
  * The screen for one question. It shows radio buttons if only one answer is allowed, and checkboxes
- * otherwise. For rankings, grades, points and lists, `kinds/` draws the answers.
+ * otherwise. For rankings, grades, points and lists, `kinds/` draws the answers, and for budgets `budget/`.
  */
 
 import { joinSentences } from '../../../../client/format/index.ts'
@@ -12,7 +12,7 @@ import type { PageScreen } from '../../parts/frame.ts'
 import { linked } from '../../parts/prose.ts'
 import { excessOf, isSingle, isSkipped, NO_CHOICE, type VoterChoice, withAnswer } from '../choices.ts'
 import { drawRows, type QuestionContext } from '../kinds/kind.ts'
-import { electionOf, forgetBallot, type VoterSession, type VoteStep } from '../session.ts'
+import { electionOf, forgetBallot, kindAt, type VoterSession, type VoteStep } from '../session.ts'
 import { drawRulesFold } from './custody.ts'
 import { drawEndsSoon } from './ending.ts'
 import { drawFormActions, drawFormScreen, strong } from './parts.ts'
@@ -34,14 +34,12 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, isRefuse
 
   const mistake = isRefused ? findMistake(session, step) : undefined
   const wrong = mistake?.text
-  const kind = session.kinds?.of(question)
+  const kind = kindAt(session, step.place)
   const context = createContext(session, step, mistake !== undefined)
   const clear = button(texts.clear, () => takeBack(session, step), { id: 'clear', class: 'plain' })
   const task = kind?.hint(question) ?? session.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
-  const answerRow = (answer: string, index: number): HTMLElement => {
-    const cost = session.rules?.cost(step.place, index)
-    return drawRow(session, step, index, cost ? span(userText(answer), cost) : userText(answer))
-  }
+  const answerRow = (answer: string, index: number): HTMLElement =>
+    drawRow(session, step, index, userText(answer))
 
   const fieldset = element(
     'fieldset',
@@ -63,10 +61,11 @@ export function drawQuestion(session: VoterSession, step: QuestionStep, isRefuse
   const fields = form(
     () => goOn(session, step),
     fieldset,
-    session.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
     kind?.below?.(context),
-    kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
-    drawFormActions(session),
+    kind?.actions?.() ?? [
+      kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
+      drawFormActions(session),
+    ],
     session.rules?.counting(step.place),
     question.kind === 'numbers' && drawRulesFold(session),
     session.appearance?.progress(step.place),
@@ -132,12 +131,9 @@ function choose(session: VoterSession, step: QuestionStep, index: number, isChos
   const texts = session.texts()
   if (isSingle(question)) return
   if (after.isBlank && before.answers.length > 0) session.frame.say(texts.blankChosen)
-  else if (session.kinds?.of(question) !== undefined) return
+  else if (kindAt(session, step.place) !== undefined) return
   else if (before.isBlank && !after.isBlank && isChosen) session.frame.say(texts.blankTakenBack)
-  else
-    session.frame.say(
-      [countText(session, question, after), session.rules?.sum(step.place, after)].join(' ').trim(),
-    )
+  else session.frame.say(countText(session, question, after))
 }
 
 /** Returns the choice after an answer was ticked or unticked. A blank vote excludes all answers. */
@@ -176,10 +172,8 @@ function show(session: VoterSession, step: QuestionStep, root: ParentNode): void
   if (clear !== null) clear.hidden = isSkipped(choice)
   const count = root.querySelector('#count')
   if (count !== null) count.textContent = countText(session, question, choice)
-  const sum = root.querySelector('#sum')
-  if (sum !== null) sum.textContent = session.rules?.sum(step.place, choice) ?? ''
 
-  session.kinds?.of(question)?.show?.(createContext(session, step), root)
+  kindAt(session, step.place)?.show?.(createContext(session, step), root)
 }
 
 function countText(session: VoterSession, { max }: Question, { answers }: VoterChoice): string {
@@ -203,7 +197,7 @@ function findMistake(session: VoterSession, step: QuestionStep): FieldError | un
   const { min, max } = question
   const { tooFew, tooMany } = session.texts()
   const order = orderFor(session, step)
-  const own = session.kinds?.of(question)?.mistake?.(order, choice)
+  const own = kindAt(session, step.place)?.mistake?.(order, choice)
   return {
     text:
       own?.text ?? (excess.kind === 'too-few' ? tooFew({ min }) : tooMany({ max, chosen: excess.chosen })),

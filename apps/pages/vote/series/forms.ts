@@ -45,8 +45,8 @@ async function openForm(
   typed: string,
 ): Promise<PaperForm> {
   const { session, voter } = context
-  // These three parts draw the election of the session for which they were loaded.
-  const { rules, notices, appearance, ...shared } = session
+  // These parts draw the election of the session for which they were loaded.
+  const { rules, budgets, notices, appearance, ...shared } = session
   // The choices stay if the voter has only gone back to an earlier screen.
   const { choices = [], orders } = findForm(progress, election.uuid)?.view.memory ?? {}
 

@@ -15,9 +15,9 @@ import { oneLine } from '../../../base/format/text.ts'
 
 /** Returns the booklet among the files of a draft that is not sent yet. */
 export function bookletIn(draft: AccompaniedDraft): Booklet | undefined {
-  const { appearance = {} } = companionOf({ ...draft, draft })
+  const { appearance = {}, rules } = companionOf({ ...draft, draft })
   const bytes = findFile(draft.files ?? [], appearance.booklet)
-  return bytes && orFail(decodeBooklet(bytes, appearance, draft.questions))
+  return bytes && orFail(decodeBooklet(bytes, appearance, draft.questions, rules))
 }
 
 /** Returns indented lines about a question's order and document. */

@@ -16,6 +16,7 @@ import { type ChangeNotices, electionOf, type VoterSession } from './session.ts'
 /** Loads the texts of the notices in the page's language. */
 export async function loadNotices(session: VoterSession, methodOf: MethodOf): Promise<ChangeNotices> {
   const texts = await session.addTexts(TEXTS, loadTexts)
+  const wordsAt = (index: number) => session.budgets?.wording(index) ?? texts()
   const withdrawnFrom = (index: number): NonNullable<Election['withdrawn']> =>
     electionOf(session).withdrawn?.filter(({ question }) => question === index) ?? []
 
@@ -64,12 +65,11 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
       if (withdrawn.length === 0) return undefined
 
       const lines = withdrawn.flatMap(({ answer, reason }) => [
-        strong(texts().withdrawn, ' ', userText(question.answers[answer]!)),
+        strong(wordsAt(index).withdrawn, ' ', userText(question.answers[answer]!)),
         chosen === undefined && drawReason(session, reason),
       ])
       const isRanked = methodOf(question)?.numbers === 'ranking'
-      const { cannotWin } = session.budgets?.wording(index) ?? texts()
-      lines.push(paragraph(isRanked ? texts().rankingPassesOn : cannotWin))
+      lines.push(paragraph(isRanked ? texts().rankingPassesOn : wordsAt(index).cannotWin))
       return chosen === undefined ? notice('act', lines) : div(lines)
     },
     mark: (index, root) => {
@@ -78,7 +78,7 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
         const name = row?.querySelector('.translated, [translate=no]')
         const marked = element('span')
         name?.replaceWith(marked)
-        marked.append(name ?? '', ' ', element('span', { class: 'cost' }, texts().mark))
+        marked.append(name ?? '', ' ', element('span', { class: 'cost' }, wordsAt(index).mark))
       }
     },
   }

@@ -14,7 +14,7 @@ form:has(.basket) > fieldset > .panel { font-size: 0.875rem }
   border-block-start: 2px solid; rotate: 45deg }
 [dir=rtl] .search label::after { rotate: -45deg }
 ::placeholder { color: var(--quiet); opacity: 1 }
-.filters { display: flex; flex-wrap: wrap; gap: 0.5rem }
+.filters { padding-block-start: 0.125rem; display: flex; flex-wrap: wrap; gap: 0.5rem }
 .filters select { flex: 1 1 8rem; inline-size: 8rem; min-block-size: 2.5rem; padding: 0.25rem 0.375rem;
   font-size: 0.875rem; text-overflow: ellipsis }
 .found { display: flex; flex-wrap: wrap; gap: 0 1rem; align-items: center; justify-content: space-between;
@@ -60,23 +60,24 @@ form:has(.basket) > fieldset > .panel { font-size: 0.875rem }
 :is(#chosen, .picked) .title { display: block }
 .answers > div:has(.picked) > dd:first-of-type { grid-column: 1 / 3 }
 .answers > div:has(.picked) > dd:last-of-type { grid-row: 1 }
+.picked + div { margin-block-start: 0.75rem }
 .picked li { margin-block: 0.625rem; line-height: 1.3 }
 .picked .cost, .picked .given, .picked p { font-size: 0.875rem }
 
-.basket { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 0.75rem; align-items: center;
+.basket { display: flex; flex-wrap: wrap; gap: 0 0.5rem; align-items: center;
   margin: 1rem calc(-1 * var(--edge)) 0; padding: 0 var(--edge) 0.625rem; background: var(--paper);
   box-shadow: 0 -0.25rem 1rem #0003 }
-.meter, #chosen, #lack { grid-column: 1 / 3; order: -1 }
+.meter, #chosen, #lack { flex: 1 0 100%; min-inline-size: 0; order: -1 }
 .meter { margin: 0 calc(-1 * var(--edge)) 0.625rem; background: var(--line) }
 .meter > span { display: block; block-size: 0.375rem; background: var(--accent); forced-color-adjust: none }
-#basket { display: flex; gap: 0.625rem; align-items: center; padding: 0; border: 0; line-height: 1.25; text-align: start;
+#basket { flex: 1 1 0; display: flex; gap: 0.5rem; align-items: center; padding: 0; border: 0; line-height: 1.25; text-align: start;
   color: var(--ink); background: none }
 #basket b { display: block; font-weight: 700 }
 #basket b + span { font-size: 0.875rem; font-weight: 400; color: var(--accent); text-decoration: underline; text-underline-offset: 0.15em }
 #basket::before { content: ""; flex: none; inline-size: 0.75rem; block-size: 0.75rem; margin: 0.375rem 0.125rem 0;
   border: solid var(--accent); border-width: 3px 0 0 3px; rotate: 45deg }
 #basket[aria-expanded=true]::before { margin-block: 0 0.375rem; rotate: 225deg }
-.basket > :last-child { padding-inline: min(1.25rem, 4vw) }
+.basket > :last-child { margin-inline-start: auto; padding-inline: min(1.25rem, 3.5vw) }
 #lack { margin-block-end: 0.625rem; padding: 0.5rem 0.75rem; border-inline-start: 0.375rem solid; font-size: 0.875rem;
   background: var(--wrong-soft) }
 #chosen { max-block-size: 55vh; margin: -0.375rem -0.375rem 0.625rem; padding-inline: 0.375rem; overflow-y: auto;
@@ -90,6 +91,9 @@ form:has(.basket) > fieldset > .panel { font-size: 0.875rem }
 #chosen .rank { inline-size: 1.75rem; color: var(--on-accent); background: var(--accent); border-color: var(--accent) }
 #chosen p { margin-block: 0.625rem 0 }
 
+@media (max-width: 23rem) {
+  .basket { font-size: 0.875rem }
+}
 @media (min-width: 40rem) {
   .projects:has(.portrait) { grid-template-columns: repeat(2, minmax(0, 1fr)) }
 }

@@ -166,7 +166,9 @@ export interface ShownBudgets {
   /** Returns the kind of a question; undefined if it is no budget. */
   of(index: number): QuestionRenderer | undefined
   /** Returns the texts about projects that replace those about candidates, if the question is a budget. */
-  wording(index: number): Readonly<Record<'statement' | 'randomOrder' | 'withdrawn' | 'mark' | 'cannotWin', string>> | undefined
+  wording(
+    index: number,
+  ): Readonly<Record<'statement' | 'randomOrder' | 'withdrawn' | 'mark' | 'cannotWin', string>> | undefined
   /** Says that the chosen projects become public, if they do. */
   secrecy(): ElementChild
 }

@@ -91,6 +91,14 @@ describe('a choice that is no ordinary one', () => {
     }
   })
 
+  it('is impossible if the stated method is unknown', () => {
+    const unknown = kinds.allowed(numbers({ type: 'Budget', method: 'PackedLater' }))
+    assert.deepEqual(kinds.of(unknown)?.controls?.(undefined as never), [])
+    assert.equal(unknown.blank, false)
+    assert.equal(ballotOf(unknown, NO_CHOICE), undefined)
+    assert.match(kinds.of(unknown)!.hint(unknown), /too old/)
+  })
+
   it('leaves ordinary questions as they are', () => {
     const ordinary = question({ min: 0, max: 2 })
     assert.equal(kinds.allowed(ordinary), ordinary)

@@ -88,7 +88,7 @@ describe("the voters' page of an election with rules", () => {
       await page.getByRole('button', { name: 'Start' }).click()
       await next.click()
       await page.getByRole('checkbox', { name: /^Park .*40,000\sEUR/ }).check()
-      assert.match(await textOf(page, '#basket'), /^40,000 EUR in all/)
+      assert.match(await textOf(page, '#basket'), /^2 choices left/)
       await page.getByRole('checkbox', { name: 'blank' }).check()
       assert.match(await textOf(page, '#basket'), /^Blank vote/)
       for (const name of ['Park', 'Pool']) await page.getByRole('checkbox', { name }).check()

@@ -31,17 +31,28 @@ export function encodeBudgetAnswers(
     if (rule?.kind !== 'budget') return answer
 
     const budget = { rule, question: election.questions[index]! }
-    const marks = rule.ballot || !(budget.question as Question).blank ? answer : answer.slice(1)
-    // The encryption checks ticks, apart from their limits.
-    const fault = listMarksFaults(budget, marks).find((fault) => rule.ballot ?? 'limit' in fault)
-    if (fault)
-      throw new PsephosError('answers-invalid', `question ${index + 1}: ${describeFault(budget, fault)}`)
-    return rule.ballot ? encodeMarks(budget, marks) : answer
+    const fault = findBudgetFault(budget, answer)
+    if (fault) throw new PsephosError('answers-invalid', `question ${index + 1}: ${fault}`)
+    return rule.ballot ? encodeMarks(budget, answer) : answer
   })
 
   const limits = listProvedLimits(election.questions, rules)
   if (limits.length === 0) return { numbers }
   return { numbers, prove: (opened, random) => proveLimits(election, limits, opened, random) }
+}
+
+/** Says how an answer in the format of `Choice.answers` breaks a budget's rule; undefined if it keeps it. */
+export function findBudgetFault(
+  { rule, question }: BudgetQuestion,
+  answer: readonly number[],
+): string | undefined {
+  const hasBlank = !rule.ballot && (question as Question).blank
+  // A ballot without ticks must reach the minimums, too, unless it is marked as blank.
+  const budget = { rule, question: hasBlank ? { ...question, blank: answer[0] === 1 } : question }
+  const faults = listMarksFaults(budget, hasBlank ? answer.slice(1) : answer)
+  // The encryption checks ticks, apart from their limits.
+  const fault = faults.find((fault) => rule.ballot ?? 'limit' in fault)
+  return fault && describeFault(budget, fault)
 }
 
 function describeFault({ rule }: BudgetQuestion, fault: MarksFault): string {

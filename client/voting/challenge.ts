@@ -142,7 +142,8 @@ function readChoices(
   return ok(choices)
 }
 
-function nameMarks({ kind, projects }: BudgetBallot, marks: ProjectMarks): readonly string[] {
+/** Names the marked projects, with their points or places. */
+export function nameMarks({ kind, projects }: BudgetBallot, marks: ProjectMarks): readonly string[] {
   const marked = projects.map((name, i) => ({ name, mark: marks[i]! })).filter(({ mark }) => mark > 0)
   if (marked.length === 0) return ['(blank)']
   if (kind === 'ranks') return sortBy(marked, ({ mark }) => mark).map(({ name, mark }) => `${mark}. ${name}`)

@@ -59,6 +59,9 @@ and a number for each answer in it:
                0 for answers without a place
   [1,1,3]      grades, 1 for the best one; or points
 
+A budget with points, ranks or public ballots has one number for each project: its points, its place, or 1 if
+it is chosen. All others get 0, and only zeros are a blank vote.
+
 Challenges expose a device that lies about what it encrypts, because it cannot know beforehand which ballot
 you will open. An opened ballot does not count, and the file shows what you chose in it. Check the file on
 another device, and vote when you are satisfied.

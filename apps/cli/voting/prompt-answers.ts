@@ -1,16 +1,33 @@
 /** Asks the voter an election's questions at the terminal, and repeats the chosen answers in words. */
 
-import { chosenIn, methodOf, type QuestionMethod, toApiQuestion } from '../../../client/index.ts'
-import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
-import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
+import {
+  chosenIn,
+  findBudgetFault,
+  hasUnknownMethod,
+  methodOf,
+  nameMarks,
+  type QuestionMethod,
+  toApiQuestion,
+} from '../../../client/index.ts'
+import { amountText, categoriesOf, ENGLISH_RULES } from '../../../client/rules/index.ts'
+import type { BudgetQuestion } from '../../../core/election/budgets/index.ts'
+import {
+  type AnyQuestion,
+  isLists,
+  isNumbers,
+  type NumbersQuestion,
+  type Question,
+} from '../../../core/election/index.ts'
 import {
   type BudgetRule,
   costOf,
   type ElectionRules,
+  hasPublicBallots,
   type QuestionRule,
+  shownAnswers,
 } from '../../../core/election/rules/index.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/acts/index.ts'
-import { oneLine } from '../../office/base/index.ts'
+import { OfficeError, oneLine } from '../../office/base/index.ts'
 import { profileLines } from '../../office/importing/index.ts'
 import type { CommandContext, PromptTerminal } from '../context.ts'
 import {
@@ -20,6 +37,7 @@ import {
   readCandidates,
   readChoice,
   readGrade,
+  readPoints,
   readRanking,
   type TypedChoice,
   typedGradeLabels,
@@ -55,6 +73,15 @@ export async function promptAnswers(
   rules?: ElectionRules,
   layouts: readonly QuestionLayout[] = [],
 ): Promise<readonly TypedChoice[]> {
+  const unknown = questions.findIndex(
+    (question, i) => hasUnknownMethod(question) && !hasPublicBallots(rules?.questions[i]),
+  )
+  if (unknown >= 0)
+    throw new OfficeError(
+      'answers-invalid',
+      `question ${unknown + 1} states a method that this release does not know; upgrade psephos`,
+    )
+
   const dialogue: Dialogue = {
     show: context.show,
     askUntil: async (prompt, read) => {
@@ -69,7 +96,7 @@ export async function promptAnswers(
   for (const [i, question] of questions.entries()) {
     const position = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
     context.show(`\n${position}${oneLine(question.question)}`)
-    const { notes = [], rows = rowsOf(question.answers.flat()) } = layouts[i] ?? {}
+    const { notes = [], rows = rowsOf(shownAnswers(question, rules?.questions[i]).flat()) } = layouts[i] ?? {}
     for (const line of [...rulePreview(question, rules, i), ...notes]) context.show(line)
     answers.push(await askQuestion(question, rules?.questions[i], rows, dialogue))
   }
@@ -78,10 +105,12 @@ export async function promptAnswers(
   for (const [i, question] of questions.entries()) {
     const rule = rules?.questions[i]
     const label = questions.length > 1 ? `  ${oneLine(question.question)} ` : 'Your vote:'
-    context.show(`${label} ${oneLine(choiceText(question, answers[i]!))}`)
-    if (rule?.kind === 'budget') context.show(`    ${sumText(rule, answers[i]!)}`)
+    context.show(`${label} ${oneLine(choiceText(question, rule, answers[i]!))}`)
+    if (rule?.kind === 'budget' && rule.ballot?.kind !== 'points')
+      context.show(`    ${sumText(rule, answers[i]!)}`)
   }
-  if (questions.some(isNumbers))
+  if (rules?.questions.some(hasPublicBallots)) context.show(`\n${ENGLISH_RULES.rules.budgets.publicBallots}`)
+  if (questions.some((question, i) => isNumbers(question) && !hasPublicBallots(rules?.questions[i])))
     context.show('\nAfter the election, everybody can see each ranking and each grade, without the voter.')
   return answers
 }
@@ -101,6 +130,7 @@ function askQuestion(
   rows: readonly AnswerRow[],
   context: Dialogue,
 ): Promise<TypedChoice> {
+  if (rule?.kind === 'budget') return askProjects({ rule, question }, rows, context)
   if (isNumbers(question)) return askNumbers(question, rows, context)
   if (isLists(question)) {
     const names = question.answers.flatMap((list) => list.slice(1))
@@ -114,11 +144,45 @@ function askQuestion(
     return context.askUntil(prompt, (text) => readCandidates(question, text))
   }
 
-  showAnswers(question.answers, rows, context, rule)
+  showAnswers(question.answers, rows, context)
   const range = ruleText(question).replace('vote blank', 'type blank')
   return context.askUntil(`${whatToType(question.answers)} (${range}): `, (text) =>
     readChoice(question, text),
   )
+}
+
+/** Asks until the voter's projects keep all limits of a budget. */
+function askProjects(
+  budget: BudgetQuestion,
+  rows: readonly AnswerRow[],
+  context: Dialogue,
+): Promise<TypedChoice> {
+  const { rule, question } = budget
+  const { ballot } = rule
+  const projects = shownAnswers(question, rule).flat()
+  showAnswers(projects, rows, context, rule)
+  context.show(`  (${ruleText(question, rule).replace('vote blank', 'type blank')})`)
+
+  const read = (text: string): TypedChoice | string => {
+    if (ballot === undefined) return readChoice(question as Question, text)
+    if (ballot.blank && isBlank(projects, text)) return projects.map(() => 0)
+    if (text.trim() === '') return 'Type at least one project.'
+    if (ballot.kind === 'points') return readPoints(projects, text)
+    if (ballot.kind === 'ranks')
+      return readRanking(projects, { hasEqualPlaces: false, isBlankAllowed: false }, text)
+    return readChoice({ ...ballot, question: question.question, answers: projects, blank: false }, text)
+  }
+  const [first, second = first] = answerLabels(projects)
+  const how = {
+    points: ` with their points (such as ${second}=2, ${first}=1)`,
+    ranks: `, the best one first (such as ${second}, ${first})`,
+    approvals: '',
+  }[ballot?.kind ?? 'approvals']
+  return context.askUntil(`${whatToType(projects)}${how}: `, (text) => {
+    const choice = read(text)
+    const fault = typeof choice !== 'string' && findBudgetFault(budget, choice)
+    return fault ? `This is not allowed: ${fault}.` : choice
+  })
 }
 
 function askNumbers(
@@ -151,7 +215,7 @@ function askNumbers(
   return askGrades(answers, rows, method ?? UNKNOWN, context)
 }
 
-/** The rules for a question whose counting method this release does not know. */
+/** The rules for a question that states no counting method. */
 const UNKNOWN: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'> = {
   grades: [],
   most: 255,
@@ -207,15 +271,19 @@ function showAnswers(
 ): void {
   const labels = answerLabels(answers)
   const texts = withCosts(answers, rule)
-  for (const row of rows) showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]!)}`, row, context)
+  for (const row of rows) {
+    const categories = categoriesOf(row.answer, rule).map((name) => ` [${name}]`)
+    showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]! + categories.join(''))}`, row, context)
+  }
 }
 
 function showRow(heading: string, { statement = '' }: AnswerRow, context: Display): void {
   for (const line of [heading, ...profileLines({ statement })]) context.show(line)
 }
 
-function choiceText(question: AnyQuestion, choice: TypedChoice): string {
-  const chosen = chosenIn(toApiQuestion(question), choice)
+function choiceText(question: AnyQuestion, rule: QuestionRule | undefined, choice: TypedChoice): string {
+  const ballot = rule?.kind === 'budget' && rule.ballot
+  const chosen = ballot ? nameMarks(ballot, choice) : chosenIn(toApiQuestion(question), choice)
   if (isLists(question)) return `${chosen[0]}: ${chosen.slice(1).join(', ')}`
   return chosen.length === 0 ? 'none of the answers' : chosen.join(', ').replace(/^\(blank\)$/, 'blank')
 }

@@ -148,6 +148,22 @@ export function readRanking(
   return parts.length === 0 ? 'Type at least one answer, the best one first.' : places
 }
 
+/** Parses answers with their points, such as `3=2, Park=1`. Answers that the voter leaves out get none. */
+export function readPoints(answers: readonly string[], text: string): TypedChoice | string {
+  const points = answers.map(() => 0)
+  // Each part ends with its points, so a name can have commas.
+  const parts = text.normalize('NFKC').split(/(?<=[=:]\s*\d+)[\s,;、]+/)
+  for (const part of parts.filter((one) => one.trim() !== '')) {
+    const [, answer, given] = /^(.+)[=:]\s*(\d{1,4})$/.exec(part) ?? []
+    if (answer === undefined) return `"${part.trim()}" has no points. Type them after =.`
+    const number = findAnswer(answers, answer)
+    if (number === undefined) return unknownAnswerText(answers, answer)
+    if (points[number] !== 0) return `"${answers[number]}" has points twice.`
+    points[number] = Number(given)
+  }
+  return points.some((given) => given > 0) ? points : 'Give points to at least one answer.'
+}
+
 /**
  * Parses the name or label of a grade, and returns 1 for the best grade. For a question without grades,
  * parses points from 0 to `most`.

@@ -26,6 +26,7 @@ import {
   toApiQuestion,
 } from '../../../client/index.ts'
 import { fromBase64, jsonOf, shell } from '../../../core/base/index.ts'
+import { shownAnswers } from '../../../core/election/rules/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -512,7 +513,8 @@ async function fetchLayouts(
   const advice =
     '   To see pictures and documents: ' +
     shell`psephos election files ${record.draft.uuid} --out DIRECTORY ${context.given.network}`
-  return record.draft.questions.map(toApiQuestion).map((question, i) => {
+  return record.draft.questions.map(toApiQuestion).map((asked, i) => {
+    const question = { ...asked, answers: shownAnswers(asked, companionOf(record).rules?.questions[i]) }
     const appearance = companionOf(record).appearance?.questions?.[i] ?? {}
     const order = appearance.randomOrder ? shownOrder(question, systemRandom) : [...question.answers.keys()]
     const rows = order.map((answer) => ({ answer, statement: profiles?.[i]?.[answer]?.statement }))

@@ -6,6 +6,7 @@ import { oneLine } from '../../../apps/office/base/format/text.ts'
 import { readRuled } from '../../../apps/office/importing/drafts/rules.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
+import { aBudget } from '../../support/election/budgets.ts'
 import { aPerson } from '../../support/processes/command-line.ts'
 
 const WHO = { question: 'Who?', answers: ['Ada', 'Ben, sen.', '佐藤 花子'], min: 1, max: 2, blank: true }
@@ -149,6 +150,46 @@ describe('a vote in words', () => {
       { questions: [rule] },
     )
     assert.match(lines.join('\n'), /The budget is 90\sEUR.*60\sEUR: Ada.*Your projects cost 100\sEUR/s)
+  })
+
+  it('is asked for again until it keeps the limits of a budget, and names only projects', async () => {
+    const budgets = [
+      aBudget({ spending: { max: 1000 } }),
+      aBudget({}, { kind: 'points', min: 5, max: 5, most: 3 }),
+      aBudget({ spending: { min: 500 } }, { kind: 'ranks', min: 1, max: 2, values: [2, 1] }),
+      aBudget({}, { kind: 'approvals', min: 1, max: 2, blank: true }),
+    ]
+    const lines: string[] = []
+    const answers = await promptAnswers(
+      budgets.map(({ question }) => question),
+      aPerson(
+        ...['1, 2', '1 3'],
+        ...['5', '1=5', '1=1 1=2', '1=3', 'project 5: 3, 2=2'],
+        ...['5, 4', '3, 1'],
+        ...['', '1 2 3', 'blank'],
+      ),
+      { show: (line) => void lines.push(String(line)) },
+      { questions: budgets.map(({ rule }) => rule) },
+    )
+    assert.deepEqual(answers, [
+      [0, 1, 0, 1, 0, 0],
+      [0, 2, 0, 0, 3],
+      [2, 0, 1, 0, 0],
+      [0, 0, 0, 0, 0],
+    ])
+    const text = lines.join('\n')
+    assert.match(
+      text,
+      /1000.01 EUR chosen.*Project 2: 2, Project 5: 3.*1. Project 3, 2. Project 1.*\bblank\n.*public/s,
+    )
+    assert.doesNotMatch(text, /project 1: 1|place 1|byte 1/)
+  })
+
+  it('is refused if a question states an unknown method', () => {
+    const question = { ...POOL, type: 'NonHomomorphic', extra: '{"method":"Unheard"}' } as const
+    return assert.rejects(promptAnswers([question], aPerson(), { show: () => {} }), {
+      code: 'answers-invalid',
+    })
   })
 
   it('gives answers their places in the order of typing', () => {

@@ -3,7 +3,11 @@
  * style only if an election has a budget. The other screens see a question whose answers are the projects.
  */
 import type { Question } from '../../../../client/pages.ts'
-import type { BudgetRule, QuestionRule } from '../../../../core/election/rules/index.ts'
+import {
+  type BudgetRule,
+  hasPublicBallots,
+  type QuestionRule,
+} from '../../../../core/election/rules/index.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/vote-budget.ts'
 import { bold, button, element, li, PLAIN, panel, paragraph, ul } from '../../parts/element.ts'
 import { encodeChoice } from '../choices.ts'
@@ -44,12 +48,8 @@ export async function openBudgets(session: VoterSession): Promise<ShownBudgets> 
       return rule?.kind === 'budget' ? createRenderer(session, texts(), rule, question) : undefined
     },
     wording: (index) => (ruleAt(index)?.kind === 'budget' ? texts().wording : undefined),
-    secrecy: () => electionOf(session).rules?.questions.some(isPublished) && drawPublished(texts()),
+    secrecy: () => electionOf(session).rules?.questions.some(hasPublicBallots) && drawPublished(texts()),
   }
-}
-
-function isPublished(rule: QuestionRule): boolean {
-  return rule.kind === 'budget' && rule.ballot !== undefined && rule.ballot.kind !== 'points'
 }
 
 /** The notice has no rank, because the frame must never move it below the main button. */
@@ -85,7 +85,7 @@ function createRenderer(
 
       const limits = words.categoryLimits()
       return [
-        isPublished(rule) && drawPublished(texts),
+        hasPublicBallots(rule) && drawPublished(texts),
         limits.length > 0 && folded(texts.categoryLimits, ul(limits.map((line) => li(line)))),
         drawFinder(
           view,

@@ -3,16 +3,9 @@
  * Our own pages use the methods without this wrapper.
  */
 import type { LightClient, Opener, Voter } from '../api.ts'
-import { PsephosError } from '../error.ts'
+import { awaitModule, PsephosError } from '../error.ts'
 import { untilAborted } from '../rpc/until-aborted.ts'
-import {
-  awaitModule,
-  type ClientPlatform,
-  lightClientOf,
-  openSession,
-  type Session,
-  voterOf,
-} from '../voter.ts'
+import { type ClientPlatform, lightClientOf, openSession, type Session, voterOf } from '../voter.ts'
 import { abortableCast } from './aborted-cast.ts'
 import {
   type Argument,

@@ -13,7 +13,7 @@ import {
 const NUMBERS = z.record(z.string(), z.int().min(0))
 
 const DRAFTS = z.object({ first: STRINGS_BY_NAME.optional(), second: STRINGS_BY_NAME.optional() })
-const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: STRINGS })
+const BROUGHT = z.object({ name: z.string(), spoiled: z.int(), account: STRINGS, faults: STRINGS.optional() })
 
 const TYPED = fileSchema({
   /** The numbers on which both people agree, by `Row.key`. */

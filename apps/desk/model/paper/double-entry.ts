@@ -11,12 +11,13 @@
 
 import { hasFields } from '../../../../core/base/index.ts'
 import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
-import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
+import { areSameTotals, encodePoints, type PaperTotals } from '../../../../core/ledger/index.ts'
 import {
   type CountingSheet,
   listTotalsRows,
   putBlankLast,
   rowScale,
+  type SheetQuestion,
   type TotalsRow,
 } from '../../../office/counting/index.ts'
 import { normaliseSigns, totalIn, wholeNumberIn } from '../../../office/importing/index.ts'
@@ -40,7 +41,7 @@ export function personOf({ first }: TypedTotals): Typist {
 export interface RankedField {
   readonly key: string
   readonly index: number
-  readonly question: NumbersQuestion
+  readonly question: SheetQuestion<NumbersQuestion>
 }
 
 const LINES = 'lines-'
@@ -174,7 +175,11 @@ export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | un
     isNumbers(question) ? pilesIn(question, piles[`${LINES}${i + 1}`]!) : [],
   )
   const weight = BigInt(settled.weight ?? totals.ballots)
-  return { ...totals, details: { weight, invalid: valuesOf('invalid').flat(), numbers } }
+  const details = { weight, invalid: valuesOf('invalid').flat(), numbers }
+  return encodePoints(
+    sheet.questions.map(({ budget }) => budget),
+    { ...totals, details },
+  )
 }
 
 /** The next step on the page of totals. */

@@ -7,6 +7,8 @@
  *     12 x 2 1 -    twelve such ballots
  *     -             a blank ballot
  *
+ * A ballot of a budget lists its projects instead, best first: `17 3 42`.
+ *
  * People type a grade by its label. Settled piles are stored as lines with the ledger's numbers.
  */
 
@@ -15,14 +17,23 @@ import { collect } from '../../../../core/base/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { type PaperPile, pilesOf } from '../../../../core/ledger/index.ts'
-import { countPiledBallots, kindOf, PAPER_NUMBER_MAX } from '../../../office/counting/index.ts'
+import {
+  countPiledBallots,
+  type FaultyBallots,
+  kindOf,
+  marksInLine,
+  PAPER_NUMBER_MAX,
+  packBallots,
+  type SheetQuestion,
+} from '../../../office/counting/index.ts'
 
 /** A line that is not empty. `line` counts from 1. */
 export interface TypedLine {
   readonly line: number
   readonly text: string
-  /** Undefined if the line cannot be read. */
+  /** Undefined if the line cannot be read, or is `faulty`. */
   readonly pile: PaperPile | undefined
+  readonly faulty?: FaultyBallots
 }
 
 /** Returns the labels of a question's grades; none if it has no grades. */
@@ -32,17 +43,34 @@ export function labelsOf(question: NumbersQuestion): readonly string[] {
 
 /** Reads each line that is not empty. */
 export function linesIn(
-  question: NumbersQuestion,
+  question: SheetQuestion<NumbersQuestion>,
   typed: string,
   labels: readonly string[] = labelsOf(question),
 ): readonly TypedLine[] {
   const isCompact = hasSingleDigits(question)
-  return typed.split('\n').flatMap((written, i) => {
-    const text = written.trim()
-    return text === ''
-      ? []
-      : [{ line: i + 1, text, pile: pileIn(text, question.answers.length, isCompact, labels) }]
+  const { answers, budget } = question
+  return typed.split('\n').flatMap((written, i): TypedLine[] => {
+    const [line, text] = [i + 1, written.trim()]
+    if (text === '') return []
+
+    // Japanese and Russian keyboards have their own dash and x.
+    const plain = text.normalize('NFKC').replace(/[–−ー]/g, '-')
+    const [prefix = '', times = '1'] = /^([1-9]\d{0,6})\s*[x×*х]\s*/i.exec(plain) ?? []
+    const [ballot, count] = [plain.slice(prefix.length), Number(times)]
+    if (budget === undefined)
+      return [{ line, text, pile: pileIn(ballot, count, answers.length, isCompact, labels) }]
+
+    const marks =
+      ballot === ''
+        ? undefined
+        : marksInLine(budget, ballot === '-' ? '' : text.normalize('NFKC').slice(prefix.length))
+    return [{ line, text, ...(marks ? packBallots(budget, marks, line, count) : { pile: undefined }) }]
   })
+}
+
+/** Returns the typed ballots that break the rule of a budget. */
+export function faultyIn(question: SheetQuestion<NumbersQuestion>, typed = ''): readonly FaultyBallots[] {
+  return collect(linesIn(question, typed), ({ faulty }) => faulty)
 }
 
 /** Whether all valid numbers have one digit, so that a line needs no spaces. */
@@ -54,16 +82,12 @@ export function hasSingleDigits(question: NumbersQuestion): boolean {
 }
 
 function pileIn(
-  text: string,
+  ballot: string,
+  count: number,
   answers: number,
   isCompact: boolean,
   labels: readonly string[],
 ): PaperPile | undefined {
-  // Japanese and Russian keyboards have their own dash and x.
-  const plain = text.normalize('NFKC').replace(/[–−ー]/g, '-')
-  const [prefix = '', times = '1'] = /^([1-9]\d{0,6})\s*[x×*х]\s*/i.exec(plain) ?? []
-  const ballot = plain.slice(prefix.length)
-  const count = Number(times)
   if (ballot === '-') return { numbers: new Array(answers).fill(0), count }
 
   const boxes = isCompact && !/\s/.test(ballot) && answers > 1 ? [...ballot] : ballot.split(/\s+/)
@@ -84,16 +108,12 @@ function numberOf(box: string, labels: readonly string[]): number | undefined {
 
 /** Converts the typed lines that can be read into the lines that are stored. */
 export function storedLines(question: NumbersQuestion, typed: string): string {
-  return linesOf(pilesIn(question, typed, labelsOf(question)))
+  return linesOf(pilesOf(collect(linesIn(question, typed), ({ pile }) => pile)))
 }
 
-/** Returns the piles of lines, in the ledger's order. Stored lines have no `labels`. */
-export function pilesIn(
-  question: NumbersQuestion,
-  text: string,
-  labels: readonly string[] = [],
-): readonly PaperPile[] {
-  return pilesOf(collect(linesIn(question, text, labels), ({ pile }) => pile))
+/** Returns the piles of stored lines, in the ledger's order. */
+export function pilesIn(question: NumbersQuestion, text: string): readonly PaperPile[] {
+  return pilesOf(collect(linesIn({ ...question, budget: undefined }, text, []), ({ pile }) => pile))
 }
 
 /** Writes piles as the lines that are stored. */

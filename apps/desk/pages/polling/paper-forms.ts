@@ -3,7 +3,7 @@
 import { withdrawalLines } from '../../../../client/changes/index.ts'
 import { tabulate } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { budgetsOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { wordQuestions } from '../../../office/acts/index.ts'
@@ -21,6 +21,7 @@ import { loadViewLocale, numbersTable } from '../frame/view.ts'
 import type { DeskPage, DeskScreen } from '../page.ts'
 import { recordName } from '../phrases.ts'
 import type { LabelledNumbers } from '../results/totals-tables.ts'
+import { drawBudgetBallot, drawBudgetSheet } from './budget-forms.ts'
 
 /** The number of empty lines for different rankings on a counting sheet. */
 const RANKING_LINES = 12
@@ -32,7 +33,7 @@ export const paperFormsPage: DeskPage = electionPage({
     const texts = isSheet ? request.texts : await votersTexts(request, election.progress.letters)
     const records = liveAmong(recordsOf(election))
     const forms = records.map(async (record) => {
-      const form = isSheet ? drawSheet(texts, record) : await drawPaperBallot(texts, record)
+      const form = await (isSheet ? drawSheet : drawPaperBallot)(texts, record)
       const content = stack([heading(recordName(record)), form])
       return html`<div class="sheet printout"${languageOf(texts)}>${content}</div>`
     })
@@ -51,15 +52,28 @@ export function showPrintout(title: string, content: PageContent): DeskScreen {
 /** Draws the questions as the review shows them. The style sheet puts a box before each answer. */
 async function drawPaperBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {
   const withdrawn = withdrawalLines(record, await loadChangeLocale(texts, record))
-  return [
-    isolatedParagraphs(withdrawn),
-    drawBallot(wordQuestions({ election: record }, await loadViewLocale(texts), {})),
-  ]
+  const locale = await loadViewLocale(texts)
+  const { questions = [], ...rest } = wordQuestions({ election: record }, locale, {})
+  const drawn = budgetsOf(record).map((budget, i) =>
+    budget
+      ? drawBudgetBallot(budget, questions[i]!, locale)
+      : drawBallot({ questions: questions.slice(i, i + 1) }),
+  )
+  return [isolatedParagraphs(withdrawn), drawn, drawBallot(rest)]
 }
 
-function drawSheet({ paperTotals: t, tag }: Texts, record: ElectionRecord): PageContent {
+async function drawSheet(texts: Texts, record: ElectionRecord): Promise<PageContent> {
+  const { paperTotals: t, tag } = texts
+  const locale = await loadViewLocale(texts)
+  const { questions = [] } = wordQuestions({ election: record }, locale, {})
   const sheet = sheetOf(record)
-  const rows = rowsLeft(sheet, { settled: {} })
+  // A budget has a table for its projects.
+  const rows = rowsLeft(sheet, { settled: {} }).filter((row) => {
+    const question = sheet.questions[row.question ?? -1]
+    return (
+      row.kind !== 'votes' || !question?.budget || (row.choice === 0 && 'blank' in question && question.blank)
+    )
+  })
   const drawRows = (question?: number): PageContent =>
     rows
       .filter((row) => row.question === question)
@@ -71,10 +85,14 @@ function drawSheet({ paperTotals: t, tag }: Texts, record: ElectionRecord): Page
     drawRows(),
     sheet.isWeighted && paragraph(t.byWeight),
     sheet.questions.map((question, i) => [
-      subheading(userText(question.question)),
-      sheet.hasDetails &&
-        isNumbers(question) &&
-        numbersTable([[t.equalBallots, ...question.answers.map(userText)], ...lines(question.answers)]),
+      question.budget
+        ? drawBudgetSheet(question.budget, questions[i]!, locale, t.equalBallots)
+        : [
+            subheading(userText(question.question)),
+            sheet.hasDetails &&
+              isNumbers(question) &&
+              numbersTable([[t.equalBallots, ...question.answers.map(userText)], ...lines(question.answers)]),
+          ],
       drawRows(i),
     ]),
   ]

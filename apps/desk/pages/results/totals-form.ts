@@ -1,18 +1,21 @@
 /** Draws and checks the form in which a person types the paper totals. */
 
 import { arePositions } from '../../../../client/counting/index.ts'
-import { votesText } from '../../../../client/format/index.ts'
+import { joinSentences, votesText } from '../../../../client/format/index.ts'
+import { sumOf, unique } from '../../../../core/base/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
-import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import { maxPaperPiles } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { ALL_TEXTS } from '../../../locales/compiled/office-eager.ts'
 import { type Html, listed, PAPER_ERRORS_MAX, say, userText } from '../../../office/base/index.ts'
 import {
   ballotParts,
   countPiledBallots,
+  describeFaulty,
   findImbalance,
   kindOf,
   labelParts,
+  pileParts,
   rowScale,
   type TotalsRow,
 } from '../../../office/counting/index.ts'
@@ -33,6 +36,7 @@ import {
 } from '../../model/paper/double-entry.ts'
 import {
   boxesOf,
+  faultyIn,
   hasSingleDigits,
   labelsOf,
   lineDifferences,
@@ -132,6 +136,16 @@ function sheetFields(
 /** Draws the field for the ballots of a ranked or graded question, below an example with its answers. */
 function linesField(texts: Texts, { key, question }: RankedField, value: string, errors: FieldErrors): Html {
   const t = texts.paperTotals
+  const more = { autocomplete: 'off', spellcheck: 'false' }
+  const lines = [
+    field({ name: key, label: t.ballotLines, value, lines: 8, more }, errors),
+    paragraph(t.onLines({ count: 1, lines: '1' }), { class: 'quiet', 'data-line-of': key, hidden: true }),
+  ]
+  if (question.budget !== undefined) {
+    const values = { isRanked: question.budget.rule.ballot!.kind === 'ranks', most: maxPaperPiles(question) }
+    return stack([paragraph(translate(say.paperBudgets.linesStory(values), texts.tag)), lines])
+  }
+
   const kind = kindOf(question) ?? 'places'
   // This example cannot be misread as a list of answers in the order of preference.
   const places = question.answers.length > 2 ? [2, 0, 1] : [0, 1]
@@ -145,7 +159,6 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
   const grades = (statedMethod(question)?.grades ?? []).map((grade, i) =>
     grade === labels[i] ? grade : `${labels[i]} = ${grade}`,
   )
-  const more = { autocomplete: 'off', spellcheck: 'false' }
 
   return stack([
     paragraph(t.linesStory({ kind })),
@@ -160,8 +173,7 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
       ]),
       remark(t.asWritten),
     ]),
-    field({ name: key, label: t.ballotLines, value, lines: 8, more }, errors),
-    paragraph(t.onLines({ count: 1, lines: '1' }), { class: 'quiet', 'data-line-of': key, hidden: true }),
+    lines,
   ])
 }
 
@@ -171,7 +183,7 @@ export function fileKey({ index }: RankedField): string {
 }
 
 function fileFields(
-  { paperTotals: t }: Texts,
+  { paperTotals: t, tag }: Texts,
   papers: readonly TotalsProgress[],
   errors: FieldErrors,
 ): PageContent {
@@ -181,7 +193,16 @@ function fileFields(
       return fileField(prefix + fileKey(one), label, errors)
     }),
   )
-  const content = [paragraph(t.fileStory), fields, submitRow(t.readFile, 'save', 'secondary')]
+  const stories = papers.flatMap(({ sheet }) =>
+    rankedOf(sheet).map(({ question }) =>
+      question.budget ? translate(say.paperBudgets.layout, tag) : t.fileStory,
+    ),
+  )
+  const content = [
+    unique(stories).map((story) => paragraph(story)),
+    fields,
+    submitRow(t.readFile, 'save', 'secondary'),
+  ]
   return fields.length > 0 && foldedFields(t.fromFile, content)
 }
 
@@ -195,10 +216,10 @@ function drawDisagreement(texts: Texts, { sheet, typed }: TotalsProgress): PageC
   const tables = rankedLeft(sheet, typed).map(({ key, question }) => {
     const differences = lineDifferences(question, compared.first?.[key] ?? '', compared.second?.[key] ?? '')
     const rows = differences.map(({ numbers, people }): LabelledNumbers => {
-      const label = withDetailBelow(
-        listed(ballotParts(question, numbers, translate(say.totals.rows.blank, texts.tag))),
-        userText(boxesOf(numbers, labelsOf(question))),
-      )
+      const parts = listed(pileParts(question, numbers, ALL_TEXTS[texts.tag]))
+      const label = question.budget
+        ? parts
+        : withDetailBelow(parts, userText(boxesOf(numbers, labelsOf(question))))
       const cells = people.map(({ count, lines }) =>
         count === 0 ? 0 : withDetailBelow(count, t.onLines({ count: lines.length, lines: lines.join(', ') })),
       )
@@ -228,43 +249,56 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
   }
 
   for (const { key, question } of rankedLeft(sheet, typed)) {
-    const unread = linesIn(question, fields[key] ?? '').filter(({ pile }) => pile === undefined)
+    const unread = linesIn(question, fields[key] ?? '').filter(({ pile, faulty }) => !pile && !faulty)
     const named = unread.slice(0, PAPER_ERRORS_MAX).map(({ line, text }) => t.unreadLine({ line, text }))
     const count = question.answers.length
     const labels = labelsOf(question)
     const needs = arePositions(labels)
       ? t.lineNeeds({ count })
       : t.lineNeedsGrades({ count, grades: labels.join(' ') })
-    if (named.length > 0) errors[key] = [...named, needs].join(' ')
+    const projects =
+      question.budget && say.paperBudgets.lineNeeds({ count: question.budget.rule.costs.length })
+    if (named.length > 0)
+      errors[key] = [...named, projects ? translate(projects, texts.tag) : needs].join(' ')
   }
 
   if (hasErrors(errors)) return errors
-  return findImpossible(texts, counting, totalsOf(typedSheetOf(sheet), takeOnce(sheet, typed, fields))!)
+  return findImpossible(texts, counting, fields)
 }
 
 function findImpossible(
   { paperTotals: t, tag }: Texts,
   { record, sheet, typed }: TotalsProgress,
-  totals: PaperTotals,
+  fields: TotalsFields,
 ): FieldErrors {
+  const totals = totalsOf(typedSheetOf(sheet), takeOnce(sheet, typed, fields))!
   const rows = rowsLeft(sheet, typed)
   const left = rankedLeft(sheet, typed)
   const keyOf = (question?: number): string =>
     (left.find(({ index }) => index === question) ?? rows.find((row) => row.question === question))?.key ?? ''
 
-  const imbalance = findImbalance(record, totals)
-  const refused = imbalance ? [imbalance] : totalsWarnings(record, totals).filter(isRefused)
-  const errors = refused.map(({ field: path, message }) => {
-    const question = path && Number(path[1])
-    if (question === undefined || !rankedOf(sheet).some(({ index }) => index === question))
-      return [keyOf(question), translate(message, tag)]
+  for (const { key, index, question } of rankedOf(sheet)) {
     const { numbers, invalid } = totals.details!
     const sums = {
-      entered: countPiledBallots(numbers[question]!),
-      invalid: Number(invalid[question]),
+      entered: countPiledBallots(numbers[index]!),
+      invalid: Number(invalid[index]),
       ballots: totals.ballots,
     }
-    return [keyOf(question), t.otherSum(sums)]
-  })
+    // The clerk must look at these ballots, because a typing error can break a rule, too.
+    const faulty = faultyIn(question, fields[key])
+    const count = typed.files?.[key]?.spoiled ?? sumOf(faulty, ({ count }) => count)
+    const isBalanced = sums.entered + sums.invalid === sums.ballots
+    if (isBalanced && count <= sums.invalid) continue
+    const faults = describeFaulty(faulty, PAPER_ERRORS_MAX).map((fault) => translate(fault, tag))
+    const spoiled = count > 0 && (faults.join(' ') || t.spoiled({ count }))
+    return { [keyOf(index)]: joinSentences([spoiled, !isBalanced && t.otherSum(sums)]) }
+  }
+
+  const imbalance = findImbalance(record, totals)
+  const refused = imbalance ? [imbalance] : totalsWarnings(record, totals).filter(isRefused)
+  const errors = refused.map(({ field: path, message }) => [
+    keyOf(path && Number(path[1])),
+    translate(message, tag),
+  ])
   return Object.fromEntries(errors)
 }

@@ -9,13 +9,13 @@ import {
   planTotals,
   wordParts,
 } from '../../../office/acts/index.ts'
-import { type Html, html, userText } from '../../../office/base/index.ts'
-import { countPiledBallots } from '../../../office/counting/index.ts'
+import { type Html, html, PAPER_DIFFERENCES_MAX, userText } from '../../../office/base/index.ts'
+import { countPiledBallots, describeFaulty } from '../../../office/counting/index.ts'
 import { lastTotals, type TotalsOutcome, totalsOutcome } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf } from '../../model/paper/double-entry.ts'
-import { pilesIn } from '../../model/paper/typed-lines.ts'
+import { faultyIn, pilesIn } from '../../model/paper/typed-lines.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import {
@@ -32,6 +32,7 @@ import {
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
+import { translate } from '../frame/message.ts'
 import { drawParts, loadViewLocale } from '../frame/view.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { recordName } from '../phrases.ts'
@@ -49,11 +50,25 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: To
     const count = countPiledBallots(pilesIn(question, typed.piles?.[key] ?? ''))
     return stack([
       paragraph(html`${strong(userText(question.question))} ${t.fileRead({ file: file.name, count })}`),
-      file.spoiled > 0 && paragraph(t.spoiled({ count: file.spoiled })),
+      file.faults
+        ? drawFaults(file.faults)
+        : file.spoiled > 0 && paragraph(t.spoiled({ count: file.spoiled })),
       list(file.account, 'bullets', IN_ENGLISH),
     ])
   })
   return stack(notes)
+}
+
+/** Names the typed ballots that break the rule of a budget. */
+export function faultyHtml({ tag }: LocalTexts, { sheet, typed }: TotalsProgress): PageContent {
+  return rankedOf(sheet).map(({ key, question }) => {
+    const faults = describeFaulty(faultyIn(question, typed.drafts?.first?.[key]), PAPER_DIFFERENCES_MAX)
+    return !typed.files?.[key] && drawFaults(faults.map((fault) => translate(fault, tag)))
+  })
+}
+
+function drawFaults([story, ...faults]: readonly string[]): PageContent {
+  return story && [paragraph(story), list(faults, 'bullets')]
 }
 
 /** Draws the button that opens the totals of one paper again. */

@@ -37,7 +37,7 @@ import { goToPage } from '../frame/patterns.ts'
 import { signAct } from '../frame/signing.ts'
 import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { linkParagraph } from '../parts.ts'
-import { broughtHtml, restartForm } from './totals-parts.ts'
+import { broughtHtml, faultyHtml, restartForm } from './totals-parts.ts'
 
 /** The acts of one click, in the order in which the desk signs them. The content has that of each act. */
 interface PaperPlan extends ActPlan {
@@ -78,6 +78,7 @@ export async function answerSigning(
       plan,
       input: [
         later.length > 0 && paragraph(html`${t.later} ${listed(later)}`),
+        papers.map((paper) => faultyHtml(texts, paper)),
         paragraph(hasFiles ? t.sameWithFile : story),
       ],
       more: [

@@ -39,6 +39,7 @@ import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
+import { translate } from '../frame/message.ts'
 import { linkToPage } from '../frame/patterns.ts'
 import {
   type DeskPage,
@@ -205,9 +206,14 @@ async function takeFiles(
     if (file === undefined) continue
     const read = readPaperRankings(file.bytes, record, ranked.index)
     if (read.ok) {
-      const { spoiled, account, warnings } = read.value
+      const { spoiled, account, warnings, faults } = read.value
       piles[ranked.key] = linesOf(read.value.piles)
-      files[ranked.key] = { name: file.name, spoiled, account: [...warnings, ...account] }
+      files[ranked.key] = {
+        name: file.name,
+        spoiled,
+        account: [...warnings, ...account],
+        faults: faults?.map((fault) => translate(fault, texts.tag)),
+      }
     } else refused[fileKey(ranked)] = texts.paperTotals.fileRefused({ reason: errorText(texts, read.error) })
   }
   return { refused, piles, files }

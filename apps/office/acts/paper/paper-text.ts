@@ -9,6 +9,7 @@ import {
   agreedTotals,
   applies,
   awaitsCount,
+  budgetsOf,
   type ElectionRecord,
   isCancelledAfterCount,
   isDecryptingOrTallied,
@@ -22,6 +23,8 @@ import {
 import { toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
 import { FOR_PERSON } from '../../base/format/wording.ts'
+import { shownPaperCounts } from '../../counting/ballots/paper-figures.ts'
+import { projectsInPile } from '../../counting/ballots/paper-projects.ts'
 import { namesOf } from '../../network/party-names.ts'
 import {
   statedTotals,
@@ -46,10 +49,10 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
     withdrawn: withdrawnOnPaper(record),
     leftOut: (paper?.leftOut ?? 0) - (record.changes?.leftOut ?? 0),
     ...opening,
-    ...(totals && totalsView(totals)),
+    ...(totals && totalsView(record, totals)),
     stated: stated.flatMap(({ registrar, number, totals }) => {
       const fate = totalsOutcome(record, { registrar, totals })
-      return totals ? { registrar: registrars[registrar], number, ...totalsView(totals), fate } : []
+      return totals ? { registrar: registrars[registrar], number, ...totalsView(record, totals), fate } : []
     }),
     ...(hidden.length > 0 && { hidden }),
   }
@@ -62,13 +65,20 @@ function usesPaper(record: ElectionRecord, time: number): boolean {
   return tickets !== undefined || voters + statedTotals(record, time).length > 0
 }
 
-function totalsView({ ballots, counts, details }: PaperTotals): object {
+function totalsView(record: ElectionRecord, totals: PaperTotals): object {
+  const { ballots, details } = totals
+  const budgets = budgetsOf(record)
   const more = details && {
     weight: Number(details.weight),
     invalid: details.invalid.map(Number),
-    piles: details.numbers,
+    piles: details.numbers.map((piles, i) => {
+      const budget = budgets[i]
+      return budget
+        ? piles.map(({ numbers, count }) => ({ projects: projectsInPile(budget, numbers), count }))
+        : piles
+    }),
   }
-  return { ballots, result: toIntegers(counts), ...more }
+  return { ballots, result: toIntegers(shownPaperCounts(record, totals)), ...more }
 }
 
 /** Describes the votes on paper, if there are any. Requests that have expired by `time` are left out. */

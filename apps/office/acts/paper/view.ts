@@ -5,6 +5,7 @@ import { sortDescending } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   areSameTotals,
+  budgetsOf,
   type ElectionRecord,
   type PaperTotals,
   registrarsOf,
@@ -21,6 +22,7 @@ import {
   sheetOf,
   type TotalsRow,
 } from '../../counting/ballots/paper-figures.ts'
+import { numberProjects, sumPiles } from '../../counting/ballots/paper-projects.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
@@ -48,7 +50,10 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
               : { folded: say.totals.replaces, parts: [listTotals(plan.record, plan.replaced)] }),
         ]),
       ),
-      parts.some(({ record }) => record.draft.questions.some(isNumbers)) && say.totals.published,
+      parts.some(({ record }) => record.draft.questions.some(isNumbers)) &&
+        (parts.some(({ record }) => budgetsOf(record).some((budget) => budget && isNumbers(budget.question)))
+          ? say.paperBudgets.published
+          : say.totals.published),
     ],
     // Below the button, so that the clerk does not take these totals for the ones to sign.
     details: parts.map((plan) => plan.agreed && headed(plan, listAgreed(plan))),
@@ -67,17 +72,30 @@ export function viewTotals({ parts }: JointTotalsPlan, viewer: Viewer, hasPapers
 export function listTotals(record: ElectionRecord, totals: PaperTotals): Part {
   const sheet = sheetOf(record)
   const figures = putBlankLast(sheet, listPaperFigures(sheet, totals))
-  const rowsOf = (question?: number): (readonly [Text, Text])[] =>
+  const rowsOf = (question?: number, kind?: TotalsRow['kind']): (readonly [Text, Text])[] =>
     figures
-      .filter((figure) => figure.question === question)
+      .filter((figure) => figure.question === question && (kind ?? figure.kind) === figure.kind)
       .map((figure) => [sayLabel(sheet, figure), sayFigure(sheet, figure, figure.value)])
 
-  return [
-    rowsOf().map((row) => joinTexts(row, ': ')),
-    sheet.questions.map(
-      ({ question }, i) => rowsOf(i).length > 0 && { table: [[question, say.totals.onPaper], ...rowsOf(i)] },
-    ),
-  ]
+  const tables = sheet.questions.map((asked, i): Part => {
+    const { question, budget } = asked
+    const head = [question, say.totals.onPaper]
+    if (budget === undefined || !isNumbers(asked))
+      return rowsOf(i).length > 0 && { table: [head, ...rowsOf(i)] }
+
+    // Nobody can check thousands of piles at a glance, so their sums come last.
+    const [blank, ...votes] = sumPiles(budget, totals.details?.numbers[i] ?? []).map(
+      (sum): Text =>
+        (_, { format }) =>
+          format.number(sum),
+    )
+    const sums = numberProjects(budget).map((name, project) => [name, votes[project]!])
+    return [
+      { folded: say.paperBudgets.piles, parts: [{ table: [head, ...rowsOf(i, 'pile')] }] },
+      { table: [head, ...sums, [say.totals.rows.blank, blank!], ...rowsOf(i, 'invalid')] },
+    ]
+  })
+  return [rowsOf().map((row) => joinTexts(row, ': ')), tables]
 }
 
 /** Lists the agreed totals, if they differ from this registrar's. */

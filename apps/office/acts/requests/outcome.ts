@@ -13,6 +13,7 @@ import {
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, toIntegers } from '../../base/format/text.ts'
+import { shownPaperCounts } from '../../counting/ballots/paper-figures.ts'
 import { nameOf } from '../../network/party-names.ts'
 import {
   type AnyRequested,
@@ -109,7 +110,7 @@ export function outcomeJson(outcome: AnyStatus, genesis: Names) {
   return {
     election: record.draft.uuid,
     request: idOf(outcome),
-    change: changeJson(request.change),
+    change: changeJson(request.change, record),
     reason: request.reason,
     expiresAt: isoTime(request.expiresAt),
     state,
@@ -119,13 +120,19 @@ export function outcomeJson(outcome: AnyStatus, genesis: Names) {
   }
 }
 
-function changeJson(change: WholeAct): { readonly kind: string; readonly [field: string]: unknown } {
+function changeJson(
+  change: WholeAct,
+  record: AnyRequested['record'],
+): { readonly kind: string; readonly [field: string]: unknown } {
   const { kind } = change
   if (kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
   if (kind === 'totals')
     return {
       kind,
-      ...(change.totals && { ballots: change.totals.ballots, result: toIntegers(change.totals.counts) }),
+      ...(change.totals && {
+        ballots: change.totals.ballots,
+        result: toIntegers(shownPaperCounts(record, change.totals)),
+      }),
     }
   if (kind === 'unstrike')
     return { kind, voters: change.voters.map(toHex), tickets: change.tickets.map(toHex) }

@@ -1,9 +1,11 @@
 /** Lists the single figures of paper totals, so that commands and desk show and compare the same ones. */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { collect, sortDescending, sumOf } from '../../../../core/base/index.ts'
+import { collect, sortDescending, sumBigInts, sumOf } from '../../../../core/base/index.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/index.ts'
 import {
   type AnyQuestion,
+  type Counts,
   choiceCount,
   choiceNames,
   isLists,
@@ -12,7 +14,10 @@ import {
 } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import {
+  budgetsOf,
+  decodePoints,
   type ElectionRecord,
+  findBudgetExcess,
   needsDetails,
   type PaperPile,
   type PaperTotals,
@@ -20,14 +25,19 @@ import {
   unbalancedQuestion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
+import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
+import { describeExcess, numberProjects, projectsInPile, sumPiles } from './paper-projects.ts'
+
+/** A question as clerks count it. The answers of a budget are its numbered projects, unless its ballots are packed. */
+export type SheetQuestion<Q = AnyQuestion> = Q & { readonly budget?: BudgetQuestion | undefined }
 
 /** Says which figures the paper totals of an election have. */
 export interface CountingSheet {
-  readonly questions: readonly AnyQuestion[]
+  readonly questions: readonly SheetQuestion[]
   /** Whether the totals have invalid ballots, rankings and grades. */
   readonly hasDetails: boolean
   readonly isWeighted: boolean
@@ -36,8 +46,13 @@ export interface CountingSheet {
 
 /** Returns the figures that registrars are asked for. */
 export function sheetOf(record: ElectionRecord): CountingSheet {
+  const budgets = budgetsOf(record)
   return {
-    questions: record.draft.questions,
+    questions: record.draft.questions.map((question, i) => {
+      const budget = budgets[i]
+      if (budget === undefined || isLists(question)) return question
+      return { ...question, budget, ...(!isNumbers(question) && { answers: numberProjects(budget) }) }
+    }),
     hasDetails: needsDetails(record) || record.draft.questions.some(isNumbers),
     isWeighted: record.roll?.isWeighted === true,
     weightScale: statedScale(record),
@@ -93,7 +108,7 @@ export type PaperFigure = TotalsRow & { readonly value: bigint | undefined }
 /** Returns every figure that a registrar signs with these totals. */
 export function listPaperFigures(sheet: CountingSheet, totals: PaperTotals): readonly PaperFigure[] {
   const { details } = totals
-  const valueAt = indexTotals(totals)
+  const valueAt = indexTotals(sheet, totals)
   const rows = listTotalsRows({ ...sheet, hasDetails: details !== undefined }, details?.numbers)
   return [...rows, ...listSealedRows(sheet, totals)].map((row) => ({ ...row, value: valueAt(row) }))
 }
@@ -109,20 +124,32 @@ export function comparePaperTotals(
 ): readonly FigureDifference[] {
   const details = collect([own, other], (totals) => totals.details)
   const piles = sheet.questions.map((_, i) => pilesOf(collect(details, ({ numbers }) => numbers[i])))
-  const ownAt = indexTotals(own)
-  const otherAt = indexTotals(other)
+  const ownAt = indexTotals(sheet, own)
+  const otherAt = indexTotals(sheet, other)
   return listTotalsRows({ ...sheet, hasDetails: details.length > 0 }, piles)
     .concat(listSealedRows(sheet, own, other))
     .map((row) => ({ ...row, value: ownAt(row), other: otherAt(row) }))
     .filter((row) => row.value !== row.other)
 }
 
-function indexTotals({
-  ballots,
-  counts,
-  details,
-  sealed,
-}: PaperTotals): (row: TotalsRow) => bigint | undefined {
+/** Returns the votes in the order of a result, with the projects of each budget in place of its encoded answers. */
+export function shownPaperCounts(record: ElectionRecord, totals: PaperTotals): Counts {
+  const budgets = budgetsOf(record)
+  return decodePoints(budgets, totals).counts.map((row, i) => {
+    const budget = budgets[i]
+    if (budget === undefined || !isNumbers(budget.question)) return row
+    return sumPiles(budget, totals.details?.numbers[i] ?? []).slice(budget.rule.ballot!.blank ? 0 : 1)
+  })
+}
+
+function indexTotals(
+  { questions }: CountingSheet,
+  totals: PaperTotals,
+): (row: TotalsRow) => bigint | undefined {
+  const { ballots, counts, details, sealed } = decodePoints(
+    questions.map(({ budget }) => budget),
+    totals,
+  )
   const piles = new Map<string, number>()
   for (const [question, row] of details?.numbers.entries() ?? [])
     for (const { numbers, count } of row) piles.set(pileKey(question, numbers), count)
@@ -152,7 +179,9 @@ export function labelParts({ questions }: CountingSheet, row: TotalsRow, texts: 
 
   const question = questions[row.question]!
   if (row.kind === 'votes') return [choiceLabels(question, words.blank)[row.choice]!]
-  if (row.kind === 'pile') return ballotParts(question as NumbersQuestion, row.numbers, words.blank)
+  if (row.kind === 'pile') return pileParts(question as NumbersQuestion, row.numbers, texts)
+  const { ballot } = question.budget?.rule ?? {}
+  if (ballot !== undefined) return [ballot.blank ? words.invalid : words.emptyOrInvalid]
   const canBeEmpty = isNumbers(question) || (!isLists(question) && (question.blank || question.min === 0))
   return [canBeEmpty ? words.invalid : words.emptyOrInvalid]
 }
@@ -170,6 +199,20 @@ export function choiceLabels(question: AnyQuestion, blank: string): readonly str
 export function kindOf(question: NumbersQuestion): BallotKind | undefined {
   const stated = statedMethod(question)
   return stated && KINDS[stated.method]
+}
+
+/** Describes the ballots of a pile. Those of a budget have the numbers of their projects. */
+export function pileParts(
+  question: SheetQuestion<NumbersQuestion>,
+  numbers: readonly number[],
+  texts: Texts,
+): readonly string[] {
+  const { blank, invalid } = texts.totals.rows
+  if (question.budget === undefined) return ballotParts(question, numbers, blank)
+  const projects = projectsInPile(question.budget, numbers)
+  return [
+    projects?.length ? texts.paperBudgets.pile({ numbers: projects.join(' ') }) : projects ? blank : invalid,
+  ]
 }
 
 /** Describes a ballot by the answers' names, such as `1. Ben` and `2. Ada`, or `Ada: Good`. */
@@ -206,15 +249,27 @@ export function findImbalance(
   const { questions } = record.draft
   const { weight, numbers } = details
   const invalid = questions.map((asked, i) => (isNumbers(asked) && !hasPiles ? weight : details.invalid[i]!))
-  const index = unbalancedQuestion(questions, { ...totals, details: { weight, invalid, numbers } })
+  const budgets = budgetsOf(record)
+  const typed = decodePoints(budgets, totals)
+  const excess = findBudgetExcess(budgets, typed)
+  const index =
+    excess?.question ?? unbalancedQuestion(questions, { ...totals, details: { weight, invalid, numbers } })
   if (index === undefined) return undefined
 
   const asked = questions[index]!
   const text = (votes: bigint | number): string => votesText(votes, statedScale(record))
-  const row = isNumbers(asked) ? [countPiledBallots(numbers[index]!)] : totals.counts[index]!
-  const votes = row.map(text).join(isLists(asked) ? ', ' : ' + ')
+  const row = typed.counts[index]!
+  const terms = isNumbers(asked)
+    ? [countPiledBallots(numbers[index]!)]
+    : budgets[index]
+      ? [sumBigInts(row)]
+      : row
+  const votes = terms.map(text).join(isLists(asked) ? ', ' : ' + ')
   const figures = { votes, invalid: text(invalid[index]!), whole: text(weight) }
-  const message: Problem['message'] = (t) => `${oneLine(asked.question)} ${t.totals.imbalance(figures)}`
+  const words = excess
+    ? describeExcess(budgets[index]!, excess, statedScale(record))
+    : say.totals.imbalance(figures)
+  const message: Problem['message'] = (t) => `${oneLine(asked.question)} ${words(t)}`
   return { code: 'unbalanced', field: ['counts', index], message }
 }
 

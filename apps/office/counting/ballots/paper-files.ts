@@ -9,11 +9,14 @@ import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
 import { type CodedError, ok, type Result, refuse, without } from '../../../../core/base/index.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/index.ts'
 import { choiceCount, isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import {
+  budgetsOf,
   companionOf,
   type ElectionRecord,
+  encodePoints,
   maxPaperPiles,
   needsDetails,
   type PaperPile,
@@ -22,20 +25,21 @@ import {
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
-import { say, type TranslatableMessage } from '../../base/diagnostics/message.ts'
+import { say, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import { problemLine } from '../../base/diagnostics/problem.ts'
 import { type RefusalData, refusal } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { count, oneLine } from '../../base/format/text.ts'
-import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
+import { ARCHIVE_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../base/limits.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { readStructured } from '../../importing/tables/yaml-or-json.ts'
 import { totalIn } from '../../importing/voters/weights.ts'
 import { readKnownBallots } from './known.ts'
 import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
 import { choiceLabels, countPiledBallots, findImbalance, sheetOf } from './paper-figures.ts'
+import { describeFaulty, readProjectBallots } from './paper-projects.ts'
 
 /** The content of a count file. */
 export interface PaperCountFile extends Pick<PaperTotals, 'ballots' | 'counts'> {
@@ -104,6 +108,8 @@ export interface PaperRankings {
   /** Says in English how the file was read, and what was left out. */
   readonly account: readonly string[]
   readonly warnings: readonly string[]
+  /** Names the ballots that break the rule of a budget. */
+  readonly faults?: readonly TranslatableMessage[]
 }
 
 /** Maximum number that a ballot can give an answer, because the ledger has one byte for it. */
@@ -115,6 +121,31 @@ export function readPaperRankings(
   record: Pick<ElectionRecord, 'draft' | 'companion' | 'changes'>,
   index: number,
   mapping?: BallotMapping,
+): Result<PaperRankings, RefusalData<string>> {
+  const question = record.draft.questions[index] as NumbersQuestion
+  const budget = budgetsOf(record)[index]
+  const read = budget ? readBudgetPiles(bytes, budget) : readRankedPiles(bytes, record, index, mapping)
+  const most = maxPaperPiles(question)
+  if (!read.ok || read.value.piles.length <= most) return read
+  return refusal(
+    'totals-invalid',
+    say.rankings.tooMany({ count: String(read.value.piles.length), most: String(most) }),
+  )
+}
+
+function readBudgetPiles(
+  bytes: Uint8Array,
+  budget: BudgetQuestion,
+): Result<PaperRankings, RefusalData<string>> {
+  const read = readProjectBallots(bytes, budget)
+  if (!read.ok) return read
+  const { piles, faulty, account } = read.value
+  const faults = describeFaulty(faulty, PAPER_DIFFERENCES_MAX)
+  return ok({ piles: pilesOf(piles), spoiled: faulty.length, account, warnings: [], faults })
+}
+
+function readRankedPiles(
+  ...[bytes, record, index, mapping]: Parameters<typeof readPaperRankings>
 ): Result<PaperRankings, RefusalData<string>> {
   const question = record.draft.questions[index] as NumbersQuestion
   // Schulze's method takes any numbers as they are, so it serves a question without a method.
@@ -141,13 +172,6 @@ export function readPaperRankings(
   const wrong = piles.flatMap(({ numbers }) => numbers).find((number) => number > PAPER_NUMBER_MAX)
   if (wrong !== undefined)
     return refusal('totals-invalid', say.rankings.tooHigh({ number: String(wrong), most: PAPER_NUMBER_MAX }))
-
-  const most = maxPaperPiles(question)
-  if (piles.length > most)
-    return refusal(
-      'totals-invalid',
-      say.rankings.tooMany({ count: String(piles.length), most: String(most) }),
-    )
 
   return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(withoutOptions) })
 }
@@ -207,6 +231,8 @@ export async function loadTotalsDetails(
   for (const i of record.draft.questions.keys()) {
     const name = rankings[i + 1]
     const mapped = mappings[i + 1]
+    if (mapped !== undefined && budgetsOf(record)[i])
+      fail(`question ${i + 1} is a budget, which takes no mapping; remove it`)
     const mapping =
       mapped === undefined ? undefined : await loadMapping(resolve(dirname(file), mapped), BALLOT_MAPPING)
     const read =
@@ -218,16 +244,19 @@ export async function loadTotalsDetails(
 
     const { piles = [], spoiled = 0 } = read ?? {}
     for (const line of read?.account ?? []) account.push(oneLine(`${name}: ${line}`))
-    for (const line of read?.warnings ?? []) reporter.warn(oneLine(`${name}: ${line}`))
+    for (const line of [...(read?.warnings ?? []), ...(read?.faults ?? []).map(textOf)])
+      reporter.warn(oneLine(`${name}: ${line}`))
 
     const inFile = countPiledBallots(piles) + spoiled
     const stated = countFile.invalid?.[i]
     if (inFile > ballots) fail(`"ballots" is ${ballots}, but ${name} has ${inFile}; count again`)
+    if (stated !== undefined && stated < spoiled)
+      fail(`"invalid" has ${stated}, but ${name} has ${count(spoiled, 'invalid ballot')}; include them`)
     invalid.push(BigInt(stated ?? spoiled))
     numbers.push(piles)
   }
 
-  const totals = { ballots, counts, details: { weight, invalid, numbers } }
+  const totals = encodePoints(budgetsOf(record), { ballots, counts, details: { weight, invalid, numbers } })
   const imbalance = findImbalance(record, totals, !isPlain)
   if (imbalance !== undefined) fail(`${problemLine(imbalance)} ${ADD_INVALID}`)
   return { totals: isPlain ? { ballots, counts } : totals, account }
@@ -236,9 +265,10 @@ export async function loadTotalsDetails(
 const ADD_INVALID = 'The field "invalid" is a list with their number for each question.'
 
 /** Describes the first list of counts that does not fit its question, and names the choices in their order. */
-function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionRecord): string | undefined {
-  if (counts.length !== draft.questions.length) return undefined
-  for (const [i, question] of draft.questions.entries()) {
+function describeWrongLength(counts: PaperTotals['counts'], record: ElectionRecord): string | undefined {
+  const { questions } = sheetOf(record)
+  if (counts.length !== questions.length) return undefined
+  for (const [i, question] of questions.entries()) {
     const given = counts[i]?.length ?? 0
     const needed = choiceCount(question)
     if (given === needed) continue

@@ -2,8 +2,11 @@
 import { present } from '../../../../core/base/index.ts'
 import {
   areSameTotals,
+  budgetsOf,
   countKnownPaper,
+  decodePoints,
   type ElectionRecord,
+  encodePoints,
   faultOfTotals,
   type PaperDetails,
   type PaperTotals,
@@ -20,13 +23,17 @@ export function subtractTotals(
   if (shapeOf(totals) !== shapeOf(base)) return undefined
 
   const ballots = totals.ballots - base.ballots
-  const counts = totals.counts.map((row, i) => row.map((votes, choice) => votes - base.counts[i]![choice]!))
+  const budgets = budgetsOf(record)
+  const before = decodePoints(budgets, base).counts
+  const counts = decodePoints(budgets, totals).counts.map((row, i) =>
+    row.map((votes, choice) => votes - before[i]![choice]!),
+  )
   const details = totals.details && subtractDetails(totals.details, base.details!)
   const piles = details?.numbers.flat().map(({ count }) => count) ?? []
   const figures = [ballots, ...counts.flat(), details?.weight ?? 0, ...(details?.invalid ?? []), ...piles]
   if (figures.some((figure) => figure < 0)) return undefined
 
-  const difference = { ballots, counts, ...present({ details }) }
+  const difference = encodePoints(budgets, { ballots, counts, ...present({ details }) })
   return faultOfTotals(record, difference) === undefined ? difference : undefined
 }
 

@@ -1,0 +1,93 @@
+/** Draws a budget's question on a ballot paper and on a counting sheet. Both number the projects as clerks type them. */
+
+import { costText } from '../../../../client/rules/index.ts'
+import { groupBy, tabulate } from '../../../../core/base/index.ts'
+import type { BudgetQuestion } from '../../../../core/election/budgets/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import { shownAnswers, shownQuestion } from '../../../../core/election/rules/index.ts'
+import type { ViewLocale, WordedQuestion } from '../../../office/acts/index.ts'
+import { type Html, html, listed, userText } from '../../../office/base/index.ts'
+import { block, list, type PageContent, paragraph, strong, subheading } from '../frame/components.ts'
+import { drawBallot } from '../frame/sheet.ts'
+import { numbersTable } from '../frame/view.ts'
+
+/** The number of empty lines for packed ballots on a counting sheet. */
+const BALLOT_LINES = 16
+
+/** Draws the projects under their first category, each with a box. */
+export function drawBudgetBallot(
+  budget: BudgetQuestion,
+  worded: WordedQuestion,
+  locale: ViewLocale,
+): PageContent {
+  const { ballot, categories = [] } = budget.rule
+  const projects = listProjects(budget, locale)
+  const groups = groupBy(projects, ({ inside }) => inside[0])
+  const lists = [...categories.map(({ name }) => name), undefined].map((name) => {
+    const items = groups
+      .get(name)
+      ?.map((project) => [drawProject(project, 1), html`<span>${project.cost}</span>`])
+    const title = name ?? (categories.length > 0 && locale.office.paperBudgets.others)
+    return items && [title && subheading(userText(title)), list(items, 'bullets')]
+  })
+
+  const instruction = paragraph(strong(locale.office.paperBudgets.mark({ kind: ballot?.kind ?? 'ticks' })))
+  return [drawRules(budget, worded, locale), block({ class: 'projects' }, [instruction, lists])]
+}
+
+/** Draws the projects by their numbers, with room for their votes. Packed ballots get empty lines instead. */
+export function drawBudgetSheet(
+  budget: BudgetQuestion,
+  worded: WordedQuestion,
+  locale: ViewLocale,
+  equalBallots: string,
+): PageContent {
+  const t = locale.office.paperBudgets
+  const isPacked = isNumbers(budget.question)
+  const boxes = isPacked ? [] : [t.tally, t.total({ kind: budget.rule.ballot?.kind ?? 'ticks' })]
+  const rows = listProjects(budget, locale).map((project) => [
+    drawProject(project, 0),
+    project.cost,
+    ...boxes.map(() => ''),
+  ])
+  const lines = [[equalBallots, t.numbers], ...tabulate(BALLOT_LINES, () => ['x', ''])]
+  return [
+    drawRules(budget, worded, locale),
+    isPacked && block({ class: 'packed' }, numbersTable(lines)),
+    block({ class: 'projects' }, numbersTable([[t.project, t.cost, ...boxes], ...rows])),
+  ]
+}
+
+function drawRules(
+  { question, rule }: BudgetQuestion,
+  worded: WordedQuestion,
+  { office }: ViewLocale,
+): PageContent {
+  const shown = shownQuestion(question, rule)
+  const values = { isRanked: rule.ballot?.kind === 'ranks', isBlankAllowed: 'blank' in shown && shown.blank }
+  const decision = [...worded.decision, office.paperBudgets.invalid(values)]
+  return drawBallot({ questions: [{ ...worded, answers: [], decision }] })
+}
+
+interface PrintedProject {
+  readonly number: number
+  readonly name: string
+  readonly cost: Html
+  /** The names of its categories. */
+  readonly inside: readonly string[]
+}
+
+function listProjects({ question, rule }: BudgetQuestion, locale: ViewLocale): readonly PrintedProject[] {
+  return shownAnswers(question, rule).map((name, i) => ({
+    number: i + 1,
+    name: String(name),
+    cost: userText(costText(i, rule, locale) ?? ''),
+    inside: (rule.categories ?? []).flatMap(({ name, projects }) => (projects.includes(i) ? name : [])),
+  }))
+}
+
+/** `headed` is the number of its categories that a heading names already. */
+function drawProject({ number, name, inside }: PrintedProject, headed: number): Html {
+  const categories = inside.length > headed ? html` <small>(${listed(inside.slice(headed))})</small>` : ''
+  return html`<b>${number}</b> <span>${userText(name)}${categories}</span>`
+}

@@ -1,0 +1,42 @@
+/** Builds closed budgets of each kind whose paper ballots wait to be counted. */
+import { tabulate } from '../../../core/base/index.ts'
+import { type BudgetQuestion, encodeMarks, type ProjectMarks } from '../../../core/election/budgets/index.ts'
+import { aBudget } from '../election/budgets.ts'
+import { aDraftWith } from '../ledger/companions.ts'
+import * as b from '../ledger/ledger-builders.ts'
+import { anAnyBallot } from '../ledger/mixing-builders.ts'
+import { soon } from './ending.ts'
+
+const GREEN = { name: 'Green', projects: [2, 3, 4] }
+
+/** The five projects cost 600, 400.01, 300, 200 and 100 EUR. */
+export const BUDGETS: Readonly<Record<'ticks' | 'points' | 'ranks' | 'approvals', BudgetQuestion>> = {
+  ticks: aBudget({ spending: { min: 300, max: 1000 }, categories: [{ ...GREEN, choices: { max: 2 } }] }),
+  points: aBudget({ categories: [GREEN] }, { kind: 'points', min: 3, max: 3, most: 3, blank: true }),
+  ranks: aBudget({}, { kind: 'ranks', min: 1, max: 3, values: [3, 2, 1], blank: true }),
+  approvals: aBudget({ spending: { max: 1000 } }, { kind: 'approvals', min: 1, max: 3 }),
+}
+
+/** Closes a budget in which ten voters are struck off, and three others have cast the marks `online`. */
+export function aPaperBudget(chain: b.TestChain, budget: BudgetQuestion, online?: ProjectMarks): string {
+  const terms = { ...soon(chain), questions: [budget.question] }
+  const draft = aDraftWith({ rules: { questions: [budget.rule] } }, terms)
+  const uuid = b.anOpenElection(chain, { voters: 13, draft })
+  if (online)
+    b.extend(
+      chain,
+      [10, 11, 12].map((voter) => b.cast(anAnyBallot(chain, uuid, voter, [encodeMarks(budget, online)]))),
+    )
+  for (const name of ['registrar 1', 'registrar 2'])
+    b.extend(chain, [
+      b.aStrike(
+        chain,
+        uuid,
+        name,
+        tabulate(10, (i) => i),
+      ),
+    ])
+  b.closeElection(chain, uuid)
+  while (b.recordOf(chain, uuid).phase === 'sorting') b.extend(chain, [])
+  return uuid
+}

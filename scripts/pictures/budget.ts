@@ -24,7 +24,7 @@ await runScene(async (studio) => {
   const first = await shoot()
 
   for (const project of [0, 3, 5]) await page.getByRole('checkbox', { name: PROJECTS[project]! }).check()
-  await page.getByRole('searchbox').fill('cycle lane')
+  await page.getByRole('searchbox').fill('cycle lakowa')
   const search = await shoot()
 
   await page.getByRole('searchbox').fill('fifty river')

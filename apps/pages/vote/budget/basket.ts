@@ -38,7 +38,8 @@ export function drawChosen(
 export function drawBasket(view: BudgetView): LivePart<HTMLElement> {
   const { session, budget, words } = view
   const { texts } = words
-  const [meter, balance, count] = [span(), element('b'), span()]
+  const [balance, count] = [element('b'), span()]
+  const meter = element('progress', { class: 'meter', value: 0, 'aria-hidden': 'true' })
   const list = element('div', { id: 'chosen', hidden: true })
   const lack = element('p', { id: 'lack', class: 'mistake', tabindex: -1, hidden: true })
 
@@ -67,7 +68,7 @@ export function drawBasket(view: BudgetView): LivePart<HTMLElement> {
   const basket = element(
     'section',
     { class: 'basket', 'aria-label': texts.basket, onkeydown },
-    element('div', { class: 'meter' }, meter),
+    meter,
     toggle,
     list,
     lack,
@@ -90,7 +91,7 @@ export function drawBasket(view: BudgetView): LivePart<HTMLElement> {
       const hasMax = findSpendingLimit(budget) !== undefined && max < budget.question.answers.length
       balance.textContent = isBlank ? session.texts().blankVote : text
       count.textContent = texts.chosen({ count: answers.length, max, hasMax })
-      meter.style.inlineSize = `${100 * (used ?? 0)}%`
+      meter.value = used ?? 0
 
       lack.textContent = isBlank ? '' : joinSentences(listFaults(budget, choice).map(words.fault))
       lack.hidden ||= lack.textContent === ''

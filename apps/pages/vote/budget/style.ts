@@ -24,7 +24,7 @@ form:has(.basket) > fieldset > .panel { font-size: 0.875rem }
 #found:focus, #lack:focus { outline: none }
 
 .projects { display: grid; grid-template-columns: minmax(0, 1fr); gap: 0.875rem; align-content: start; margin-block-end: 1rem }
-.projects.is-filtered { min-block-size: calc(100vh - 16rem) }
+.projects.is-filtered { min-block-size: calc(100vh - 12rem) }
 .project { overflow: hidden; border: 2px solid var(--line); border-radius: 0.75rem }
 .project.is-chosen { border-color: var(--accent); background: var(--soft); box-shadow: 0 0 0 1px var(--accent) }
 .project:has(.choice > :focus-visible) { outline: 3px solid var(--ink); outline-offset: 3px }
@@ -68,8 +68,10 @@ form:has(.basket) > fieldset > .panel { font-size: 0.875rem }
   margin: 1rem calc(-1 * var(--edge)) 0; padding: 0 var(--edge) 0.625rem; background: var(--paper);
   box-shadow: 0 -0.25rem 1rem #0003 }
 .meter, #chosen, #lack { flex: 1 0 100%; min-inline-size: 0; order: -1 }
-.meter { margin: 0 calc(-1 * var(--edge)) 0.625rem; background: var(--line) }
-.meter > span { display: block; block-size: 0.375rem; background: var(--accent); forced-color-adjust: none }
+.meter { block-size: 0.375rem; margin: 0 calc(-1 * var(--edge)) 0.625rem; border: 0; background: var(--line); appearance: none }
+.meter::-webkit-progress-bar { background: none }
+.meter::-webkit-progress-value { background: var(--accent) }
+.meter::-moz-progress-bar { background: var(--accent) }
 #basket { flex: 1 1 0; display: flex; gap: 0.5rem; align-items: center; padding: 0; border: 0; line-height: 1.25; text-align: start;
   color: var(--ink); background: none }
 #basket b { display: block; font-weight: 700 }

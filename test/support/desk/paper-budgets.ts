@@ -1,9 +1,11 @@
 /** Builds closed budgets of each kind whose paper ballots wait to be counted. */
 import { tabulate } from '../../../core/base/index.ts'
 import { type BudgetQuestion, encodeMarks, type ProjectMarks } from '../../../core/election/budgets/index.ts'
+import { isNumbers } from '../../../core/election/index.ts'
+import type { Transaction } from '../../../core/ledger/index.ts'
 import { aBudget } from '../election/budgets.ts'
-import { aDraftWith } from '../ledger/companions.ts'
 import * as b from '../ledger/ledger-builders.ts'
+import { aBudgetDraft, aLimitedBallot } from '../ledger/limited-election.ts'
 import { anAnyBallot } from '../ledger/mixing-builders.ts'
 import { soon } from './ending.ts'
 
@@ -19,14 +21,15 @@ export const BUDGETS: Readonly<Record<'ticks' | 'points' | 'ranks' | 'approvals'
 
 /** Closes a budget in which ten voters are struck off, and three others have cast the marks `online`. */
 export function aPaperBudget(chain: b.TestChain, budget: BudgetQuestion, online?: ProjectMarks): string {
-  const terms = { ...soon(chain), questions: [budget.question] }
-  const draft = aDraftWith({ rules: { questions: [budget.rule] } }, terms)
+  const draft = aBudgetDraft([budget], soon(chain))
   const uuid = b.anOpenElection(chain, { voters: 13, draft })
-  if (online)
-    b.extend(
-      chain,
-      [10, 11, 12].map((voter) => b.cast(anAnyBallot(chain, uuid, voter, [encodeMarks(budget, online)]))),
-    )
+  const vote = (voter: number): Transaction => {
+    const answers = [encodeMarks(budget, online!)]
+    return isNumbers(budget.question)
+      ? b.cast(anAnyBallot(chain, uuid, voter, answers))
+      : aLimitedBallot(chain, uuid, voter, answers).honest()
+  }
+  if (online) b.extend(chain, [10, 11, 12].map(vote))
   for (const name of ['registrar 1', 'registrar 2'])
     b.extend(chain, [
       b.aStrike(

@@ -23,10 +23,15 @@ export function toCents(amount: number): bigint {
 }
 
 /** Lists the limits on the chosen or ranked projects, apart from their number. */
-export const listProjectLimits: (rule: BudgetRule) => readonly ProjectLimit[] =
-  /* @__PURE__ */ memoize(buildLimits)
+export const listProjectLimits: (
+  rule: Pick<BudgetRule, 'costs' | 'spending' | 'categories'>,
+) => readonly ProjectLimit[] = /* @__PURE__ */ memoize(buildLimits)
 
-function buildLimits({ costs, spending, categories = [] }: BudgetRule): readonly ProjectLimit[] {
+function buildLimits({
+  costs,
+  spending,
+  categories = [],
+}: Pick<BudgetRule, 'costs' | 'spending' | 'categories'>): readonly ProjectLimit[] {
   const build = (
     kind: ProjectLimit['kind'],
     range: BallotRange | undefined,

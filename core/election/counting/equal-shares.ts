@@ -8,89 +8,108 @@
  *
  * This leaves money unspent. The completion "Add1" therefore raises the share to the next whole unit of the
  * currency, counts again, and repeats. The last count before the first one that overspends is the result.
- * All arithmetic is exact. A ballot that is blank or has only withdrawn projects gets no share.
+ * Each count is exact, and Add1 passes over a share only if share-bounds.ts shows that it cannot overspend.
+ *
+ * Add1 always ends. After `MAX_ADD1_TRIES`, it searches by halving for a share that fits while the next one does
+ * not. That share may not be the first such share, so the outcome says so.
  */
 
-import { sumBigInts, sumOf } from '../../base/index.ts'
-import { type BallotGroup, remainingAnswers } from './ballots.ts'
+import { sumOf } from '../../base/index.ts'
 import { compareFractions } from './fraction.ts'
-import { tieOrderOf } from './ties.ts'
-import type { BrokenTie, Fraction, MethodSettings } from './types.ts'
+import { MAX_ADD1_TRIES } from './limits.ts'
+import {
+  type ApprovalBallot,
+  boundWinners,
+  fitsBudget,
+  type SharesElection,
+  type SharesProject,
+} from './share-bounds.ts'
+import type { Fraction } from './types.ts'
 
-/** The projects that a ballot approves, each once. */
-export type ApprovalBallot = readonly number[]
+/** Chooses the project that goes first among some with the same rate, cost and votes. */
+type ChooseFirst = (tied: readonly number[]) => number
 
-/** All amounts are integers, for example cents. */
-export interface SharesSettings extends Pick<MethodSettings, 'tieOrder' | 'withdrawn'> {
-  readonly amount: number
-  readonly costs: readonly number[]
-  /** A project with fewer votes is not funded, but its supporters keep their shares. The default is 1. */
-  readonly minimumVotes?: number
-  /** The step by which Add1 raises each share. Without it, the ballots are counted once. */
-  readonly raise?: number
-  /** Maximum number of times that the count looks at a project or at a voter's money. */
-  readonly stepsMax: number
-}
-
-export interface SharesOutcome {
+/** One count. */
+interface Spending {
   readonly funded: readonly number[]
+  /** For each funded project, the most that one supporter paid, rounded. */
+  readonly prices: readonly number[]
   /** Each voter's share. Missing if there was nothing to decide. */
   readonly share?: Fraction
-  /** The ties that `tieOrder` decided. */
-  readonly ties: readonly BrokenTie[]
+  /** The ties for a turn. */
+  readonly turns: readonly { readonly answers: readonly number[]; readonly chosen: readonly number[] }[]
 }
 
-/** The voters with identical ballots. Each of them has `money` left, in the current unit of the count. */
-interface Voters {
-  readonly count: bigint
-  money: bigint
+export interface SharesOutcome extends Spending {
+  readonly isBisected?: true
+  /** The number of counts and sweeps, times the size of the election. */
+  readonly work: number
 }
 
-interface Project {
-  readonly number: number
-  readonly cost: bigint
-  readonly votes: bigint
-  readonly supporters: readonly Voters[]
+/** What a project's supporters had, what they had left at its turn or at the end, and what each winner took. */
+export interface SupportersAccount {
+  readonly had: bigint
+  readonly left: bigint
+  readonly paid: readonly (readonly [number, bigint])[]
 }
 
 /** A project that its supporters can afford. Each of them pays at most the part `rate` of its cost. */
 interface Bid {
-  readonly project: Project
+  readonly project: SharesProject
   readonly rate: Fraction
   /** The same payment as money, in the unit that the count had when the bid was made. */
   readonly price: Fraction
 }
 
-interface Count {
-  readonly voters: readonly Voters[]
-  /** The projects that have enough votes and fit the whole budget, in the order in which they win ties. */
-  readonly projects: readonly Project[]
-  stepsLeft: number
+/** The money of one voter in each group, as numerators over `unit`. */
+interface Wallets {
+  readonly sizes: readonly number[]
+  money: bigint[]
+  unit: bigint
 }
 
-/** Funds projects by Equal Shares. Blank ballots get no share. Undefined if the count exceeds `stepsMax`. */
+/** Funds projects by Equal Shares. */
 export function countEqualShares(
-  ballots: readonly ApprovalBallot[],
-  settings: SharesSettings,
-): SharesOutcome | undefined {
-  const { amount, costs, raise } = settings
-  const count = prepareCount(ballots, settings)
-  const eligible = count.projects.map(({ number }) => number)
-  const fits = (projects: readonly number[]): boolean =>
-    sumOf(projects, (project) => costs[project]!) <= amount
+  election: SharesElection,
+  chooseFirst: ChooseFirst,
+  maxTries: number = MAX_ADD1_TRIES,
+): SharesOutcome {
+  const { amount, raise, projects } = election
+  const size = sumOf(projects, ({ supporters }) => supporters.length + projects.length)
+  const eligible = projects.toSorted(compareTied).map(({ number }) => number)
   // If all projects fit together, no count of Add1 would ever overspend.
-  if (eligible.length === 0 || (raise !== undefined && fits(eligible))) return { funded: eligible, ties: [] }
+  if (eligible.length === 0 || (raise !== undefined && fitsBudget(election, eligible)))
+    return { funded: eligible, prices: [], turns: [], work: size }
 
-  const people = countPeople(count.voters)
-  let outcome = spendShares(count, { numerator: BigInt(amount), denominator: people })
-  if (raise === undefined) return outcome
+  const start = { numerator: amount, denominator: BigInt(election.people) }
+  if (raise === undefined) return { ...spendShares(election, start, chooseFirst), work: size }
 
-  for (let raises = BigInt(amount) / people / BigInt(raise) + 1n; outcome !== undefined; raises++) {
-    const next = spendShares(count, { numerator: raises * BigInt(raise), denominator: 1n })
-    if (next !== undefined && !fits(next.funded)) break
-    outcome = next
+  const first = amount / start.denominator / raise
+  const shareAfter = (raises: bigint): Fraction =>
+    raises === 0n ? start : { numerator: (first + raises) * raise, denominator: 1n }
+  const fits = (raises: bigint): boolean =>
+    fitsBudget(election, spendShares(election, shareAfter(raises), chooseFirst).funded)
+
+  let [done, width, tries] = [0n, 1n, 0]
+  for (; tries < maxTries; tries++) {
+    const range = [
+      Number(shareAfter(done + 1n).numerator),
+      Number(shareAfter(done + width).numerator),
+    ] as const
+    if (fitsBudget(election, boundWinners(election, range).possible))
+      [done, width] = [done + width, 2n * width]
+    else if (width > 1n) width = (width + 3n) / 4n
+    else if (fits(done + 1n)) done++
+    else break
   }
-  return outcome
+
+  const isBisected = tries === maxTries
+  if (isBisected) {
+    for (width = 1n; fits(done + width); width *= 2n) done += width
+    for (width /= 2n; width > 0n; width /= 2n) if (fits(done + width)) done += width
+  }
+  const spending = spendShares(election, shareAfter(done), chooseFirst)
+  return { ...spending, ...(isBisected && { isBisected }), work: size * (tries + 2) }
 }
 
 /** Counts the ballots that approve more projects of `funding` than of `rival`. */
@@ -99,117 +118,130 @@ export function countPreferring(
   funding: readonly number[],
   rival: readonly number[],
 ): number {
-  const approved = (ballot: ApprovalBallot, funded: readonly number[]): number =>
-    ballot.filter((project) => funded.includes(project)).length
-  return ballots.filter((ballot) => approved(ballot, funding) > approved(ballot, rival)).length
+  const [own, other] = [new Set(funding), new Set(rival)]
+  const gain = (project: number): number => Number(own.has(project)) - Number(other.has(project))
+  return ballots.filter((ballot) => sumOf(ballot, gain) > 0).length
 }
 
-function prepareCount(ballots: readonly ApprovalBallot[], settings: SharesSettings): Count {
-  const { amount, costs, minimumVotes = 1, stepsMax } = settings
-  const question = { ...settings, answers: costs.length }
-  const remaining = new Set(remainingAnswers(question))
+/** Says where the money of each project's supporters went. The amounts are rounded, and decide nothing. */
+export function traceSupporters(
+  { sizes, projects }: SharesElection,
+  { share, funded, prices }: SharesOutcome,
+): ReadonlyMap<number, SupportersAccount> {
+  const accounts = new Map<number, SupportersAccount>()
+  if (share === undefined) return accounts
+  const start = Number(share.numerator) / Number(share.denominator)
+  const money = sizes.map(() => start)
+  const payments = new Map(projects.map((project) => [project, [] as (readonly [number, bigint])[]]))
+  const addUp = ({ supporters }: SharesProject, amounts: readonly number[]): bigint =>
+    BigInt(Math.round(sumOf(supporters, (group) => sizes[group]! * amounts[group]!)))
 
-  const groups = new Map<string, BallotGroup<ApprovalBallot>>()
-  for (const ballot of ballots) {
-    const content = ballot.filter((project) => remaining.has(project)).sort((a, b) => a - b)
-    const key = content.join()
-    if (content.length > 0) groups.set(key, { content, count: (groups.get(key)?.count ?? 0) + 1 })
+  const close = (project: SharesProject): void => {
+    const { number, cost, votes } = project
+    const rounded = addUp(project, money)
+    // Rounding must not contradict the count.
+    const edge = funded.includes(number) ? cost : cost - 1n
+    const left = funded.includes(number) === rounded >= cost ? rounded : edge
+    const paid = payments.get(project)!.filter(([, amount]) => amount > 0n)
+    accounts.set(number, {
+      had: BigInt(Math.round(start * votes)),
+      left,
+      paid: paid.sort((a, b) => Number(b[1] - a[1])),
+    })
+    payments.delete(project)
   }
 
-  const supportersOf = costs.map((): Voters[] => [])
-  const voters = [...groups.values()].map(({ content, count }) => {
-    const group = { count: BigInt(count), money: 0n }
-    for (const project of content) supportersOf[project]!.push(group)
-    return group
-  })
-
-  const projects = tieOrderOf(question)
-    .map((number) => {
-      const supporters = supportersOf[number]!
-      return { number, cost: BigInt(costs[number]!), votes: countPeople(supporters), supporters }
-    })
-    .filter(({ cost, votes }) => votes > 0n && votes >= minimumVotes && cost <= amount)
-    .sort(compareTied)
-  return { voters, projects, stepsLeft: stepsMax }
+  for (const [i, number] of funded.entries()) {
+    const winner = projects.find((project) => project.number === number)!
+    close(winner)
+    const taken = sizes.map(() => 0)
+    for (const group of winner.supporters) {
+      taken[group] = Math.min(money[group]!, prices[i]!)
+      money[group]! -= taken[group]
+    }
+    for (const [project, paid] of payments) paid.push([number, addUp(project, taken)])
+  }
+  for (const project of payments.keys()) close(project)
+  return accounts
 }
 
-function compareTied(a: Project, b: Project): number {
-  return Number(a.cost - b.cost) || Number(b.votes - a.votes)
+function compareTied(a: SharesProject, b: SharesProject): number {
+  return Number(a.cost - b.cost) || b.votes - a.votes
 }
 
-/** Counts once, with the given share for each voter. Undefined if the count has no steps left. */
-function spendShares(count: Count, share: Fraction): SharesOutcome | undefined {
-  // All money is a numerator over this common denominator.
-  let unit = share.denominator
-  for (const group of count.voters) group.money = share.numerator
+/** Counts once, with the given share for each voter. */
+function spendShares(
+  { sizes, projects }: SharesElection,
+  share: Fraction,
+  chooseFirst: ChooseFirst,
+): Spending {
+  const wallets: Wallets = { sizes, money: sizes.map(() => share.numerator), unit: share.denominator }
+  const free = projects.filter(({ cost }) => cost === 0n).sort(compareTied)
+  const funded = free.map(({ number }) => number)
+  const prices = free.map(() => 0)
+  const open = projects.filter(({ cost }) => cost > 0n)
+  const rates = new Map(
+    open.map((project) => [project, { numerator: 1n, denominator: BigInt(project.votes) }]),
+  )
+  const turns: Spending['turns'][number][] = []
 
-  const funded = count.projects.filter(({ cost }) => cost === 0n).map(({ number }) => number)
-  const open = count.projects.filter(({ cost }) => cost > 0n)
-  const rates = new Map(open.map((project) => [project, { numerator: 1n, denominator: project.votes }]))
-  const ties: BrokenTie[] = []
+  for (;;) {
+    const bids = findBestBids(wallets, rates)
+    if (bids.length === 0) return { funded, prices, share, turns }
+    const answers = bids.map(({ project }) => project.number)
+    const first = answers.length > 1 ? chooseFirst(answers) : answers[0]!
+    if (answers.length > 1) turns.push({ answers, chosen: [first] })
 
-  while (count.stepsLeft >= 0) {
-    count.stepsLeft -= count.voters.length + count.projects.length
-    const bids = findBestBids(count, rates, unit)
-    if (bids.length === 0) return { funded, share, ties }
-    const { project, price } = bids[0]!
-    const answers = bids
-      .filter((bid) => compareTied(bid.project, project) === 0)
-      .map((bid) => bid.project.number)
-    if (answers.length > 1) ties.push({ answers, chosen: [project.number], about: 'turn', by: 'order' })
-
-    unit *= price.denominator
-    for (const group of count.voters) group.money *= price.denominator
+    const { project, price } = bids[answers.indexOf(first)]!
+    wallets.unit *= price.denominator
+    const money = wallets.money.map((own) => own * price.denominator)
     for (const group of project.supporters)
-      group.money = group.money > price.numerator ? group.money - price.numerator : 0n
-    funded.push(project.number)
+      money[group] = money[group]! > price.numerator ? money[group]! - price.numerator : 0n
+    wallets.money = money
+    funded.push(first)
+    prices.push(Number((price.numerator << 64n) / wallets.unit) / Number(1n << 64n))
     rates.delete(project)
   }
-  return undefined
 }
 
 /**
- * Finds the bids with the lowest rate, in the order for ties. `rates` has the last known rate of each open
- * project, and is updated. A rate can only rise, so most projects need no new bid.
+ * Finds the bids with the lowest rate, and among them with the lowest cost and the most votes. `rates` has the last
+ * known rate of each open project, and is updated. A rate can only rise, so most projects need no new bid.
  */
-function findBestBids(count: Count, rates: Map<Project, Fraction>, unit: bigint): readonly Bid[] {
+function findBestBids(wallets: Wallets, rates: Map<SharesProject, Fraction>): readonly Bid[] {
   let best: Bid[] = []
-  const versusBest = (rate: Fraction): number => (best[0] ? compareFractions(rate, best[0].rate) : -1)
   for (const [project, lastRate] of [...rates].sort(([, a], [, b]) => compareFractions(a, b))) {
-    if (versusBest(lastRate) > 0) break
-    const bid = computeBid(count, project, unit)
+    if (best[0] && compareFractions(lastRate, best[0].rate) > 0) break
+    const bid = computeBid(wallets, project)
     if (bid === undefined) {
       rates.delete(project)
       continue
     }
     rates.set(project, bid.rate)
-    if (versusBest(bid.rate) < 0) best = [bid]
-    else if (versusBest(bid.rate) === 0) best.push(bid)
+    const order = best[0]
+      ? compareFractions(bid.rate, best[0].rate) || compareTied(project, best[0].project)
+      : -1
+    if (order < 0) best = [bid]
+    else if (order === 0) best.push(bid)
   }
 
-  return best.sort((a, b) => count.projects.indexOf(a.project) - count.projects.indexOf(b.project))
+  return best.sort((a, b) => a.project.number - b.project.number)
 }
 
 /** Divides a project's cost among its supporters. Undefined if they cannot afford it. */
-function computeBid(count: Count, project: Project, unit: bigint): Bid | undefined {
+function computeBid({ sizes, money, unit }: Wallets, project: SharesProject): Bid | undefined {
   const cost = project.cost * unit
-  let unpaid = cost
-  let payers = project.supporters
-  while (payers.length > 0) {
-    count.stepsLeft -= payers.length
-    const people = countPeople(payers)
+  let [unpaid, people, payers] = [cost, BigInt(project.votes), project.supporters]
+  while (people > 0n) {
     const enough = (unpaid + people - 1n) / people
-    const short = payers.filter(({ money }) => money < enough)
+    const short = payers.filter((group) => money[group]! < enough)
     if (short.length === 0) {
       const price = { numerator: unpaid, denominator: people }
       return { project, price, rate: { numerator: unpaid, denominator: people * cost } }
     }
-    for (const group of short) unpaid -= group.count * group.money
-    payers = payers.filter(({ money }) => money >= enough)
+    for (const group of short) unpaid -= BigInt(sizes[group]!) * money[group]!
+    people -= BigInt(sumOf(short, (group) => sizes[group]!))
+    payers = payers.filter((group) => money[group]! >= enough)
   }
   return undefined
-}
-
-function countPeople(voters: readonly Voters[]): bigint {
-  return sumBigInts(voters, ({ count }) => count)
 }

@@ -13,11 +13,10 @@ export {
 } from './count.ts'
 export { type DecisiveTie, findDecisiveTie } from './decisive-tie.ts'
 export {
-  type ApprovalBallot,
   countEqualShares,
   countPreferring,
   type SharesOutcome,
-  type SharesSettings,
+  traceSupporters,
 } from './equal-shares.ts'
 export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export type { GradeSettings, GradesOutcome } from './majority-judgment.ts'
@@ -25,6 +24,13 @@ export { testMargin } from './margins.ts'
 export type { PointsOutcome, ScoreSettings } from './points.ts'
 export { listPreferences, MISTAKES, type MistakeRule } from './preferences.ts'
 export type { DefeatStrength, PairsOutcome } from './schulze.ts'
+export {
+  type ApprovalBallot,
+  findFirmShares,
+  groupApprovals,
+  type SharesElection,
+  type SharesSettings,
+} from './share-bounds.ts'
 export type { StvSettings } from './stv.ts'
 export type { CountRound, RoundsOutcome, VoteTransfer } from './transfers.ts'
 export type * from './types.ts'

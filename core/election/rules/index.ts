@@ -12,7 +12,7 @@ export * from './companion.ts'
 export * from './limits.ts'
 export * from './money.ts'
 export { parseRules } from './parse.ts'
-export { CITY_FIELDS, requireCurrency } from './parse-budget.ts'
+export { CITY_FIELDS, findFundingConflict, requireCurrency } from './parse-budget.ts'
 export {
   type ClosingRange,
   type ElectionSeries,

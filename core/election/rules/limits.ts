@@ -18,6 +18,8 @@ export const MAX_PROJECT_GROUPS = 64
 export const MAX_PROVED_LIMITS = 64
 /** Maximum number of digits in all these limits. A limit of a million, with costs in cents, has 27. */
 export const MAX_LIMIT_DIGITS = 512
+/** Maximum percentage of all votes that a rule can ask of a project. */
+export const MAX_SUPPORT_PERCENT = 50
 /** Maximum length of a project's name in UTF-16 units. */
 export const MAX_PROJECT_NAME_LENGTH = 512
 /** Maximum length of a budget's currency, such as `EUR` or `zł`. It is too short to hold a sentence. */

@@ -4,7 +4,7 @@ import { MAX_NUMBERS } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import { buildBudgetQuestion } from './budget-question.ts'
 import * as limits from './limits.ts'
-import { hasCents } from './money.ts'
+import { costOf, hasCents } from './money.ts'
 import { requireOptional, within } from './optional-fields.ts'
 import { CONTEST_KEYS, requireContest } from './parse-contest.ts'
 import { requireFlag, requireName } from './provisions.ts'
@@ -16,11 +16,15 @@ export const CITY_FIELDS = [
   'spending',
   'categories',
   'exclusive',
+  'minimumPercent',
+  'minimumAfterSkip',
+  'poolLeftover',
   'partFunding',
   'equalShares',
 ] as const
 
 const POSITIVE = [1, Number.MAX_SAFE_INTEGER] as const
+const PERCENTS = [0.01, limits.MAX_SUPPORT_PERCENT] as const
 const GROUPS = [1, limits.MAX_PROJECT_GROUPS] as const
 
 type CityFields = Required<Pick<BudgetRule, Exclude<(typeof CITY_FIELDS)[number], 'ballot'>>>
@@ -57,7 +61,10 @@ export function requireBudget(json: unknown, where: string, question: AnyQuestio
       categories: (all) =>
         list(all, `${where}, categories`, GROUPS, (one, at) => requireCategory(one, at, length)),
       exclusive: (groups) => list(groups, `${where}, exclusive`, GROUPS, requireGroup),
-      partFunding: (percent) => wholeNumber(percent, `${where}, partFunding`, [1, 99]),
+      minimumPercent: (percent) => requireAmount(percent, `${where}, minimumPercent`, PERCENTS),
+      minimumAfterSkip: (percent) => requireAmount(percent, `${where}, minimumAfterSkip`, PERCENTS),
+      poolLeftover: requireFlag,
+      partFunding: (percent) => wholeNumber(percent, `${where}, partFunding`, [0, 99]),
       equalShares: (shares) => requireEqualShares(shares, `${where}, equalShares`),
     }),
   }
@@ -78,6 +85,51 @@ function checkCombination(rule: BudgetRule, where: string): void {
     throwJsonError(where, 'a ballot with points has no further limits')
   if (rule.equalShares && ballot?.kind !== 'approvals')
     throwJsonError(`${where}, equalShares`, 'needs a ballot of the kind approvals')
+  if (ballot?.values?.some((value, place, all) => value > (all[place - 1] ?? value) || all[0] === 0))
+    throwJsonError(`${where}, ballot, values`, 'must begin above 0, and must not rise')
+
+  for (const { projects, spending, choices } of [
+    { projects: [...rule.costs.keys()], ...rule },
+    ...categories,
+  ] as ProjectCategory[]) {
+    const { min = 0, max = Number.POSITIVE_INFINITY } = spending ?? {}
+    const isTooLow = projects.every((project) => rule.costs[project]! > max)
+    if (isTooLow || min > costOf(rule, projects) || (choices?.min ?? 0) > projects.length)
+      throwJsonError(where, 'no choice of projects keeps the limits of a ballot')
+  }
+
+  const conflict = findFundingConflict(rule)
+  if (conflict !== undefined) throwJsonError(`${where}, ${conflict.field}`, conflict.fault)
+}
+
+/** Finds a field of the funding rule that the count cannot apply together with the others. */
+export function findFundingConflict(
+  rule: BudgetRule,
+): { readonly field: keyof BudgetRule; readonly fault: string } | undefined {
+  const capped = (rule.categories ?? []).flatMap((one) => (one.amount === undefined ? [] : one.projects))
+  const hasAmounts = capped.length > 0
+  const isStopping = rule.tooCostly === 'stop'
+  const byVotes = (['exclusive', 'minimumPercent', 'minimumAfterSkip', 'partFunding'] as const).find(
+    (field) => rule[field] !== undefined,
+  )
+
+  const conflicts: readonly (readonly [keyof BudgetRule, boolean, string])[] = [
+    ['equalShares', byVotes !== undefined, `cannot be combined with ${byVotes}`],
+    ['equalShares', hasAmounts, 'cannot be combined with amounts for categories'],
+    ['equalShares', isStopping, 'needs tooCostly: skip'],
+    ['partFunding', !isStopping, 'needs tooCostly: stop'],
+    ['partFunding', hasAmounts, 'cannot be combined with amounts for categories'],
+    ['minimumAfterSkip', isStopping, 'needs tooCostly: skip'],
+    ['poolLeftover', !hasAmounts, 'needs a category with an amount'],
+    ['poolLeftover', rule.minimumAfterSkip !== undefined, 'cannot be combined with minimumAfterSkip'],
+    [
+      'categories',
+      isStopping && new Set(capped).size < capped.length,
+      'with an amount must not share a project under tooCostly: stop',
+    ],
+  ]
+  const found = conflicts.find(([field, applies]) => applies && rule[field] !== undefined)
+  return found && { field: found[0], fault: found[2] }
 }
 
 function requireBallot(json: unknown, where: string, question: AnyQuestion): BudgetBallot {
@@ -157,7 +209,7 @@ function requireMoney(json: unknown, where: string): number {
 
 function requireAmount(json: unknown, where: string, [min, max]: readonly [number, number]): number {
   const isDecimal = typeof json === 'number' && /^\d+\.\d\d?$/.test(String(json))
-  return isDecimal && json >= min && json <= max ? json : wholeNumber(json, where, [min, max])
+  return isDecimal && json >= min && json <= max ? json : wholeNumber(json, where, [Math.ceil(min), max])
 }
 
 /**

@@ -127,9 +127,16 @@ export interface BudgetRule extends ContestRule {
   readonly currency: string
   /** The cost of each answer. @fraction */
   readonly costs: readonly number[]
-  /** Whether the count skips a project that costs more than is left, or stops there. */
+  /**
+   * Whether the count skips a project that costs more than is left, or stops there. Each category with an amount
+   * stops by itself, and so do all other projects together.
+   */
   readonly tooCostly: 'skip' | 'stop'
   readonly minimumVotes?: number
+  /** The percentage of all projects' votes that a project needs. @fraction */
+  readonly minimumPercent?: number
+  /** The same, but only for a project with fewer votes than one that the count has skipped. @fraction */
+  readonly minimumAfterSkip?: number
   /** Set if voters give points or ranks, or if their ballots become public. */
   readonly ballot?: BudgetBallot
   /** What the projects on one ballot may cost together. */
@@ -137,7 +144,12 @@ export interface BudgetRule extends ContestRule {
   readonly categories?: readonly ProjectCategory[]
   /** Groups of projects, each ascending. At most one project of a group is funded. */
   readonly exclusive?: readonly (readonly number[])[]
-  /** Poznań's rule: the first project that does not fit is funded if this percentage of its cost is left. */
+  /** The money that the categories leave goes to the other projects by their votes, whatever their category. */
+  readonly poolLeftover?: true
+  /**
+   * Poznań's rule: the first project that does not fit gets the rest, if that is at least this percentage of its
+   * cost. With 0, any rest is enough.
+   */
   readonly partFunding?: number
   readonly equalShares?: EqualSharesRule
 }

@@ -1,5 +1,8 @@
 /** Computes what an election has decided, from its rules and its votes. All arithmetic is exact. */
-export { type BudgetVerdict, fundProjects } from './budget.ts'
+export { decideBudget } from './budget.ts'
+export { type BudgetDoubt, isBudgetFirm } from './budget-margins.ts'
+export type * from './budget-types.ts'
+export { fundProjects } from './funding.ts'
 export { apportionSeats, type ListSeats, type ListsVerdict, type ListVotes } from './lists.ts'
 export { type SummedVotes, verdictStands } from './margins.ts'
 export { decideMotion, type MotionVerdict } from './motion.ts'

@@ -12,17 +12,16 @@
 import { sumBigInts } from '../../base/index.ts'
 import {
   abstentionsOf,
-  type BudgetRule,
   type ListsRule,
-  leftAfter,
   type QuestionRule,
   type SeatsRule,
   type TieRule,
 } from '../rules/index.ts'
-import { fundProjects } from './budget.ts'
+import { isBudgetFirm } from './budget-margins.ts'
 import { apportionSeats, countCandidates, type ListVotes } from './lists.ts'
 import { electAnswers } from './seats.ts'
 import { type BaseTotals, type MajorityHurdle, sizeOf } from './shares.ts'
+import { staysAhead, type VoteRange } from './ties.ts'
 
 /** The votes on a question. `lists` has each answer or list, with no votes if it cannot win. */
 export interface SummedVotes {
@@ -40,15 +39,8 @@ export interface UncertainVotes extends SummedVotes {
   readonly tooFew: bigint
 }
 
-/** The votes that an answer or a candidate can have. */
-interface Range {
-  readonly index: number
-  readonly min: bigint
-  readonly max: bigint
-}
-
 /** Also says whether the answer reaches the rule's majorities or minimum in every case, and in any case. */
-interface Prospect extends Range {
+interface Prospect extends VoteRange {
   readonly mustQualify: boolean
   readonly mayQualify: boolean
 }
@@ -56,6 +48,11 @@ interface Prospect extends Range {
 /** Whether a rule gives the same verdict, whatever the uncertain ballots say. It ignores lots. */
 export function verdictStands(rule: QuestionRule, votes: UncertainVotes): boolean {
   if (rule.kind === 'none' || rule.kind === 'ranked') return true
+  if (rule.kind === 'budget') {
+    const surpluses = votes.surpluses.map(({ tooMany, lists }) => ({ tooMany, votes: votesIn(lists) }))
+    return isBudgetFirm(rule, { votes: votesIn(votes.lists), withdrawn: votes.out }, { ...votes, surpluses })
+  }
+
   const prospects = votes.lists.map((_, answer) => computeProspect(answer, rule, votes))
   switch (rule.kind) {
     case 'motion':
@@ -64,12 +61,10 @@ export function verdictStands(rule: QuestionRule, votes: UncertainVotes): boolea
       return seatsStand(rule, votes, prospects)
     case 'lists':
       return apportionmentStands(rule, votes, prospects) && candidatesStand(rule, votes)
-    case 'budget':
-      return budgetStands(rule, votes, prospects)
   }
 }
 
-function boundVotes(index: number, votes: UncertainVotes, of: (votes: SummedVotes) => bigint): Range {
+function boundVotes(index: number, votes: UncertainVotes, of: (votes: SummedVotes) => bigint): VoteRange {
   const lost = sumBigInts(votes.surpluses.map((part) => smaller(part.tooMany, of(part))))
   return { index, min: of(votes) - lost, max: of(votes) + votes.tooFew }
 }
@@ -79,22 +74,21 @@ function computeProspect(answer: number, rule: QuestionRule, votes: UncertainVot
     return { index: answer, min: 0n, max: 0n, mustQualify: false, mayQualify: false }
 
   const range = boundVotes(answer, votes, ({ lists }) => lists[answer]!.votes)
-  const minimum = BigInt(rule.kind === 'budget' ? (rule.minimumVotes ?? 1) : 1)
   const margins = votes.hurdles.map((hurdle) => boundMargin(hurdle, range, rule, votes))
   return {
     ...range,
-    mustQualify: range.min >= minimum && margins.every(({ min }) => min >= 0n),
-    mayQualify: range.max >= minimum && margins.every(({ max }) => max >= 0n),
+    mustQualify: range.min > 0n && margins.every(({ min }) => min >= 0n),
+    mayQualify: range.max > 0n && margins.every(({ max }) => max >= 0n),
   }
 }
 
 /** Bounds a number that is negative exactly if the answer misses the hurdle. Ballots also move its base. */
 function boundMargin(
   hurdle: MajorityHurdle,
-  { index: answer, min, max }: Range,
+  { index: answer, min, max }: VoteRange,
   rule: QuestionRule,
   { totals, surpluses, tooFew }: UncertainVotes,
-): Omit<Range, 'index'> {
+): Omit<VoteRange, 'index'> {
   const size = (of: BaseTotals): bigint => sizeOf(hurdle.base, rule, { ...of, eligible: 0n })?.of ?? hurdle.of
   const sizeWithBallot = (answers: readonly number[], more: Partial<BaseTotals> = {}): bigint => {
     const chosen = new Set(answers)
@@ -126,12 +120,7 @@ function boundMargin(
   return { min: margin(min, rest + tooFew * forOthers), max: margin(max, rest - othersLost) }
 }
 
-function staysAhead(leader: Range, rival: Range, { tieOrder = [] }: TieRule): boolean {
-  if (leader.min !== rival.max) return leader.min > rival.max
-  return tieOrder.indexOf(leader.index) < tieOrder.indexOf(rival.index)
-}
-
-function allStayAhead(leaders: readonly Range[], rivals: readonly Range[], rule: TieRule): boolean {
+function allStayAhead(leaders: readonly VoteRange[], rivals: readonly VoteRange[], rule: TieRule): boolean {
   return leaders.every((leader) => rivals.every((rival) => staysAhead(leader, rival, rule)))
 }
 
@@ -188,7 +177,7 @@ function apportionmentStands(rule: ListsRule, votes: UncertainVotes, sharing: re
 }
 
 /** Bounds the sum of the votes of those lists that reach the threshold. */
-function boundTotal(running: readonly Prospect[], votes: UncertainVotes): Omit<Range, 'index'> {
+function boundTotal(running: readonly Prospect[], votes: UncertainVotes): Omit<VoteRange, 'index'> {
   const sum = (lists: readonly Prospect[]): bigint =>
     sumBigInts(lists.map(({ index }) => votes.lists[index]!.votes))
   const perBallot = BigInt(votes.totals.question.max ?? 1)
@@ -202,31 +191,11 @@ function boundTotal(running: readonly Prospect[], votes: UncertainVotes): Omit<R
 function candidatesStand(rule: ListsRule, votes: UncertainVotes): boolean {
   if (rule.candidates === 'list-order') return true
   return apportionSeats(rule, votes.lists, votes.hurdles).lists.every(({ elected, substitutes }, list) => {
-    const range = (candidate: number): Range =>
+    const range = (candidate: number): VoteRange =>
       boundVotes(candidate, votes, ({ lists }) => lists[list]!.candidates![candidate]!)
     const tieOrder = [...(votes.lists[list]!.candidates ?? []).keys()]
     return allStayAhead(elected.map(range), substitutes.map(range), { tieOrder })
   })
-}
-
-function budgetStands(rule: BudgetRule, { lists }: UncertainVotes, prospects: readonly Prospect[]): boolean {
-  const { status, funded } = fundProjects(rule, votesIn(lists))
-  const winners = funded.map((project) => prospects[project]!)
-  if (status === 'tied' || !winners.every(({ mustQualify }) => mustQualify)) return false
-
-  const rivals = prospects.filter((prospect) => prospect.mayQualify && !winners.includes(prospect))
-  const isTooCostly = (rival: Prospect): boolean => {
-    const before = funded.filter((project) => staysAhead(prospects[project]!, rival, rule))
-    return rule.costs[rival.index]! > leftAfter(rule, before)
-  }
-  if (rule.tooCostly === 'skip') return rivals.every(isTooCostly)
-
-  const isNeverNext = (rival: Prospect): boolean =>
-    rivals.some((prospect) => prospect.mustQualify && staysAhead(prospect, rival, rule))
-  return (
-    allStayAhead(winners, rivals, rule) &&
-    rivals.every((prospect) => isTooCostly(prospect) || isNeverNext(prospect))
-  )
 }
 
 function votesIn(lists: readonly ListVotes[]): readonly bigint[] {

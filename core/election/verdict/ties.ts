@@ -83,3 +83,16 @@ export function statusOf({ seated, tie }: SeatAssignment): 'elected' | 'tied' | 
   if (undecidedSeats(tie) > 0) return 'tied'
   return seated.length === 0 ? 'nobody' : 'elected'
 }
+
+/** The votes that an answer or a candidate can have. */
+export interface VoteRange {
+  readonly index: number
+  readonly min: bigint
+  readonly max: bigint
+}
+
+/** Whether `leader` comes before `rival` with any votes in their ranges. */
+export function staysAhead(leader: VoteRange, rival: VoteRange, { tieOrder = [] }: TieRule): boolean {
+  if (leader.min !== rival.max) return leader.min > rival.max
+  return tieOrder.indexOf(leader.index) < tieOrder.indexOf(rival.index)
+}

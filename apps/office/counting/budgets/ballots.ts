@@ -1,13 +1,17 @@
 /** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
 
-import { sumOf } from '../../../../core/base/index.ts'
+import { sumBigInts, sumOf, tabulate } from '../../../../core/base/index.ts'
+import { listProjectLimits } from '../../../../core/election/budgets/index.ts'
 import { hasRepeats } from '../../base/lists.ts'
+import type { PabulibCategories } from './categories.ts'
 import {
+  CENTS,
   cellOf,
   type PabulibCell,
   type PabulibSection,
   type PabulibSections,
   rejectBudget,
+  splitItems,
   toCents,
   toWhole,
 } from './sections.ts'
@@ -15,15 +19,23 @@ import {
 export const VOTE_TYPES = ['approval', 'choose-1', 'cumulative', 'scoring', 'ordinal'] as const
 export type VoteType = (typeof VOTE_TYPES)[number]
 
-export interface BudgetBallot {
+export interface FileBallot {
   /** The chosen projects, numbered from 0 in the order of the file. */
   readonly projects: readonly number[]
   /** The points for each chosen project. An approval is one point. */
   readonly points: readonly number[]
 }
 
+export interface FaultyBallot {
+  /** Its index among the ballots, and its line in the file. */
+  readonly index: number
+  readonly line: number
+  /** Such as "breaks max_length 3". */
+  readonly fault: string
+}
+
 /** The parts of a file that its ballots depend on. */
-export interface BallotForm {
+export interface BallotForm extends PabulibCategories {
   readonly type: VoteType
   readonly meta: ReadonlyMap<string, PabulibCell>
   readonly ids: readonly string[]
@@ -31,7 +43,7 @@ export interface BallotForm {
 }
 
 /** The properties of a ballot that META can limit, with the prefixes `min_` and `max_`. */
-const MEASURES: Readonly<Record<string, (ballot: BudgetBallot, form: BallotForm) => readonly number[]>> = {
+const MEASURES: Readonly<Record<string, (ballot: FileBallot, form: BallotForm) => readonly number[]>> = {
   length: ({ projects }) => [projects.length],
   sum_cost: ({ projects }, { costs }) => [sumOf(projects, (project) => costs[project]!)],
   points: ({ points }) => points,
@@ -49,26 +61,26 @@ export function hasPoints(type: VoteType): boolean {
   return type !== 'approval' && type !== 'choose-1'
 }
 
-/** Reads all ballots. Rejects the file at the first one that is unclear or breaks a limit. */
-export function extractBallots(sections: PabulibSections, form: BallotForm): readonly BudgetBallot[] {
+/** Reads all ballots. Rejects the file at the first one that is unclear. */
+export function extractBallots(sections: PabulibSections, form: BallotForm): readonly FileBallot[] {
   const { VOTES } = sections
   if (VOTES.rows.length === 0) return []
 
   const pointsOf = createPointsReader(sections, form)
   const numbers = new Map(form.ids.map((id, project) => [id, project]))
-  const ballots = VOTES.rows.map((row) => {
+  return VOTES.rows.map((row) => {
     const projects = splitItems(cellOf(VOTES, row, 'vote')!).map(
       ({ text, line }) =>
         numbers.get(text) ?? rejectBudget(`there is no project "${text}"; correct the ballot`, line),
     )
-    const ballot = { projects, points: pointsOf(projects, cellOf(VOTES, row, 'points')) }
-    const fault = findBallotFault(ballot, form.type)
-    if (fault !== undefined) rejectBudget(`the ballot ${fault}; correct it or remove it`, row.number)
-    return ballot
+    const points = pointsOf(projects, cellOf(VOTES, row, 'points'))
+    if (points.length !== projects.length)
+      rejectBudget(
+        'the ballot does not have one number of points for each of its projects; correct it or remove it',
+        row.number,
+      )
+    return { projects, points }
   })
-
-  checkLimits(ballots, VOTES, form)
-  return ballots
 }
 
 function createPointsReader(
@@ -86,31 +98,54 @@ function createPointsReader(
     rejectBudget('the file does not say how many points a ballot gives; add a column points to VOTES')
   const length = meta.get('max_length')
   const max = length === undefined ? ids.length : toWhole(length)
-  return (projects) => projects.map((_, place) => max - place)
+  return (projects) => projects.map((_, place) => Math.max(0, max - place))
 }
 
-function splitItems(cell: PabulibCell): readonly PabulibCell[] {
-  return cell.text === '' ? [] : cell.text.split(',').map((item) => ({ ...cell, text: item.trim() }))
+/** Adds up the points for each of so many projects. */
+export function addUpPoints(ballots: readonly FileBallot[], length: number): readonly number[] {
+  const totals = tabulate(length, () => 0)
+  for (const { projects, points } of ballots)
+    for (const [i, project] of projects.entries()) totals[project]! += points[i]!
+  return totals
 }
 
-function findBallotFault({ projects, points }: BudgetBallot, type: VoteType): string | undefined {
-  if (hasRepeats(projects)) return 'names a project twice'
-  if (points.length !== projects.length) return 'does not have one number of points for each of its projects'
-  return type === 'choose-1' && projects.length > 1 ? 'chooses more than one project' : undefined
+/** Lists the ballots that repeat a project or break a limit, each with its first fault. A blank ballot has none. */
+export function findFaultyBallots(
+  ballots: readonly FileBallot[],
+  { rows }: PabulibSection,
+  form: BallotForm,
+): readonly FaultyBallot[] {
+  const checks = listChecks(form)
+  return ballots.flatMap((ballot, index) => {
+    const broken = ballot.projects.length > 0 && checks.find(([, isBroken]) => isBroken(ballot))
+    return broken ? [{ index, line: rows[index]!.number, fault: broken[0] }] : []
+  })
 }
 
-function checkLimits(ballots: readonly BudgetBallot[], { rows }: PabulibSection, form: BallotForm): void {
+function listChecks(form: BallotForm): readonly (readonly [string, (ballot: FileBallot) => boolean])[] {
+  const { meta, type, categories, costs } = form
+  const checks: [string, (ballot: FileBallot) => boolean][] = [
+    ['names a project twice', ({ projects }) => hasRepeats(projects)],
+    ['chooses more than one project', ({ projects }) => type === 'choose-1' && projects.length > 1],
+  ]
   for (const [name, measure] of Object.entries(MEASURES))
     for (const side of ['min', 'max']) {
-      const cell = form.meta.get(`${side}_${name}`)
+      const cell = meta.get(`${side}_${name}`)
       if (cell === undefined) continue
       const limit = name === 'sum_cost' ? toCents(cell) : toWhole(cell)
       const isBeyond = (value: number): boolean => (side === 'min' ? value < limit : value > limit)
-      const index = ballots.findIndex(
-        (ballot) => ballot.projects.length > 0 && measure(ballot, form).some(isBeyond),
-      )
-      if (index === -1) continue
-      const remedy = `remove the ballot, or remove the limit on line ${cell.line}`
-      rejectBudget(`the ballot breaks ${cell.name} ${cell.text}; ${remedy}`, rows[index]!.number)
+      checks.push([`breaks ${cell.name} ${cell.text}`, (ballot) => measure(ballot, form).some(isBeyond)])
     }
+
+  for (const { kind, category, weights, min, max } of listProjectLimits({
+    categories,
+    costs: costs.map((cost) => cost / CENTS),
+  })) {
+    const isBeyond = (sum: bigint): boolean => sum < min || sum > max
+    checks.push([
+      `breaks the limit on ${kind} in "${categories[category!]!.name}"`,
+      ({ projects }) => isBeyond(sumBigInts(projects, (project) => weights[project]!)),
+    ])
+  }
+  return checks
 }

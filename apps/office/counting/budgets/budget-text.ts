@@ -1,14 +1,13 @@
 /** Shows the count of a budget file, as text for a terminal and as JSON. */
 
 import { compact, sortDescending } from '../../../../core/base/index.ts'
-import { decimalText } from '../../../../core/election/counting/index.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { count, oneLine } from '../../base/format/text.ts'
 import { figuresTable } from '../../base/terminal/figures.ts'
 import { shortenNames } from '../../base/terminal/short-names.ts'
 import { listSome } from '../ballots/rankings.ts'
 import { hasPoints } from './ballots.ts'
-import type { BudgetCount } from './count-budget.ts'
+import { type BudgetCount, compareWithFile, compareWithoutFaulty } from './count-budget.ts'
 import type { FundingRule } from './fundings.ts'
 import { CENTS } from './sections.ts'
 
@@ -36,25 +35,29 @@ export function budgetText(counted: BudgetCount): string {
 
 /** Returns a count as JSON. Projects are named by their ids, and amounts are in units of the currency. */
 export function budgetView(counted: BudgetCount): object {
-  const { budget, funding, rule, verdict, shares, comparison } = counted
+  const { budget, funding, rule, verdict } = counted
+  const { shares, comparison } = verdict
   const idsOf = (projects: readonly number[] | undefined): readonly string[] | undefined =>
     projects?.map((project) => budget.ids[project]!)
 
   return {
     title: budget.meta.get('description')?.text,
     funding,
-    minimumVotes: rule.minimumVotes,
+    minimumVotes: rule.minimumVotes ?? 1,
     ballots: budget.voters,
     blankLines: findBlankLines(counted),
     hasOnlyTotals: budget.ballots === undefined,
     currency: rule.currency,
-    amount: rule.amount / CENTS,
+    amount: rule.amount,
     status: verdict.status,
     funded: idsOf(verdict.funded),
-    spent: verdict.spent / CENTS,
-    left: verdict.left / CENTS,
-    ties: (shares ?? verdict).ties.map((tie) => ({ answers: idsOf(tie.answers), chosen: idsOf(tie.chosen) })),
-    share: shares?.share && Number(decimalText(shares.share, 0)) / CENTS,
+    spent: verdict.spent,
+    left: verdict.left,
+    ties: (verdict.shares?.turns ?? verdict.ties).map((tie) => ({
+      answers: idsOf(tie.answers),
+      chosen: idsOf(tie.chosen),
+    })),
+    share: shares?.share,
     comparison,
     projects: sortByVotes(counted).map((project) => ({
       id: budget.ids[project],
@@ -63,6 +66,8 @@ export function budgetView(counted: BudgetCount): object {
       votes: budget.totals[project],
       result: describeResult(counted, project),
     })),
+    faulty: budget.faulty.map(({ line, fault }) => ({ line, fault })),
+    changedByFaulty: idsOf(compareWithoutFaulty(counted)),
     differsFromFile: idsOf(compareWithFile(counted)),
     comment: budget.meta.get('comment')?.text,
     leftOut: budget.leftOut,
@@ -84,9 +89,10 @@ function verdictLine({ rule, verdict: { status, funded, spent, left } }: BudgetC
 }
 
 function tieLines(counted: BudgetCount): readonly string[] {
-  const { rule, verdict, shares } = counted
+  const { rule, verdict } = counted
+  const { shares } = verdict
   const order = rule.tieOrder === undefined ? 'the order of the file' : 'the order that was given for ties'
-  return (shares ?? verdict).ties.map(({ answers, chosen }) => {
+  return (verdict.shares?.turns ?? verdict.ties).map(({ answers, chosen }) => {
     const tie = `Tie between the projects ${idsText(counted, answers)}`
     if (chosen === undefined) return `${tie}: the money does not cover them all. Decide it with --tie-order.`
     if (shares !== undefined) return `${tie}: ${idsText(counted, chosen)} went first, by ${order}.`
@@ -102,17 +108,22 @@ function projectsTable(counted: BudgetCount): string {
     short[project]!,
     describeResult(counted, project),
     String(totals[project]),
-    moneyText(costs[project]!),
+    moneyText(costs[project]! / CENTS),
   ])
   return figuresTable([['id', 'project', 'result', hasPoints(type) ? 'points' : 'votes', 'cost'], ...rows], 3)
 }
 
-function methodLines({ budget, funding, rule, shares, comparison }: BudgetCount): readonly string[] {
+function methodLines({
+  budget,
+  funding,
+  rule,
+  verdict: { shares, comparison },
+}: BudgetCount): readonly string[] {
   const unit = hasPoints(budget.type) ? 'point' : 'vote'
   return compact([
     FUNDING_TEXTS[funding],
-    rule.minimumVotes > 1 && `A project needs at least ${count(rule.minimumVotes, unit)}.`,
-    shares?.share && `Each voter's share: ${moneyText(Number(decimalText(shares.share, 0)), rule.currency)}.`,
+    rule.minimumVotes !== undefined && `A project needs at least ${count(rule.minimumVotes, unit)}.`,
+    shares && `Each voter's share: ${moneyText(shares.share, rule.currency)}.`,
     comparison &&
       `Ballots that get more of their projects by Equal Shares: ${comparison.forShares}; ` +
         `by votes: ${comparison.forVotes}.`,
@@ -149,15 +160,7 @@ function describeResult({ budget, rule, withdrawn, verdict }: BudgetCount, proje
   if (verdict.ties.some(({ answers, chosen }) => chosen === undefined && answers.includes(project)))
     return 'tied'
   if (verdict.undecided.includes(project)) return 'undecided'
-  return budget.totals[project]! < rule.minimumVotes ? 'too few votes' : 'not funded'
-}
-
-/** Lists the projects that only the count funds, or only the file. Undefined if the file names no result. */
-function compareWithFile({ budget: { ids, selected }, verdict }: BudgetCount): readonly number[] | undefined {
-  return (
-    selected &&
-    [...ids.keys()].filter((project) => selected.includes(project) !== verdict.funded.includes(project))
-  )
+  return budget.totals[project]! < (rule.minimumVotes ?? 1) ? 'too few votes' : 'not funded'
 }
 
 function sortByVotes({ budget: { totals } }: BudgetCount): readonly number[] {
@@ -168,6 +171,6 @@ function idsText({ budget }: BudgetCount, projects: readonly number[]): string {
   return projects.map((project) => budget.ids[project]).join(', ')
 }
 
-function moneyText(cents: number, currency = ''): string {
-  return `${(cents / CENTS).toFixed(cents % CENTS === 0 ? 0 : 2)} ${currency}`.trimEnd()
+function moneyText(amount: number, currency = ''): string {
+  return `${amount.toFixed(Number.isInteger(amount) ? 0 : 2)} ${currency}`.trimEnd()
 }

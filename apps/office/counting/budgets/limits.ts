@@ -6,5 +6,3 @@ export const BUDGET_BYTES_MAX: number = 128 * 1024 * 1024
 export const PROJECTS_MAX = 1000
 /** Maximum amount, and maximum total of a project. The sum of two amounts in cents is still exact. */
 export const NUMBER_MAX = 10_000_000_000_000
-/** Maximum steps of a count by Equal Shares, so that it ends within minutes. */
-export const SHARES_STEPS_MAX = 500_000_000

@@ -4,26 +4,32 @@
  * The column `score` must confirm this. A file is refused, with the number of the line, if:
  * - a stated total or number of ballots differs from the ballots;
  * - a voter, a project or a key stands twice;
- * - a ballot names an unknown project or one project twice, or breaks a limit of length, cost or points;
+ * - a ballot names an unknown project;
  * - a line among the ballots has no semicolon, or one among the projects or ballots is a comment.
  *
- * Amounts can have two decimal places.
+ * A ballot that repeats a project or breaks a limit is listed as faulty. Amounts can have two decimal places.
  */
 
 import { type CodedError, compact, type Result, without } from '../../../../core/base/index.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import type { Optional } from '../../base/lists.ts'
 import {
+  addUpPoints,
   type BallotForm,
-  type BudgetBallot,
   extractBallots,
+  type FaultyBallot,
+  type FileBallot,
+  findFaultyBallots,
   hasPoints,
   LIMIT_KEYS,
   VOTE_TYPES,
 } from './ballots.ts'
+import { readCategories } from './categories.ts'
+import { GREEDY_CUSTOM } from './fundings.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
 import {
   cellOf,
+  columnOf,
   type PabulibCell,
   type PabulibSection,
   type PabulibSections,
@@ -42,11 +48,14 @@ export interface PabulibBudget extends BallotForm {
   /** The votes for each project, or its points if ballots give points. */
   readonly totals: readonly number[]
   /** Undefined if the file has only totals. */
-  readonly ballots: readonly BudgetBallot[] | undefined
+  readonly ballots: readonly FileBallot[] | undefined
+  readonly faulty: readonly FaultyBallot[]
   /** The number of ballots. Undefined if the file has only totals and does not state it. */
   readonly voters: number | undefined
   /** The projects that the file calls funded. Undefined if it does not say. */
   readonly selected: readonly number[] | undefined
+  /** The projects that it calls funded in part or with other money. */
+  readonly selectedOtherwise: readonly number[]
   /** The keys and columns that the count does not use, such as `VOTES: age, sex`. */
   readonly leftOut: readonly string[]
 }
@@ -59,7 +68,21 @@ export const COMMENTS = {
   withdrawn: 'These projects were withdrawn: ',
   tieOrder: 'Projects win ties in this order: ',
   undecided: 'The election has not decided which projects are funded.',
+  funding: 'The rule is this one, with the additions that this file states: ',
+  exclusive: 'These projects exclude each other: ',
+  partFunding: 'The first project that does not fit gets the rest, if that is this percentage of its cost: ',
+  minimumPercent: 'A project needs this percentage of all votes: ',
+  minimumAfterSkip: 'After a skipped project, a project needs this percentage of all votes: ',
 } as const
+
+/** Splits the file's comments. Each keeps its number, such as "#2:". */
+export function splitComments(meta: BallotForm['meta']): readonly string[] {
+  return (meta.get('comment')?.text ?? '').split(/(?=#\d+:)/)
+}
+
+export function stripNumber(comment: string): string {
+  return comment.replace(/^#\d+:/, '').trim()
+}
 
 const USED_KEYS = [
   'description',
@@ -92,6 +115,12 @@ function parseBudget(sections: PabulibSections): PabulibBudget {
   )
   const hasOnlyTotals = stated !== undefined && voters !== 0
   const names = columnOf(PROJECTS, 'name')
+  const marks = columnOf(PROJECTS, 'selected')?.map(toWhole)
+  const usedKeys = [
+    ...USED_KEYS,
+    ...form.usedNames,
+    ...(meta.get('rule')?.text === GREEDY_CUSTOM ? ['leftover_budget'] : []),
+  ]
 
   return {
     ...form,
@@ -102,13 +131,12 @@ function parseBudget(sections: PabulibSections): PabulibBudget {
     ...(hasOnlyTotals
       ? { totals: stated, ballots: undefined, voters }
       : { totals: addUpBallots(ballots, PROJECTS, form), ballots, voters: ballots.length }),
-    // Pabulib uses 2 and 3 for projects that were funded outside the stated rule.
-    selected: columnOf(PROJECTS, 'selected')?.flatMap((cell, project) =>
-      toWhole(cell) === 1 ? [project] : [],
-    ),
+    faulty: findFaultyBallots(ballots, sections.VOTES, form),
+    selected: marks?.flatMap((mark, project) => (mark === 1 ? [project] : [])),
+    selectedOtherwise: marks?.flatMap((mark, project) => (mark > 1 ? [project] : [])) ?? [],
     leftOut: hasOnlyTotals
-      ? listLeftOut(sections, meta, USED_KEYS, [totalsColumn])
-      : listLeftOut(sections, meta, [...USED_KEYS, ...LIMIT_KEYS], ['votes', 'score']),
+      ? listLeftOut(sections, meta, usedKeys, [totalsColumn, ...form.usedNames])
+      : listLeftOut(sections, meta, [...usedKeys, ...LIMIT_KEYS], ['votes', 'score', ...form.usedNames]),
   }
 }
 
@@ -135,24 +163,20 @@ function parseForm({ META, PROJECTS }: PabulibSections): BallotForm {
   if (divided !== undefined) rejectBudget(`remove the comma from project_id "${divided.text}"`, divided.line)
   checkStated(meta.get('num_projects'), ids.length, 'PROJECTS')
   const costs = columnOf(PROJECTS, 'cost')!.map((cell) => toCents(cell, meta.get('currency')?.text))
-  return { meta, type, ids: ids.map((id) => id.text), costs }
+  return { meta, type, ids: ids.map((id) => id.text), costs, ...readCategories(meta, PROJECTS) }
 }
 
 /** Adds up the ballots, and compares the sums with all that the file states about them. */
 function addUpBallots(
-  ballots: readonly BudgetBallot[],
+  ballots: readonly FileBallot[],
   section: PabulibSection,
   { meta, ids }: BallotForm,
 ): readonly number[] {
   checkStated(meta.get('num_votes'), ballots.length, 'VOTES')
 
   const votes = ids.map(() => 0)
-  const scores = ids.map(() => 0)
-  for (const { projects, points } of ballots)
-    for (const [i, project] of projects.entries()) {
-      votes[project]! += 1
-      scores[project]! += points[i]!
-    }
+  for (const { projects } of ballots) for (const project of projects) votes[project]! += 1
+  const scores = addUpPoints(ballots, ids.length)
 
   for (const [project, row] of section.rows.entries()) {
     if (scores[project]! > NUMBER_MAX)
@@ -178,15 +202,11 @@ function requireKey(meta: BallotForm['meta'], key: string): PabulibCell {
   return meta.get(key) ?? rejectBudget(`META has no line for ${key}; add it`)
 }
 
-function columnOf(section: PabulibSection, name: string): readonly PabulibCell[] | undefined {
-  return section.columns.includes(name) ? section.rows.map((row) => cellOf(section, row, name)!) : undefined
-}
-
 function listLeftOut(
   { META, PROJECTS, VOTES }: PabulibSections,
   meta: BallotForm['meta'],
   usedKeys: readonly string[],
-  usedTotals: readonly string[],
+  usedColumns: readonly string[],
 ): readonly string[] {
   const unused = (section: string, names: readonly string[], used: readonly string[]): Optional<string> => {
     const others = without(names, used)
@@ -195,7 +215,7 @@ function listLeftOut(
   return compact([
     unused('META', META.columns, ['key', 'value']),
     unused('META', [...meta.keys()], usedKeys),
-    unused('PROJECTS', PROJECTS.columns, ['project_id', 'cost', 'name', 'selected', ...usedTotals]),
+    unused('PROJECTS', PROJECTS.columns, ['project_id', 'cost', 'name', 'selected', ...usedColumns]),
     unused('VOTES', VOTES.columns, ['voter_id', 'vote', 'points']),
   ])
 }

@@ -103,6 +103,16 @@ export function cellOf(
   return column === -1 ? undefined : { name, text: row.cells[column] ?? '', line: row.number }
 }
 
+/** Returns the cells of a column, or undefined if the section has no such column. */
+export function columnOf(section: PabulibSection, name: string): readonly PabulibCell[] | undefined {
+  return section.columns.includes(name) ? section.rows.map((row) => cellOf(section, row, name)!) : undefined
+}
+
+/** Splits a cell at its commas. */
+export function splitItems(cell: PabulibCell | undefined): readonly PabulibCell[] {
+  return cell?.text ? cell.text.split(',').map((item) => ({ ...cell, text: item.trim() })) : []
+}
+
 /** Amounts are counted in hundredths of the currency's unit. */
 export const CENTS = 100
 

@@ -1,16 +1,21 @@
 /**
  * Writes Pabulib files, so that other programs can count a participatory budget again.
  *
- * The file of an election has no ballots, place or dates, which Pabulib's checker reports as errors.
+ * The file of an election has no place or dates, and ballots only if they became public, which Pabulib's checker reports as errors.
  */
 
-import { compact, without } from '../../../../core/base/index.ts'
+import { compact, intersect, without } from '../../../../core/base/index.ts'
+import type { ProjectMarks } from '../../../../core/election/budgets/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
-import { type BudgetVerdict, compareVotes } from '../../../../core/election/verdict/index.ts'
+import {
+  type BudgetVerdict,
+  compareVotes,
+  type ProjectReason,
+} from '../../../../core/election/verdict/index.ts'
 import type { Optional } from '../../base/lists.ts'
 import type { BudgetCount } from './count-budget.ts'
-import { type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
-import { COMMENTS, MINIMUM_KEY } from './read.ts'
+import { GREEDY_CUSTOM, GREEDY_WITH_MINIMUM, LEFTOVERS, PERCENT_FIELDS } from './fundings.ts'
+import { COMMENTS, MINIMUM_KEY, splitComments, stripNumber } from './read.ts'
 import { cellOf, type PabulibSection, sectionsText } from './sections.ts'
 
 /** The result of an election's budget question. */
@@ -25,6 +30,8 @@ export interface ElectionBudget {
   /** The projects that have withdrawn. The file leaves them out, so that no program funds them. */
   readonly withdrawn?: readonly number[]
   readonly ballots: number
+  /** The valid ballots, if they became public. */
+  readonly marks?: readonly ProjectMarks[]
   readonly isWeighted?: boolean
   /** Missing if the election has not decided anything. */
   readonly verdict?: BudgetVerdict
@@ -32,54 +39,85 @@ export interface ElectionBudget {
 
 type Rows = readonly (readonly string[])[]
 
-/** Writes the file of an election. Its section VOTES is empty, because the trustees decrypt only totals. */
+const VOTE_TYPES = { approvals: 'approval', points: 'cumulative', ranks: 'ordinal' } as const
+/** The comments that state a rule. A new rule replaces them. */
+const RULE_COMMENTS = (['funding', 'exclusive', ...PERCENT_FIELDS] as const).map((kind) => COMMENTS[kind])
+
+/** Writes the file of an election. Its section VOTES is empty if the trustees have decrypted only totals. */
 export function formatElectionBudget(budget: ElectionBudget): string {
-  const { answers, rule, votes, verdict, withdrawn = [] } = budget
+  const { answers, rule, votes, verdict, marks, withdrawn = [] } = budget
   const ids = answers.map((_, project) => String(project + 1))
   // Programs that read such a file expect the projects in the order in which they are funded.
   const order = [...(rule.tieOrder ?? answers.keys())]
     .filter((project) => !withdrawn.includes(project) && !rule.cannotWin?.includes(project))
     .sort((a, b) => compareVotes(votes[a]!, votes[b]!))
+  const kind = rule.ballot?.kind ?? 'approvals'
+  const capped = (rule.categories ?? []).filter(({ amount }) => amount !== undefined)
+  const labels = capped.map(({ name }, i) => `${i + 1} ${name.replaceAll(',', '')}`)
 
   const meta = new Map([
     ['description', budget.title],
     ['instance', budget.election],
     ['num_projects', String(order.length)],
-    ['num_votes', String(budget.ballots)],
+    ['num_votes', String(marks?.length ?? budget.ballots)],
     ['budget', String(rule.amount)],
-    ['vote_type', 'approval'],
+    ['vote_type', VOTE_TYPES[kind]],
   ])
-  setRule(meta, rule.tooCostly === 'skip' ? 'greedy' : 'greedy-no-skip', rule)
+  const exclusive = (rule.exclusive ?? [])
+    .map((group) => intersect(group, order))
+    .filter(({ length }) => length > 1)
+  const ruleComments = setRule(meta, { ...rule, exclusive }, ids)
   meta.set('currency', rule.currency)
+  if (capped.length > 0) {
+    meta.set('categories', labels.join())
+    meta.set('budget_per_category', capped.map(({ amount }) => amount).join())
+  }
   addComments(meta, [
-    'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
+    !marks && 'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
     ...withdrawn.map((project) => `Project ${ids[project]} was withdrawn, and is left out.`),
     budget.isWeighted && "The votes are sums of the voters' weights.",
+    ...ruleComments,
     commentOnVerdict(rule, verdict, ids),
   ])
 
+  const head = ['project_id', 'cost', kind === 'approvals' ? 'votes' : 'score', 'name']
   const rows = order.map((project) => [
     ids[project]!,
     String(rule.costs[project]),
     String(votes[project]),
     answers[project]!,
+    ...(capped.length > 0 ? [labels.filter((_, i) => capped[i]!.projects.includes(project)).join()] : []),
   ])
   return sectionsText({
     META: [['key', 'value'], ...meta],
-    PROJECTS: setSelected([['project_id', 'cost', 'votes', 'name'], ...rows], order, verdict),
-    VOTES: [['voter_id', 'vote']],
+    PROJECTS: setSelected([capped.length > 0 ? [...head, 'category'] : head, ...rows], order, verdict),
+    VOTES: listBallotRows(budget, order),
   })
 }
 
+/** Lists the public ballots, with only those projects that the file has. */
+function listBallotRows({ rule, marks = [] }: ElectionBudget, kept: readonly number[]): Rows {
+  const values = rule.ballot?.values
+  const rows = marks.map((own, i) => {
+    const chosen = kept.filter((project) => own[project]! > 0).sort((a, b) => own[a]! - own[b]! || a - b)
+    const points = values ? [chosen.map((project) => values[own[project]! - 1]).join()] : []
+    return [String(i + 1), chosen.map((project) => project + 1).join(), ...points]
+  })
+  return [['voter_id', 'vote', ...(values ? ['points'] : [])], ...rows]
+}
+
 /** Writes a counted file again, with the rule that was used and the projects that it funds. */
-export function formatCountedBudget({ budget, funding, rule, withdrawn, verdict }: BudgetCount): string {
+export function formatCountedBudget({ budget, rule, withdrawn, verdict }: BudgetCount): string {
   const { ids, sections } = budget
   const meta = new Map([...budget.meta].map(([key, { text }]) => [key, text]))
+  const isKept = (comment: string): boolean =>
+    !RULE_COMMENTS.some((start) => stripNumber(comment).startsWith(start))
+  if (meta.has('comment')) meta.set('comment', splitComments(budget.meta).filter(isKept).join(''))
   const withdrawnIds = withdrawn.map((project) => ids[project]).join(', ')
-  setRule(meta, funding, rule)
   addComments(meta, [
     'The rule and the column selected are those of a count by psephos.',
     withdrawn.length > 0 && `${COMMENTS.withdrawn}${withdrawnIds}.`,
+    ...setRule(meta, rule, ids),
     commentOnVerdict(rule, verdict, ids),
   ])
 
@@ -90,10 +128,30 @@ export function formatCountedBudget({ budget, funding, rule, withdrawn, verdict 
   })
 }
 
-function setRule(meta: Map<string, string>, funding: FundingRule, { minimumVotes = 1 }: BudgetRule): void {
-  meta.set('rule', funding === 'greedy' && minimumVotes > 1 ? GREEDY_WITH_MINIMUM : funding)
+/** Sets the keys for a rule, removes those of another one, and returns the comments that state the rest. */
+function setRule(meta: Map<string, string>, rule: BudgetRule, ids: readonly string[]): readonly string[] {
+  const { minimumVotes = 1, equalShares, exclusive = [] } = rule
+  const byVotes = rule.tooCostly === 'skip' ? 'greedy' : 'greedy-no-skip'
+  const funding = equalShares
+    ? `equalshares${equalShares.completion === 'add1' ? '/add1' : ''}${equalShares.comparison ? '-comparison' : ''}`
+    : byVotes
+  const additions = [
+    ...exclusive.map((group) => `${COMMENTS.exclusive}${group.map((project) => ids[project]).join(', ')}.`),
+    ...PERCENT_FIELDS.flatMap((field) =>
+      rule[field] === undefined ? [] : [`${COMMENTS[field]}${rule[field]}.`],
+    ),
+  ]
+  const hasAmounts = rule.categories?.some(({ amount }) => amount !== undefined)
+  const isCustom = hasAmounts || additions.length > 0
+
+  const plain = funding === 'greedy' && minimumVotes > 1 ? GREEDY_WITH_MINIMUM : funding
+  meta.set('rule', isCustom ? GREEDY_CUSTOM : plain)
   if (minimumVotes > 1) meta.set(MINIMUM_KEY, String(minimumVotes))
   else meta.delete(MINIMUM_KEY)
+  if (rule.poolLeftover) meta.set('leftover_budget', LEFTOVERS.pool)
+  else meta.delete('leftover_budget')
+  for (const key of meta.keys()) if (!hasAmounts && key.startsWith('budget_per_')) meta.delete(key)
+  return isCustom ? [`${COMMENTS.funding}${funding}.`, ...additions] : []
 }
 
 /** Appends comments. Pabulib keeps them all in one value, as "#1: … #2: …". */
@@ -123,9 +181,9 @@ function setSelected(rows: Rows, order: readonly number[], verdict: BudgetVerdic
   const head = rows[0]!
   const at = head.includes('selected') ? head.indexOf('selected') : head.length
   const isDecided = verdict !== undefined && verdict.status !== 'tied'
-  const column = isDecided
-    ? ['selected', ...order.map((project) => (verdict.funded.includes(project) ? '1' : '0'))]
-    : []
+  const marks: Partial<Record<ProjectReason, string>> = { funded: '1', 'part-funded': '2' }
+  const reasons = new Map(verdict?.projects.map(({ project, reason }) => [project, reason]))
+  const column = isDecided ? ['selected', ...order.map((project) => marks[reasons.get(project)!] ?? '0')] : []
   return rows.map((row, i) => row.toSpliced(at, 1, ...column.slice(i, i + 1)))
 }
 

@@ -2,16 +2,25 @@ import { strict as assert } from 'node:assert'
 import {
   type ApprovalBallot,
   countEqualShares,
+  groupApprovals,
   type SharesOutcome,
-  type SharesSettings,
 } from '../../../../core/election/counting/index.ts'
 import { drawing, shuffled } from '../../../support/counting/random-ballots.ts'
 
-function count(
-  ballots: readonly ApprovalBallot[],
-  settings: Omit<SharesSettings, 'stepsMax'>,
-): SharesOutcome {
-  return countEqualShares(ballots, { ...settings, stepsMax: 1e7 }) ?? assert.fail('too many steps')
+interface Settings {
+  readonly amount: number
+  readonly costs: readonly number[]
+  readonly raise?: number
+  readonly withdrawn?: readonly number[]
+  readonly isLastFirst?: boolean
+  readonly maxTries?: number
+}
+
+function count(ballots: readonly ApprovalBallot[], settings: Settings): SharesOutcome {
+  const { amount, costs, raise, withdrawn = [], isLastFirst, maxTries } = settings
+  const amounts = { amount: BigInt(amount), costs: costs.map(BigInt), ...(raise && { raise: BigInt(raise) }) }
+  const election = groupApprovals(ballots, { ...amounts, minimumVotes: 1, withdrawn })
+  return countEqualShares(election, (tied) => tied.at(isLastFirst ? -1 : 0)!, maxTries)
 }
 
 const times = (number: number, ...ballot: ApprovalBallot): readonly ApprovalBallot[] =>
@@ -45,10 +54,23 @@ describe('the Method of Equal Shares', () => {
     }
   })
 
-  it('gives up one step past its limit', () => {
-    const settings = { amount: 1, costs: [1] }
-    assert.deepEqual(countEqualShares([[0]], { ...settings, stepsMax: 3 })?.funded, [0])
-    assert.equal(countEqualShares([[0]], { ...settings, stepsMax: 2 }), undefined)
+  it('passes over millions of raises at once', () => {
+    const { share, isBisected } = count([[0], [1], [2]], {
+      amount: 1e13,
+      costs: [4e12, 5e12, 6e12],
+      raise: 1e5,
+    })
+    assert.deepEqual([share?.numerator, isBisected], [6_000_000_000_000n - 100_000n, undefined])
+  })
+
+  it('finishes by halving when its tries are used up, and says so', () => {
+    const { funded, share, isBisected } = count([[0], [1], [2]], {
+      amount: 100,
+      costs: [40, 50, 60],
+      raise: 1,
+      maxTries: 1,
+    })
+    assert.deepEqual([funded, share?.numerator, isBisected], [[0, 1], 59n, true])
   })
 
   it('never overspends, and depends on the order of ballots and projects only through a named tie', () => {
@@ -57,13 +79,12 @@ describe('the Method of Equal Shares', () => {
       const costs = Array.from({ length: 6 }, () => 10 * draw(5))
       const ballots = Array.from({ length: draw(9) }, () => shuffled(6, draw).slice(0, draw(4)))
       const settings = { amount: draw(100), ...(seed % 2 === 0 && { raise: 1 }) }
-      const { funded, ties } = count(ballots, { ...settings, costs })
+      const { funded, turns } = count(ballots, { ...settings, costs })
       assert.ok(funded.reduce((sum, project) => sum + costs[project]!, 0) <= settings.amount, `seed ${seed}`)
       const mirrored = (projects: ApprovalBallot): ApprovalBallot => projects.map((project) => 5 - project)
-      const sameRule = ties.length > 0 && { tieOrder: mirrored([...costs.keys()]) }
       const other = count(ballots.map(mirrored).reverse(), {
         ...settings,
-        ...sameRule,
+        isLastFirst: turns.length > 0,
         costs: [...costs].reverse(),
       })
       assert.deepEqual(new Set(mirrored(other.funded)), new Set(funded), `seed ${seed}`)

@@ -4,7 +4,7 @@
  */
 
 import { loadTexts, type Texts } from '../locales/compiled/desk.ts'
-import { bestLanguage, LANGUAGES } from '../locales/index.ts'
+import { bestLanguage, isDeskLanguage, LANGUAGES, type Language } from '../locales/index.ts'
 import { type Html, html } from '../office/base/index.ts'
 import type { LocalTexts } from './pages/frame/format.ts'
 import type { DeskPageRequest } from './pages/page.ts'
@@ -15,18 +15,28 @@ import type { LetterSettings } from './store/election.ts'
  * that the desk supports.
  */
 export function textsFor(chosen: string, accepted = ''): Promise<Texts> {
-  return loadTexts(bestLanguage([chosen, ...accepted.split(',').map((range) => range.split(';')[0]!.trim())]))
+  const wanted = [chosen, ...accepted.split(',')].map((range) => range.split(/[;-]/)[0]!.trim().toLowerCase())
+  return loadTexts(wanted.find(isDeskLanguage) ?? 'en')
 }
 
 /**
- * Returns the texts for voters, in the language that the clerk has chosen on the page. Falls back to the
- * language of the voters' letters, and then to the clerk's language.
+ * Returns the language for voters that the clerk has chosen on the page. Falls back to the language of the
+ * voters' letters, and then to the clerk's language.
  */
-export async function votersTexts(
+export function votersLanguage(
   { texts, query }: Pick<DeskPageRequest, 'texts' | 'query'>,
   letters?: Pick<LetterSettings, 'language'>,
+): Language {
+  return bestLanguage([query.language ?? letters?.language ?? texts.tag])
+}
+
+/** Returns the desk's texts in the voters' language, or in the clerk's if the desk lacks that language. */
+export async function votersTexts(
+  request: Pick<DeskPageRequest, 'texts' | 'query'>,
+  letters?: Pick<LetterSettings, 'language'>,
 ): Promise<LocalTexts> {
-  return { ...(await textsFor(query.language ?? letters?.language ?? texts.tag)), timeZone: texts.timeZone }
+  const { tag, timeZone } = request.texts
+  return { ...(await textsFor(votersLanguage(request, letters), tag)), timeZone }
 }
 
 /** Returns a text that the clerk copies for the public. In a practice, its first line says so. */

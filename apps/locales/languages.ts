@@ -11,11 +11,22 @@ export const LANGUAGES = {
   es: { name: 'Español', direction: 'ltr' },
   fr: { name: 'Français', direction: 'ltr' },
   ja: { name: '日本語', direction: 'ltr' },
+  nl: { name: 'Nederlands', direction: 'ltr' },
+  pl: { name: 'Polski', direction: 'ltr' },
   ru: { name: 'Русский', direction: 'ltr' },
 } as const
 
 /** The tag of a supported language. */
 export type Language = keyof typeof LANGUAGES
+
+/** The languages that also have the desk, the office's messages and the reports. The others are for voters and observers. */
+export const DESK_LANGUAGES = ['ar', 'de', 'en', 'es', 'fr', 'ja', 'ru'] as const
+
+export type DeskLanguage = (typeof DESK_LANGUAGES)[number]
+
+export function isDeskLanguage(tag: string): tag is DeskLanguage {
+  return DESK_LANGUAGES.some((language) => language === tag)
+}
 
 /** Returns the first supported language in `wanted`, or English if there is none. */
 export function bestLanguage(wanted: readonly string[]): Language {

@@ -18,7 +18,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
-import { LANGUAGES } from '../../apps/locales/index.ts'
+import { isDeskLanguage, LANGUAGES } from '../../apps/locales/index.ts'
 import type { CompiledMessages } from './messages.ts'
 import { ROOT } from './settings.ts'
 
@@ -43,6 +43,9 @@ const EAGER_PARTS = ['letters']
 /** The parts of which only some code needs all languages at once. `PART-eager.ts` has their `ALL_TEXTS`. */
 const ALSO_EAGER_PARTS = ['causes', 'office']
 
+/** Matches the parts that only the languages of the desk have. Voters and observers read all other parts. */
+const DESK_PART = /^(?:desk|office|report)\b/
+
 const HEAD = '// Compiled from apps/locales/ by `npm run build:locales`. Do not edit.\n// @ts-nocheck\n'
 
 /**
@@ -61,7 +64,9 @@ export async function buildLocales(
         `${SOURCE}/languages.ts: the tag "${tag}" must be two or three small letters, such as "pt"`,
       )
   const names = fileNames(root, languages)
-  const paths = languages.flatMap((language) => names.map((name) => `${SOURCE}/${language}/${name}`))
+  const paths = names.flatMap((name) =>
+    languagesWith(name, languages).map((one) => `${SOURCE}/${one}/${name}`),
+  )
   const texts = new Map(paths.map((path) => [path, readFileSync(join(root, path), 'utf8')]))
   const hash = createHash('sha256')
   for (const [path, text] of texts) hash.update(path).update(text)
@@ -81,7 +86,8 @@ export async function buildLocales(
         .map((name) => `${SOURCE}/${language}/${name}`)
         .map((path) => ({ path, json: parseJson(path, texts.get(path)!) }))
     try {
-      const compiled = compileMessages(Object.fromEntries(languages.map((one) => [one, filesIn(one)])))
+      const files = languagesWith(part, languages).map((one) => [one, filesIn(one)])
+      const compiled = compileMessages(Object.fromEntries(files))
       for (const [path, code] of modulesOf(part, compiled)) modules.set(path, HEAD + code)
     } catch (error) {
       problems.push((error as Error).message)
@@ -91,19 +97,27 @@ export async function buildLocales(
   writeModules(root, modules.set(STAMP, stamp))
 }
 
+/** Returns the languages that must have a part, or a file of that part. */
+function languagesWith(name: string, languages: readonly string[]): readonly string[] {
+  return DESK_PART.test(name) ? languages.filter(isDeskLanguage) : languages
+}
+
 /**
- * Returns the names of the English files. Throws if another language has different files, or if a language's
- * folder is not listed in `languages`.
+ * Returns the names of the English files. Throws if another language lacks a file or has one too many, or if
+ * a language's folder is not listed in `languages`.
  */
 function fileNames(root: string, languages: readonly string[]): readonly string[] {
   const namesIn = (language: string) => filesBelow(join(root, SOURCE, language), /\.json$/)
   const english = namesIn('en')
   const problems = languages.flatMap((language) => {
     const own = namesIn(language)
-    const missing = english.filter((name) => !own.includes(name))
+    const needed = english.filter((name) => languagesWith(name, languages).includes(language))
+    const missing = needed.filter((name) => !own.includes(name))
+    const unused = english.filter((name) => own.includes(name) && !needed.includes(name))
     const extra = own.filter((name) => !english.includes(name))
     return [
       ...missing.map((name) => `${SOURCE}/${language}/${name}: the file is missing`),
+      ...unused.map((name) => `${SOURCE}/${language}/${name}: only DESK_LANGUAGES have this file`),
       ...extra.map((name) => `${SOURCE}/${language}/${name}: English does not have this file`),
     ]
   })
@@ -128,9 +142,9 @@ function modulesOf(part: string, { type, code }: CompiledMessages): ReadonlyMap<
     )
 
   const head = [
-    "import type { Language } from '../languages.ts'",
     `import { TEXTS, type Texts } from '${english}'`,
     'export { TEXTS, type Texts }',
+    "type Language = Texts['tag']",
   ]
   const eager = [
     ...head,

@@ -1,7 +1,7 @@
 /** A declaration as a clerk prints it: in a browser, out of a file. */
 import assert from 'node:assert/strict'
 import { pathToFileURL } from 'node:url'
-import { LANGUAGES } from '../../apps/locales/index.ts'
+import { DESK_LANGUAGES } from '../../apps/locales/index.ts'
 import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { withChainCommands } from '../support/client/chain-commands.ts'
 import { aDeclaredMayor } from '../support/client/declared.ts'
@@ -17,7 +17,7 @@ describe('a declaration in a browser', () => {
     try {
       const page = await browser.newPage()
       await withChainCommands(chain, async ({ run, path }) => {
-        for (const language of Object.keys(LANGUAGES)) {
+        for (const language of DESK_LANGUAGES) {
           const file = path(`${language}.html`)
           await run('records', uuid, '--declaration', file, '--language', language)
           await page.goto(pathToFileURL(file).href)

@@ -191,8 +191,8 @@ command compares the questions and answers with the certified ones. If the retur
 whether the nodes that --page asks reach all trustees, and warns if not. If you made the codes with an encrypted
 --key, give that key again, and its passphrase at the terminal or with --passphrase-file.
 
-The text comes in Arabic, English, French, German, Japanese, Russian and Spanish. For another text or another
-language, change the output of \`psephos credentials template\`, and give the file with --template.`)
+The text comes in Arabic, Dutch, English, French, German, Japanese, Polish, Russian and Spanish. For another text
+or language, change the output of \`psephos credentials template\`, and give the file with --template.`)
     .examples(
       'psephos election show UUID --json --home ./town/node-1 > show.json',
       'psephos credentials letters ./letters --draft show.json --page https://vote.athens.example/ ' +

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { startDesk } from '../../../apps/desk/index.ts'
 import { PAGES } from '../../../apps/desk/pages/index.ts'
 import { TEMPLATES } from '../../../apps/desk/store/draft.ts'
-import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { DESK_LANGUAGES } from '../../../apps/locales/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { kindsIn } from '../../support/browser/screen.ts'
@@ -60,7 +60,7 @@ export interface DrawnPage {
 /** German has the longest words, and Arabic runs from right to left. */
 const OTHER_LANGUAGES = byDepth(
   ['de', 'ar'],
-  Object.keys(LANGUAGES).filter((language) => language !== 'en'),
+  DESK_LANGUAGES.filter((language) => language !== 'en'),
 )
 
 const LETTER_SETTINGS = {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { zipSync } from 'fflate'
-import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { DESK_LANGUAGES } from '../../../apps/locales/index.ts'
 import { compareResults } from '../../../apps/office/documents/report/result-facts.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -158,7 +158,7 @@ describe('the declaration of a result', () => {
   it('is valid HTML in every language', () => {
     const { chain, uuid } = aDeclaredMayor()
     return withChainCommands(chain, async (commands) => {
-      for (const language of Object.keys(LANGUAGES)) {
+      for (const language of DESK_LANGUAGES) {
         const file = await written(commands, uuid, language)
         assert.deepEqual(await htmlErrors(readFileSync(file, 'utf8')), [], language)
         assert.equal(/Declaration of|Voters struck off|It is final/.test(textOf(file)), language === 'en')

@@ -2,14 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { textsFor, votersTexts } from '../../../apps/desk/languages.ts'
 import { TEXTS as ENGLISH, type Texts } from '../../../apps/locales/compiled/desk.ts'
-import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { DESK_LANGUAGES, LANGUAGES } from '../../../apps/locales/index.ts'
 import { atADesk, requestPage } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../../support/desk/desk-drafts.ts'
 
 describe('the languages of the desk', () => {
   it('change on every page when the clerk chooses one, and lead back to the page', () =>
     atADesk(async ({ browser }) => {
-      for (const [language, { direction }] of Object.entries(LANGUAGES)) {
+      for (const language of DESK_LANGUAGES) {
+        const { direction } = LANGUAGES[language]
         const { page, text } = await browser.send('language', { language, place: 'network' })
         const texts = await textsFor(language)
         assert.equal(page, 'network')
@@ -21,7 +22,7 @@ describe('the languages of the desk', () => {
 
   it('begin with the one of the browser, also for a window that has no access', () =>
     atADesk(async ({ browser: { host, place, cookie } }) => {
-      const german = { 'accept-language': 'xx,de-AT;q=0.9,en;q=0.8' }
+      const german = { 'accept-language': 'xx,pl,de-AT;q=0.9,en;q=0.8' }
       const page = await requestPage(`http://${host}/${place}/network`, { cookie, ...german })
       assert.match(page.text, /<html lang="de" dir="ltr">/)
       const stranger = await requestPage(`http://${host}/${place}/network`, german)
@@ -49,5 +50,20 @@ describe('the languages of the desk', () => {
     assert.equal(await tagOf({}), 'en')
     assert.equal(await tagOf({}, { language: 'de' }), 'de')
     assert.equal(await tagOf({ language: 'en' }, { language: 'de' }), 'en')
+    assert.equal(
+      (await votersTexts({ texts: await textsFor('de'), query: {} }, { language: 'pl' })).tag,
+      'de',
+    )
   })
+
+  it('include Polish for a letter, but not for the desk', () =>
+    atADesk(async ({ browser }) => {
+      const election = await aDraftAtTheDesk(browser)
+      await browser.send('language', { language: 'pl', place: 'network' })
+      const { text } = await browser.open(`trial?election=${election}&language=pl`)
+      assert.match(text, /<html lang="en"/)
+      assert.deepEqual(text.match(/value="pl"[^>]*/g), ['value="pl" lang="pl" selected'])
+      const letter = await browser.open(`trial-letter?election=${election}&language=pl`)
+      assert.match(letter.text, /<html lang="pl".*Próba\..*Anna Przykładowa.*Twój kod do głosowania/s)
+    }))
 })

@@ -124,6 +124,19 @@ describe('the build of translations', () => {
         await assert.rejects(buildLocales(root, ['de', 'en']), { message })
       }))
 
+  it("needs the desk's parts only in the desk's languages, and all other parts in every language", () =>
+    inTemporaryDirectory(async (root) => {
+      const build = () => buildLocales(root, ['de', 'en', 'pl'])
+      await writeLocales(root, { ...GOOD, 'en/desk/b.json': '{"x": "X"}', 'de/desk/b.json': '{"x": "Y"}' })
+      await assert.rejects(build(), { message: 'apps/locales/pl/a.json: the file is missing' })
+      await writeLocales(root, { 'pl/a.json': '{}' })
+      await assert.rejects(build(), { message: 'apps/locales/pl/a.json: x: the key is missing' })
+      await writeLocales(root, { 'pl/a.json': '{"x": "Z"}' })
+      await build()
+      await writeLocales(root, { 'pl/desk/b.json': '{"x": "Z"}' })
+      await assert.rejects(build(), { message: /pl\/desk\/b\.json: only DESK_LANGUAGES have this file$/ })
+    }))
+
   for (const tag of ['pt-BR', 'pt_br', 'IT', 'i', 'ital'])
     it(`refuses the tag ${tag}`, () =>
       inTemporaryDirectory(async (root) => {

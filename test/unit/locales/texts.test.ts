@@ -6,7 +6,9 @@ import { LANGUAGES, rangeValues } from '../../../apps/locales/index.ts'
 import { printable } from '../../../apps/office/base/format/text.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
-const PARTS = readdirSync(join(ROOT, 'apps/locales/en')).map((name) => name.replace('.json', ''))
+function partsOf(language: string): readonly string[] {
+  return readdirSync(join(ROOT, 'apps/locales', language)).map((name) => name.replace('.json', ''))
+}
 
 /** The number that each placeholder gets. It needs the general form of a word in all languages. */
 const numbers = new Map<string, number>()
@@ -44,7 +46,7 @@ function valuesIn(text: string): readonly string[] {
 describe('the texts', () => {
   for (const language of Object.keys(LANGUAGES)) {
     it(`say something that pages can show, for any count: ${language}`, async () => {
-      for (const part of PARTS) {
+      for (const part of partsOf(language)) {
         const texts = await textsOf(part, language)
         for (const count of [0, 1, 2, 3, 11, 21, 125]) {
           for (const [path, text] of textsIn(texts, part, someValues(count % 2 === 0, count))) {
@@ -59,7 +61,7 @@ describe('the texts', () => {
     })
 
     it(`show the same values and fields as in English: ${language}`, async () => {
-      for (const part of PARTS) {
+      for (const part of partsOf(language)) {
         for (const values of [someValues(true), someValues(false)]) {
           const own = new Map(textsIn(await textsOf(part, language), part, values))
           for (const [path, english] of textsIn(await textsOf(part, 'en'), part, values))

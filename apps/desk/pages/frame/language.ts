@@ -1,7 +1,7 @@
 /** Lets the clerk choose the language of all pages, or of a single text for voters. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { LANGUAGES } from '../../../locales/index.ts'
+import { DESK_LANGUAGES, isDeskLanguage, LANGUAGES, type Language } from '../../../locales/index.ts'
 import { type Html, html } from '../../../office/base/index.ts'
 import { type DeskPage, linkTo } from '../page.ts'
 import { stack } from './components.ts'
@@ -14,7 +14,7 @@ export const languagePage: DeskPage = {
   submit: async ({ folder }, form) => {
     const language = form.text('language')
     const place = form.text('place')
-    if (Object.hasOwn(LANGUAGES, language)) await folder.settings.set({ language })
+    if (isDeskLanguage(language)) await folder.settings.set({ language })
     // Redirect only to a page of the desk.
     return { goTo: /^[a-z-]+(?:\?[\w=&%.-]*)?$/.test(place) ? place : 'elections' }
   },
@@ -27,7 +27,7 @@ export function languageForm(texts: Texts, place: string): Html {
     [
       hidden('place', place),
       html`<label for="desk-language" class="heard">${texts.language}</label>`,
-      html`${languageList('desk-language', texts)} ${button(texts.choose, undefined, 'plain')}`,
+      html`${languageList('desk-language', texts.tag, DESK_LANGUAGES)} ${button(texts.choose, undefined, 'plain')}`,
     ],
     { class: 'language' },
   )
@@ -35,24 +35,33 @@ export function languageForm(texts: Texts, place: string): Html {
 
 /**
  * Draws a form that reloads the page to show a text for voters, such as a notice, in another language. `own`
- * holds the translations for the language that the text is in now. `id` identifies the HTML element that
- * shows the text.
+ * names the language that the text is in now. `id` identifies the HTML element that shows the text. Letters
+ * and e-mails (`isLetter`) come in more languages than the desk's texts.
  */
 export function textLanguageForm(
   texts: Texts,
-  own: Texts,
-  { page, id, query }: { page: string; id: string; query: Readonly<Record<string, string>> },
+  own: { readonly tag: Language },
+  {
+    page,
+    id,
+    query,
+    isLetter,
+  }: { page: string; id: string; query: Readonly<Record<string, string>>; isLetter?: true },
 ): Html {
   const content = stack([
     hiddenFields(query),
     html`<label for="text-language">${texts.textLanguage}</label>`,
-    languageList('text-language', own),
+    languageList(
+      'text-language',
+      own.tag,
+      isLetter ? (Object.keys(LANGUAGES) as Language[]) : DESK_LANGUAGES,
+    ),
     button(texts.choose, undefined, 'plain'),
   ])
   return html`<form action="${linkTo(page)}#${id}" class="language">${content}</form>`
 }
 
-function languageList(id: string, { tag: chosen }: Texts): Html {
-  const options = Object.entries(LANGUAGES).map(([tag, { name }]) => ({ value: tag, lang: tag, text: name }))
+function languageList(id: string, chosen: Language, offered: readonly Language[]): Html {
+  const options = offered.map((tag) => ({ value: tag, lang: tag, text: LANGUAGES[tag].name }))
   return select({ id, name: 'language', chosen, options })
 }

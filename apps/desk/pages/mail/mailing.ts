@@ -15,7 +15,7 @@ import {
   viewMailing,
   waitingAmong,
 } from '../../../office/mail/index.ts'
-import { votersTexts } from '../../languages.ts'
+import { votersLanguage } from '../../languages.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import {
   type ElectionMail,
@@ -61,7 +61,7 @@ import { drawLetterless, drawOutcomes, takeOutcome } from './outcomes.ts'
 import { type MailingView, mailingForm, serverFirst } from './parts.ts'
 import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
 import { drawProgress, mailingUrl, pause, startSending, tryNow } from './sending.ts'
-import { loadContent, notYetText, obstacleText } from './view.ts'
+import { contentOf, notYetText, obstacleText } from './view.ts'
 
 export const mailingPage: DeskPage = electionPage({
   path: 'mailing',
@@ -141,17 +141,18 @@ async function drawEditor(
   { mails, mailing, errors, form }: MailingView,
 ): Promise<Html> {
   const t = request.texts.mail
-  const ready = await loadMailText(await loadContent(request, mails, mailing))
+  const ready = await loadMailText(contentOf(request, mails, mailing))
   const typed = (name: keyof MailText): string =>
     form?.names.includes(name) ? form.exact(name) : ready[name]
   const { election, page, settings } = mails
   const isUnchanged = settings.texts[mailing] === undefined
   const isSilent = page === '' && isUnchanged && mailing !== 'cast'
-  const voterTexts = await votersTexts(request, election.progress.letters)
+  const tag = votersLanguage(request, election.progress.letters)
   const query = { election: election.uuid, mailing }
 
   return stack([
-    isUnchanged && textLanguageForm(request.texts, voterTexts, { page: 'mailing', id: 'text', query }),
+    isUnchanged &&
+      textLanguageForm(request.texts, { tag }, { page: 'mailing', id: 'text', query, isLetter: true }),
     isSilent && panel(withLink(t.noPage, linkTo('letters', election.uuid), t.toLetters)),
     mailingForm(mails, mailing, [
       hidden('before', versionOf(settings.texts[mailing] ?? null)),
@@ -178,7 +179,7 @@ async function loadSeenVersion(
   mails: ElectionMail,
   mailing: Mailing,
 ): Promise<string> {
-  return versionOf([await loadMailText(await loadContent(request, mails, mailing)), mails.server])
+  return versionOf([await loadMailText(contentOf(request, mails, mailing)), mails.server])
 }
 
 async function drawExample(
@@ -190,7 +191,7 @@ async function drawExample(
   const { texts } = request
   const { server } = mails
   const specimen = { ...first, papers: mails.election.members.map(({ record }) => record.draft.name) }
-  const content = await loadContent(request, mails, mailing)
+  const content = contentOf(request, mails, mailing)
   const view = await viewMailing({ content, server, specimen, count, isCountExact: !isForSome(mailing) })
   const locale = await loadViewLocale(texts)
   const [title = '', ...example] = wordParts(view.parts, locale)

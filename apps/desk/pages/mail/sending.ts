@@ -24,7 +24,7 @@ import { submitRow } from '../frame/patterns.ts'
 import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
-import { loadContent } from './view.ts'
+import { contentOf } from './view.ts'
 
 /** Returns the URL of a mailing's page. The URL also identifies the background job that sends the mailing. */
 export function mailingUrl({ election }: ElectionMail, mailing: Mailing): string {
@@ -70,7 +70,7 @@ export async function startSending(
 
   const controls: Controls = { pause: new AbortController() }
   running(work).set(pageUrl, controls)
-  const content = await loadContent(request, mails, mailing)
+  const content = contentOf(request, mails, mailing)
   // The key can lock long before a mailing ends, so the codes are read now.
   const codes = mailing === 'codes' ? await RecipientCodes.open(content.id, content.directory) : undefined
   const mailTo = await createMailWriter(content, codes)

@@ -1,6 +1,6 @@
 /** Says what holds up a mailing, and collects what its e-mails say. */
 import type { MailContent, Mailing } from '../../../office/mail/index.ts'
-import { votersTexts } from '../../languages.ts'
+import { votersLanguage } from '../../languages.ts'
 import { listPapers } from '../../model/letters.ts'
 import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'
 import type { DeskPageRequest } from '../page.ts'
@@ -22,11 +22,7 @@ export function notYetText(
 }
 
 /** Returns what the e-mails of a mailing say, in the voters' language. */
-export async function loadContent(
-  request: DeskPageRequest,
-  mails: ElectionMail,
-  mailing: Mailing,
-): Promise<MailContent> {
+export function contentOf(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): MailContent {
   const { election, settings, page, contact } = mails
   return {
     mailing,
@@ -36,7 +32,7 @@ export async function loadContent(
     papers: election.papers && listPapers(election),
     directory: election.folder.credentials,
     timeZone: election.timeZone,
-    language: (await votersTexts(request, election.progress.letters)).tag,
+    language: votersLanguage(request, election.progress.letters),
     page,
     contact,
     isPractice: request.network?.isPractice === true,

@@ -16,6 +16,7 @@ import {
   lettersHead,
   loadOrganiser,
   ORGANISER,
+  phrasesIn,
   readLanguage,
   readTemplate,
   requireDefaultTemplate,
@@ -24,7 +25,7 @@ import {
 import { paperLocationOf } from '../../../office/importing/index.ts'
 import { TRIAL_CODE } from '../../../office/mail/index.ts'
 import { readPages } from '../../../office/register/index.ts'
-import { votersTexts } from '../../languages.ts'
+import { votersLanguage, votersTexts } from '../../languages.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { ElectionProgress } from '../../store/election.ts'
 import { contactOf } from '../../store/profile.ts'
@@ -40,14 +41,16 @@ export const trialLetterPage: DeskPage = electionPage({
     const { folder, progress } = election
     const draft = await folder.draft.read()
     const texts = await votersTexts(request, progress.letters)
+    const tag = votersLanguage(request, progress.letters)
     const content = await composeLetter(
-      { ...request, texts },
+      request,
+      tag,
       progress,
       trialElection(draft, request.now, texts),
       draft,
     )
 
-    const voter = { name: texts.trial.voter, credential: TRIAL_CODE }
+    const voter = { name: phrasesIn(tag).trialVoter, credential: TRIAL_CODE }
     const organiser = await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)
     const headed = {
       ...content,
@@ -62,19 +65,20 @@ export const trialLetterPage: DeskPage = electionPage({
 })
 
 async function composeLetter(
-  { texts, folder, address }: DeskPageRequest,
+  { folder, address }: DeskPageRequest,
+  tag: string,
   { letters, letterTexts }: ElectionProgress,
   { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
   draft: DraftContent,
 ): Promise<LetterContent> {
-  const language = readLanguage(texts.tag, provisions)
+  const language = readLanguage(tag, provisions)
   const contact = letters?.contact || (await contactOf(folder, draft))
 
   // The made-up voter has no columns, so a text that prints one gives way to the usual text.
-  const custom = readTemplate(letterTexts?.[`${texts.tag} page`] ?? '')
+  const custom = readTemplate(letterTexts?.[`${tag} page`] ?? '')
   const template = addPaperLine(
     custom.ok ? custom.value : orFail(readTemplate(requireDefaultTemplate(language, 'page'))),
-    texts.tag,
+    tag,
     paperLocationOf(draft),
   )
 
@@ -94,6 +98,6 @@ async function composeLetter(
     ...(provisions?.returnCodes && {
       back: { papers: [{ name, questions: questions as readonly Question[] }] },
     }),
-    trial: texts.trial.mark,
+    trial: phrasesIn(tag).trial,
   }
 }

@@ -6,7 +6,7 @@
 import { letterLink } from '../../../../client/index.ts'
 import { html } from '../../../office/base/index.ts'
 import { TRIAL_CODE } from '../../../office/mail/index.ts'
-import { votersTexts } from '../../languages.ts'
+import { votersLanguage } from '../../languages.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { markTried } from '../../store/checks.ts'
 import { accessOf } from '../../store/draft.ts'
@@ -31,8 +31,8 @@ export const trialPage: DeskPage = electionPage({
     const draft = await folder.draft.read()
     if (draftProblems(draft, now).length > 0) return { goTo: `${change}&check=yes` }
 
-    const letterTexts = await votersTexts(request, election.progress.letters)
-    const letter = linkTo('trial-letter', uuid, { language: letterTexts.tag })
+    const tag = votersLanguage(request, election.progress.letters)
+    const letter = linkTo('trial-letter', uuid, { language: tag })
     const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
     const beginning =
       accessOf(draft) === 'letters'
@@ -43,7 +43,11 @@ export const trialPage: DeskPage = electionPage({
               linkButton(voting, t.vote, 'primary', NEW_TAB),
               linkButton(letter, t.print, 'secondary', NEW_TAB),
             ),
-            textLanguageForm(texts, letterTexts, { page: 'trial', id: 'letter', query: { election: uuid } }),
+            textLanguageForm(
+              texts,
+              { tag },
+              { page: 'trial', id: 'letter', query: { election: uuid }, isLetter: true },
+            ),
             html`<iframe id="letter" class="letter" title="${t.letter}" src="${letter}"></iframe>`,
             remark(t.letterStory),
           ])

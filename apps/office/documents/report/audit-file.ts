@@ -14,7 +14,6 @@
  */
 
 import { statSync } from 'node:fs'
-import type { Language } from '../../../locales/index.ts'
 import { allocateShared, startAuditThreads } from '../../audit/audit-threads.ts'
 import { readCompanion } from '../../audit/companion.ts'
 import {
@@ -29,6 +28,7 @@ import type { TimedAudit } from '../../audit/timed-audit.ts'
 import { type Reporter, reportFact } from '../../base/diagnostics/reporter.ts'
 import { readInput, requireFree } from '../../base/files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../base/limits.ts'
+import type { Language } from './languages.ts'
 
 export interface AuditOptions {
   readonly threads?: number

@@ -23,7 +23,6 @@ import {
 import { sumOf } from '../../../../core/base/index.ts'
 import type { ByteSource } from '../../../../core/election/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
-import type { Language } from '../../../locales/index.ts'
 import { writeCompanion } from '../../audit/companion.ts'
 import { fetchArchive } from '../../audit/export.ts'
 import { sourceOfShared } from '../../audit/file-source.ts'
@@ -38,6 +37,7 @@ import type { NetworkConnection } from '../../network/connection.ts'
 import { requireAddable } from '../../network/queries/other-questions.ts'
 import { loadArchiveFacts, piecesOf } from './archive.ts'
 import { recordOf } from './figures.ts'
+import type { Language } from './languages.ts'
 import { drawReport, type ProvedContent } from './proof.ts'
 
 export interface CertifiedContent extends ProvedContent {

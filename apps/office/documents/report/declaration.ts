@@ -46,7 +46,6 @@ import {
   statusOf,
   verifyPoll,
 } from '../../../../core/ledger/index.ts'
-import type { Language } from '../../../locales/index.ts'
 import { Refusal, type Remedy } from '../../base/diagnostics/refusal.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../base/error.ts'
@@ -57,6 +56,7 @@ import { requireAddable, requireSameQuestions } from '../../network/queries/othe
 import { statusText } from '../../network/queries/request-status.ts'
 import { describeDifference } from './declaration-difference.ts'
 import { type DeclarationLayout, type DeclaredResult, decisionByStrikes } from './declaration-layout.ts'
+import type { Language } from './languages.ts'
 import { DIRECTION_MARK } from './layout-1/markup.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
 import { LAYOUT_2 } from './layout-2/page.ts'

@@ -10,12 +10,13 @@ import { loadTexts as loadChanges } from '../../../locales/compiled/changes.ts'
 import { loadTexts as loadCustody } from '../../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/report.ts'
 import { loadTexts as loadResults, TEXTS as RESULTS } from '../../../locales/compiled/results.ts'
-import { type Language, localeOf } from '../../../locales/index.ts'
+import { localeOf } from '../../../locales/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { type Html, html } from '../../base/format/html.ts'
 import { canShowTimesIn, localFormat, localTimeText, machineTimeZone } from '../../base/format/local-time.ts'
 import { printable } from '../../base/format/text.ts'
+import type { Language } from './languages.ts'
 
 export interface ReportLocale {
   readonly texts: Texts

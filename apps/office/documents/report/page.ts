@@ -12,7 +12,7 @@ import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import { type ByteSource, isUuid } from '../../../../core/election/index.ts'
 import type { Companion, ElectionOrganiser } from '../../../../core/election/rules/index.ts'
-import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { LANGUAGES } from '../../../locales/index.ts'
 import { writeNewFile } from '../../base/files/read-write.ts'
 import { type Html, html, pageHead, userText } from '../../base/format/html.ts'
 import { loadArchiveFacts } from './archive.ts'
@@ -28,6 +28,7 @@ import {
   type ReportContent,
   recordOf,
 } from './figures.ts'
+import type { Language } from './languages.ts'
 import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
 import { bold, boldParagraph, section } from './markup.ts'
 import { overviewHtml } from './overview.ts'

@@ -32,12 +32,13 @@ import { fromBase64, indexBy, isObject, present, toBase64, toHex } from '../../.
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
 import { decodeJson } from '../../../../core/election/index.ts'
 import { applies, companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
-import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { DESK_LANGUAGES } from '../../../locales/index.ts'
 import { isFailure, OfficeError, orFail } from '../../base/error.ts'
 import { canShowTimesIn, machineTimeZone } from '../../base/format/local-time.ts'
 import { describeDifference } from './declaration-difference.ts'
 import type { ReportContent } from './figures.ts'
 import { groupPage } from './group-page.ts'
+import type { Language } from './languages.ts'
 import { loadReportLocale } from './locale.ts'
 import { reportPage } from './page.ts'
 
@@ -98,7 +99,7 @@ const FILE = z.object({
   network: HEX,
   /** The id of the poll or series; missing in the report of one election. */
   group: z.string().optional(),
-  language: z.enum(Object.keys(LANGUAGES) as Language[]),
+  language: z.enum(DESK_LANGUAGES),
   timeZone: z.string().refine(canShowTimesIn),
   calls: z.int().optional(),
   logo: BYTES.optional(),

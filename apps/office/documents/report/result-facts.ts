@@ -5,7 +5,7 @@
  */
 import type { ElectionFigures } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
-import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { isDeskLanguage } from '../../../locales/index.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { loadReportLocale, type ReportLocale } from './locale.ts'
 import { overviewHtml } from './overview.ts'
@@ -17,7 +17,7 @@ export async function compareResults(
   results: readonly ElectionFigures[],
 ): Promise<string | undefined> {
   const tag = /<html lang="(\w+)"/.exec(file)?.[1] ?? ''
-  const locale = await loadReportLocale(Object.hasOwn(LANGUAGES, tag) ? (tag as Language) : 'en')
+  const locale = await loadReportLocale(isDeskLanguage(tag) ? tag : 'en')
   const drawn = results.map(
     (figures) =>
       overviewHtml([{ decision: decide(figures) }], locale).text +

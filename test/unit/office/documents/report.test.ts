@@ -1,7 +1,7 @@
 /** The report of an election: what it says, and that no name in it can do more than be read. */
 import { strict as assert } from 'node:assert'
 import { TEXTS as RESULT_TEXTS } from '../../../../apps/locales/compiled/results.ts'
-import { LANGUAGES, type Language } from '../../../../apps/locales/index.ts'
+import { DESK_LANGUAGES } from '../../../../apps/locales/index.ts'
 import { loadArchiveFacts } from '../../../../apps/office/documents/report/archive.ts'
 import type { ReportContent } from '../../../../apps/office/documents/report/figures.ts'
 import { groupPage } from '../../../../apps/office/documents/report/group-page.ts'
@@ -129,7 +129,7 @@ describe('the report of an election', () => {
     assert.match(reportPage(content, await loadReportLocale('ar')), /<html lang="ar" dir="rtl">/)
   })
 
-  for (const language of Object.keys(LANGUAGES) as Language[])
+  for (const language of DESK_LANGUAGES)
     it(`shows hostile texts as texts in ${language}, also for a poll`, async () => {
       const words = await loadReportLocale(language)
       const pagesOf = (one: Whole, name: string): string => {

@@ -48,6 +48,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 150, seconds: 20, scale: 100, rounds: 1 },
     load: () => import('./elections.ts'),
   },
+  'budget-page': {
+    what: 'a ballot of 100 projects with a spending limit on a slow phone, beside one without',
+    options: { rounds: 7 },
+    load: () => import('./budget-page.ts'),
+  },
   hall: {
     what: 'telephones that wait for a vote to open, and then cast together',
     options: { voters: 2000 },

@@ -167,7 +167,8 @@ the names of one tie after those of the other. All registrars must give the same
 const PAPER_HELP = `
 "ballots" is the number of paper ballots in the box, invalid ones included. "result" has a list for each
 question, with the votes for each answer. If blank votes are allowed, their number comes first. \`election
-result --json\` prints results in the same form. For rankings and grades, the list is empty.
+result --json\` prints results in the same form. For rankings and grades, the list is empty. A budget has
+the votes or points of each project. With ranks or Equal Shares, its list is empty, and "rankings" names its ballots.
 
 The figures must add up. Further fields:
   "rankings": {"2": "mayor.csv"}   a ballot file for each ranked or graded question, by its number. The path

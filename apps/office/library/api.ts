@@ -198,11 +198,11 @@ export interface StrikeFiles {
 /** The fields of the count file of `psephos election paper`. */
 export interface PaperCount {
   readonly ballots: number
-  /** The votes of each choice of each question, in the order of a result. */
+  /** The votes of each choice of each question, in the order of a result. A budget has its projects' votes or points. */
   readonly result: readonly (readonly (number | string)[])[]
   readonly weight?: number | string
   readonly invalid?: readonly (number | string)[]
-  /** The paths of the ballots of ranked and graded questions, by the questions' numbers from 1. */
+  /** The paths of the ballots of ranked and graded questions and packed budgets, by the questions' numbers from 1. */
   readonly rankings?: Readonly<Record<string, string>>
   readonly mappings?: Readonly<Record<string, string>>
 }

@@ -32,6 +32,7 @@ import { withEnrolmentClerk } from '../../support/desk/enrolment-clerk.ts'
 import { examplesPage } from '../../support/desk/examples-page.ts'
 import { pressButton } from '../../support/desk/lists.ts'
 import { ELECTION, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
+import { aPaperBudget, BUDGETS } from '../../support/desk/paper-budgets.ts'
 import { bringList, strike, takeOver } from '../../support/desk/registrar.ts'
 import { aCouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
 import { LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
@@ -362,6 +363,15 @@ function drawPaperTotals(album: Album): Promise<void> {
   )
 }
 
+async function drawPaperBudgets(album: Album): Promise<void> {
+  for (const budget of [BUDGETS.ticks, BUDGETS.ranks])
+    await atADesk(async ({ browser, chain }) => {
+      const election = aPaperBudget(chain, budget)
+      for (const page of ['paper-forms?', 'paper-forms?sheet=yes&', 'totals?'])
+        await album.open(browser, `${page}election=${election}`)
+    })
+}
+
 function drawCorrectedList(album: Album): Promise<void> {
   return withSpares(async (scene) => {
     await bringList(scene.browser, scene.uuid, LIST)
@@ -425,6 +435,7 @@ const SCENES = [
   drawOneElection,
   drawReturnCodes,
   drawPaperTotals,
+  drawPaperBudgets,
   drawCorrectedList,
   drawBallotPapers,
   drawShortPaper,

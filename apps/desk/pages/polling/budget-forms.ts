@@ -1,18 +1,19 @@
 /** Draws a budget's question on a ballot paper and on a counting sheet. Both number the projects as clerks type them. */
 
-import { costText } from '../../../../client/rules/index.ts'
-import { groupBy, tabulate } from '../../../../core/base/index.ts'
+import { joinSentences } from '../../../../client/format/index.ts'
+import { costText, limitLines } from '../../../../client/rules/index.ts'
+import { groupBy, tabulate, unique } from '../../../../core/base/index.ts'
 import type { BudgetQuestion } from '../../../../core/election/budgets/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { shownAnswers, shownQuestion } from '../../../../core/election/rules/index.ts'
 import type { ViewLocale, WordedQuestion } from '../../../office/acts/index.ts'
 import { type Html, html, listed, userText } from '../../../office/base/index.ts'
-import { block, list, type PageContent, paragraph, strong, subheading } from '../frame/components.ts'
-import { drawBallot } from '../frame/sheet.ts'
+import { lineHtml } from '../../../office/documents/index.ts'
+import { block, list, type PageContent, paragraph, section, strong, subheading } from '../frame/components.ts'
 import { numbersTable } from '../frame/view.ts'
 
 /** The number of empty lines for packed ballots on a counting sheet. */
-const BALLOT_LINES = 16
+const BALLOT_LINES = 20
 
 /** Draws the projects under their first category, each with a box. */
 export function drawBudgetBallot(
@@ -23,7 +24,7 @@ export function drawBudgetBallot(
   const { ballot, categories = [] } = budget.rule
   const projects = listProjects(budget, locale)
   const groups = groupBy(projects, ({ inside }) => inside[0])
-  const lists = [...categories.map(({ name }) => name), undefined].map((name) => {
+  const lists = [...unique(categories.map(({ name }) => name)), undefined].map((name) => {
     const items = groups
       .get(name)
       ?.map((project) => [drawProject(project, 1), html`<span>${project.cost}</span>`])
@@ -52,21 +53,27 @@ export function drawBudgetSheet(
   ])
   const lines = [[equalBallots, t.numbers], ...tabulate(BALLOT_LINES, () => ['x', ''])]
   return [
-    drawRules(budget, worded, locale),
+    drawRules(budget, { ...worded, decision: [] }, locale),
     isPacked && block({ class: 'packed' }, numbersTable(lines)),
     block({ class: 'projects' }, numbersTable([[t.project, t.cost, ...boxes], ...rows])),
   ]
 }
 
+/** Draws the question, and its limits apart from the sentences on how it is decided. */
 function drawRules(
   { question, rule }: BudgetQuestion,
   worded: WordedQuestion,
-  { office }: ViewLocale,
+  locale: ViewLocale,
 ): PageContent {
+  const limits = joinSentences(limitLines(rule, locale))
   const shown = shownQuestion(question, rule)
   const values = { isRanked: rule.ballot?.kind === 'ranks', isBlankAllowed: 'blank' in shown && shown.blank }
-  const decision = [...worded.decision, office.paperBudgets.invalid(values)]
-  return drawBallot({ questions: [{ ...worded, answers: [], decision }] })
+  return section({ class: 'ballot' }, [
+    subheading([worded.number && html`<span class="place">${worded.number}</span>`, userText(worded.text)]),
+    worded.decision.map((sentences) => paragraph(lineHtml(sentences.replace(limits, '')))),
+    paragraph(strong(lineHtml(joinSentences([worded.rule, limits])))),
+    paragraph(locale.office.paperBudgets.invalid(values)),
+  ])
 }
 
 interface PrintedProject {

@@ -15,6 +15,7 @@ import {
   openWithCodes,
   replaceCode,
 } from '../../support/client/voters-with-codes.ts'
+import { aBudget } from '../../support/election/budgets.ts'
 import { aChain, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
@@ -23,6 +24,36 @@ function assertRun({ exitCode, stdout, stderr }: CommandRun, expected: number, t
   assert.match(said, text)
   assert.equal(exitCode, expected, said)
 }
+
+describe('psephos vote in budgets', () => {
+  it('takes a number for each project, refuses a ballot over the limit, and asks by name at a terminal', () => {
+    const budgets = [
+      aBudget({ spending: { max: 1000 } }),
+      aBudget({}, { kind: 'points', min: 1, max: 5, most: 3 }),
+      aBudget({}, { kind: 'ranks', min: 1, max: 2, values: [2, 1] }),
+      aBudget({}, { kind: 'approvals', min: 1, max: 2 }),
+    ]
+    const chain = aChain()
+    const companion = {
+      rules: { questions: budgets.map(({ rule }) => rule) },
+      appearance: { questions: budgets.map(() => ({ randomOrder: true as const })) },
+    }
+    const uuid = openWithCodes(chain, companion, { questions: budgets.map(({ question }) => question) })
+    return withChainCommands(chain, async ({ run, runAt, write, path }) => {
+      const command = ['vote', uuid, '--credential', write('code', ADA), '--keep', path('kept')]
+      const voteFor = (ticks: string): Promise<CommandRun> =>
+        run(...command, '--answers', answersFile(`[${ticks},[3,0,0,0,2],[2,0,0,0,1],[0,1,0,0,1]]`))
+      assertRun(await voteFor('[0,1,1,0,0,0]'), 1, /1000.01 EUR/)
+      assertRun(await voteFor('[0,1,0,1,0,1]'), 0, /is final/)
+
+      const typed = ['blank', '5=3', '5, 4', 'Project 5', 'yes']
+      const person = { ask: async () => typed.shift() ?? assert.fail('one question too many') }
+      const asked = await runAt(person, ...command, '--receipt', path('receipt'))
+      assertRun(asked, 0, /(?:5 100.00 EUR: Project 5.*){4}1. Project 5, 2. Project 4.*is final/)
+      assert.doesNotMatch(asked.stderr + asked.stdout, /project \d: \d|byte 1/)
+    })
+  })
+})
 
 describe("the voters' commands when plans change", () => {
   it('give notice before the only ballot, say why it stops counting, and take the old link for the copy', () => {

@@ -152,7 +152,7 @@ export function readRanking(
 export function readPoints(answers: readonly string[], text: string): TypedChoice | string {
   const points = answers.map(() => 0)
   // Each part ends with its points, so a name can have commas.
-  const parts = text.normalize('NFKC').split(/(?<=[=:]\s*\d+)[\s,;、]+/)
+  const parts = text.normalize('NFKC').split(/(?<=[=:] ?\d{1,4})[\s,;、]+/)
   for (const part of parts.filter((one) => one.trim() !== '')) {
     const [, answer, given] = /^(.+)[=:]\s*(\d{1,4})$/.exec(part) ?? []
     if (answer === undefined) return `"${part.trim()}" has no points. Type them after =.`

@@ -241,6 +241,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/pages/vote/enrolment/keys.ts openKeys': 'nothing: what the page itself has stored in this browser',
   'apps/pages/vote/reading.ts readElection': 'readElection of client/queries/certified-reads.ts',
   'apps/pages/vote/rules.ts openRules': "nothing: the page's own texts",
+  'apps/pages/vote/budget/budget.ts openBudgets': "nothing: the page's own texts",
   'apps/pages/vote/kinds/kinds.ts openKinds': "nothing: the page's own texts",
 }
 

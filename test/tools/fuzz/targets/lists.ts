@@ -4,6 +4,7 @@ import {
   readCandidates,
   readChoice,
   readGrade,
+  readPoints,
   readRanking,
 } from '../../../../apps/cli/voting/typed-answers.ts'
 import { readKnownBallots } from '../../../../apps/office/counting/ballots/known.ts'
@@ -129,11 +130,11 @@ export function peoplesLists(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'ranking, grade or candidates that a voter types',
-        covers: ['readCandidates', 'readRanking', 'readGrade'].map(
+        covers: ['readCandidates', 'readRanking', 'readGrade', 'readPoints'].map(
           (name) => `apps/cli/voting/typed-answers.ts ${name}`,
         ),
         form: 'text',
-        samples: ['3, 1 = 2', 'Ada > Ben', '2 1', 'Masons, Cy', 'Good', '７'],
+        samples: ['3, 1 = 2', 'Ada > Ben', '2 1', 'Masons, Cy', 'Good', '７', '2=3, Ada: 1'],
       },
       (text) => {
         const names = ['Ada', 'Ben', 'Good']
@@ -142,6 +143,7 @@ export function peoplesLists(): readonly FuzzTarget[] {
         const read = [
           readRanking(names, grading, text),
           readCandidates(lists, text),
+          readPoints(names, text),
           readGrade(grading, text),
           readGrade({ ...grading, grades: [] }, text),
         ]

@@ -154,9 +154,53 @@ export interface QuestionDecision {
     readonly budget: number
     readonly spent: number
     readonly left: number
+    /** Each voter's share, if Equal Shares has decided. */
+    readonly share?: number
   }
+  /** Each project of a budget, in the order of the count. */
+  readonly projects?: readonly DecidedProject[]
+  /** How many ballots get more of their projects by Equal Shares, and how many by votes. */
+  readonly comparison?: { readonly forShares: number; readonly forVotes: number }
+  /** The number of invalid ballots, in a budget whose ballots are public. */
+  readonly invalid?: number
   /** The projects that the count has not reached, because an open tie stopped it. */
   readonly undecided?: readonly NamedAnswer[]
+}
+
+/** A project, and why it is funded or not. */
+export interface DecidedProject extends NamedAnswer {
+  /** In units of the currency. @fraction */
+  readonly cost: number
+  /** Its votes or points. */
+  readonly votes: number
+  /** With `part-funded`, it gets `left`. With `stopped`, the count had ended at `rival`. */
+  readonly outcome:
+    | 'funded'
+    | 'part-funded'
+    | 'too-costly'
+    | 'category-spent'
+    | 'supporters-spent'
+    | 'stopped'
+    | 'excluded'
+    | 'too-few-votes'
+    | 'tied'
+    | 'undecided'
+    | 'withdrawn'
+    | 'cannot-win'
+  /** The money at its turn: of the budget, of its `category`, or by Equal Shares of its supporters. @fraction */
+  readonly left?: number
+  /** Its cost minus `left`, if that is positive. @fraction */
+  readonly lacksMoney?: number
+  /** The further votes or points that would have funded it. */
+  readonly lacksVotes?: number
+  /** The votes that it needed at least. */
+  readonly minimum?: number
+  /** The category whose money was the limit. */
+  readonly category?: string
+  /** The winner that excludes it, or the project at which the count stopped. */
+  readonly rival?: NamedAnswer
+  /** By Equal Shares, what its supporters paid for each winner, the most first. @fraction */
+  readonly paid?: readonly (NamedAnswer & { readonly amount: number })[]
 }
 
 export interface DecidedTie {

@@ -1,14 +1,17 @@
 /** Draws the table of a whole vote. In a narrow window, the cells of a row stand below each other. */
-import { unique } from '../../core/base/index.ts'
+import { compact, unique } from '../../core/base/index.ts'
 import type { OverviewRow, VerdictChart, VerdictTexts } from '../verdict/index.ts'
 import { drawBar } from './pictures.ts'
-import { type Drawing, draw, drawBox } from './tree.ts'
+import { drawVotes } from './tables.ts'
+import { type Drawing, draw, drawBox, paragraphs } from './tree.ts'
 
 /** Draws outcomes and votes, or else the figures to compare if any row has such. */
-export function drawOverview(rows: readonly OverviewRow[], { overview: t, columns }: VerdictTexts): Drawing {
+export function drawOverview(rows: readonly OverviewRow[], texts: VerdictTexts): Drawing {
+  const { overview: t, columns } = texts
   const labels = unique(rows.flatMap(({ checks = [] }) => checks.map(({ label }) => label)))
   const hasChecks = labels.length > 0
-  const heads = [t.subject, ...(hasChecks ? labels : [t.outcome, columns.votes])]
+  const hasVotes = !rows.every(({ budget }) => budget)
+  const heads = [t.subject, ...(hasChecks ? labels : compact([t.outcome, hasVotes && columns.votes]))]
 
   const head = heads.map((text) => draw('th', { scope: 'col' }, text))
   const body = rows.map((row) =>
@@ -20,13 +23,22 @@ export function drawOverview(rows: readonly OverviewRow[], { overview: t, column
     ),
   )
 
-  return draw(
+  const table = draw(
     'table',
     { class: hasChecks ? 'overview has-checks' : 'overview' },
     draw('caption', {}, t.title),
     draw('thead', {}, draw('tr', {}, head)),
     draw('tbody', {}, body),
   )
+  return [table, rows.map((row) => drawProjects(row, rows.length > 1, texts))]
+}
+
+/** Draws the projects of a budget. Beside other questions or ballot papers, they are folded. */
+function drawProjects({ budget }: OverviewRow, isFolded: boolean, { projects: t }: VerdictTexts): Drawing {
+  if (budget?.table === undefined) return []
+  const { title, question, table } = budget
+  const list = drawBox('decision', drawVotes(question, table), drawBox('small-print', paragraphs(table.notes)))
+  return isFolded ? draw('details', { class: 'all-projects' }, draw('summary', {}, t.all({ title })), list) : list
 }
 
 function drawSubjectCell({ name, href, question, turnout, checks, notes }: OverviewRow): Drawing {

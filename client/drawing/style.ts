@@ -145,7 +145,20 @@ const OVERVIEW = `
 }
 `
 
-export const RESULT_STYLE: string = TEXT + TABLES + NARROW + PICTURES + OVERVIEW
+/** The projects of a budget. In a narrow window, the figures stand between a project's bar and its reason. */
+const PROJECTS = `
+.projects .bar { block-size: .45em; margin-block: .25em }
+.projects .reason { display: block; font-size: .85em; font-weight: 400; line-height: 1.35 }
+.projects .number { text-align: end; font-variant-numeric: tabular-nums }
+.all-projects > summary { padding-block: .4em; cursor: pointer }
+@media screen and (max-width: 44em) {
+  .projects tbody .is-answer { gap: 0 .6em; justify-content: space-between }
+  .projects tbody .is-answer td.number { text-align: start; white-space: nowrap; font-size: .92em }
+  .projects .is-answer td:not(:empty)::before { display: block; margin: 0 }
+}
+`
+
+export const RESULT_STYLE: string = TEXT + TABLES + NARROW + PICTURES + OVERVIEW + PROJECTS
 
 /** The style of an administrator's text. */
 export const PROSE_STYLE = `

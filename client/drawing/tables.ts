@@ -28,7 +28,7 @@ export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): D
   return [
     draw(
       'table',
-      { class: 'votes' },
+      { class: table.isBudget ? 'votes projects' : 'votes' },
       draw('caption', {}, { foreign: question }),
       drawHead([heading], columns),
       draw('tbody', {}, body),
@@ -37,7 +37,7 @@ export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): D
   ]
 }
 
-function drawNameCell({ kind, name, mark, bar }: VotesRow, lines: readonly number[]): Drawing {
+function drawNameCell({ kind, name, mark, reason, bar }: VotesRow, lines: readonly number[]): Drawing {
   const isChoice = kind !== 'blank' && kind !== 'invalid'
   return draw(
     'th',
@@ -45,6 +45,7 @@ function drawNameCell({ kind, name, mark, bar }: VotesRow, lines: readonly numbe
     isChoice ? { foreign: name } : name,
     mark !== undefined && [' ', draw('span', { class: 'outcome' }, mark)],
     bar !== undefined && drawBar(bar, isChoice ? lines : []),
+    reason !== undefined && [' ', draw('span', { class: 'reason' }, reason)],
   )
 }
 

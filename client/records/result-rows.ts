@@ -10,7 +10,7 @@ import { asStandalone, inChoiceOrder, rowName, type VoteAmounts } from '../resul
 import { decide } from '../verdict/decide.ts'
 import { ENGLISH_VERDICTS } from '../verdict/texts.ts'
 import type { DecidedElection, DecidedNumbers } from '../verdict/types.ts'
-import { resultView } from '../verdict/view.ts'
+import { listSentences, resultView } from '../verdict/view.ts'
 import type { QuestionView } from '../verdict/view-types.ts'
 
 /** The column headings of an election's result. */
@@ -107,8 +107,8 @@ function gapRows({ name, read, result }: CountedMember): readonly (readonly stri
  */
 function verdictRows(decision: DecidedElection): readonly (readonly string[])[] {
   if (decision.rules === undefined) return []
-  return resultView(decision, ENGLISH_VERDICTS).questions.flatMap(({ headline, reasons }, i) =>
-    [...headline, ...reasons].map((line) => ['', `verdict ${i + 1}: ${line}`, '', '', '']),
+  return resultView(decision, ENGLISH_VERDICTS).questions.flatMap((view, i) =>
+    listSentences(view).map((line) => ['', `verdict ${i + 1}: ${line}`, '', '', '']),
   )
 }
 

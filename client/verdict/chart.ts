@@ -155,7 +155,7 @@ function chartVotes(
     const isChoice = kind === 'answer' || kind === 'list'
     if (kind === 'candidate' || (!isChoice && !isComplete && bar === undefined)) return []
     const label = isChoice ? named(name) : name
-    const isOut = mark === t.marks.withdrawn || mark === t.marks.cannotWin || mark === t.marks.tooCostly
+    const isOut = mark === t.marks.withdrawn || mark === t.marks.cannotWin
     return {
       name: isOut ? `${label} (${mark})` : label,
       value: cells[decision.columns.length - 1]!,

@@ -18,6 +18,7 @@ export {
 } from './json.ts'
 export { type OpenTie, openTieOf, openTies, withLot } from './lots.ts'
 export { type OverviewCheck, type OverviewPaper, type OverviewRow, overviewRows } from './overview.ts'
+export { budgetView, type NamedBudget } from './projects.ts'
 export {
   answerRows,
   candidateNames,
@@ -27,7 +28,8 @@ export {
   withdrawnNames,
 } from './rows.ts'
 export { type VerdictSentences, verdictSentences } from './sentences.ts'
+export { invalidVotes } from './table.ts'
 export { countLocaleOf, ENGLISH_VERDICTS, type VerdictLocale, type VerdictTexts } from './texts.ts'
 export type * from './types.ts'
-export { finalityLines, resultView, tieCaveats, turnoutShare, uncertainLines } from './view.ts'
+export { finalityLines, listSentences, resultView, tieCaveats, turnoutShare, uncertainLines } from './view.ts'
 export type * from './view-types.ts'

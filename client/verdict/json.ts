@@ -2,9 +2,11 @@
 
 import { compact, isoTime, present, sortBy } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
-import type { ListsVerdict, MajorityHurdle, SeatsVerdict } from '../../core/election/verdict/index.ts'
+import type { BudgetRule } from '../../core/election/rules/index.ts'
+import type { ListsVerdict, MajorityHurdle, ProjectOutcome, SeatsVerdict } from '../../core/election/verdict/index.ts'
 import type {
   DecidedList,
+  DecidedProject,
   DecidedTie,
   ElectionDecision,
   NamedAnswer,
@@ -18,7 +20,7 @@ import { countByRule, withoutWinners } from './count.ts'
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
 import { ENGLISH_VERDICTS } from './texts.ts'
 import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'
-import { explainVerdict, turnoutLines } from './view.ts'
+import { explainVerdict, listSentences, turnoutLines } from './view.ts'
 
 type Fields = Partial<QuestionDecision>
 
@@ -34,11 +36,11 @@ export function decisionJson(decision: DecidedElection): ElectionDecision {
 
   return present({
     questions: decision.questions.map((decided): QuestionDecision => {
-      const { headline, reasons } = explainVerdict(decided, decision, locale)
+      const sentences = listSentences(explainVerdict(decided, decision, locale))
       return {
         question: decided.question.question,
         status: decided.verdict.status,
-        sentences: [...headline, ...reasons],
+        sentences,
         winners: [],
         ties: [],
         ...(decided.kind === 'votes' && votesFields(decided)),
@@ -105,6 +107,7 @@ function votesFields(decided: DecidedVotes): Fields {
     ...(base && { base: { ...base, votes: Number(base.votes) } }),
     ...('cannotWin' in rule && { cannotWin: nameAnswers(rule.cannotWin, names) }),
     ...(needed.length > 0 && { needed }),
+    ...(decided.faulty && { invalid: Number(decided.invalid) }),
   }
 }
 
@@ -136,9 +139,11 @@ function verdictFields(decided: DecidedQuestion): Fields {
         winners: nameAnswers(funded, names),
         ties: nameTies(ties, names),
         ...(rule.kind === 'budget' && {
-          money: { currency: rule.currency, budget: rule.amount, spent, left },
+          money: present({ currency: rule.currency, budget: rule.amount, spent, left, share: verdict.shares?.share }),
+          projects: verdict.projects.map((outcome) => describeProject(outcome, rule, names)),
         }),
         undecided: nameAnswers(undecided, names),
+        ...(verdict.comparison && { comparison: verdict.comparison }),
       }
     }
     case 'count': {
@@ -156,6 +161,24 @@ function verdictFields(decided: DecidedQuestion): Fields {
       }
     }
   }
+}
+
+function describeProject(outcome: ProjectOutcome, rule: BudgetRule, names: readonly string[]): DecidedProject {
+  const { project, votes, reason, left, lacksMoney, lacksVotes, minimum, category, rival, supporters } = outcome
+  const named = (number: number): NamedAnswer => ({ number, name: names[number]! })
+  return present({
+    ...named(project),
+    cost: rule.costs[project]!,
+    votes: Number(votes),
+    outcome: reason,
+    left,
+    lacksMoney,
+    lacksVotes: lacksVotes === undefined ? undefined : Number(lacksVotes),
+    minimum: minimum === undefined ? undefined : Number(minimum),
+    category: category === undefined ? undefined : rule.categories![category]!.name,
+    rival: rival === undefined ? undefined : named(rival),
+    paid: supporters?.paid.map(({ project, amount }) => ({ ...named(project), amount })),
+  })
 }
 
 function seatFields({ question, rule }: DecidedQuestion, verdict: SeatsVerdict | ListsVerdict): Fields {

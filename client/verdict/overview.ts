@@ -8,10 +8,11 @@ import { answerNames } from '../rules/index.ts'
 import { buildChart, type ChartLimit, type VerdictChart } from './chart.ts'
 import { listDecidingTies } from './count.ts'
 import { openTieOf } from './lots.ts'
+import { moneyLine } from './projects.ts'
 import type { VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedQuestion, QuestionVerdict } from './types.ts'
 import { paperWarnings, resultView, turnoutShare } from './view.ts'
-import type { QuestionView } from './view-types.ts'
+import type { QuestionView, VotesTable } from './view-types.ts'
 
 /** A ballot paper, a motion, or the sum of a poll. */
 export interface OverviewPaper {
@@ -51,6 +52,8 @@ export interface OverviewRow extends Pick<OverviewPaper, 'name' | 'href' | 'chec
   readonly turnout?: string | undefined
   readonly call: OverviewCall
   readonly chart?: VerdictChart | undefined
+  /** Takes the place of a budget's chart. Without a `limit` it has no table, because a report has that below. */
+  readonly budget?: { readonly title: string; readonly question: string; readonly table: VotesTable | undefined }
   /** Ties and doubts, which a reader of the outcome must know. */
   readonly notes: readonly string[]
 }
@@ -76,12 +79,15 @@ export function overviewRows(
     const view = views[i]!
     // "Mayor" explains a winner's name, but only its question explains a "Yes".
     const isExplained = name !== undefined && views.length === 1 && winnersOf(decided.verdict) !== undefined
+    const title = locale.name(name !== undefined && views.length === 1 ? name : view.question)
     const ownNotes = [...listNotes(decided, view, locale), ...(questionNotes?.[i] ?? [])]
     return {
       ...(i === 0 && head),
       question: isExplained || view.question === name ? undefined : locale.name(view.question),
       call: callOutcome(decided, view, decision, locale),
-      chart: buildChart(decided, view, decision, locale, limit),
+      ...(view.table?.isBudget
+        ? { budget: { title, question: view.question, table: limit && view.table } }
+        : { chart: buildChart(decided, view, decision, locale, limit) }),
       notes: unique(i === views.length - 1 ? [...doubts, ...ownNotes, ...notes] : ownNotes),
     }
   })
@@ -138,15 +144,17 @@ function callOutcome(
 function listNotes(
   decided: DecidedQuestion,
   { headline }: QuestionView,
-  { verdict: t }: VerdictLocale,
+  locale: VerdictLocale,
 ): readonly string[] {
-  const { verdict, isUncertain, isInconclusive } = decided
+  const { verdict: t } = locale
+  const { rule, verdict, isUncertain, isInconclusive } = decided
   const breaker = findTieBreaker(decided)
   return compact([
     // The first sentence names the winners. Further ones are about tied or empty seats.
     ...(winnersOf(verdict)?.length ? headline.slice(1) : []),
     ...(verdict.kind === 'count' && verdict.counted.openTie?.isInconclusive ? headline : []),
     'emptySeats' in verdict && verdict.emptySeats > 0 && t.emptySeats({ count: verdict.emptySeats }),
+    verdict.kind === 'budget' && rule.kind === 'budget' && moneyLine(rule, verdict, locale),
     breaker && t.overview[breaker],
     isUncertain &&
       verdict.kind !== 'withheld' &&

@@ -1,21 +1,21 @@
 /** Writes the verdict on a question as sentences. */
 
 import { assert, compact, itemsAt, sortBy } from '../../core/base/index.ts'
-import type { BudgetRule, MotionRule, QuestionRule } from '../../core/election/rules/index.ts'
+import type { MotionRule, QuestionRule } from '../../core/election/rules/index.ts'
 import type {
-  BudgetVerdict,
   ListsVerdict,
   MotionVerdict,
   SeatsVerdict,
   SeatTie,
 } from '../../core/election/verdict/index.ts'
-import { amountText, answerNames, majorityText, type QuestionAnswers, weightText } from '../rules/index.ts'
+import { answerNames, majorityText, type QuestionAnswers, weightText } from '../rules/index.ts'
+import { budgetSentences, tieLine } from './projects.ts'
 import { candidateNames } from './rows.ts'
 import type { VerdictLocale } from './texts.ts'
 import type { DecidedVotes } from './types.ts'
 import type { QuestionView } from './view-types.ts'
 
-export type VerdictSentences = Pick<QuestionView, 'headline' | 'reasons'>
+export type VerdictSentences = Pick<QuestionView, 'headline' | 'winners' | 'reasons'>
 
 /** Joins the names of answers or candidates. */
 type Names = (numbers: readonly number[]) => string
@@ -54,20 +54,19 @@ export function verdictSentences(
       return listSentences(question, verdict, names, locale)
     case 'budget':
       assert(rule.kind === 'budget', 'a verdict has the kind of its rule')
-      return budgetSentences(rule, verdict, names, locale)
+      return budgetSentences({ rule, names: answerNames(question), verdict }, locale)
   }
 }
 
 /** Returns only the sentences about the ties of answers or lists that a rule or a lot has decided. */
 export function decidedTieLines(
-  question: QuestionAnswers,
-  verdict: DecidedVotes['verdict'],
+  { question, rule, verdict }: DecidedVotes,
   locale: VerdictLocale,
 ): readonly string[] {
   const names = namesAmong(answerNames(question), locale)
   if (verdict.kind !== 'budget') return 'tie' in verdict ? brokenTieLines(verdict.tie, names, locale) : []
   return verdict.ties.flatMap(({ answers, chosen }) =>
-    chosen ? locale.verdict.projectsTied({ names: names(answers) }) : [],
+    chosen && rule.kind === 'budget' ? tieLine(rule, names(answers), locale) : [],
   )
 }
 
@@ -168,33 +167,4 @@ function hurdleLines(
       of: compact([weightText(hurdle.of, locale), hurdle.per > 1 && format.number(hurdle.per)]).join(' ÷ '),
     }),
   )
-}
-
-function budgetSentences(
-  rule: BudgetRule,
-  verdict: BudgetVerdict,
-  names: Names,
-  locale: VerdictLocale,
-): VerdictSentences {
-  const { verdict: t } = locale
-  const { status, funded, spent, left, ties } = verdict
-  const money = (amount: number): string => amountText(amount, rule, locale)
-
-  const headline = funded.length === 0 ? [] : [t.funded({ names: names(funded) })]
-  if (status === 'nobody') headline.push(t.noneFunded)
-  const reasons: string[] = []
-  for (const { answers, chosen, isByLot } of ties) {
-    const tied = t.projectsTied({ names: names(answers) })
-    if (chosen === undefined) {
-      headline.push(tied)
-      reasons.push(t.tieOpen)
-    } else if (chosen.length > 0)
-      reasons.push(tied, (isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
-    else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
-  }
-
-  return {
-    headline,
-    reasons: [...reasons, t.money({ amount: money(rule.amount), spent: money(spent), left: money(left) })],
-  }
 }

@@ -1,6 +1,5 @@
 /** Builds the table of a question's votes, with its shares, bars and marks. */
 
-import { compact } from '../../core/base/index.ts'
 import { abstentionsOf } from '../../core/election/rules/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
@@ -12,8 +11,9 @@ import {
   rowName,
   type VoteAmounts,
 } from '../result/index.ts'
-import { baseText, costText, weightText } from '../rules/index.ts'
+import { answerNames, baseText, costText, weightText } from '../rules/index.ts'
 import { openTieOf } from './lots.ts'
+import { buildProjectsTable, type NamedBudget, votesHeading } from './projects.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type { VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedVotes } from './types.ts'
@@ -43,6 +43,10 @@ export function buildVotesTable(
   locale: VerdictLocale,
 ): VotesTable {
   const { verdict: t } = locale
+  const { rule, verdict } = question
+  if (rule.kind === 'budget' && verdict.kind === 'budget')
+    return buildBudgetTable({ rule, names: answerNames(question.question), verdict }, question, decision, locale)
+
   const columns = listColumns(question, decision, locale)
   const whole = question.base?.votes ?? 0n
   const needed = whole === 0n ? [] : neededVotes(question)
@@ -55,6 +59,7 @@ export function buildVotesTable(
   })
 
   return {
+    ...(rule.kind === 'budget' && { isBudget: true }),
     heading: t.columns.answer,
     columns: columns.map(({ heading }) => heading),
     rows,
@@ -66,6 +71,31 @@ export function buildVotesTable(
   }
 }
 
+/** Adds the columns of paper votes, and the rows of blank and invalid ballots, to the table of projects. */
+function buildBudgetTable(
+  budget: NamedBudget,
+  question: DecidedVotes,
+  decision: DecidedElection,
+  locale: VerdictLocale,
+): VotesTable {
+  const columns = listColumns(question, decision, locale).slice(0, decision.columns.length)
+  const entries = listRows(question, locale)
+  const cellsOf = (entry: UnformattedRow): readonly string[] => columns.map(({ cell }) => cell(entry))
+  const table = buildProjectsTable(budget, locale, {
+    headings: columns.map(({ heading }) => heading),
+    cellsOf: (project) => cellsOf(entries.find(({ answer }) => answer === project)!),
+  })
+
+  const others = entries
+    .filter(({ answer }) => answer === undefined)
+    .map((entry): VotesRow => {
+      const cells = cellsOf(entry)
+      return { kind: entry.kind, name: entry.name, isWinner: false, cells: table.columns.map((_, i) => cells[i] ?? '') }
+    })
+  const { base: _, ...withoutShares } = question
+  return { ...table, rows: [...table.rows, ...others], notes: [...table.notes, ...listNotes(withoutShares, decision, locale)] }
+}
+
 /** Minimum distance in percent between a line and a bar that misses it, so that the reader sees the gap. */
 const VISIBLE_GAP = 0.5
 
@@ -75,9 +105,8 @@ function measureBar(votes: bigint, needed: readonly bigint[], scale: bigint): nu
   return Math.min(100, barPercent(votes, scale), ...ends)
 }
 
-function neededVotes({ rule, verdict }: DecidedVotes): readonly bigint[] {
-  if ('hurdles' in verdict) return verdict.hurdles.map(({ needed }) => needed)
-  return rule.kind === 'budget' && verdict.kind === 'budget' ? compact([rule.minimumVotes]).map(BigInt) : []
+function neededVotes({ verdict }: DecidedVotes): readonly bigint[] {
+  return 'hurdles' in verdict ? verdict.hurdles.map(({ needed }) => needed) : []
 }
 
 function listRows(question: DecidedVotes, locale: VerdictLocale): readonly UnformattedRow[] {
@@ -92,7 +121,7 @@ function listRows(question: DecidedVotes, locale: VerdictLocale): readonly Unfor
   for (const [answer, row] of sortByVotes(answerRows(question))) {
     const isInBase = !abstentions.includes(answer) || shown.parts.includes('abstentions')
     entries.push({
-      ...entryOf(row, answerMark(question, answer, row.sum, locale), isInBase),
+      ...entryOf(row, answerMark(question, answer, locale), isInBase),
       answer,
     })
     for (const [candidate, candidateRow] of sortByVotes(candidateRows(question, row)))
@@ -126,7 +155,6 @@ function sortByVotes(rows: readonly ResultRow[]): readonly (readonly [number, Re
 function answerMark(
   { rule, verdict, withdrawn }: DecidedVotes,
   answer: number,
-  votes: bigint,
   { verdict: { marks } }: VerdictLocale,
 ): Mark {
   if (withdrawnAnswers(withdrawn).includes(answer)) return { mark: marks.withdrawn }
@@ -140,13 +168,6 @@ function answerMark(
       return verdict.elected.includes(answer) ? { mark: marks.elected, isWinner: true } : others
     case 'lists':
       return { ...others, isWinner: verdict.lists[answer]!.seats > 0 }
-    case 'budget': {
-      if (verdict.funded.includes(answer)) return { mark: marks.funded, isWinner: true }
-      if (verdict.undecided.includes(answer)) return { mark: marks.undecided }
-      const isTooCostly =
-        rule.kind === 'budget' && votes >= (rule.minimumVotes ?? 1) && rule.costs[answer]! > verdict.left
-      return isTooCostly ? { mark: marks.tooCostly, ...others } : others
-    }
     default:
       return {}
   }
@@ -175,7 +196,7 @@ function listColumns(
   const { rule, verdict, base } = question
   const columns = decision.columns.map(
     (name, i): Column => ({
-      heading: t.columns[name],
+      heading: rule.kind === 'budget' && name === 'votes' ? votesHeading(rule, locale) : t.columns[name],
       cell: ({ votes }) => weightText(rowCells(votes)[i]!, locale),
     }),
   )

@@ -16,6 +16,8 @@ export interface QuestionView {
   readonly headline: readonly string[]
   /** Sentences that belong directly below the headline: ties, the votes needed, the money left. */
   readonly reasons: readonly string[]
+  /** Names the winners of a budget, whose headline only counts them. It is for outputs without the table. */
+  readonly winners?: readonly string[]
   /** The picture of the seats: one group for each list or winner, then the undecided and empty seats. */
   readonly seats: readonly SeatGroup[]
   /** The votes of a plain question or of a question with lists. */
@@ -33,6 +35,8 @@ export interface SeatGroup {
 }
 
 export interface VotesTable {
+  /** Set if the rows are the projects of a budget. */
+  readonly isBudget?: true
   /** The heading of the names. */
   readonly heading: string
   /** The heading of each of a row's `cells`. */
@@ -51,6 +55,8 @@ export interface VotesRow {
   readonly name: string
   /** The row's outcome in a word, such as `elected` or `tied`. */
   readonly mark?: string
+  /** Says what a project lacked. */
+  readonly reason?: string
   readonly isWinner: boolean
   readonly cells: readonly string[]
   /** The length of the row's bar, from 0 to 100. Missing if the row has no share. */

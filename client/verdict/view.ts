@@ -19,7 +19,7 @@ import { countLocaleOf, type VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'
 import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
 
-type Content = Pick<QuestionView, 'headline' | 'reasons' | 'details'>
+type Content = Pick<QuestionView, 'headline' | 'winners' | 'reasons' | 'details'>
 
 /** Returns a tallied election's result, ready to be drawn in the language of `locale`. */
 export function resultView(decision: DecidedElection, locale: VerdictLocale): ResultView {
@@ -86,6 +86,11 @@ export function explainVerdict(
 
   const headline = withheldLines(decided, decision, locale) ?? content.headline
   return { ...content, headline: isConditional ? byElectronic(headline, locale) : headline, reasons }
+}
+
+/** Returns all sentences of a verdict, for an output without its table. */
+export function listSentences({ headline, winners = [], reasons }: Omit<Content, 'details'>): readonly string[] {
+  return [...headline, ...winners, ...reasons]
 }
 
 /** Says why a verdict is withheld, if the usual sentence for its gap would mislead. */
@@ -208,7 +213,7 @@ function quorumFigureLines(
 
 /** Says which ties have decided a question. A signer must know these beside the winners. */
 export function tieCaveats(decided: DecidedQuestion, locale: VerdictLocale): readonly string[] {
-  if (decided.kind === 'votes') return decidedTieLines(decided.question, decided.verdict, locale)
+  if (decided.kind === 'votes') return decidedTieLines(decided, locale)
   if (decided.verdict.kind !== 'count') return []
   return tieLines(decided.verdict.counted, countLocaleOf(locale), listDecidingTies(decided))
 }

@@ -187,12 +187,12 @@ function countLines(part: CountPart): readonly string[] {
  * columns before it are left out. Candidates are indented below their list.
  */
 function noticeLines(texts: Texts, { columns, rows, notes }: VotesTable, sum: number): readonly string[] {
-  const lines = rows.map(({ kind, name, cells, mark }) => {
+  const lines = rows.map(({ kind, name, cells, mark, reason }) => {
     const more = cells.flatMap((cell, i) => (i > sum && cell !== '' ? [`${columns[i]}: ${cell}`] : []))
     if (mark !== undefined) more.push(mark)
     const margin = kind === 'candidate' ? '    ' : '  '
     const line = `${margin}${name}: ${cells[sum]}`
-    return more.length === 0 ? line : `${line} (${namesText(texts, more)})`
+    return compact([line, more.length > 0 && `(${namesText(texts, more)})`, reason]).join(' ')
   })
   return [...lines, ...notes]
 }

@@ -8,7 +8,7 @@ import {
   type VerdictLocale,
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
-import { maxOf, sortBy } from '../../../../core/base/index.ts'
+import { compact, maxOf, sortBy } from '../../../../core/base/index.ts'
 import { count, indent, oneLine, pairs, table } from '../format/text.ts'
 import { partsText } from './parts-text.ts'
 
@@ -34,7 +34,8 @@ export function drawBriefResult(decision: DecidedElection, words: VerdictLocale)
   return paragraphs([...drawn, isExchange(decision) ? '' : linesText([...turnout, ...finality])])
 }
 
-function questionText(view: QuestionView, gap = '\n\n'): string {
+/** Draws one question with its verdict, its votes and its rule. */
+export function questionText(view: QuestionView, gap = '\n\n'): string {
   const content = paragraphs([
     linesText([...view.headline, ...view.reasons]),
     seatsText(view.seats),
@@ -54,17 +55,18 @@ function seatsText(groups: readonly SeatGroup[]): string {
   )
 }
 
-function tableText({ heading, columns, rows, lines, notes }: VotesTable, gap: string): string {
+function tableText({ heading, columns, rows, lines, notes, isBudget }: VotesTable, gap: string): string {
   const widths = columns.map((name, i) => maxOf(rows, ({ cells }) => cells[i]!.length, name.length))
   const aligned = (cells: readonly string[]): readonly string[] =>
     cells.map((cell, i) => cell.padStart(widths[i]!))
-  const sorted = sortBy(lines, ({ percent }) => percent)
+  // The reasons of projects need the place of the bars.
+  const sorted = sortBy(isBudget ? [] : lines, ({ percent }) => percent)
   const percents = sorted.map(({ percent }) => percent)
 
-  const body = rows.map(({ kind, name, cells, bar, mark = '' }) => [
+  const body = rows.map(({ kind, name, cells, bar, mark = '', reason }) => [
     kind === 'candidate' ? `  ${name}` : name,
     ...aligned(cells),
-    bar === undefined ? mark : `${barText(bar, percents)}  ${mark}`.trimEnd(),
+    bar === undefined || isBudget ? compact([mark || undefined, reason]).join('. ') : `${barText(bar, percents)}  ${mark}`.trimEnd(),
   ])
   const drawn = table([[heading, ...aligned(columns)], ...body]).replace(/ +$/gm, '')
   return paragraphs([drawn, linesText([...sorted.map(({ label }) => `| ${label}`), ...notes])], gap)

@@ -3,6 +3,7 @@ import {
   countJson,
   type DecidedElection,
   decisionField,
+  listSentences,
   resultView,
 } from '../../../../client/verdict/index.ts'
 import { ENGLISH_VERDICTS } from '../format/english.ts'
@@ -18,8 +19,8 @@ export function resultText(decision: DecidedElection, { isForPerson }: Wording =
 /** Returns each question's verdict as indented lines. There are none before the tally. */
 export function verdictLines(decision: DecidedElection): readonly (readonly string[])[] {
   if (!decision.isTallied) return decision.questions.map(() => [])
-  return resultView(decision, ENGLISH_VERDICTS).questions.map(({ headline, reasons }) =>
-    [...headline, ...reasons].map((line) => `   ${oneLine(line)}`),
+  return resultView(decision, ENGLISH_VERDICTS).questions.map((view) =>
+    listSentences(view).map((line) => `   ${oneLine(line)}`),
   )
 }
 

@@ -4,8 +4,10 @@
  * since release 0.6, and must keep it.
  */
 import type { ElectionFigures } from '../../../../client/index.ts'
-import { decide } from '../../../../client/verdict/index.ts'
+import { answerNames } from '../../../../client/rules/index.ts'
+import { type DecidedElection, decide, openTieOf, resultView } from '../../../../client/verdict/index.ts'
 import { isDeskLanguage } from '../../../locales/index.ts'
+import { type Html, html, userText } from '../../base/format/html.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { loadReportLocale, type ReportLocale } from './locale.ts'
 import { overviewHtml } from './overview.ts'
@@ -18,11 +20,11 @@ export async function compareResults(
 ): Promise<string | undefined> {
   const tag = /<html lang="(\w+)"/.exec(file)?.[1] ?? ''
   const locale = await loadReportLocale(isDeskLanguage(tag) ? tag : 'en')
-  const drawn = results.map(
-    (figures) =>
-      overviewHtml([{ decision: decide(figures) }], locale).text +
-      resultSections(figures, locale).questions.text,
-  )
+  const drawn = results.map((figures) => {
+    const decision = decide(figures)
+    const { questions } = resultSections(figures, locale)
+    return html`${overviewHtml([{ decision }], locale)}${questions}${formerBudgetsHtml(decision, locale)}`.text
+  })
 
   const certified = new Set(drawn.flatMap((page) => listFacts(page, locale).map(({ fact }) => fact)))
   const found = listFacts(file, locale)
@@ -30,6 +32,28 @@ export async function compareResults(
     return certified.size === 0 ? undefined : 'it shows no result that this release can read'
   const wrong = found.find(({ fact }) => !certified.has(fact))
   return wrong && `it says "${oneLine(textIn(wrong.passage)).slice(0, 200)}"`
+}
+
+/**
+ * Writes the passages that a budget had up to release 0.10. Its verdict named the winners, its overview had bars, and
+ * its rows ended with the cost.
+ */
+function formerBudgetsHtml(decision: DecidedElection, { verdicts }: ReportLocale): readonly Html[] {
+  const { length } = decision.columns
+  return resultView(decision, verdicts).questions.flatMap(({ question, table }, i) => {
+    if (!table?.isBudget) return []
+    const { question: asked, verdict } = decision.questions[i]!
+    const named = verdict.kind === 'budget' ? [...verdict.funded, ...(openTieOf(verdict)?.answers ?? [])] : []
+    const names = named.map((project) => userText(answerNames(asked)[project]!))
+    const rows = table.rows.map(({ kind, name, cells, isWinner }) => {
+      const label = kind === 'answer' ? userText(name) : name
+      const figures = cells.slice(0, length + 1).map((cell) => html`<td>${cell}</td>`)
+      const bar = html`<span translate="no">${label}</span><b>${cells[length - 1]!}</b>`
+      return html`<tr class="is-${kind}${isWinner ? ' is-winner' : ''}"><th>${label}</th>${figures}</tr>
+${isWinner ? html`<div class="is-ahead">` : html`<div>`}${bar}</div>`
+    })
+    return html`<h3>${userText(question)}</h3><div class="headline">${names}</div><div class="call">${names}</div>${rows}`
+  })
 }
 
 /** Matches a question, a verdict or a row of votes, and a verdict or a bar of the overview. Each part is limited. */
@@ -47,7 +71,7 @@ function listFacts(page: string, { verdicts }: ReportLocale): readonly { fact: s
     }
 
     const cells = [...passage.matchAll(/(?:<td[^<>]*>|<b>)([^<%٪]*)</g)]
-    const figures = cells.map(([, cell]) => cell!.replace(/\P{Nd}/gu, ''))
+    const figures = cells.map(([, cell]) => cell!.replace(/\P{Nd}/gu, '')).filter(Boolean)
     const isWinner = /^<[^>]*is-(?:winner|ahead)/.test(passage)
     const isInOverview = !/^<(?:tr|div class="headline)/.test(passage)
     const place = [isInOverview ? '' : question, passage.slice(0, 3), figures.length > 0]

@@ -38,8 +38,8 @@ function questionRows({
 function votesRows({ heading, columns, rows, notes }: VotesTable): readonly SheetRow[] {
   return [
     bold(heading, ...columns),
-    ...rows.map(({ kind, name, cells, mark = '' }) => ({
-      cells: [kind === 'candidate' ? `    ${name}` : name, ...cells.map(figure), mark],
+    ...rows.map(({ kind, name, cells, mark = '', reason }) => ({
+      cells: [kind === 'candidate' ? `    ${name}` : name, ...cells.map(figure), mark, ...(reason ? [reason] : [])],
     })),
     ...notes.map(sentence),
   ]

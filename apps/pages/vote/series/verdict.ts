@@ -44,7 +44,7 @@ export async function loadVerdicts(session: VoterSession, voter: Pick<Voter, 're
 
 /** Draws one question. `total` is the column that has all votes, including any on paper. */
 function drawQuestionVerdict(
-  { question, headline, reasons, table }: QuestionView,
+  { question, headline, winners = [], reasons, table }: QuestionView,
   name: string,
   total: number,
 ): readonly ElementChild[] {
@@ -52,7 +52,7 @@ function drawQuestionVerdict(
   return [
     question !== name && paragraph(userText(question)),
     headline.length > 0 && lead(bold(joinSentences(headline))),
-    reasons.length > 0 && paragraph(joinSentences(reasons)),
+    reasons.length > 0 && paragraph(joinSentences([...winners, ...reasons])),
     rows && ul(rows),
   ]
 }

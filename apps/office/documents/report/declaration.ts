@@ -9,6 +9,7 @@
  * Layout 3 draws like layout 2, but its quorum of people counts paper ballots. The earlier layouts count
  * strikes, so a result gets one of them only if that makes no difference, and a verifier reports a `misprint`.
  * Layout 4 is layout 3 without the direction marks of names, for which the earlier layouts have U+FFFD.
+ * Layout 5 adds the budgets of protocol version 7, which no earlier layout may draw.
  */
 
 import { DECLARATION_BYTES_MAX, DECLARATION_OPENING } from '../../../../client/archive/index.ts'
@@ -32,6 +33,7 @@ import {
 } from '../../../../core/election/index.ts'
 import {
   applies,
+  companionOf,
   type ElectionRecord,
   type FindRecord,
   findFirstOriginalElection,
@@ -60,14 +62,17 @@ import type { Language } from './languages.ts'
 import { DIRECTION_MARK } from './layout-1/markup.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
 import { LAYOUT_2 } from './layout-2/page.ts'
+import { isCityBudget, LAYOUT_5 } from './layout-5/page.ts'
 import { reportZoneOf } from './proof.ts'
 
 /** The layouts in the order of their numbers, from 1. */
-const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2, LAYOUT_2, LAYOUT_2]
+const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2, LAYOUT_2, LAYOUT_2, LAYOUT_5]
 /** The number of the first layout whose quorum of people counts paper ballots. */
 const QUORUM_BY_BALLOTS = 3
 /** The number of the first layout that drops direction marks. */
 const WITHOUT_MARKS = 4
+/** The number of the first layout that knows the budgets of protocol version 7. */
+const WITH_CITY_BUDGETS = 5
 
 const FILE = objectShape({
   psephos: literalShape('declaration'),
@@ -108,7 +113,8 @@ export async function fetchDeclarationPage(
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
 
   const timeZone = reportZoneOf(first)
-  const version = canBeUncertain(needed) ? QUORUM_BY_BALLOTS : 1
+  const usual = canBeUncertain(needed) ? QUORUM_BY_BALLOTS : 1
+  const version = hasCityBudget(needed) ? WITH_CITY_BUDGETS : usual
   const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
   const stated: Stated = {
     psephos: 'declaration',
@@ -120,12 +126,16 @@ export async function fetchDeclarationPage(
     proof,
   }
   const { text, hasMarks } = drawFile(stated, trust)
-  return hasMarks ? drawFile({ ...stated, version: WITHOUT_MARKS }, trust).text : text
+  return hasMarks && version < WITHOUT_MARKS ? drawFile({ ...stated, version: WITHOUT_MARKS }, trust).text : text
 }
 
 /** Whether a result can have uncertain ballots, which layout 1 does not show. */
 function canBeUncertain(records: readonly ElectionRecord[]): boolean {
   return records.some((record) => applies('reconciliation', record))
+}
+
+function hasCityBudget(records: readonly ElectionRecord[]): boolean {
+  return records.some((record) => companionOf(record).rules?.questions.some(isCityBudget))
 }
 
 function isDeclared(record: ElectionRecord): boolean {
@@ -198,6 +208,8 @@ function drawFile(
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
   if (version === 1 && canBeUncertain(elections.map(({ record }) => record)))
     throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
+  if (version < WITH_CITY_BUDGETS && hasCityBudget(elections.map(({ record }) => record)))
+    throw malformed(`layout ${version} would misstate a budget of protocol version 7`)
 
   const results = findResults(id, elections, trust).map((result) =>
     version < QUORUM_BY_BALLOTS ? { ...result, misprint: decisionByStrikes(result) } : result,

@@ -59,7 +59,9 @@ export const LAYOUT_1: DeclarationLayout = {
 }
 
 /** The parts of a sheet in which later layouts differ. */
-interface SheetParts {
+export interface SheetParts {
+  /** Adapts the words to a question. */
+  readonly localeOf?: (one: DecidedQuestion, locale: Layout1Locale) => Layout1Locale
   readonly sentencesOf: typeof questionSentences
   /** Draws the figures that follow a question's table of votes, or take its place. */
   readonly figuresOf?: (one: DecidedQuestion, locale: Layout1Locale) => Layout1Html | undefined
@@ -99,23 +101,18 @@ ${sheets}</main>
 export function sheetHtml(
   result: DeclaredResult,
   { trust, genesis }: DeclaringNetwork,
-  { sentencesOf, figuresOf, signatures, decision = printedDecision(result) }: SheetParts,
+  { localeOf, sentencesOf, figuresOf, signatures, decision = printedDecision(result) }: SheetParts,
   locale: Layout1Locale,
 ): Layout1Html {
   const { page: t, time } = locale
   const figures = declaredFigures(result)
   const scaled = { ...locale, weightScale: decision.rules?.weightScale }
 
-  const questions = decision.questions.map((decided, i) =>
-    drawQuestion(
-      decided,
-      sentencesOf(decided, decision, scaled),
-      lotLine(figures, i, locale),
-      decision,
-      scaled,
-      figuresOf?.(decided, scaled),
-    ),
-  )
+  const questions = decision.questions.map((decided, i) => {
+    const own = localeOf?.(decided, scaled) ?? scaled
+    const lot = lotLine(figures, decided, i, locale)
+    return drawQuestion(decided, sentencesOf(decided, decision, own), lot, decision, own, figuresOf?.(decided, own))
+  })
 
   const records = result.parts.flatMap(({ record }) => (record.ending?.declaration ? [record] : []))
   const above = [figures.organiser?.name, result.series].filter((name) => name !== undefined)
@@ -142,12 +139,13 @@ ${linesHtml(turnout)}${reconciliationHtml(result, locale)}</section>
 }
 
 function lotLine(
-  { lots, questions }: ElectionFigures,
+  { lots }: ElectionFigures,
+  decided: DecidedQuestion,
   question: number,
   { page, format }: Layout1Locale,
 ): readonly string[] {
   const order = lots?.find((lot) => lot.question === question)?.order
-  const names = order?.map((answer) => isolated(answerNames(questions[question]!)[answer]!))
+  const names = order?.map((answer) => isolated(answerNames(decided.question)[answer]!))
   return names === undefined ? [] : [page.lot({ names: format.names(names) })]
 }
 

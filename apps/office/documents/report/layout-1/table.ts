@@ -1,10 +1,11 @@
 /** Draws the table of a question's votes in layout 1. */
-import { amountsOf, type ResultRow, rowCells, type VoteAmounts } from '../../../../../client/result/index.ts'
+import { type ResultRow, rowCells, type VoteAmounts } from '../../../../../client/result/index.ts'
 import {
   answerRows,
   candidateRows,
   type DecidedElection,
   type DecidedVotes,
+  invalidVotes,
   openTieOf,
   withdrawnAnswers,
   withdrawnCandidates,
@@ -90,8 +91,7 @@ function listRows(question: DecidedVotes, locale: Layout1Locale): readonly Row[]
     entries.push({
       kind: 'invalid',
       name: t.invalid,
-
-      votes: amountsOf(0, invalid),
+      votes: invalidVotes(question),
       isInBase: shown.parts.includes('invalid'),
     })
   return entries

@@ -17,16 +17,16 @@ import {
   termHtml,
   userText,
 } from '../layout-1/markup.ts'
+import type { SheetParts } from '../layout-1/page.ts'
 import { countTable } from './figures.ts'
 import { LABELS } from './labels.ts'
-import { sentencesOf } from './sentences.ts'
 
 type Decided = DeclaredResult & { readonly decision: DecidedElection }
 
 export function coverHtml(
   results: readonly Decided[],
   { trust }: DeclaringNetwork,
-  signatures: Layout1Html,
+  sheet: SheetParts,
   locale: Layout1Locale,
 ): Layout1Html {
   const t = LABELS[locale.language]
@@ -36,7 +36,7 @@ export function coverHtml(
     (heading) => html`<th scope="col">${heading}</th>`,
   )
   const rows = [
-    results.map((result) => rowsHtml(result, { ...locale, weightScale: result.decision.rules?.weightScale })),
+    results.map((result) => rowsHtml(result, sheet, { ...locale, weightScale: result.decision.rules?.weightScale })),
     absent.map(
       (paper) => html`<tr><th scope="row">${userText(paper)}</th><td colspan="2">${t.absent}</td></tr>`,
     ),
@@ -47,14 +47,14 @@ export function coverHtml(
 <p class="kind">${locale.page.kind}</p>${organiser && paragraph(userText(organiser.name))}
 <h1>${userText(series)}</h1>${practice}
 <table><caption>${t.title}</caption><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>
-${signatures}</section>
+${sheet.signatures}</section>
 `
 }
 
-function rowsHtml({ name, decision }: Decided, locale: Layout1Locale): readonly Layout1Html[] {
+function rowsHtml({ name, decision }: Decided, { localeOf, sentencesOf }: SheetParts, locale: Layout1Locale): readonly Layout1Html[] {
   const turnout = linesHtml(turnoutLines(decision, locale).slice(0, 1))
   return decision.questions.map((decided) => {
-    const { headline, reasons } = sentencesOf(decided, decision, locale)
+    const { headline, reasons } = sentencesOf(decided, decision, localeOf?.(decided, locale) ?? locale)
     return html`<tr><th scope="row"><strong>${userText(name)}</strong><p>${userText(decided.question.question)}</p>
 <div class="note">${turnout}</div></th>
 <td><div class="headline">${linesHtml(headline)}</div><div class="note">${linesHtml(reasons)}</div></td>

@@ -15,7 +15,7 @@ import {
 import type { Layout1Language } from '../layout-1/format.ts'
 import { hasLanguage, type Layout1Locale, layoutLocale } from '../layout-1/locale.ts'
 import { html, type Layout1Html, userText } from '../layout-1/markup.ts'
-import { pagesHtml, sheetHtml } from '../layout-1/page.ts'
+import { pagesHtml, type SheetParts, sheetHtml } from '../layout-1/page.ts'
 import { STYLE } from '../layout-1/style.ts'
 import { coverHtml } from './cover.ts'
 import { figuresOf } from './figures.ts'
@@ -39,19 +39,24 @@ html { line-height: 1.18 }
 @media print { .cover { padding: 0; border: 0 } }
 `
 
-export const LAYOUT_2: DeclarationLayout = {
-  hasLanguage,
-  draw: (results, network, language, timeZone) => {
-    const locale = layoutLocale(language as Layout1Language, timeZone)
-    const decided = results.map((result) => ({ ...result, decision: printedDecision(result) }))
-    const sheets = decided.map(({ decision, ...result }) => {
-      const signatures = signaturesHtml([result], network, locale)
-      return sheetHtml(result, network, { sentencesOf, figuresOf, signatures, decision }, locale)
-    })
-    if (results.length > 1)
-      sheets.unshift(coverHtml(decided, network, signaturesHtml(results, network, locale), locale))
-    return pagesHtml(results, sheets, STYLE + MORE_STYLE, locale).text
-  },
+export const LAYOUT_2: DeclarationLayout = createLayout({ sentencesOf, figuresOf })
+
+/** Creates a layout with these sheets, whose questions have their own words and figures. */
+export function createLayout(parts: Pick<SheetParts, 'localeOf' | 'sentencesOf' | 'figuresOf'>): DeclarationLayout {
+  return {
+    hasLanguage,
+    draw: (results, network, language, timeZone) => {
+      const locale = layoutLocale(language as Layout1Language, timeZone)
+      const decided = results.map((result) => ({ ...result, decision: printedDecision(result) }))
+      const sheets = decided.map(({ decision, ...result }) => {
+        const signatures = signaturesHtml([result], network, locale)
+        return sheetHtml(result, network, { ...parts, signatures, decision }, locale)
+      })
+      if (results.length > 1)
+        sheets.unshift(coverHtml(decided, network, { ...parts, signatures: signaturesHtml(results, network, locale) }, locale))
+      return pagesHtml(results, sheets, STYLE + MORE_STYLE, locale).text
+    },
+  }
 }
 
 /** Draws a line for the place and date, and a named line for each registrar. */

@@ -37,8 +37,14 @@ export function drawOverview(rows: readonly OverviewRow[], texts: VerdictTexts):
 function drawProjects({ budget }: OverviewRow, isFolded: boolean, { projects: t }: VerdictTexts): Drawing {
   if (budget?.table === undefined) return []
   const { title, question, table } = budget
-  const list = drawBox('decision', drawVotes(question, table), drawBox('small-print', paragraphs(table.notes)))
-  return isFolded ? draw('details', { class: 'all-projects' }, draw('summary', {}, t.all({ title })), list) : list
+  const list = drawBox(
+    'decision',
+    drawVotes(question, table),
+    drawBox('small-print', paragraphs(table.notes)),
+  )
+  return isFolded
+    ? draw('details', { class: 'all-projects' }, draw('summary', {}, t.all({ title })), list)
+    : list
 }
 
 function drawSubjectCell({ name, href, question, turnout, checks, notes }: OverviewRow): Drawing {

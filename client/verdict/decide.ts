@@ -15,11 +15,13 @@ import {
 import {
   apportionSeats,
   type BaseTotals,
+  type BudgetVotes,
+  decideBudget,
   decideMotion,
   electAnswers,
-  fundProjects,
   groupByVotes,
   hurdlesOf,
+  isBudgetFirm,
   type MajorityHurdle,
   type SummedVotes,
   sizeOf,
@@ -195,14 +197,28 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
   const hurdles = hurdlesOf(rule, totals)
   if (obstacle !== undefined || hurdles === undefined)
     return { ...shown, verdict: obstacle ?? withheld('unverified') }
-  const decided = { ...shown, verdict: applyRule(votes, hurdles, setting) }
+  const cast: BudgetVotes = {
+    ...(rule.kind === 'budget' && rule.equalShares ? { ballots: result.marks! } : { votes: totals.votes }),
+    withdrawn: withdrawnAnswers(withdrawn),
+  }
+  const decided = { ...shown, verdict: applyRule(votes, cast, hurdles, setting) }
 
   if (doubt === undefined) return decided
   const surpluses = doubt.surpluses.map((part) => ({
     ...sumVotes(part, out, setting),
     tooMany: part.tooMany,
   }))
-  const stands = verdictStands(rule, { ...votes, hurdles, out, surpluses, tooFew: doubt.tooFew })
+  const { tooFew } = doubt
+  const stands =
+    rule.kind === 'budget'
+      ? isBudgetFirm(rule, cast, {
+          surpluses: surpluses.map(({ tooMany, lists }) => ({
+            tooMany,
+            votes: lists.map(({ votes }) => votes),
+          })),
+          tooFew,
+        })
+      : verdictStands(rule, { ...votes, hurdles, out, surpluses, tooFew })
   return stands ? decided : { ...decided, isUncertain: true }
 }
 
@@ -242,7 +258,9 @@ function invalidIn({ paper }: ElectionFigures, question: number): bigint | undef
 function chooseShownBase(rule: QuestionRule, totals: BaseTotals): Pick<DecidedVotes, 'base' | 'shown'> {
   const majority = majoritiesOf(rule).find(({ base }) => baseOf(base, rule.kind).counts !== 'votes-per-seat')
   const base = majority?.base ?? (sizeOf('valid', rule, totals) === undefined ? 'ballots' : 'valid')
-  const size = sizeOf(base, rule, totals)
+  // Points are no part of the ballots.
+  const hasPoints = rule.kind === 'budget' && (rule.ballot?.most ?? rule.ballot?.values) !== undefined
+  const size = hasPoints ? undefined : sizeOf(base, rule, totals)
   return {
     ...(size && { base: { ...namedBase(base, rule.kind), votes: size.of } }),
     shown: { parts: baseOf(base, rule.kind).plus, ...(majority && { majority }) },
@@ -251,6 +269,7 @@ function chooseShownBase(rule: QuestionRule, totals: BaseTotals): Pick<DecidedVo
 
 function applyRule(
   { lists }: SummedVotes,
+  cast: BudgetVotes,
   hurdles: readonly MajorityHurdle[],
   { rule, lot }: Setting,
 ): DecidedVotes['verdict'] {
@@ -263,7 +282,7 @@ function applyRule(
     case 'lists':
       return apportionSeats({ ...rule, lot }, lists, hurdles)
     case 'budget':
-      return fundProjects({ ...rule, lot }, votes)
+      return decideBudget(rule, { ...cast, lot })
     case 'none':
     case 'ranked': {
       const groups = groupByVotes(votes, 1n).filter(({ length }) => length > 1)

@@ -3,7 +3,12 @@
 import { compact, isoTime, present, sortBy } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { BudgetRule } from '../../core/election/rules/index.ts'
-import type { ListsVerdict, MajorityHurdle, ProjectOutcome, SeatsVerdict } from '../../core/election/verdict/index.ts'
+import type {
+  ListsVerdict,
+  MajorityHurdle,
+  ProjectOutcome,
+  SeatsVerdict,
+} from '../../core/election/verdict/index.ts'
 import type {
   DecidedList,
   DecidedProject,
@@ -139,7 +144,13 @@ function verdictFields(decided: DecidedQuestion): Fields {
         winners: nameAnswers(funded, names),
         ties: nameTies(ties, names),
         ...(rule.kind === 'budget' && {
-          money: present({ currency: rule.currency, budget: rule.amount, spent, left, share: verdict.shares?.share }),
+          money: present({
+            currency: rule.currency,
+            budget: rule.amount,
+            spent,
+            left,
+            share: verdict.shares?.share,
+          }),
           projects: verdict.projects.map((outcome) => describeProject(outcome, rule, names)),
         }),
         undecided: nameAnswers(undecided, names),
@@ -163,8 +174,13 @@ function verdictFields(decided: DecidedQuestion): Fields {
   }
 }
 
-function describeProject(outcome: ProjectOutcome, rule: BudgetRule, names: readonly string[]): DecidedProject {
-  const { project, votes, reason, left, lacksMoney, lacksVotes, minimum, category, rival, supporters } = outcome
+function describeProject(
+  outcome: ProjectOutcome,
+  rule: BudgetRule,
+  names: readonly string[],
+): DecidedProject {
+  const { project, votes, reason, left, lacksMoney, lacksVotes, minimum, category, rival, supporters } =
+    outcome
   const named = (number: number): NamedAnswer => ({ number, name: names[number]! })
   return present({
     ...named(project),

@@ -53,7 +53,11 @@ export interface OverviewRow extends Pick<OverviewPaper, 'name' | 'href' | 'chec
   readonly call: OverviewCall
   readonly chart?: VerdictChart | undefined
   /** Takes the place of a budget's chart. Without a `limit` it has no table, because a report has that below. */
-  readonly budget?: { readonly title: string; readonly question: string; readonly table: VotesTable | undefined }
+  readonly budget?: {
+    readonly title: string
+    readonly question: string
+    readonly table: VotesTable | undefined
+  }
   /** Ties and doubts, which a reader of the outcome must know. */
   readonly notes: readonly string[]
 }

@@ -42,7 +42,8 @@ export function budgetSentences(
 
   const all = format.number(rule.costs.length - (rule.cannotWin?.length ?? 0))
   const headline = compact([
-    funded.length > 0 && t.projects.funded({ count: funded.length, all, amount: amountText(spent, rule, locale) }),
+    funded.length > 0 &&
+      t.projects.funded({ count: funded.length, all, amount: amountText(spent, rule, locale) }),
     status === 'nobody' && t.noneFunded,
   ])
   const reasons: string[] = []
@@ -52,8 +53,10 @@ export function budgetSentences(
     else reasons.push(tied)
 
     if (chosen === undefined) reasons.push(t.tieOpen)
-    else if (chosen.length > 0) reasons.push((isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
-    else if (rule.tooCostly === 'stop') reasons.push(...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
+    else if (chosen.length > 0)
+      reasons.push((isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
+    else if (rule.tooCostly === 'stop')
+      reasons.push(...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
   }
   if (comparison !== undefined) {
     const { forShares, forVotes } = comparison
@@ -76,7 +79,11 @@ export function moneyLine(rule: BudgetRule, { spent, left }: BudgetVerdict, loca
 }
 
 /** Lists every project in the order of the count. Bars compare the votes with those of the first. */
-export function buildProjectsTable(budget: NamedBudget, locale: VerdictLocale, votes?: VoteColumns): VotesTable {
+export function buildProjectsTable(
+  budget: NamedBudget,
+  locale: VerdictLocale,
+  votes?: VoteColumns,
+): VotesTable {
   const { verdict: t } = locale
   const { rule, names, verdict } = budget
   const { projects, shares } = verdict
@@ -94,7 +101,15 @@ export function buildProjectsTable(budget: NamedBudget, locale: VerdictLocale, v
       ...(hasTurns ? [left === undefined ? '' : amountText(left, rule, locale)] : []),
     ]
     const bar = barPercent(outcome.votes, most)
-    return { kind: 'answer', name: names[project]!, isWinner, cells, bar, ...(mark && { mark }), ...(reason && { reason }) }
+    return {
+      kind: 'answer',
+      name: names[project]!,
+      isWinner,
+      cells,
+      bar,
+      ...(mark && { mark }),
+      ...(reason && { reason }),
+    }
   })
 
   const turn = hasTurns && (shares ? t.projects.supportersLeft : t.projects.left)
@@ -112,15 +127,23 @@ export function votesHeading({ ballot }: BudgetRule, { verdict, counting }: Verd
   return ballot?.kind === 'points' ? counting.points : verdict.columns.votes
 }
 
-function markOf({ reason }: ProjectOutcome, { verdict: { marks, projects } }: VerdictLocale): string | undefined {
+function markOf(
+  { reason }: ProjectOutcome,
+  { verdict: { marks, projects } }: VerdictLocale,
+): string | undefined {
   if (reason === 'part-funded') return projects.inPart
   if (reason === 'cannot-win') return marks.cannotWin
-  const isMarked = reason === 'funded' || reason === 'tied' || reason === 'undecided' || reason === 'withdrawn'
+  const isMarked =
+    reason === 'funded' || reason === 'tied' || reason === 'undecided' || reason === 'withdrawn'
   return isMarked ? marks[reason] : undefined
 }
 
 /** Says what a project lacked, and whose money its turn had. */
-function explainProject(outcome: ProjectOutcome, budget: NamedBudget, locale: VerdictLocale): readonly string[] {
+function explainProject(
+  outcome: ProjectOutcome,
+  budget: NamedBudget,
+  locale: VerdictLocale,
+): readonly string[] {
   const { reason, left, category, rival, minimum = 1n, lacksMoney, lacksVotes, supporters } = outcome
   const { rule } = budget
   const t = locale.verdict.projects
@@ -133,12 +156,19 @@ function explainProject(outcome: ProjectOutcome, budget: NamedBudget, locale: Ve
     reason === 'part-funded' && t.rest({ amount: money(left!) }),
     reason === 'excluded' && t.excluded({ name: other }),
     reason === 'stopped' && t.stopped({ name: other }),
-    reason === 'too-few-votes' && (outcome.votes === 0n ? t.noVotes : t.minimum({ minimum: weightText(minimum, locale) })),
+    reason === 'too-few-votes' &&
+      (outcome.votes === 0n ? t.noVotes : t.minimum({ minimum: weightText(minimum, locale) })),
     isOfMoney && (lacksMoney === undefined ? t.tooLittle : t.lacksMoney({ amount: money(lacksMoney) })),
     outcome.hasLostTie && t.lostTie,
     lacksVotes !== undefined &&
-      t.lacksVotes({ isPoints, count: Number(lacksVotes) / (locale.weightScale ?? 1), votes: weightText(lacksVotes, locale) }),
-    category !== undefined && reason !== 'stopped' && t.ofCategory({ name: locale.name(rule.categories![category]!.name) }),
+      t.lacksVotes({
+        isPoints,
+        count: Number(lacksVotes) / (locale.weightScale ?? 1),
+        votes: weightText(lacksVotes, locale),
+      }),
+    category !== undefined &&
+      reason !== 'stopped' &&
+      t.ofCategory({ name: locale.name(rule.categories![category]!.name) }),
     outcome.isLeftover && reason === 'funded' && t.leftover,
     ...(reason === 'supporters-spent' && supporters ? paymentLines(supporters.paid, budget, locale) : []),
   ])
@@ -162,6 +192,10 @@ function paymentLines(
   ])
 }
 
-function nameProjects(projects: readonly number[], { names }: NamedBudget, { format, name }: VerdictLocale): string {
+function nameProjects(
+  projects: readonly number[],
+  { names }: NamedBudget,
+  { format, name }: VerdictLocale,
+): string {
   return format.all(itemsAt(names, projects).map(name))
 }

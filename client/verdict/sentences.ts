@@ -2,12 +2,7 @@
 
 import { assert, compact, itemsAt, sortBy } from '../../core/base/index.ts'
 import type { MotionRule, QuestionRule } from '../../core/election/rules/index.ts'
-import type {
-  ListsVerdict,
-  MotionVerdict,
-  SeatsVerdict,
-  SeatTie,
-} from '../../core/election/verdict/index.ts'
+import type { ListsVerdict, MotionVerdict, SeatsVerdict, SeatTie } from '../../core/election/verdict/index.ts'
 import { answerNames, majorityText, type QuestionAnswers, weightText } from '../rules/index.ts'
 import { budgetSentences, tieLine } from './projects.ts'
 import { candidateNames } from './rows.ts'

@@ -45,7 +45,12 @@ export function buildVotesTable(
   const { verdict: t } = locale
   const { rule, verdict } = question
   if (rule.kind === 'budget' && verdict.kind === 'budget')
-    return buildBudgetTable({ rule, names: answerNames(question.question), verdict }, question, decision, locale)
+    return buildBudgetTable(
+      { rule, names: answerNames(question.question), verdict },
+      question,
+      decision,
+      locale,
+    )
 
   const columns = listColumns(question, decision, locale)
   const whole = question.base?.votes ?? 0n
@@ -90,10 +95,19 @@ function buildBudgetTable(
     .filter(({ answer }) => answer === undefined)
     .map((entry): VotesRow => {
       const cells = cellsOf(entry)
-      return { kind: entry.kind, name: entry.name, isWinner: false, cells: table.columns.map((_, i) => cells[i] ?? '') }
+      return {
+        kind: entry.kind,
+        name: entry.name,
+        isWinner: false,
+        cells: table.columns.map((_, i) => cells[i] ?? ''),
+      }
     })
   const { base: _, ...withoutShares } = question
-  return { ...table, rows: [...table.rows, ...others], notes: [...table.notes, ...listNotes(withoutShares, decision, locale)] }
+  return {
+    ...table,
+    rows: [...table.rows, ...others],
+    notes: [...table.notes, ...listNotes(withoutShares, decision, locale)],
+  }
 }
 
 /** Minimum distance in percent between a line and a bar that misses it, so that the reader sees the gap. */

@@ -89,7 +89,11 @@ export function explainVerdict(
 }
 
 /** Returns all sentences of a verdict, for an output without its table. */
-export function listSentences({ headline, winners = [], reasons }: Omit<Content, 'details'>): readonly string[] {
+export function listSentences({
+  headline,
+  winners = [],
+  reasons,
+}: Omit<Content, 'details'>): readonly string[] {
   return [...headline, ...winners, ...reasons]
 }
 

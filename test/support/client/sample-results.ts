@@ -5,6 +5,7 @@ import { type BudgetQuestion, encodeMarks, type ProjectMarks } from '../../../co
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
 import type { QuestionRule } from '../../../core/election/rules/index.ts'
 import type { PaperPile } from '../../../core/ledger/index.ts'
+import { aBudget } from '../election/budgets.ts'
 
 export function figuresWith(question: AnyQuestion, more: Partial<ElectionFigures>): ElectionFigures {
   const roll = { voters: 500, totalWeight: 500n, isWeighted: false }
@@ -133,5 +134,40 @@ export const SAMPLES: Readonly<
     ),
     [],
     [{ numbers: [0, 1, 2, 0], count: 40 }],
+  ),
+}
+
+/** Each kind of budget, with projects for 600, 400.01, 300, 200 and 100 of 1,000 EUR. */
+export const BUDGETS: Readonly<Record<'limits' | 'points' | 'ranks' | 'shares', ElectionFigures>> = {
+  limits: aBudgetResult(aBudget({ spending: { max: 1000 }, exclusive: [[0, 2]] }), [
+    [1, 0, 1, 0, 1],
+    [1, 0, 1, 0, 0],
+    [1, 0, 0, 0, 0],
+    [0, 1, 0, 0, 0],
+  ]),
+  points: aBudgetResult(aBudget({}, { kind: 'points', min: 1, max: 5, most: 3, blank: true }), [
+    [3, 2, 0, 0, 0],
+    [3, 0, 1, 0, 0],
+    [0, 3, 0, 0, 2],
+    [0, 0, 0, 0, 0],
+  ]),
+  // The last ballot names a project twice.
+  ranks: aBudgetResult(
+    aBudget({}, { kind: 'ranks', min: 1, max: 2, values: [3, 1] }),
+    [
+      [1, 2, 0, 0, 0],
+      [1, 0, 0, 0, 2],
+      [0, 1, 0, 0, 0],
+    ],
+    [[3, 3]],
+  ),
+  shares: aBudgetResult(
+    aBudget({ equalShares: { completion: 'none' } }, { kind: 'approvals', min: 1, max: 5 }),
+    [
+      [1, 1, 0, 0, 0],
+      [1, 1, 0, 0, 0],
+      [1, 0, 0, 0, 0],
+      [0, 0, 0, 1, 0],
+    ],
   ),
 }

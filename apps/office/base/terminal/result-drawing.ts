@@ -66,7 +66,9 @@ function tableText({ heading, columns, rows, lines, notes, isBudget }: VotesTabl
   const body = rows.map(({ kind, name, cells, bar, mark = '', reason }) => [
     kind === 'candidate' ? `  ${name}` : name,
     ...aligned(cells),
-    bar === undefined || isBudget ? compact([mark || undefined, reason]).join('. ') : `${barText(bar, percents)}  ${mark}`.trimEnd(),
+    bar === undefined || isBudget
+      ? compact([mark || undefined, reason]).join('. ')
+      : `${barText(bar, percents)}  ${mark}`.trimEnd(),
   ])
   const drawn = table([[heading, ...aligned(columns)], ...body]).replace(/ +$/gm, '')
   return paragraphs([drawn, linesText([...sorted.map(({ label }) => `| ${label}`), ...notes])], gap)

@@ -126,7 +126,9 @@ export async function fetchDeclarationPage(
     proof,
   }
   const { text, hasMarks } = drawFile(stated, trust)
-  return hasMarks && version < WITHOUT_MARKS ? drawFile({ ...stated, version: WITHOUT_MARKS }, trust).text : text
+  return hasMarks && version < WITHOUT_MARKS
+    ? drawFile({ ...stated, version: WITHOUT_MARKS }, trust).text
+    : text
 }
 
 /** Whether a result can have uncertain ballots, which layout 1 does not show. */

@@ -23,7 +23,8 @@ export async function compareResults(
   const drawn = results.map((figures) => {
     const decision = decide(figures)
     const { questions } = resultSections(figures, locale)
-    return html`${overviewHtml([{ decision }], locale)}${questions}${formerBudgetsHtml(decision, locale)}`.text
+    return html`${overviewHtml([{ decision }], locale)}${questions}${formerBudgetsHtml(decision, locale)}`
+      .text
   })
 
   const certified = new Set(drawn.flatMap((page) => listFacts(page, locale).map(({ fact }) => fact)))

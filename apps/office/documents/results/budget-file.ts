@@ -12,7 +12,7 @@ export function isBudget(decided: DecidedQuestion): decided is DecidedBudget {
 
 /** Returns the text of the file. `budget` is one of the questions of `figures`. */
 export function formatBudgetFile(budget: DecidedBudget, figures: ElectionFigures): string {
-  const { question, rule, verdict } = budget
+  const { question, rule, verdict, marks } = budget
   const { ballots, weights } = turnoutOf(figures)
   return formatElectionBudget({
     title: `${figures.name}: ${question.question}`,
@@ -22,6 +22,7 @@ export function formatBudgetFile(budget: DecidedBudget, figures: ElectionFigures
     withdrawn: budget.withdrawn.map(({ answer }) => answer),
     votes: answerRows(budget).map(({ sum }) => sum),
     ballots: figures.voted + Number(ballots.paper ?? 0n),
+    ...(marks && { marks }),
     isWeighted: weights !== undefined,
     ...(verdict.kind === 'budget' && { verdict }),
   })

@@ -101,7 +101,8 @@ async function saveBudget(file: ResultFile, figures: ElectionFigures): Promise<s
   const decided = chooseQuestion(budgets, file, 'a budget')
   requireComplete(decided, file)
   await writeNewFile(file.path, formatBudgetFile(decided, figures), 0o644)
-  return `${file.path} has the cost and the votes of each project, but no single ballots.`
+  const ballots = decided.marks ? 'and each valid ballot' : 'but no single ballots'
+  return `${file.path} has the cost and the votes of each project, ${ballots}.`
 }
 
 /** Picks the question to write. `questions` has undefined for each question that lacks the `content`. */

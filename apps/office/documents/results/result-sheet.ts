@@ -39,7 +39,12 @@ function votesRows({ heading, columns, rows, notes }: VotesTable): readonly Shee
   return [
     bold(heading, ...columns),
     ...rows.map(({ kind, name, cells, mark = '', reason }) => ({
-      cells: [kind === 'candidate' ? `    ${name}` : name, ...cells.map(figure), mark, ...(reason ? [reason] : [])],
+      cells: [
+        kind === 'candidate' ? `    ${name}` : name,
+        ...cells.map(figure),
+        mark,
+        ...(reason ? [reason] : []),
+      ],
     })),
     ...notes.map(sentence),
   ]

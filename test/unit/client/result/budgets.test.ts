@@ -5,29 +5,12 @@ import { addFigures, type ElectionFigures } from '../../../../client/index.ts'
 import { shownCounts } from '../../../../client/result/index.ts'
 import { decide, decisionJson, openTies } from '../../../../client/verdict/index.ts'
 import { encodeMarks } from '../../../../core/election/budgets/index.ts'
-import { aBudgetResult } from '../../../support/client/sample-results.ts'
+import { aBudgetResult, BUDGETS } from '../../../support/client/sample-results.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 
-const POINTS = aBudget({}, { kind: 'points', min: 1, max: 5, most: 3, blank: true })
 const RANKS = aBudget({}, { kind: 'ranks', min: 1, max: 2, values: [3, 1] })
 const ENCODED = /project \d+: \d|byte \d|place \d/
-
-const points = aBudgetResult(POINTS, [
-  [3, 2, 0, 0, 0],
-  [3, 0, 1, 0, 0],
-  [0, 3, 0, 0, 2],
-  [0, 0, 0, 0, 0],
-])
-/** The last ballot names a project twice. */
-const ranks = aBudgetResult(
-  RANKS,
-  [
-    [1, 2, 0, 0, 0],
-    [1, 0, 0, 0, 2],
-    [0, 1, 0, 0, 0],
-  ],
-  [[3, 3]],
-)
+const { points, ranks, shares } = BUDGETS
 
 function outcomeOf(figures: ElectionFigures) {
   const { status, winners, answers } = decisionJson(decide(figures)).questions[0]!
@@ -56,7 +39,7 @@ describe('the verdict on a budget', () => {
   })
 
   it('never funds a withdrawn project', () => {
-    for (const figures of [points, ranks])
+    for (const figures of [points, ranks, shares])
       assert.equal(outcomeOf({ ...figures, withdrawn: [{ question: 0, answer: 0 }] }).winners[0], 1)
   })
 
@@ -69,8 +52,25 @@ describe('the verdict on a budget', () => {
     assert.deepEqual(outcomeOf({ ...tied, lots: [{ question: 0, order: [1, 0] }] }).winners, [1])
   })
 
+  it('is withheld if one surplus ballot could change it, and stands among many ballots', () => {
+    const uncertain = { surplus: 1, missing: 0, sealed: 0, sealedWeight: 0n, weightDifference: 1n }
+    for (const figures of Object.values(BUDGETS)) {
+      const many = addFigures(Array(40).fill(figures))!
+      assert.equal(outcomeOf({ ...figures, uncertain }).status, 'withheld')
+      assert.deepEqual(outcomeOf({ ...many, uncertain }).winners, outcomeOf(figures).winners)
+    }
+  })
+
+  it('tells programs what a project lacked, and which winners took the money of its supporters', () => {
+    const { projects, money } = decisionJson(decide(shares)).questions[0]!
+    const paid = [{ number: 0, name: 'Project 1', amount: 400 }]
+    const lost = { number: 1, name: 'Project 2', cost: 400.01, votes: 2, outcome: 'supporters-spent' }
+    assert.deepEqual(projects![1], { ...lost, left: 100, lacksMoney: 300.01, paid })
+    assert.equal(money!.share, 250)
+  })
+
   it('shows no encoded answer, and no winner without the companion', () => {
-    for (const figures of [points, ranks]) {
+    for (const figures of [points, ranks, shares]) {
       const { rules: _, ...archive } = { ...figures, gap: 'rules' as const }
       for (const decision of [decide(figures), decide(archive)])
         assert.doesNotMatch(resultText(decision) + JSON.stringify(resultFields(decision)), ENCODED)

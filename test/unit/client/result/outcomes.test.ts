@@ -80,8 +80,10 @@ const viewOf = (figures: ElectionFigures) => resultView(decide(figures), ENGLISH
 const money = (spent: number): string => `Budget: 9 EUR. Allocated: ${spent} EUR. Left: ${9 - spent} EUR.`
 
 /** Writes a row with a star for a winner, and with the length of its bar in brackets. */
-function written({ isWinner, name, cells, bar, mark }: VotesRow): string {
-  return [isWinner && '*', name, ...cells, bar !== undefined && `[${bar}]`, mark].filter(Boolean).join(' ')
+function written({ isWinner, name, cells, bar, mark, reason }: VotesRow): string {
+  return [isWinner && '*', name, ...cells, bar !== undefined && `[${bar}]`, mark, reason]
+    .filter(Boolean)
+    .join(' ')
 }
 
 interface Outcome extends Partial<QuestionDecision> {
@@ -233,21 +235,24 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
     of: voted({ ...BUDGET, tooCostly: 'stop' }, [5, 3, 2]),
     status: 'funded',
     winners: [A],
-    sentences: ['Funded: A.', money(6)],
+    sentences: ['1 of 3 projects is funded, for 6 EUR.', 'Funded: A.', money(6)],
     rows: [
-      '* A 5 50.0% 6 EUR [50] funded',
-      'B 3 30.0% 5 EUR [30] not enough money left',
-      'C 2 20.0% 3 EUR [20]',
+      '* A 5 6 EUR 9 EUR [100] funded',
+      'B 3 5 EUR 3 EUR [60] It lacked 2 EUR. 3 more votes would have funded it.',
+      'C 2 3 EUR 3 EUR [40] The count had stopped at “B”. 2 more votes would have funded it.',
     ],
-    columns: ['Votes', 'Share', 'Cost'],
+    columns: ['Votes', 'Cost', 'Left at its turn'],
     money: { currency: 'EUR', budget: 9, spent: 6, left: 3 },
   },
   'a budget with a minimum of votes': {
     of: voted({ ...BUDGET, amount: 2, minimumVotes: 5 }, [5, 4, 1]),
     status: 'nobody',
     sentences: ['No project is funded.', 'Budget: 2 EUR. Allocated: 0 EUR. Left: 2 EUR.'],
-    rows: ['A 5 50.0% 6 EUR [50] not enough money left', 'B 4 40.0% 5 EUR [40]', 'C 1 10.0% 3 EUR [10]'],
-    lines: ['Votes needed: 5 [50]'],
+    rows: [
+      'A 5 6 EUR 2 EUR [100] It lacked 4 EUR.',
+      'B 4 5 EUR [80] It missed the minimum of 5.',
+      'C 1 3 EUR [20] It missed the minimum of 5.',
+    ],
   },
   'a budget with an open tie': {
     of: voted(BUDGET, [4, 4, 2]),
@@ -255,13 +260,19 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
     ties: [{ answers: [A, B] }],
     undecided: [C],
     sentences: [NOT_BOTH, OPEN, money(0)],
-    rows: ['A 4 40.0% 6 EUR [40] tied', 'B 4 40.0% 5 EUR [40] tied', 'C 2 20.0% 3 EUR [20] undecided'],
+    rows: ['A 4 6 EUR [100] tied', 'B 4 5 EUR [100] tied', 'C 2 3 EUR [50] undecided'],
   },
   'a budget with a decided tie': {
     of: voted({ ...BUDGET, tieOrder: [1, 0, 2] }, [4, 4, 2]),
     winners: [B, C],
     ties: [{ answers: [A, B], chosen: [B] }],
-    sentences: ['Funded: B and C.', NOT_BOTH, 'The rule for ties decides for B.', money(8)],
+    sentences: [
+      '2 of 3 projects are funded, for 8 EUR.',
+      'Funded: B and C.',
+      NOT_BOTH,
+      'The rule for ties decides for B.',
+      money(8),
+    ],
   },
   'a budget whose rule for ties prefers a project that stops the count': {
     of: voted({ ...BUDGET, costs: [10, 5, 3], tooCostly: 'stop', tieOrder: [0, 1, 2] }, [4, 4, 2]),

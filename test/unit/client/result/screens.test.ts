@@ -10,15 +10,19 @@ import {
 } from '../../../../apps/desk/pages/results/tables.ts'
 import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { resultText } from '../../../../apps/office/base/terminal/result-text.ts'
+import { countBudget } from '../../../../apps/office/counting/budgets/count-budget.ts'
+import { readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
 import { figuresOf, type ReportContent } from '../../../../apps/office/documents/report/figures.ts'
 import { ENGLISH } from '../../../../apps/office/documents/report/locale.ts'
 import { resultSections } from '../../../../apps/office/documents/report/result.ts'
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
 import type { ElectionFigures } from '../../../../client/index.ts'
-import { fromUtf8, unwrap } from '../../../../core/base/index.ts'
+import { decide, decisionJson } from '../../../../client/verdict/index.ts'
+import { fromUtf8, itemsAt, unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord, PaperPile } from '../../../../core/ledger/index.ts'
 import { observersHtml } from '../../../support/client/observers-html.ts'
-import { aRunoff, SAMPLES } from '../../../support/client/sample-results.ts'
+import { aRunoff, BUDGETS, SAMPLES } from '../../../support/client/sample-results.ts'
 import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 import { DETAILED_TOTALS } from '../../../support/ledger/companions.ts'
 
@@ -61,7 +65,10 @@ describe('the screens of a result', () => {
     ['motion', /The motion is carried\..*exactly 2\/3/],
     ['quorum', /the quorum was not reached.*Turnout: 300 of 600 eligible voters \(50\.0%\)/],
     ['lists', /Red wins 83 seats.*131.*97.*61.*11/],
-    ['budget', /Funded: Park and Library\..*Left: 750,000 EUR.*210.*Turnout: 340 of 500/],
+    [
+      'budget',
+      /2 of 3 projects are funded.*Left: 750,000 EUR.*210.*lacked 100,000 EUR\. 41 more votes.*Turnout: 340 of 500/,
+    ],
     ['ranking', /Winner: Ben.*Paper ballots in this count: 40/],
   ] as const
   for (const [name, pattern] of expected)
@@ -69,12 +76,33 @@ describe('the screens of a result', () => {
       for (const text of await screensOf(SAMPLES[name])) assert.match(text, pattern)
     })
 
+  const reasons = [
+    ['limits', /Project 3.*It cannot be funded together with “Project 1”/],
+    ['points', /Project 2.*It lacked 0\.01 EUR\. 2 more points would have funded it/],
+    ['ranks', /Project 2.*It lacked 0\.01 EUR\. 3 more votes would have funded it.*Invalid/],
+    [
+      'shares',
+      /Project 2.*It lacked 300\.01 EUR\. Its supporters’ money went to “Project 1” \(400\.00 EUR\)/,
+    ],
+  ] as const
+  for (const [kind, pattern] of reasons)
+    it(`all say why a project lost, and a recount of their file funds the same: ${kind}`, async () => {
+      const figures = BUDGETS[kind]
+      const opening = (await summaryHtml(TEXTS, figures)).text.split('<details')[0]!
+      const others = [opening, resultText(decide(figures))].map(textOf)
+      for (const text of [...(await screensOf(figures)), ...others]) assert.match(text, pattern)
+
+      const { budget, verdict } = countBudget(unwrap(readPabulib(download(figures, 'question-1.pb')!)))
+      const winners = decisionJson(decide(figures)).questions[0]!.winners.map(({ name }) => name)
+      assert.deepEqual(itemsAt(budget.names, verdict.funded), winners)
+    })
+
   it('name no winner and offer no file if the record has failed a check', async () => {
     for (const sample of Object.values(SAMPLES)) {
       const figures = { ...sample, gap: 'unverified' } as const
       for (const text of await screensOf(figures)) {
         assert.match(text, /the record has failed a check/)
-        assert.doesNotMatch(text, /Ben are elected|Winner|is carried\.|Red wins|Funded:/)
+        assert.doesNotMatch(text, /Ben are elected|Winner|is carried\.|Red wins|are funded, for/)
       }
       for (const ending of ['blt', 'csv', 'pb'])
         assert.equal(download(figures, `question-1.${ending}`), undefined)
@@ -112,7 +140,7 @@ describe('the screens of a result', () => {
     const { result: _, ...budget } = SAMPLES.budget
     const text = textOf(resultSections(budget).questions.text)
     assert.match(text, /2,000,000 EUR.*Park \(1,200,000 EUR\)/)
-    assert.doesNotMatch(text, /Funded:|No project/)
+    assert.doesNotMatch(text, /are funded, for|No project/)
     const { result: __, roll: ___, ...draft } = SAMPLES.quorum
     assert.match(resultSections(draft).turnout.text, /301/)
   })

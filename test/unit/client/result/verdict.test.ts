@@ -214,18 +214,25 @@ describe('the verdict on lists', () => {
 })
 
 describe('the verdict on a budget', () => {
+  const funded = (figures: ElectionFigures): string => viewOf(figures).winners!.join()
+
   it('skips or stops at a project that costs too much, and says what is left', () => {
-    assert.equal(said(anElection(BUDGET, [9, 8, 7])), 'Funded: Ada and Cy.')
+    assert.equal(funded(anElection(BUDGET, [9, 8, 7])), 'Funded: Ada and Cy.')
     assert.match(viewOf(anElection(BUDGET, [9, 8, 7])).reasons.join(), /Left: 10 EUR/)
-    assert.equal(said(anElection({ ...BUDGET, tooCostly: 'stop' }, [9, 8, 7])), 'Funded: Ada.')
-    assert.equal(said(anElection({ ...BUDGET, minimumVotes: 8 }, [9, 8, 7])), 'Funded: Ada.')
+    assert.equal(funded(anElection({ ...BUDGET, tooCostly: 'stop' }, [9, 8, 7])), 'Funded: Ada.')
+    assert.equal(funded(anElection({ ...BUDGET, minimumVotes: 8 }, [9, 8, 7])), 'Funded: Ada.')
   })
 
-  it('marks a project that has enough votes, but costs too much', () => {
+  it('says what each project lacked', () => {
     const { rows } = viewOf(anElection(BUDGET, [9, 8, 0])).table!
     assert.deepEqual(
-      rows.map(({ mark }) => mark),
-      ['funded', 'not enough money left', undefined, undefined],
+      rows.map(({ mark, reason }) => mark ?? reason),
+      [
+        'funded',
+        'It lacked 10 EUR. 2 more votes would have funded it.',
+        'Nobody voted for it. 1 more vote would have funded it.',
+        undefined,
+      ],
     )
   })
 
@@ -234,7 +241,7 @@ describe('the verdict on a budget', () => {
       viewOf(anElection(BUDGET, [9, 9, 7])).table!.rows.map(({ mark }) => mark),
       ['tied', 'tied', 'undecided', undefined],
     )
-    assert.equal(said(anElection(BUDGET, [9, 7, 7])), 'Funded: Ada and Cy.')
+    assert.equal(funded(anElection(BUDGET, [9, 7, 7])), 'Funded: Ada and Cy.')
   })
 })
 

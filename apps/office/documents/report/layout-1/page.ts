@@ -111,7 +111,14 @@ export function sheetHtml(
   const questions = decision.questions.map((decided, i) => {
     const own = localeOf?.(decided, scaled) ?? scaled
     const lot = lotLine(figures, decided, i, locale)
-    return drawQuestion(decided, sentencesOf(decided, decision, own), lot, decision, own, figuresOf?.(decided, own))
+    return drawQuestion(
+      decided,
+      sentencesOf(decided, decision, own),
+      lot,
+      decision,
+      own,
+      figuresOf?.(decided, own),
+    )
   })
 
   const records = result.parts.flatMap(({ record }) => (record.ending?.declaration ? [record] : []))

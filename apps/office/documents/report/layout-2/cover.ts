@@ -36,7 +36,9 @@ export function coverHtml(
     (heading) => html`<th scope="col">${heading}</th>`,
   )
   const rows = [
-    results.map((result) => rowsHtml(result, sheet, { ...locale, weightScale: result.decision.rules?.weightScale })),
+    results.map((result) =>
+      rowsHtml(result, sheet, { ...locale, weightScale: result.decision.rules?.weightScale }),
+    ),
     absent.map(
       (paper) => html`<tr><th scope="row">${userText(paper)}</th><td colspan="2">${t.absent}</td></tr>`,
     ),
@@ -51,7 +53,11 @@ ${sheet.signatures}</section>
 `
 }
 
-function rowsHtml({ name, decision }: Decided, { localeOf, sentencesOf }: SheetParts, locale: Layout1Locale): readonly Layout1Html[] {
+function rowsHtml(
+  { name, decision }: Decided,
+  { localeOf, sentencesOf }: SheetParts,
+  locale: Layout1Locale,
+): readonly Layout1Html[] {
   const turnout = linesHtml(turnoutLines(decision, locale).slice(0, 1))
   return decision.questions.map((decided) => {
     const { headline, reasons } = sentencesOf(decided, decision, localeOf?.(decided, locale) ?? locale)

@@ -42,7 +42,9 @@ html { line-height: 1.18 }
 export const LAYOUT_2: DeclarationLayout = createLayout({ sentencesOf, figuresOf })
 
 /** Creates a layout with these sheets, whose questions have their own words and figures. */
-export function createLayout(parts: Pick<SheetParts, 'localeOf' | 'sentencesOf' | 'figuresOf'>): DeclarationLayout {
+export function createLayout(
+  parts: Pick<SheetParts, 'localeOf' | 'sentencesOf' | 'figuresOf'>,
+): DeclarationLayout {
   return {
     hasLanguage,
     draw: (results, network, language, timeZone) => {
@@ -53,7 +55,14 @@ export function createLayout(parts: Pick<SheetParts, 'localeOf' | 'sentencesOf' 
         return sheetHtml(result, network, { ...parts, signatures, decision }, locale)
       })
       if (results.length > 1)
-        sheets.unshift(coverHtml(decided, network, { ...parts, signatures: signaturesHtml(results, network, locale) }, locale))
+        sheets.unshift(
+          coverHtml(
+            decided,
+            network,
+            { ...parts, signatures: signaturesHtml(results, network, locale) },
+            locale,
+          ),
+        )
       return pagesHtml(results, sheets, STYLE + MORE_STYLE, locale).text
     },
   }

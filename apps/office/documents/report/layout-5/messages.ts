@@ -28,11 +28,14 @@ export const BUDGET_MESSAGES = {
     tie: 'Gleichstand: {0}.',
     inPart: '{0} erhält nur den Rest: {1}.',
     share: 'Anteil je Person: {0}.',
-    compared: 'Stimmzettel, die mit gleichen Anteilen mehr ihrer Projekte bekommen: {0}. Nach der Stimmenzahl: {1}.',
-    equalShares: 'Das Budget beträgt {0}. Die Projekte werden nach der Methode der gleichen Anteile finanziert.',
+    compared:
+      'Stimmzettel, die mit gleichen Anteilen mehr ihrer Projekte bekommen: {0}. Nach der Stimmenzahl: {1}.',
+    equalShares:
+      'Das Budget beträgt {0}. Die Projekte werden nach der Methode der gleichen Anteile finanziert.',
     none: 'Übriges Geld wird nicht vergeben.',
     add1: 'Die Anteile steigen, solange das Ergebnis ins Budget passt (Add1).',
-    comparison: 'Stattdessen gilt die Reihenfolge der Stimmen, wenn mehr Stimmzettel deren Ergebnis vorziehen.',
+    comparison:
+      'Stattdessen gilt die Reihenfolge der Stimmen, wenn mehr Stimmzettel deren Ergebnis vorziehen.',
     atLeast: 'mindestens {0}',
     atMost: 'höchstens {0}',
     points: 'Punkte je Stimmzettel: {0}. Jeder Punkt zählt als eine Stimme.',
@@ -45,8 +48,10 @@ export const BUDGET_MESSAGES = {
     poolLeftover: 'Was die Kategorien übrig lassen, geht nach der Stimmenzahl an die übrigen Projekte.',
     exclusive: 'Höchstens eines dieser Projekte wird finanziert: {0}.',
     minimumPercent: 'Ein Projekt braucht {0} % aller Stimmen.',
-    minimumAfterSkip: 'Nach einem übersprungenen Projekt braucht eines mit weniger Stimmen {0} % aller Stimmen.',
-    partFunding: 'Das erste Projekt, das nicht mehr passt, erhält den Rest, wenn dieser mindestens {0} % seiner Kosten deckt.',
+    minimumAfterSkip:
+      'Nach einem übersprungenen Projekt braucht eines mit weniger Stimmen {0} % aller Stimmen.',
+    partFunding:
+      'Das erste Projekt, das nicht mehr passt, erhält den Rest, wenn dieser mindestens {0} % seiner Kosten deckt.',
   },
   en: {
     tie: 'Tie: {0}.',
@@ -94,13 +99,15 @@ export const BUDGET_MESSAGES = {
     exclusive: 'Se financia como máximo uno de estos proyectos: {0}.',
     minimumPercent: 'Un proyecto necesita el {0} % de todos los votos.',
     minimumAfterSkip: 'Tras un proyecto omitido, uno con menos votos necesita el {0} % de todos los votos.',
-    partFunding: 'El primer proyecto que no cabe recibe el saldo si este cubre al menos el {0} % de su coste.',
+    partFunding:
+      'El primer proyecto que no cabe recibe el saldo si este cubre al menos el {0} % de su coste.',
   },
   fr: {
     tie: 'Égalité\u00a0: {0}.',
     inPart: '{0} ne reçoit que le solde\u00a0: {1}.',
     share: 'Part de chaque votant\u00a0: {0}.',
-    compared: 'Bulletins qui obtiennent plus de leurs projets par les parts égales\u00a0: {0}. Par l’ordre des voix\u00a0: {1}.',
+    compared:
+      'Bulletins qui obtiennent plus de leurs projets par les parts égales\u00a0: {0}. Par l’ordre des voix\u00a0: {1}.',
     equalShares: 'Le budget est de {0}. Les projets sont financés selon la méthode des parts égales.',
     none: 'L’argent qui reste n’est pas dépensé.',
     add1: 'Les parts augmentent tant que le résultat tient dans le budget (Add1).',
@@ -117,8 +124,10 @@ export const BUDGET_MESSAGES = {
     poolLeftover: 'L’argent laissé par les catégories va aux autres projets, dans l’ordre des voix.',
     exclusive: 'Un seul de ces projets au plus est financé\u00a0: {0}.',
     minimumPercent: 'Un projet doit obtenir {0} % de toutes les voix.',
-    minimumAfterSkip: 'Après un projet écarté, un projet qui a moins de voix doit obtenir {0} % de toutes les voix.',
-    partFunding: 'Le premier projet qui dépasse le solde reçoit ce solde, s’il couvre au moins {0} % de son coût.',
+    minimumAfterSkip:
+      'Après un projet écarté, un projet qui a moins de voix doit obtenir {0} % de toutes les voix.',
+    partFunding:
+      'Le premier projet qui dépasse le solde reçoit ce solde, s’il couvre au moins {0} % de son coût.',
   },
   ja: {
     tie: '同順位：{0}。',
@@ -166,6 +175,7 @@ export const BUDGET_MESSAGES = {
     exclusive: 'Финансируется не больше одного из этих проектов: {0}.',
     minimumPercent: 'Проекту нужно {0} % всех голосов.',
     minimumAfterSkip: 'После пропущенного проекта проекту с меньшим числом голосов нужно {0} % всех голосов.',
-    partFunding: 'Первый проект, на который не хватает денег, получает остаток, если тот покрывает не меньше {0} % его стоимости.',
+    partFunding:
+      'Первый проект, на который не хватает денег, получает остаток, если тот покрывает не меньше {0} % его стоимости.',
   },
 } as const

@@ -5,7 +5,12 @@
 import { answerNames } from '../../../../../client/rules/index.ts'
 import type { DecidedQuestion } from '../../../../../client/verdict/index.ts'
 import { compact } from '../../../../../core/base/index.ts'
-import { type BallotRange, type BudgetRule, CITY_FIELDS, type QuestionRule } from '../../../../../core/election/rules/index.ts'
+import {
+  type BallotRange,
+  type BudgetRule,
+  CITY_FIELDS,
+  type QuestionRule,
+} from '../../../../../core/election/rules/index.ts'
 import type { DeclarationLayout } from '../declaration-layout.ts'
 import { amountText, type Layout1Locale } from '../layout-1/locale.ts'
 import { html, linesHtml } from '../layout-1/markup.ts'
@@ -59,30 +64,44 @@ function localeOf({ rule }: DecidedQuestion, locale: Layout1Locale): Layout1Loca
   }
 }
 
-function outcomeLines({ question, rule, verdict }: DecidedQuestion, locale: Layout1Locale): readonly string[] {
+function outcomeLines(
+  { question, rule, verdict }: DecidedQuestion,
+  locale: Layout1Locale,
+): readonly string[] {
   if (rule.kind !== 'budget' || verdict.kind !== 'budget') return []
   const t = BUDGET_MESSAGES[locale.language]
   const { projects, shares, comparison } = verdict
   const part = projects.find(({ reason }) => reason === 'part-funded')
   return compact([
-    part && fill(t.inPart, locale.name(answerNames(question)[part.project]!), amountText(part.left!, rule, locale)),
+    part &&
+      fill(t.inPart, locale.name(answerNames(question)[part.project]!), amountText(part.left!, rule, locale)),
     shares && fill(t.share, `${locale.format.number(shares.share, 2)} ${rule.currency}`),
-    comparison && fill(t.compared, ...[comparison.forShares, comparison.forVotes].map((count) => locale.format.number(count))),
+    comparison &&
+      fill(
+        t.compared,
+        ...[comparison.forShares, comparison.forVotes].map((count) => locale.format.number(count)),
+      ),
   ])
 }
 
 /** States the parts of a rule that layout 1 does not know. */
-function ruleLines({ question }: DecidedQuestion, rule: BudgetRule, locale: Layout1Locale): readonly string[] {
+function ruleLines(
+  { question }: DecidedQuestion,
+  rule: BudgetRule,
+  locale: Layout1Locale,
+): readonly string[] {
   const { format, name } = locale
   const t = BUDGET_MESSAGES[locale.language]
   const { ballot, categories = [], exclusive = [] } = rule
   const number = (value: number): string => format.number(value, Number.isInteger(value) ? 0 : 2)
   const money = (amount: number): string => `${number(amount)} ${rule.currency}`
-  const names = (projects: readonly number[]): string => format.all(projects.map((i) => name(answerNames(question)[i]!)))
+  const names = (projects: readonly number[]): string =>
+    format.all(projects.map((i) => name(answerNames(question)[i]!)))
   const state = (text: string, value: number | undefined, write = number): string | false =>
     value !== undefined && fill(text, write(value))
   const limit = (text: string, { min, max }: BallotRange = {}, write = number): string | false =>
-    (min ?? max) !== undefined && fill(text, format.all(compact([state(t.atLeast, min, write), state(t.atMost, max, write)])))
+    (min ?? max) !== undefined &&
+    fill(text, format.all(compact([state(t.atLeast, min, write), state(t.atMost, max, write)])))
 
   return compact([
     limit(ballot?.kind === 'points' ? t.points : t.choices, ballot),

@@ -67,7 +67,8 @@ export function projectsInPile(
   numbers: readonly number[],
 ): readonly number[] | undefined {
   const marks = decodeMarks(budget, numbers)
-  return marks?.flatMap((mark, i) => (mark > 0 ? i + 1 : [])).sort((a, b) => marks[a - 1]! - marks[b - 1]!)
+  const chosen = marks?.map((mark, i) => mark && i + 1).filter(Boolean)
+  return chosen?.sort((a, b) => marks![a - 1]! - marks![b - 1]!)
 }
 
 /** Adds up the votes that piles give to each project. The blank ballots come first. */

@@ -55,7 +55,7 @@ const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/#(STATUS_ERRORS|findRegistrarActError|checkActIsPossible)$/, BY_ACT],
   [/#findSignatureLimitError$/, 'change-invalid roll-invalid'],
   [/#NO_PAPER/, 'totals-invalid wrong-phase'],
-  [/#findNewTotalsError|paper-totals|paper-details|piles#/, 'totals-invalid'],
+  [/#findNewTotalsError|(paper|budget)-totals|paper-details|piles#/, 'totals-invalid'],
   [/^(requests|changes)\/|#find\w+UnstrikeError/, 'change-invalid'],
   [/#NO_FACTOR_PROOF/, 'decryption-invalid'],
   [/#verifyTicketShuffleOrDecryption/, 'shuffle-invalid decryption-invalid'],

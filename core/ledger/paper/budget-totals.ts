@@ -31,17 +31,17 @@ export function faultOfTotals(record: ElectionRecord, totals: PaperTotals): stri
   if (error !== undefined) return error
 
   const budgets = budgetsOf(record)
-  const typed = decodePoints(budgets, totals)
+  const typed = toProjectPoints(budgets, totals)
   const excess = findBudgetExcess(budgets, typed)
   if (excess !== undefined)
     return `question ${excess.question + 1}: ${excess.ballots} valid ballots cannot give these votes within their limits; count again`
   // Otherwise registrars could sign totals that look the same, and never agree.
-  const isCanonical = encodePoints(budgets, typed).counts.join('|') === totals.counts.join('|')
+  const isCanonical = toStoredPoints(budgets, typed).counts.join('|') === totals.counts.join('|')
   return isCanonical ? undefined : 'the points are not spread over their digits as the protocol says'
 }
 
 /** Returns totals with each project's points in place of their digits. A row of the wrong length becomes empty. */
-export function decodePoints(budgets: Budgets, totals: PaperTotals): PaperTotals {
+export function toProjectPoints(budgets: Budgets, totals: PaperTotals): PaperTotals {
   const counts = totals.counts.map((row, i) => {
     const budget = budgets[i]
     if (budget?.rule.ballot?.kind !== 'points') return row
@@ -51,8 +51,8 @@ export function decodePoints(budgets: Budgets, totals: PaperTotals): PaperTotals
   return { ...totals, counts }
 }
 
-/** Reverses {@link decodePoints}. Points that the ballots cannot give are kept, so the ledger refuses them. */
-export function encodePoints(budgets: Budgets, typed: PaperTotals): PaperTotals {
+/** Reverses {@link toProjectPoints}. Points that the ballots cannot give are kept, so the ledger refuses them. */
+export function toStoredPoints(budgets: Budgets, typed: PaperTotals): PaperTotals {
   const counts = typed.counts.map((row, i) => {
     const budget = budgets[i]
     if (budget?.rule.ballot?.kind !== 'points') return row

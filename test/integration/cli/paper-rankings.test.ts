@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { readPaperRankings } from '../../../apps/office/counting/ballots/paper-files.ts'
+import { readPaperRankings } from '../../../apps/office/counting/paper/paper-files.ts'
 import { statedTotals } from '../../../apps/office/network/queries/totals-status.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals, type Changes, maxPaperPiles } from '../../../core/ledger/index.ts'

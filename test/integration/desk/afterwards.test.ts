@@ -11,7 +11,7 @@ import { noticeText, resultHtml } from '../../../apps/desk/pages/results/tables.
 import type { TypedTotals } from '../../../apps/desk/store/totals.ts'
 import { TEXTS as DEUTSCH } from '../../../apps/locales/compiled/desk/de.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { listTotalsRows } from '../../../apps/office/counting/ballots/paper-figures.ts'
+import { listTotalsRows } from '../../../apps/office/counting/paper/paper-figures.ts'
 import { readList } from '../../../apps/office/importing/tables/read.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { resultRows } from '../../../client/records/result-rows.ts'

@@ -11,7 +11,7 @@
 
 import { hasFields } from '../../../../core/base/index.ts'
 import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
-import { areSameTotals, encodePoints, type PaperTotals } from '../../../../core/ledger/index.ts'
+import { areSameTotals, type PaperTotals, toStoredPoints } from '../../../../core/ledger/index.ts'
 import {
   type CountingSheet,
   listTotalsRows,
@@ -176,7 +176,7 @@ export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | un
   )
   const weight = BigInt(settled.weight ?? totals.ballots)
   const details = { weight, invalid: valuesOf('invalid').flat(), numbers }
-  return encodePoints(
+  return toStoredPoints(
     sheet.questions.map(({ budget }) => budget),
     { ...totals, details },
   )

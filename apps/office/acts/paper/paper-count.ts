@@ -22,8 +22,8 @@ import type { Problem } from '../../base/diagnostics/problem.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { FOR_PERSON } from '../../base/format/wording.ts'
-import { sheetOf } from '../../counting/ballots/paper-figures.ts'
-import { loadTotalsDetails, readPaperCount } from '../../counting/ballots/paper-files.ts'
+import { sheetOf } from '../../counting/paper/paper-figures.ts'
+import { loadTotalsDetails, readPaperCount } from '../../counting/paper/paper-files.ts'
 import {
   decryptTotals,
   decryptTotalsKeys,

@@ -23,8 +23,8 @@ import {
 import { toIntegers } from '../../base/format/text.ts'
 import type { Wording } from '../../base/format/wording.ts'
 import { FOR_PERSON } from '../../base/format/wording.ts'
-import { shownPaperCounts } from '../../counting/ballots/paper-figures.ts'
-import { projectsInPile } from '../../counting/ballots/paper-projects.ts'
+import { shownPaperCounts } from '../../counting/paper/paper-figures.ts'
+import { projectsInPile } from '../../counting/paper/paper-projects.ts'
 import { namesOf } from '../../network/party-names.ts'
 import {
   statedTotals,

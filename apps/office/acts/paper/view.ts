@@ -21,8 +21,8 @@ import {
   rowScale,
   sheetOf,
   type TotalsRow,
-} from '../../counting/ballots/paper-figures.ts'
-import { numberProjects, sumPiles } from '../../counting/ballots/paper-projects.ts'
+} from '../../counting/paper/paper-figures.ts'
+import { numberProjects, sumPiles } from '../../counting/paper/paper-projects.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import { joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'

@@ -13,7 +13,7 @@ import {
 import { ENGLISH_CHANGES } from '../../base/format/english.ts'
 import { localTime } from '../../base/format/local-time.ts'
 import { count, indent, oneLine, toIntegers } from '../../base/format/text.ts'
-import { shownPaperCounts } from '../../counting/ballots/paper-figures.ts'
+import { shownPaperCounts } from '../../counting/paper/paper-figures.ts'
 import { nameOf } from '../../network/party-names.ts'
 import {
   type AnyRequested,

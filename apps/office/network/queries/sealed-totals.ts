@@ -4,12 +4,12 @@ import {
   areSameTotals,
   budgetsOf,
   countKnownPaper,
-  decodePoints,
   type ElectionRecord,
-  encodePoints,
   faultOfTotals,
   type PaperDetails,
   type PaperTotals,
+  toProjectPoints,
+  toStoredPoints,
 } from '../../../../core/ledger/index.ts'
 
 /** Returns the totals of the ballots that `totals` have beyond `base`; undefined if no ballots can give them. */
@@ -24,8 +24,8 @@ export function subtractTotals(
 
   const ballots = totals.ballots - base.ballots
   const budgets = budgetsOf(record)
-  const before = decodePoints(budgets, base).counts
-  const counts = decodePoints(budgets, totals).counts.map((row, i) =>
+  const before = toProjectPoints(budgets, base).counts
+  const counts = toProjectPoints(budgets, totals).counts.map((row, i) =>
     row.map((votes, choice) => votes - before[i]![choice]!),
   )
   const details = totals.details && subtractDetails(totals.details, base.details!)
@@ -33,7 +33,7 @@ export function subtractTotals(
   const figures = [ballots, ...counts.flat(), details?.weight ?? 0, ...(details?.invalid ?? []), ...piles]
   if (figures.some((figure) => figure < 0)) return undefined
 
-  const difference = encodePoints(budgets, { ballots, counts, ...present({ details }) })
+  const difference = toStoredPoints(budgets, { ballots, counts, ...present({ details }) })
   return faultOfTotals(record, difference) === undefined ? difference : undefined
 }
 

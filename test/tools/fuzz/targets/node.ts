@@ -13,7 +13,8 @@ import { readReport } from '../../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../../apps/cli/operating/report-text.ts'
 import { parseAnswers } from '../../../../apps/cli/voting/vote.ts'
 import { OfficeError } from '../../../../apps/office/base/error.ts'
-import { readPaperCount, readPaperRankings } from '../../../../apps/office/counting/ballots/paper-files.ts'
+import { readPaperCount, readPaperRankings } from '../../../../apps/office/counting/paper/paper-files.ts'
+import { readProjectBallots } from '../../../../apps/office/counting/paper/paper-projects.ts'
 import { readLanguage } from '../../../../apps/office/documents/letters/language.ts'
 import { readTemplate } from '../../../../apps/office/documents/letters/template.ts'
 import { decodeInvitation, encodeInvitation } from '../../../../apps/office/founding/invitation.ts'
@@ -52,6 +53,7 @@ import {
 import { NodeError } from '../../../../node/system/error.ts'
 import { parseListenAddress } from '../../../../node/web/index.ts'
 import { MAYOR, MAYOR_CSV } from '../../../support/desk/paper-ballots.ts'
+import { BUDGETS } from '../../../support/desk/paper-budgets.ts'
 import {
   aBallot,
   aChain,
@@ -372,7 +374,7 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'count of the paper ballots',
-        covers: 'apps/office/counting/ballots/paper-files.ts readPaperCount',
+        covers: 'apps/office/counting/paper/paper-files.ts readPaperCount',
         form: 'json',
         samples: [
           '{"ballots":7,"result":[[4,2],[0,0,7]]}',
@@ -384,11 +386,24 @@ export function commandFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'rankings on paper',
-        covers: 'apps/office/counting/ballots/paper-files.ts readPaperRankings',
+        covers: 'apps/office/counting/paper/paper-files.ts readPaperRankings',
         form: 'text',
         samples: [MAYOR_CSV],
       },
       (text) => readPaperRankings(utf8(text), { draft: aDraft({ questions: [MAYOR] }) }, 0),
+    ),
+    ofText(
+      {
+        name: 'projects on paper',
+        covers: 'apps/office/counting/paper/paper-projects.ts readProjectBallots',
+        form: 'text',
+        samples: [
+          '1,2,3,4,Project 5\n2,,1,,\n',
+          'Choice 1,Choice 2\n3,Project 1\n',
+          'META\nkey;value\nvote_type;ordinal\nPROJECTS\nproject_id;cost\n1;4\n3;7\nVOTES\nvoter_id;vote\na;3,1\n',
+        ],
+      },
+      (text) => readProjectBallots(utf8(text), BUDGETS.ranks),
     ),
     ofText(
       {

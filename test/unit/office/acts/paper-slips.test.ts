@@ -3,10 +3,7 @@ import { strict as assert } from 'node:assert'
 import { planTotals } from '../../../../apps/office/acts/paper/paper-count.ts'
 import type { TotalsPlan } from '../../../../apps/office/acts/paper/totals-plan.ts'
 import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
-import {
-  loadTotalsDetails,
-  type PaperCountFile,
-} from '../../../../apps/office/counting/ballots/paper-files.ts'
+import { loadTotalsDetails, type PaperCountFile } from '../../../../apps/office/counting/paper/paper-files.ts'
 import { ONE_SEAT } from '../../../support/desk/ending.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {

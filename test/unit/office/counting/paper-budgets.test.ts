@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { findPaperDisclosure } from '../../../../apps/office/acts/consequences/secrecy.ts'
 import { textOf } from '../../../../apps/office/base/diagnostics/message.ts'
-import { readPaperRankings } from '../../../../apps/office/counting/ballots/paper-files.ts'
-import { projectsInPile } from '../../../../apps/office/counting/ballots/paper-projects.ts'
+import { readPaperRankings } from '../../../../apps/office/counting/paper/paper-files.ts'
+import { projectsInPile } from '../../../../apps/office/counting/paper/paper-projects.ts'
 import { standsFor } from '../../../../apps/office/network/queries/sealed-totals.ts'
 import { sumOf, tabulate, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { type BudgetQuestion, listMarksFaults } from '../../../../core/election/budgets/index.ts'
@@ -38,7 +38,7 @@ function totalsOf(
   weight = ballots,
 ): ledger.PaperTotals {
   const details = { weight: BigInt(weight), invalid: [BigInt(invalid)], numbers: [[]] }
-  return ledger.encodePoints([budget], { ballots, counts: [row.map(BigInt)], details })
+  return ledger.toStoredPoints([budget], { ballots, counts: [row.map(BigInt)], details })
 }
 
 describe('the paper totals of a budget', () => {
@@ -64,7 +64,7 @@ describe('the paper totals of a budget', () => {
             const row = rows[0]!.map((_, at) => sumOf([0, 1, 2], (k) => rows[k]![at]! * weights[k]!))
             const totals = totalsOf(budget, 5, row, 2, sumOf(weights) + 2)
             assert.equal(ledger.faultOfTotals(record, totals), undefined, `${row}`)
-            assert.deepEqual(ledger.decodePoints([budget], totals).counts, [row.map(BigInt)])
+            assert.deepEqual(ledger.toProjectPoints([budget], totals).counts, [row.map(BigInt)])
           }
       }
     }

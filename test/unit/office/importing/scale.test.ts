@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { numberIn } from '../../../../apps/desk/model/paper/double-entry.ts'
-import { readPaperCount } from '../../../../apps/office/counting/ballots/paper-files.ts'
+import { readPaperCount } from '../../../../apps/office/counting/paper/paper-files.ts'
 import { weightIn } from '../../../../apps/office/importing/voters/weights.ts'
 import { createFormat, votesText } from '../../../../client/format/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'

@@ -15,13 +15,13 @@ import {
 import { statedMethod } from '../../../../core/election/internal.ts'
 import {
   budgetsOf,
-  decodePoints,
   type ElectionRecord,
   findBudgetExcess,
   needsDetails,
   type PaperPile,
   type PaperTotals,
   pilesOf,
+  toProjectPoints,
   unbalancedQuestion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'
@@ -29,7 +29,7 @@ import { say } from '../../base/diagnostics/message.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
-import { type BallotKind, KINDS } from './kinds.ts'
+import { type BallotKind, KINDS } from '../ballots/kinds.ts'
 import { describeExcess, numberProjects, projectsInPile, sumPiles } from './paper-projects.ts'
 
 /** A question as clerks count it. The answers of a budget are its numbered projects, unless its ballots are packed. */
@@ -135,7 +135,7 @@ export function comparePaperTotals(
 /** Returns the votes in the order of a result, with the projects of each budget in place of its encoded answers. */
 export function shownPaperCounts(record: ElectionRecord, totals: PaperTotals): Counts {
   const budgets = budgetsOf(record)
-  return decodePoints(budgets, totals).counts.map((row, i) => {
+  return toProjectPoints(budgets, totals).counts.map((row, i) => {
     const budget = budgets[i]
     if (budget === undefined || !isNumbers(budget.question)) return row
     return sumPiles(budget, totals.details?.numbers[i] ?? []).slice(budget.rule.ballot!.blank ? 0 : 1)
@@ -146,7 +146,7 @@ function indexTotals(
   { questions }: CountingSheet,
   totals: PaperTotals,
 ): (row: TotalsRow) => bigint | undefined {
-  const { ballots, counts, details, sealed } = decodePoints(
+  const { ballots, counts, details, sealed } = toProjectPoints(
     questions.map(({ budget }) => budget),
     totals,
   )
@@ -250,7 +250,7 @@ export function findImbalance(
   const { weight, numbers } = details
   const invalid = questions.map((asked, i) => (isNumbers(asked) && !hasPiles ? weight : details.invalid[i]!))
   const budgets = budgetsOf(record)
-  const typed = decodePoints(budgets, totals)
+  const typed = toProjectPoints(budgets, totals)
   const excess = findBudgetExcess(budgets, typed)
   const index =
     excess?.question ?? unbalancedQuestion(questions, { ...totals, details: { weight, invalid, numbers } })

@@ -16,12 +16,12 @@ import {
   budgetsOf,
   companionOf,
   type ElectionRecord,
-  encodePoints,
   maxPaperPiles,
   needsDetails,
   type PaperPile,
   type PaperTotals,
   pilesOf,
+  toStoredPoints,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
@@ -36,8 +36,8 @@ import { ARCHIVE_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../base/limits.ts'
 import { loadMapping } from '../../importing/tables/mapping-file.ts'
 import { readStructured } from '../../importing/tables/yaml-or-json.ts'
 import { totalIn } from '../../importing/voters/weights.ts'
-import { readKnownBallots } from './known.ts'
-import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
+import { readKnownBallots } from '../ballots/known.ts'
+import { BALLOT_MAPPING, type BallotMapping } from '../ballots/mapping.ts'
 import { choiceLabels, countPiledBallots, findImbalance, sheetOf } from './paper-figures.ts'
 import { describeFaulty, readProjectBallots } from './paper-projects.ts'
 
@@ -256,7 +256,7 @@ export async function loadTotalsDetails(
     numbers.push(piles)
   }
 
-  const totals = encodePoints(budgetsOf(record), { ballots, counts, details: { weight, invalid, numbers } })
+  const totals = toStoredPoints(budgetsOf(record), { ballots, counts, details: { weight, invalid, numbers } })
   const imbalance = findImbalance(record, totals, !isPlain)
   if (imbalance !== undefined) fail(`${problemLine(imbalance)} ${ADD_INVALID}`)
   return { totals: isPlain ? { ballots, counts } : totals, account }

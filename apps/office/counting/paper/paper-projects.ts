@@ -25,9 +25,9 @@ import { hasRepeats } from '../../base/lists.ts'
 import { readList } from '../../importing/tables/read.ts'
 import { type TableRow, unclearText } from '../../importing/tables/table.ts'
 import { isZip } from '../../importing/tables/workbook.ts'
+import { canBeRank, isEmptyRank, numberIn, splitHeadingNumber, wordKey } from '../ballots/cells.ts'
+import { checkSize, listSome, quote, type RankingsRejection, rejectFile } from '../ballots/rankings.ts'
 import { cellOf, splitSections } from '../budgets/sections.ts'
-import { canBeRank, isEmptyRank, numberIn, splitHeadingNumber, wordKey } from './cells.ts'
-import { checkSize, listSome, quote, type RankingsRejection, rejectFile } from './rankings.ts'
 
 /** Returns each project's name after its number. */
 export function numberProjects({ question, rule }: BudgetQuestion): readonly string[] {

@@ -28,7 +28,7 @@ export const PROJECTS: readonly string[] = tabulate(
   100,
   (i) => `${WORKS[i % 10]} ${PLACES[(i + Math.floor(i / 10)) % 10]}`,
 )
-const COSTS: readonly number[] = tabulate(100, (i) => 10_000 + ((i * 7 + 6) % 23) * 5000)
+export const COSTS: readonly number[] = tabulate(100, (i) => 10_000 + ((i * 7 + 6) % 23) * 5000)
 export const QUESTION = 'Which projects shall Millbrook pay for?'
 
 const SKIES = [

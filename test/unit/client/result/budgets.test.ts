@@ -40,7 +40,10 @@ describe('the verdict on a budget', () => {
 
   it('never funds a withdrawn project', () => {
     for (const figures of [points, ranks, shares])
-      assert.equal(outcomeOf({ ...figures, withdrawn: [{ question: 0, answer: 0 }] }).winners[0], 1)
+      assert.equal(
+        outcomeOf({ ...figures, withdrawn: [{ kind: 'withdraw', question: 0, answer: 0 }] }).winners[0],
+        1,
+      )
   })
 
   it('names the projects of a tie, and follows a lot', () => {

@@ -1,0 +1,73 @@
+/** The picture of a budget's result: its top, the last winners by votes, and losers by Equal Shares. */
+import type { Page } from 'playwright-core'
+import { sortBy, tabulate } from '../../core/base/index.ts'
+import { type BudgetBallot, type BudgetRule, buildBudgetQuestion } from '../../core/election/rules/index.ts'
+import { servePages } from '../../test/browser/results/chain-site.ts'
+import { COSTS, PROJECTS, QUESTION } from '../../test/browser/vote/city.ts'
+import { viewOf } from '../../test/support/client/certified-peers.ts'
+import { aWebPeer } from '../../test/support/client/web-peers.ts'
+import { aCountedBudget } from '../../test/support/ledger/counted-budgets.ts'
+import { aChain } from '../../test/support/ledger/ledger-builders.ts'
+import { runScene, type Studio, TELEPHONE, takeScreenshot } from './studio.ts'
+
+const BALLOT: BudgetBallot = { kind: 'approvals', projects: PROJECTS, min: 1, max: 10 }
+
+/** Returns a number from 0 to 1 that looks random. */
+function noise(seed: number): number {
+  return Math.abs(Math.sin(seed) * 43_758.5453) % 1
+}
+
+const MARKS = tabulate(400, (voter) => {
+  const liking = (project: number): number => noise(100 * voter + project) * (2 + noise(project + 0.5) ** 3)
+  const chosen = sortBy(PROJECTS.keys(), (project) => -liking(project)).slice(0, 10)
+  return PROJECTS.map((_, project) => Number(chosen.includes(project)))
+})
+
+async function openResult(studio: Studio, more: Partial<BudgetRule>): Promise<Page> {
+  const money = { amount: 600_000, currency: 'EUR', costs: COSTS }
+  const rule: BudgetRule = {
+    kind: 'budget',
+    ...money,
+    tooCostly: 'skip',
+    tieOrder: [...PROJECTS.keys()],
+    ballot: BALLOT,
+    ...more,
+  }
+  const chain = aChain()
+  const uuid = aCountedBudget(
+    chain,
+    [{ rule, question: buildBudgetQuestion(QUESTION, BALLOT) }],
+    MARKS.map((marks) => [marks]),
+    {
+      name: 'Millbrook’s budget',
+      description: 'The town and its projects are invented.',
+    },
+  )
+  const peers = await Promise.all([1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain))))
+  const site = await servePages(chain, peers)
+  for (const peer of peers) studio.defer(() => peer.stop())
+  studio.defer(() => site.close())
+
+  const page = await studio.openPage(`${site.origin}/results.html#${uuid}`, TELEPHONE)
+  await page.locator('.projects').first().waitFor()
+  return page
+}
+
+async function shootLosers(page: Page): Promise<Buffer> {
+  await page
+    .locator('.is-winner:has(+ tr .reason)')
+    .first()
+    .evaluate((row) => row.scrollIntoView())
+  return takeScreenshot(page)
+}
+
+await runScene(async (studio) => {
+  const byVotes = await openResult(studio, {})
+  const top = await takeScreenshot(byVotes)
+  const byShares = await openResult(studio, { equalShares: { completion: 'add1' } })
+  await studio.save(
+    'budget-result',
+    [top, await shootLosers(byVotes), await shootLosers(byShares)],
+    TELEPHONE,
+  )
+})

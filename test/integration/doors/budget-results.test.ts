@@ -1,0 +1,135 @@
+/** Every door gives the same verdict on budgets with points, ranks and Equal Shares, and names only their projects. */
+import { strict as assert } from 'node:assert'
+import { readFileSync, rmSync } from 'node:fs'
+import type { ElectionDecision } from '../../../client/api/decision.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { aVoterOn } from '../../support/client/voters-with-codes.ts'
+import { soon } from '../../support/desk/ending.ts'
+import { aBudget } from '../../support/election/budgets.ts'
+import { aCountedBudget } from '../../support/ledger/counted-budgets.ts'
+import { aChain } from '../../support/ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+
+/** The projects cost 600, 400.01, 300, 200 and 700 of 1,000 EUR. */
+const costs = [600, 400.01, 300, 200, 700]
+const BUDGETS = [
+  aBudget({ costs }, { kind: 'points', min: 1, max: 5, most: 3 }),
+  aBudget({ costs }, { kind: 'ranks', min: 1, max: 2, values: [3, 1] }),
+  aBudget({ costs, equalShares: { completion: 'none' } }, { kind: 'approvals', min: 1, max: 5 }),
+]
+/** The ranks leave a tie between the projects 1 and 5, and their question has only two encoded answers. */
+const BALLOTS = [
+  [
+    [3, 2, 0, 0, 0],
+    [1, 0, 2, 0, 0],
+    [1, 1, 0, 0, 0],
+  ],
+  [
+    [3, 0, 1, 0, 0],
+    [1, 0, 0, 0, 0],
+    [1, 1, 0, 0, 0],
+  ],
+  [
+    [0, 3, 0, 0, 0],
+    [0, 0, 0, 0, 1],
+    [1, 0, 0, 0, 0],
+  ],
+  [
+    [0, 0, 2, 0, 0],
+    [0, 0, 2, 0, 1],
+    [0, 0, 0, 1, 0],
+  ],
+]
+const VOTES = [
+  [6, 5, 3, 0, 0],
+  [6, 0, 2, 0, 6],
+  [3, 2, 0, 1, 0],
+]
+const WINNERS = [
+  [0, 2],
+  [4, 2],
+  [0, 3],
+]
+
+function plain(text: string): string {
+  assert.doesNotMatch(text, /project \d+: \d|byte \d|place \d/)
+  return text
+}
+
+async function output(running: Promise<CommandRun>): Promise<string> {
+  const { exitCode, stdout, stderr } = await running
+  assert.equal(exitCode, 0, stderr)
+  return plain(stdout)
+}
+
+function winnersIn({ questions }: ElectionDecision): readonly (readonly number[])[] {
+  return questions.map(({ winners }) => winners.map(({ number }) => number))
+}
+
+describe('the result of a budget with encoded projects', () => {
+  it('is the same at every door, from the lot to the audit', () => {
+    const chain = aChain()
+    const uuid = aCountedBudget(chain, BUDGETS, BALLOTS, soon(chain))
+    return withChainCommands(chain, async ({ run, path, key, write }) => {
+      const json = async (running: Promise<CommandRun>) => JSON.parse(await output(running))
+      const read = (name: string): string => readFileSync(path(name), 'utf8')
+      const verify = (file: string) => runCommand(['verify', file, '--genesis', path('genesis.json')])
+
+      for (const name of ['registrar 1', 'registrar 2'] as const)
+        await output(
+          run(
+            'election',
+            'declare',
+            uuid,
+            '--key',
+            await key(name),
+            '--yes',
+            '--lot',
+            'Project 5',
+            'Project 1',
+          ),
+        )
+      const { decision, result } = await json(run('election', 'result', uuid, '--json'))
+      assert.deepEqual([winnersIn(decision), result], [WINNERS, VOTES])
+      assert.match(await output(run('records', uuid)), /Project 5.* before .*Project 1/)
+      await output(run('election', 'show', uuid))
+
+      await using voter = await aVoterOn(chain)
+      assert.deepEqual([await voter.result(uuid), (await voter.election(uuid)).result], [VOTES, VOTES])
+      assert.deepEqual(await voter.decision(uuid), decision)
+
+      for (const [i, winners] of WINNERS.entries()) {
+        await output(run('election', 'result', uuid, '--save', path(`${i}.pb`), '--question', `${i + 1}`))
+        const { funded } = await json(runCommand(['count', path(`${i}.pb`), '--json']))
+        assert.deepEqual(
+          funded,
+          winners.map((project) => `${project + 1}`),
+        )
+      }
+
+      for (const option of ['declaration', 'html']) {
+        await output(run('records', uuid, `--${option}`, path(`${option}.html`)))
+        plain(read(`${option}.html`).replace(/<!--.*-->/s, ''))
+        await output(run('verify', path(`${option}.html`)))
+      }
+      assert.match(
+        read('declaration.html').replace(/<\/?bdi>/g, ''),
+        /this order: Project 5, Project 1.*Method of Equal Shares/s,
+      )
+      const older = write('older.html', read('declaration.html').replace('"version":5', '"version":4'))
+      assert.match((await verify(older)).stderr, /layout 4 would misstate/)
+
+      await output(run('export', uuid, '--out', path('a.bel')))
+      const audit = () => json(runCommand(['audit', path('a.bel'), '--json', '--threads', '1']))
+      const audited = await audit()
+      // An archive has no lots.
+      assert.deepEqual(winnersIn(audited.decision), WINNERS.with(1, []))
+      assert.deepEqual(
+        audited.results.map(({ votes }: { votes: number[] }) => votes),
+        VOTES,
+      )
+      rmSync(path('a.companion'))
+      assert.deepEqual(winnersIn((await audit()).decision), [[], [], []])
+    })
+  })
+})

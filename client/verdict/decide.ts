@@ -190,6 +190,7 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
     ...result,
     rule,
     withdrawn,
+    ...(setting.lot && { lot: setting.lot }),
     ...chooseShownBase(rule, totals),
     invalid: totals.invalid ?? 0n,
   }

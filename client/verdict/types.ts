@@ -54,11 +54,13 @@ export interface DecidedVotes extends VotesResult {
   /** Whether it is uncertain only because psephos could not tell what these ballots change. */
   readonly isInconclusive?: boolean
   readonly verdict: NoDecision | NoVerdict | MotionVerdict | SeatsVerdict | ListsVerdict | BudgetVerdict
+  /** The tied answers, in the order in which the declaration lets them win. */
+  readonly lot?: readonly number[]
   /** The votes of which the answers' percentages are shares. Missing if their number is unknown. */
   readonly base?: NamedBase & { readonly votes: bigint }
   /** What that base counts beside the valid votes, and the majority that is a share of it. */
   readonly shown: { readonly parts: readonly BasePart[]; readonly majority?: Majority }
-  /** The total weight of the paper ballots that registrars have stated as invalid. */
+  /** The total weight of the paper ballots that registrars have stated as invalid, and of `faulty`. */
   readonly invalid: bigint
 }
 

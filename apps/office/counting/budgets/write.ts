@@ -4,7 +4,7 @@
  * The file of an election has no place or dates, and ballots only if they became public, which Pabulib's checker reports as errors.
  */
 
-import { compact, intersect, without } from '../../../../core/base/index.ts'
+import { compact, intersect, unique, without } from '../../../../core/base/index.ts'
 import type { ProjectMarks } from '../../../../core/election/budgets/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import {
@@ -33,6 +33,8 @@ export interface ElectionBudget {
   /** The valid ballots, if they became public. */
   readonly marks?: readonly ProjectMarks[]
   readonly isWeighted?: boolean
+  /** The tied projects, in the order in which a lot lets them win. */
+  readonly lot?: readonly number[]
   /** Missing if the election has not decided anything. */
   readonly verdict?: BudgetVerdict
 }
@@ -77,7 +79,11 @@ export function formatElectionBudget(budget: ElectionBudget): string {
     ...withdrawn.map((project) => `Project ${ids[project]} was withdrawn, and is left out.`),
     budget.isWeighted && "The votes are sums of the voters' weights.",
     ...ruleComments,
-    commentOnVerdict(rule, verdict, ids),
+    commentOnVerdict(
+      budget.lot ? { tieOrder: unique([...budget.lot, ...order]), ...rule } : rule,
+      verdict,
+      ids,
+    ),
   ])
 
   const head = ['project_id', 'cost', kind === 'approvals' ? 'votes' : 'score', 'name']

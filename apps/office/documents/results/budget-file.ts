@@ -12,7 +12,7 @@ export function isBudget(decided: DecidedQuestion): decided is DecidedBudget {
 
 /** Returns the text of the file. `budget` is one of the questions of `figures`. */
 export function formatBudgetFile(budget: DecidedBudget, figures: ElectionFigures): string {
-  const { question, rule, verdict, marks } = budget
+  const { question, rule, verdict, marks, lot } = budget
   const { ballots, weights } = turnoutOf(figures)
   return formatElectionBudget({
     title: `${figures.name}: ${question.question}`,
@@ -23,6 +23,7 @@ export function formatBudgetFile(budget: DecidedBudget, figures: ElectionFigures
     votes: answerRows(budget).map(({ sum }) => sum),
     ballots: figures.voted + Number(ballots.paper ?? 0n),
     ...(marks && { marks }),
+    ...(lot && { lot }),
     isWeighted: weights !== undefined,
     ...(verdict.kind === 'budget' && { verdict }),
   })

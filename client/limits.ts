@@ -387,3 +387,8 @@ export const TOKEN_SECOND_MS = 1100
  * addresses would need too many connections, and make the enrolment file too large.
  */
 export const MAX_NAMED_SERVERS = 64
+
+/** Maximum number of limit proofs that an export verifies together. They take about 50 ms. */
+export const LIMIT_PROOFS_AT_ONCE = 32
+/** Maximum number of limit proofs that may come ahead of their ballots. A chunk of an archive has at most 32 ballots. */
+export const WAITING_LIMIT_PROOFS_MAX = 256

@@ -153,7 +153,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/download-limits.ts).
-  archive: createAtomicResponseLimits(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+  archive: createAtomicResponseLimits(queries.UUID.maxBytes + 1, queries.CERTIFIED_RESPONSE.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     responseBytes: Number.MAX_SAFE_INTEGER,
     idleMs: 60_000,

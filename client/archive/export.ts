@@ -2,21 +2,22 @@
  * Exports the archive of an election. The client recomputes the archive's events one by one. The last event
  * must be the one that a quorum certified, and the archive must contain exactly the data files that the
  * events refer to (T25). The export does not verify the ballots and proofs in those files. That is the job of
- * an audit.
+ * an audit. It verifies only the limit proofs, which are not in the archive (`limit-proofs.ts`).
  *
  * The archive is checked and written to a sink as it arrives, so the client never holds all of it in memory.
  */
 
-import { concatAll, equalBytes, isoTime, ok } from '../../core/base/index.ts'
+import { concatAll, equalBytes, isoTime, ok, present } from '../../core/base/index.ts'
 import type { BoardHead } from '../../core/election/index.ts'
 import {
   archiveTimestamp,
   type ElectionRecord,
   hasEndedWithoutResult,
   isRoster,
+  provedLimitsOf,
   statusOf,
 } from '../../core/ledger/index.ts'
-import { encodeUuid } from '../../network/index.ts'
+import { encodeArchiveRequest } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import {
@@ -39,6 +40,7 @@ import {
 import type { PeerResponses, StreamingQuery } from '../rpc/peer-set.ts'
 import { createBoardCheck } from './board-check.ts'
 import { receiveParts } from './download-limits.ts'
+import { startLimitProofCheck } from './limit-proofs.ts'
 
 /**
  * The certified election record that belongs to an exported archive, with the height and time at which the
@@ -48,6 +50,8 @@ export interface CertifiedExport extends ReadAt {
   readonly record: ElectionRecord
   /** Size of the archive in bytes. */
   readonly bytes: number
+  /** The lines with the ballots' limit proofs, for `proofsFileOf`. Present if a budget has limits. */
+  readonly limitProofs?: Uint8Array
 }
 
 /**
@@ -159,7 +163,7 @@ export async function exportArchiveTo(
       // height than `known`, its record might lack struck-off voters and paper totals.
       const { record, height, time } =
         head.header.height < known.height ? known : { ...head.header, record: value.record }
-      return withVotes(reader, { record, bytes: value.bytes, height, time })
+      return withVotes(reader, { ...value, record, height, time })
     }
 
     options.onBusy?.()
@@ -204,11 +208,12 @@ function hasFailedWith({ silent, unknownVersion }: PeerResponses<unknown>, reaso
 function buildArchiveQuery(
   reader: ChainReader,
   uuid: string,
-  known: { readonly height: number; readonly board: BoardHead },
+  known: { readonly height: number; readonly board: BoardHead; readonly record: ElectionRecord },
   sink: ArchiveSink,
   { onProgress, least, onSlow }: ExportArchiveOptions & Speed,
   stop: AbortController,
-): StreamingQuery<ProvedValue<Pick<CertifiedExport, 'record' | 'bytes'>>> {
+): StreamingQuery<ProvedValue<Pick<CertifiedExport, 'record' | 'bytes' | 'limitProofs'>>> {
+  const hasLimitProofs = provedLimitsOf(known.record).length > 0
   let hasBegun = false
   const toSink = async (act: () => Promise<void> | void): Promise<void> => {
     try {
@@ -221,7 +226,7 @@ function buildArchiveQuery(
 
   return {
     protocol: 'archive',
-    request: encodeUuid(uuid),
+    request: encodeArchiveRequest({ uuid, hasLimitProofs }),
     signal: stop.signal,
     read: async (chunks, peer) => {
       // The first chunk holds the election's record and its proof. The archive follows.
@@ -244,7 +249,8 @@ function buildArchiveQuery(
       const check = createBoardCheck(board, archiveTimestamp(value.record))
       let bytes = 0
       const pace = { record: value.record, bytesPerMs: least(), now: reader.now, onSlow }
-      const parts = receiveParts(chunks, pace, async (chunk) => {
+      const limited = hasLimitProofs ? await startLimitProofCheck(value.record, chunks) : undefined
+      const parts = receiveParts(limited?.chunks ?? chunks, pace, async (chunk) => {
         await toSink(() => sink.write(chunk))
         bytes += chunk.length
         onProgress?.({ events: check.events(), of: board.height + 1, bytes })
@@ -252,10 +258,15 @@ function buildArchiveQuery(
       for await (const part of parts) {
         const taken = part.ok ? check.take(part.value) : part
         if (!taken.ok) return taken
+        const proved = part.ok && limited?.take(part.value)
+        if (proved && !proved.ok) return proved
       }
 
       const end = check.end()
-      return end.ok ? ok({ head, value: { record: value.record, bytes } }) : end
+      if (!end.ok) return end
+      const lines = limited?.end() ?? ok(undefined)
+      if (!lines.ok) return lines
+      return ok({ head, value: { record: value.record, bytes, ...present({ limitProofs: lines.value }) } })
     },
   }
 }

@@ -2,6 +2,7 @@
  * Extracts the factor proofs from a certified record, so that they can be saved beside the archive. Factor
  * proofs are additional proofs that trustees give for their partial decryptions.
  */
+import { concat } from '../../core/base/index.ts'
 import { encodeProofsFile, type FactorProofs } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 
@@ -22,9 +23,14 @@ export function factorProofsOf({
 
 /**
  * Returns the content of the proofs file, which an audit reads along with the archive. Undefined if the
- * election has no factor proofs.
+ * election has no proofs. `limitProofs` comes from the export of the archive.
  */
-export function proofsFileOf(record: ElectionRecord): Uint8Array | undefined {
-  const proofs = factorProofsOf(record)
-  return proofs && encodeProofsFile(proofs)
+export function proofsFileOf(
+  record: ElectionRecord,
+  limitProofs: Uint8Array = new Uint8Array(),
+): Uint8Array | undefined {
+  const { draft, electionHash } = record
+  const proofs = factorProofsOf(record)?.proofs ?? []
+  if (electionHash === undefined || proofs.length + limitProofs.length === 0) return undefined
+  return concat(encodeProofsFile({ uuid: draft.uuid, electionHash, proofs }), limitProofs)
 }

@@ -52,7 +52,13 @@ export {
 } from './archive/events.ts'
 export { type ByteSource, sourceOf } from './archive/tar.ts'
 export { auditArchive } from './audit/audit.ts'
-export { encodeProofsFile, type FactorProofs, proofsJson } from './audit/proofs-file.ts'
+export {
+  encodeLimitLine,
+  encodeProofsFile,
+  type FactorProofs,
+  proofsJson,
+  splitProofsFile,
+} from './audit/proofs-file.ts'
 export type * from './audit/report.ts'
 export {
   type AcceleratedBallot,

@@ -1,5 +1,5 @@
 /** Clients' queries about elections, and the certified responses. */
-import { assert, fromHex, toHex } from '../../core/base/index.ts'
+import { assert, concat, fromHex, ok, toHex } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { defineMessageCodec, type MessageCodec } from './codec.ts'
@@ -49,6 +49,23 @@ export const UUID_TEXT: ssz.SszSchema<string> = ssz.converted(
 export const UUID: MessageCodec<string> = defineMessageCodec('uuid', UUID_TEXT)
 export const encodeUuid: ssz.SszEncode<string> = UUID.encode
 export const decodeUuid: ssz.SszDecode<string> = UUID.decode
+
+/** Request of `archive`: the uuid, followed by a zero byte if the client also wants the ballots' limit proofs. */
+export interface ArchiveRequest {
+  readonly uuid: string
+  readonly hasLimitProofs: boolean
+}
+
+export const encodeArchiveRequest: ssz.SszEncode<ArchiveRequest> = ({ uuid, hasLimitProofs }) =>
+  hasLimitProofs ? concat(encodeUuid(uuid), Uint8Array.of(0)) : encodeUuid(uuid)
+export const decodeArchiveRequest: ssz.SszDecode<ArchiveRequest> = (bytes) => {
+  const hasLimitProofs = bytes.at(-1) === 0
+  const uuid = decodeUuid(hasLimitProofs ? bytes.subarray(0, -1) : bytes)
+  return uuid.ok ? ok({ uuid: uuid.value, hasLimitProofs }) : uuid
+}
+
+/** In a response with limit proofs, each chunk after the first begins with one of these bytes. */
+export const ARCHIVE_TAGS = { piece: 0, limitProof: 1 } as const
 
 /**
  * Request of `elections`: asks for as many elections as fit into one response, starting at position `from` of

@@ -9,7 +9,7 @@
 import { assert, equalBytes, LruMap, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type AnyBallot, anyBallotJson, ballotId } from '../../core/election/index.ts'
-import type { Block, Transaction } from '../../core/ledger/index.ts'
+import type { Block, Transaction, TransactionOf } from '../../core/ledger/index.ts'
 import {
   decodeBlock,
   decodeTransaction,
@@ -30,7 +30,7 @@ export interface BallotArchive {
    * reported as damaged storage.
    */
   loadBallot(id: Uint8Array): Promise<AnyBallot>
-  /** Reads a transaction. For a ballot's id it leaves out any replacement, so that the answer has that id. */
+  /** Reads a transaction. For a ballot's id it leaves out any replacement and limit proof, so that the answer has that id. */
   loadTransaction(id: Uint8Array): Promise<Uint8Array | undefined>
   /** Reads the reason of the last signature under a release of this election; undefined if there is none. */
   loadReleaseReason(uuid: string): Promise<string | undefined>
@@ -40,9 +40,10 @@ export interface BallotArchive {
 export interface BoardArchive extends BallotArchive {
   /**
    * Returns a function that reads a ballot's JSON by id. The function is fastest if ballots are read in the
-   * order of the bulletin board, because it first looks right after the ballot that it read last.
+   * order of the bulletin board, because it first looks right after the ballot that it read last. It
+   * passes the ballot's limit proof, if there is one, to `onLimitProof`.
    */
-  createTextReader(): (id: Uint8Array) => Promise<string>
+  createTextReader(onLimitProof?: (proof: Uint8Array) => void): (id: Uint8Array) => Promise<string>
   /** Reads the content of a `mixingPiece` that an election's record lists as final. */
   readonly loadPiece: (id: Uint8Array) => Promise<Uint8Array>
 }
@@ -52,6 +53,7 @@ const MAX_SKIPPED_BALLOTS = 4
 
 interface FoundTransaction {
   readonly encoded: Uint8Array
+  /** Keeps a ballot's replacement and limit proof, even if `encoded` lacks them. */
   readonly transaction: Transaction
 }
 
@@ -92,13 +94,13 @@ export function createBallotArchive(
     return undefined
   }
 
-  const findBallot = async (id: Uint8Array): Promise<FoundTransaction & { readonly ballot: AnyBallot }> => {
+  const findBallot = async (id: Uint8Array): Promise<TransactionOf<'ballot'>> => {
     const found = await findTransaction(id)
     if (found === undefined) {
       throw new NodeError('storage-damaged', `ballot ${toHex(id)} is on the board and not in the database`)
     }
     assert(found.transaction.kind === 'ballot', 'an id on the board is that of a ballot')
-    return { ...found, ballot: found.transaction.ballot }
+    return found.transaction
   }
 
   const loadReleaseReason = async (uuid: string): Promise<string | undefined> => {
@@ -124,7 +126,7 @@ export function createBallotArchive(
       if (transaction?.kind === 'mixingPiece') return transaction.content
       throw new NodeError('storage-damaged', `piece ${toHex(id)} of a count is not in the database`)
     },
-    createTextReader: () => {
+    createTextReader: (onLimitProof) => {
       // All blocks share one buffer. A block of its own would outlive V8's young generation, and then wait
       // for a full collection.
       const buffer = new Uint8Array(MAX_BLOCK_BYTES)
@@ -137,7 +139,9 @@ export function createBallotArchive(
           if (!decoded.ok || decoded.value.kind !== 'ballot') return undefined
           const text = anyBallotJson(decoded.value.ballot)
           nextIndex = index + 1
-          if (equalBytes(sha256(text), id)) return text
+          if (!equalBytes(sha256(text), id)) continue
+          if (decoded.value.limitProof) onLimitProof?.(decoded.value.limitProof)
+          return text
         }
         return undefined
       }
@@ -154,7 +158,9 @@ export function createBallotArchive(
           const text = findText(id, index)
           if (text !== undefined) return text
         }
-        return anyBallotJson((await findBallot(id)).ballot)
+        const { ballot, limitProof } = await findBallot(id)
+        if (limitProof) onLimitProof?.(limitProof)
+        return anyBallotJson(ballot)
       }
       return async (id) => findText(id, nextIndex) ?? loadText(id)
     },
@@ -175,6 +181,8 @@ function findTransactionIfIdMatches(
   if (equalBytes(transactionId(decoded.value), id)) return { encoded, transaction: decoded.value }
 
   if (decoded.value.kind !== 'ballot' || !equalBytes(ballotId(decoded.value.ballot), id)) return undefined
-  const transaction = { kind: 'ballot', ballot: decoded.value.ballot } as const
-  return { encoded: encodeTransaction(transaction), transaction }
+  return {
+    encoded: encodeTransaction({ kind: 'ballot', ballot: decoded.value.ballot }),
+    transaction: decoded.value,
+  }
 }

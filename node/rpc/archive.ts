@@ -7,6 +7,7 @@
  * A node sends at most 16 archives at once. While other clients wait, it ends a download that stays slower
  * than 64 KiB a second, so that slow readers cannot prevent a recount.
  */
+import { concat } from '../../core/base/index.ts'
 import { archivePieces } from '../../core/election/index.ts'
 import {
   archiveTimestamp,
@@ -15,7 +16,14 @@ import {
   encodeElectionProof,
   proveElection,
 } from '../../core/ledger/index.ts'
-import { decodeUuid, evictRequestOfBusiestHost, NetworkError, type SlotHolder } from '../../network/index.ts'
+import {
+  ARCHIVE_TAGS,
+  type ArchiveRequest,
+  decodeArchiveRequest,
+  evictRequestOfBusiestHost,
+  NetworkError,
+  type SlotHolder,
+} from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { encodeWithCertifiedHead, type QuerySource, requireWellFormed } from './election-queries.ts'
@@ -64,7 +72,7 @@ export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
   }
 
   return async function* (request, signal, host = '') {
-    const uuid = requireWellFormed(decodeUuid(request))
+    const asked = requireWellFormed(decodeArchiveRequest(request))
 
     makeRoomOrRefuse(host)
     const displaced = new AbortController()
@@ -73,7 +81,7 @@ export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
 
     try {
       let [sentBytes, waitedMs] = [0, 0]
-      for await (const chunk of streamArchive(source, uuid, host)) {
+      for await (const chunk of streamArchive(source, asked, host)) {
         if (signal.aborted) return
         const offeredAt = clock.monotonic()
         yield chunk
@@ -98,7 +106,7 @@ export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
  */
 async function* streamArchive(
   { chain, ballots, clock }: ArchiveSource,
-  uuid: string,
+  { uuid, hasLimitProofs }: ArchiveRequest,
   host: string,
 ): AsyncGenerator<Uint8Array> {
   const snapshot = await chain.loadStateWithElection(uuid, host)
@@ -111,13 +119,17 @@ async function* streamArchive(
     const record = electionRecord(state, uuid)
     if (record?.board === undefined) return
 
-    const readText = ballots.createTextReader()
+    const proofs: Uint8Array[] = []
+    const readText = ballots.createTextReader(hasLimitProofs ? (proof) => proofs.push(proof) : undefined)
     const pauseAndReadText = async (id: Uint8Array): Promise<string> => {
       await clock.pause()
       return readText(id)
     }
     const entries = boardStream(state, uuid, pauseAndReadText, ballots.loadPiece)
-    yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_CHUNK_BYTES)
+    for await (const piece of archivePieces(archiveTimestamp(record), entries, ARCHIVE_CHUNK_BYTES)) {
+      for (const proof of proofs.splice(0)) yield concat(Uint8Array.of(ARCHIVE_TAGS.limitProof), proof)
+      yield hasLimitProofs ? concat(Uint8Array.of(ARCHIVE_TAGS.piece), piece) : piece
+    }
   } finally {
     unpin()
   }

@@ -2,6 +2,7 @@
  * Checks each file of a dossier that is neither a declaration nor an archive. The files of this release are written
  * again, and compared whole. Those of an earlier release have other words, so only names and figures are compared.
  */
+
 import { type DossierFile, listZip } from '../../../client/archive/index.ts'
 import {
   allRecords,
@@ -31,7 +32,7 @@ import {
   utf8,
 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { sourceOf } from '../../../core/election/index.ts'
+import { sourceOf, splitProofsFile } from '../../../core/election/index.ts'
 import { shownAnswers } from '../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { writeDossierTables } from '../../desk/index.ts'
@@ -194,7 +195,9 @@ function isFileOf(file: DossierFile, record: ElectionRecord, isCurrent: boolean)
 
   const write = { 'election.status': statusFileOf, 'election.proofs': proofsFileOf }[base] ?? companionFileOf
   const right = write(record)
-  if (right !== undefined && equalBytes(right, file.content)) return true
+  // The audit has verified any limit proofs.
+  const content = write === proofsFileOf ? splitProofsFile(file.content).json : file.content
+  if (right !== undefined && equalBytes(right, content)) return true
   if (isCurrent || write !== statusFileOf) return false
   // An earlier status may lack the later fields.
   const { electorates: _, ...status } = archiveStatusOf(record)

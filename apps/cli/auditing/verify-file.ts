@@ -7,7 +7,6 @@ import {
   companionFileOf,
   decodeSignedHead,
   type ElectionFigures,
-  proofsFileOf,
   type TrustRoot,
 } from '../../../client/index.ts'
 import {
@@ -25,6 +24,7 @@ import {
   type NamedArchive,
   type OpenDossier,
   openInput,
+  readRecordProofs,
   requireKind,
   requireSound,
   runTimedAudit,
@@ -397,7 +397,10 @@ async function auditArchives(
 ): Promise<CertifiedVote['boards']> {
   const boards = new Map<string, ReportContent['board']>()
   for (const { name, archive, record, ...own } of archives) {
-    const { proofs = record && proofsFileOf(record), companion = record && companionFileOf(record) } = own
+    const {
+      proofs = record && (await readRecordProofs(name, record)),
+      companion = record && companionFileOf(record),
+    } = own
     const workers = startAuditThreads(archive.length, threads)
     const audit = await runTimedAudit(archive, context, workers, context.signal(), {
       proofs,

@@ -3,13 +3,12 @@
  * ballots as encoded transactions.
  */
 import { parentPort, workerData } from 'node:worker_threads'
-import { assert, unwrap } from '../../../core/base/index.ts'
-import { createAcceleratedBallot, credentialSecret, isHomomorphic } from '../../../core/election/index.ts'
-import { createAnyBallot } from '../../../core/election/internal.ts'
+import { assert, present, unwrap } from '../../../core/base/index.ts'
+import { credentialSecret } from '../../../core/election/index.ts'
 import { decodeRecord, electionOf, encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
-import { randomChoice } from '../../office/base/index.ts'
+import { makeRandomBallot } from '../../office/base/index.ts'
 
 export type CredentialBatch = readonly string[]
 /**
@@ -19,21 +18,15 @@ export type CredentialBatch = readonly string[]
 export type BallotBatch = readonly OfferedTransaction[]
 
 const port = parentPort
-const election = electionOf(unwrap(decodeRecord(workerData as Uint8Array)))
-assert(port !== null && election !== undefined, 'a thread for a frozen election')
+const record = unwrap(decodeRecord(workerData as Uint8Array))
+assert(port !== null && electionOf(record) !== undefined, 'a thread for a frozen election')
 
 port.on('message', (credentials: CredentialBatch) =>
   port.postMessage(credentials.map(makeBallot) satisfies BallotBatch),
 )
 
 function makeBallot(credential: string): OfferedTransaction {
-  assert(election !== undefined, 'an election to vote in')
-  const secret = credentialSecret(election.uuid, credential)
-  const answers = randomChoice(election.questions, systemRandom)
-  if (!isHomomorphic(election)) {
-    const ballot = createAnyBallot(election, secret, answers, systemRandom)
-    return { bytes: encodeTransaction({ kind: 'ballot', ballot }) }
-  }
-  const { ballot, accelerator } = unwrap(createAcceleratedBallot(election, secret, answers, systemRandom))
-  return { bytes: encodeTransaction({ kind: 'ballot', ballot }), accelerator }
+  const secret = credentialSecret(record.draft.uuid, credential)
+  const { accelerator, ...transaction } = makeRandomBallot(record, secret, systemRandom)
+  return { bytes: encodeTransaction(transaction), ...present({ accelerator }) }
 }

@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { addTo, assert, rotate, unwrap } from '../../../core/base/index.ts'
 import type { AnyElection } from '../../../core/election/index.ts'
-import { attachId, decodeLazily } from '../../../core/ledger/index.ts'
+import { attachId, decodeLazily, findWrappedBallotId } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { CROWD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import { type DeviceOptions, SimulatedBrowser } from './device.ts'
@@ -39,7 +39,9 @@ export function prepareBallot(election: AnyElection, offered: OfferedTransaction
   const transaction = unwrap(decodeLazily(offered.bytes, () => election))
   assert(transaction.kind === 'ballot', 'a file of ballots has only ballots')
   const { uuid, credential } = transaction.ballot
-  return { ...offered, uuid, credential, ballotId: attachId(transaction, offered.bytes, () => election).hash }
+  const ballotId =
+    findWrappedBallotId({ transaction }) ?? attachId(transaction, offered.bytes, () => election).hash
+  return { ...offered, uuid, credential, ballotId }
 }
 
 /** Returns how many files and sockets this process may open. */

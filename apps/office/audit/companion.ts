@@ -36,7 +36,7 @@ export function companionNote(status: CheckedCompanion['status']): string | unde
   if (status === 'none' || status === 'found') return undefined
   const fault = status === 'missing' ? 'is missing' : 'is damaged or belongs to another election'
   return (
-    `No winner is named, because the election's companion, which holds any rules, ${fault}. ` +
+    `No winner is named, and no limit of a budget is checked, because the election's companion, which holds any rules, ${fault}. ` +
     'An export writes it as NAME.companion beside NAME.bel; keep both files together.'
   )
 }

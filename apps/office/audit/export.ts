@@ -122,13 +122,13 @@ async function exportTo(
   poll?: ElectionGroup,
 ): Promise<ExportedArchive> {
   const isUpdate = await pathExists(out)
-  const { record, bytes } = await replaceFileBy(out, async (draft) => {
+  const { record, bytes, limitProofs } = await replaceFileBy(out, async (draft) => {
     const exported = await fetchArchive(client, uuid, draft, reporter)
     if (isUpdate) checkExtends(out, draft.path, exported.record)
     return exported
   })
 
-  const proofs = await writeProofs(out, proofsFileOf(record))
+  const proofs = await writeProofs(out, proofsFileOf(record, limitProofs))
   const companion = await writeCompanion(out, record)
   const files = await writeFiles(client, out, record, reporter)
   const pollSize = await notePollSize(client, out, record, poll)

@@ -4,6 +4,7 @@
  * about the same time, even if one started late.
  */
 import {
+  type AuditFiles,
   type AuditProgress,
   type AuditReport,
   BALLOTS_AT_ONCE,
@@ -21,10 +22,8 @@ import { type SharedArchive, type SharedFile, sourceOfShared } from './file-sour
 import { createTaskExaminer } from './task-examiner.ts'
 
 /** The optional files that are published beside an archive. */
-export interface FilesBeside {
+export interface FilesBeside extends AuditFiles {
   readonly hints?: SharedFile | undefined
-  /** The content of the file of factor proofs. */
-  readonly proofs?: Uint8Array | undefined
 }
 
 /**
@@ -36,7 +35,7 @@ export async function auditWith(
   archive: SharedArchive,
   onProgress: AuditProgress,
   signal?: AbortSignal,
-  { hints, proofs }: FilesBeside = {},
+  { hints, proofs, companion }: FilesBeside = {},
 ): Promise<AuditReport> {
   const sharedArchive = threads.count > 0 ? share(archive) : archive
   const source = sourceOfShared(sharedArchive)
@@ -68,6 +67,8 @@ export async function auditWith(
   const roll = threads.count > 0 ? findRoll(source) : undefined
   if (roll !== undefined) threads.checkRoll(sharedArchive, roll, judgeRoll)
   const audit = openAudit(source, {
+    proofs,
+    companion,
     rollElsewhere: true,
     onWork: ({ archive: _, ...work }) =>
       threads.examine({ archive: sharedArchive, work, taken, hints }, take),
@@ -97,7 +98,7 @@ export async function auditWith(
   while (audit.done < ballots) take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
 
   threads.stop()
-  return audit.report(proofs)
+  return audit.report()
 }
 
 function share(archive: SharedArchive): SharedArchive {

@@ -1,16 +1,12 @@
 /**
- * Reads and writes the file with the trustees' factor proofs (`factor-proof.ts`), which is stored beside an
+ * Reads and writes the file with the trustees' factor proofs (`factor-proof.ts`) and any limit proofs, which is stored beside an
  * archive.
  */
+
 import { existsSync } from 'node:fs'
 import { readInput } from '../base/files/read-write.ts'
+import { ARCHIVE_BYTES_MAX } from '../base/limits.ts'
 import { pathBeside, writeBeside } from './sidecar-files.ts'
-
-/**
- * Maximum size of a file of factor proofs. The audit has a stricter limit of its own, but the audit's code is
- * not loaded yet when the file is read.
- */
-const PROOFS_BYTES_MAX: number = 1024 * 1024
 
 /** Returns the path for the proofs of an archive: `election.proofs` beside `election.bel`. */
 export function proofsPath(archive: string): string {
@@ -31,5 +27,5 @@ export async function readProofs(
   named: string | undefined,
 ): Promise<Uint8Array | undefined> {
   const path = named ?? proofsPath(archive)
-  return named === undefined && !existsSync(path) ? undefined : readInput(path, PROOFS_BYTES_MAX)
+  return named === undefined && !existsSync(path) ? undefined : readInput(path, ARCHIVE_BYTES_MAX)
 }

@@ -43,8 +43,6 @@ export interface AuditSummary extends ResultFields {
 
 /** The files and facts about an election that its archive lacks. */
 export interface BesideArchive extends FilesBeside {
-  /** The content of the companion's file. */
-  readonly companion?: Uint8Array | undefined
   /** The certified record, which has the paper ballots. */
   readonly record?: ElectionRecord
 }
@@ -75,7 +73,7 @@ export async function runTimedAudit(
           if (!signal?.aborted) throw error
           throw new OfficeError('interrupted', 'stopped on request before all was verified')
         })
-      : auditArchive(sourceOfShared(archive), onProgress, undefined, beside.proofs)
+      : auditArchive(sourceOfShared(archive), onProgress, undefined, beside.proofs, beside.companion)
   const seconds = process.uptime() - start
 
   const { ok, election, ballots, unproven, irregular } = report

@@ -12,7 +12,8 @@ import {
   proofsFileOf,
   type UrnCounts,
 } from '../../../client/index.ts'
-import type { Genesis } from '../../../core/ledger/index.ts'
+import { splitProofsFile } from '../../../core/election/index.ts'
+import { type ElectionRecord, type Genesis, provedLimitsOf } from '../../../core/ledger/index.ts'
 import { say } from '../base/diagnostics/message.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
@@ -22,6 +23,7 @@ import type { ConnectionOptions } from '../network/connection.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { fetchArchive } from './export.ts'
 import { sourceOfShared } from './file-source.ts'
+import { readProofs } from './proofs.ts'
 import { withTemporaryFile } from './temporary-file.ts'
 import { runTimedAudit, type TimedAudit } from './timed-audit.ts'
 
@@ -62,7 +64,7 @@ export function verifyElection(
     reporter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)
     const audit = await runTimedAudit(file.shared(), reporter, threads, reporter.signal(), {
-      proofs: proofsFileOf(record),
+      proofs: proofsFileOf(record, certified.limitProofs),
       companion: companionFileOf(record),
       record,
     })
@@ -86,4 +88,13 @@ export function describeFailure(
   const failed = report.checks.find(({ ok }) => !ok)
   if (failed !== undefined) return `${failed.id} ${failed.name}: ${oneLine(failed.detail ?? '')}`
   return differenceOf(record, report)
+}
+
+/** Returns the file of proofs of a certified record. The record has no limit proofs, so these come from beside the archive. */
+export async function readRecordProofs(
+  archive: string,
+  record: ElectionRecord,
+): Promise<Uint8Array | undefined> {
+  const beside = provedLimitsOf(record).length > 0 ? await readProofs(archive, undefined) : undefined
+  return proofsFileOf(record, beside && splitProofsFile(beside).lines)
 }

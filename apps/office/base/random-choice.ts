@@ -69,7 +69,7 @@ function drawSubset(size: number, count: number, random: Random): ReadonlySet<nu
  * Draws a uniformly random integer from 0 to `limit - 1`. Uses rejection sampling to avoid modulo bias. A
  * 32-bit value is rarely rejected, because `limit` is far below 2^32.
  */
-function drawBelow(limit: number, random: Random): number {
+export function drawBelow(limit: number, random: Random): number {
   const end = 2 ** 32 - (2 ** 32 % limit)
   for (;;) {
     const value = new DataView(random(4).buffer).getUint32(0)

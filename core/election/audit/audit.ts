@@ -30,6 +30,7 @@ import { type BoardEnd, openBoard } from './board.ts'
 import { type AuditChecklist, CHECK_IDS, createChecklist } from './checklist.ts'
 import { type AuditVerifier, createExaminer } from './examine.ts'
 import type { FileLocation } from './files.ts'
+import { type AuditFiles, countLimitLines, findLimitWork } from './limits.ts'
 import { auditOutcome } from './outcome.ts'
 import { splitOutcomes } from './question-outcomes.ts'
 import type { AuditReport } from './report.ts'
@@ -47,14 +48,11 @@ export interface OpenAudit extends Omit<BallotAudit, 'counted' | 'dropRoll'> {
   readonly roll: FileLocation | undefined
   /** Receives the result of `findBadCredential` for the roll. Call this only if `rollElsewhere` was set. */
   judgeRoll(bad: BadCredential | undefined): void
-  /**
-   * Creates the report. Call this after every ballot has been examined. `proofs` is the content of the file
-   * that proves the decryption factors correct (`proofs-file.ts`).
-   */
-  report(proofs?: Uint8Array): AuditReport
+  /** Creates the report. Call this after every ballot has been examined. */
+  report(): AuditReport
 }
 
-export interface AuditHelp {
+export interface AuditHelp extends AuditFiles {
   /** Called with the list of ballots to examine, as soon as that list is known. */
   readonly onWork?: (work: BallotWork) => void
   /**
@@ -67,15 +65,17 @@ export interface AuditHelp {
 /**
  * Verifies the archive of a finished or unfinished election. `verify` optionally replaces `verifyBallots`,
  * and must behave the same way. `proofs` is the content of the file that proves the decryption factors
- * correct. Without that file, the report lists the trustees who decrypted as `unproven`.
+ * correct. Without that file, the report lists the trustees who decrypted as `unproven`. A budget's limits
+ * are checked only if `companion` has the content of the companion's file.
  */
 export function auditArchive(
   archive: Uint8Array | ByteSource,
   onProgress?: AuditProgress,
   verify?: AuditVerifier,
   proofs?: Uint8Array,
+  companion?: Uint8Array,
 ): AuditReport {
-  const audit = openAudit(archive)
+  const audit = openAudit(archive, { proofs, companion })
   const examine = createExaminer(audit.work, verify)
   const ballots = ballotCount(audit.work)
 
@@ -83,13 +83,13 @@ export function auditArchive(
     audit.take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
     onProgress?.(audit.done, ballots)
   }
-  return audit.report(proofs)
+  return audit.report()
 }
 
 /** Begins an audit without examining the ballots. The caller examines them, on any number of cores. */
 export function openAudit(
   archive: Uint8Array | ByteSource,
-  { onWork, rollElsewhere = false }: AuditHelp = {},
+  { onWork, rollElsewhere = false, ...files }: AuditHelp = {},
 ): OpenAudit {
   const checklist = createChecklist()
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
@@ -102,7 +102,8 @@ export function openAudit(
   }
 
   const setup = auditSetup(board, checklist)
-  const ballots = openBallots(board, setup, checklist)
+  const limited = setup.election && findLimitWork(setup.election, board.ballotCount, files, checklist)
+  const ballots = openBallots(board, setup, checklist, limited)
   onWork?.(ballots.work)
 
   const { roll } = setup
@@ -129,11 +130,14 @@ export function openAudit(
     roll: roll?.place,
     take: ballots.take,
     judgeRoll,
-    report: (proofs) => {
+    report: () => {
       board.checkNames(run.from + 2 * run.headers.length, count)
       const counted = ballots.counted()
-      const { result, ...outcome } = auditOutcome(board, setup, counted, proofs, checklist)
+      const { result, ...outcome } = auditOutcome(board, setup, counted, files.proofs, checklist)
       board.reportUnused()
+      // Without a result, the file of proofs may simply be newer than the archive.
+      if (limited && result !== undefined && countLimitLines(limited) > board.ballotCount)
+        checklist.fail('A21', 'the file of proofs has more limit proofs than the archive has ballots')
 
       const { uuid: election = '', name = '', questions = [] } = setup.election ?? {}
       return buildReport(checklist, {

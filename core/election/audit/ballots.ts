@@ -7,6 +7,7 @@
  * But equal ciphertexts in two ballots are not in themselves a fault, because a voter with two credentials
  * can use the same randomness for both.
  */
+
 import { assert, fromUtf8, toHex } from '../../base/index.ts'
 import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { extractCredential } from '../formats/ballot-json.ts'
@@ -18,6 +19,7 @@ import type { EncryptedTally } from '../types.ts'
 import { type AuditedBoard, MISNAMED } from './board.ts'
 import type { AuditChecklist } from './checklist.ts'
 import { addSums, type ExaminedBallots, selectBallotParser } from './examine.ts'
+import type { LimitWork } from './limits.ts'
 import { createOwners } from './owners.ts'
 import { type ArchivedRoll, rollAt } from './roll.ts'
 import type { SetupParts } from './setup.ts'
@@ -51,7 +53,12 @@ export interface BallotAudit {
 
 const [UNREADABLE, WRONG, GOOD] = [1, 2, 3] as const
 
-export function openBallots(board: AuditedBoard, setup: SetupParts, checklist: AuditChecklist): BallotAudit {
+export function openBallots(
+  board: AuditedBoard,
+  setup: SetupParts,
+  checklist: AuditChecklist,
+  limited?: LimitWork,
+): BallotAudit {
   const { election } = setup
   let { roll } = setup
   const { archive, files, ballotCount } = board
@@ -63,7 +70,7 @@ export function openBallots(board: AuditedBoard, setup: SetupParts, checklist: A
   if (roll === undefined) dropRoll()
 
   const isWeighted = roll?.weights !== undefined
-  const work = createBallotWork(archive, election, ballotCount, files.run.headers, isWeighted)
+  const work = createBallotWork(archive, election, ballotCount, files.run.headers, isWeighted, limited)
   locateBallots(board, work, checklist)
   const voters = roll && findVoters(work, rollAt(archive, roll.place))
   if (roll !== undefined && voters !== undefined)
@@ -81,7 +88,8 @@ export function openBallots(board: AuditedBoard, setup: SetupParts, checklist: A
     states.fill(election === undefined ? WRONG : GOOD, from, to)
     for (const { index, check, detail, isUnread } of faults) {
       checklist.fail(check, `${describeEvent(index)}: ${detail}`)
-      states[index] = isUnread ? UNREADABLE : WRONG
+      // The validators have counted such a ballot, and perhaps only the file of proofs is damaged.
+      if (check !== 'A21') states[index] = isUnread ? UNREADABLE : WRONG
     }
     for (let index = from; index < to; index++)
       if (roll !== undefined && voters?.[index] === NONE && states[index] !== UNREADABLE) {

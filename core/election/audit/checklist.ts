@@ -28,6 +28,7 @@ export const AUDIT_CHECKS = {
   A18: 'the result follows from the tally and the decryptions',
   A19: "every shuffle is a trustee's only one and its proofs are good",
   A20: 'the ballots were shuffled before they were decrypted',
+  A21: "every ballot keeps the budget's limits",
 } as const
 
 export type AuditCheckId = keyof typeof AUDIT_CHECKS
@@ -37,7 +38,7 @@ const SHUFFLE_CHECKS: readonly AuditCheckId[] = ['A19', 'A20']
 
 /** The checks that apply to every archive. */
 export const CHECK_IDS: readonly AuditCheckId[] = (Object.keys(AUDIT_CHECKS) as AuditCheckId[]).filter(
-  (id) => !SHUFFLE_CHECKS.includes(id),
+  (id) => !SHUFFLE_CHECKS.includes(id) && id !== 'A21',
 )
 
 export interface AuditChecklist {
@@ -49,6 +50,8 @@ export interface AuditChecklist {
   note(id: AuditCheckId, detail: string): void
   /** Adds the shuffle checks (A19 and A20) to the report. */
   withShuffles(): void
+  /** Adds the check of a budget's limits (A21) to the report. */
+  withLimits(): void
   /**
    * Returns every check in order. A failing check appears once for each location where it fails, up to
    * MAX_AUDIT_FAILURES times.
@@ -59,7 +62,7 @@ export interface AuditChecklist {
 export function createChecklist(): AuditChecklist {
   const failures = new Map<AuditCheckId, { readonly details: string[]; count: number }>()
   const notes = new Map<AuditCheckId, readonly string[]>()
-  let ids = CHECK_IDS
+  const ids = new Set(CHECK_IDS)
 
   const fail = (id: AuditCheckId, detail: string): void => {
     const failed = getOrInsert(failures, id, () => ({ details: [], count: 0 }))
@@ -86,9 +89,10 @@ export function createChecklist(): AuditChecklist {
     unchecked: (id, why) => fail(id, `not checked: ${why}`),
     note: (id, detail) => notes.set(id, [...(notes.get(id) ?? []), detail]),
     withShuffles: () => {
-      ids = [...CHECK_IDS, ...SHUFFLE_CHECKS]
+      for (const id of SHUFFLE_CHECKS) ids.add(id)
     },
-    checks: () => ids.flatMap(listChecks),
+    withLimits: () => void ids.add('A21'),
+    checks: () => [...ids].sort().flatMap(listChecks),
   }
 }
 

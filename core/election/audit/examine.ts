@@ -2,6 +2,7 @@
  * Parses, verifies and adds up the ballots for an audit. The results are plain data, so they can be sent
  * between threads.
  */
+
 import { assert, fromUtf8, type Result } from '../../base/index.ts'
 import { decodeCoordinates, encodeCoordinates } from '../../crypto/index.ts'
 import { listBallotFaults, verifyBallots } from '../ballots/verify-ballot.ts'
@@ -13,11 +14,12 @@ import { addBallots, assembleTally, emptyTally, tallyPoints } from '../tally/enc
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
 import { type AuditHints, createBatchVerifier } from './batch-verify.ts'
 import type { AuditCheckId } from './checklist.ts'
+import { findLimitFaults } from './limits.ts'
 import { type BallotWork, ballotWeight, readBallot } from './work.ts'
 
 export interface FailedBallotCheck {
   readonly index: number
-  readonly check: Extract<AuditCheckId, 'A11' | 'A14'>
+  readonly check: Extract<AuditCheckId, 'A11' | 'A14' | 'A21'>
   readonly detail: string
   readonly isUnread: boolean
 }
@@ -73,6 +75,15 @@ export function createExaminer(
     if (election === undefined) return { from, to, faults, misnamed, sums: [] }
 
     const proofFaults = findBallotFaults(election, parsedBallots, verify ?? verifyBallots)
+    faults.push(...proofFaults.flat())
+    if (work.limited) {
+      const valid = ballots
+        .map(({ json = NO_BYTES }, i) => ({ index: from + i, json }))
+        .filter(({ index }) => !faults.some((fault) => fault.index === index))
+      for (const [i, detail] of findLimitFaults(election, work.limited, valid).entries())
+        if (detail) faults.push({ index: valid[i]!.index, check: 'A21', detail, isUnread: false })
+    }
+
     const counting = parsedBallots.flatMap(({ ballot, index }, i) => {
       const weight = ballotWeight(work, index)
       return proofFaults[i]!.length === 0 && weight > 0n ? [{ ballot, weight }] : []
@@ -81,7 +92,7 @@ export function createExaminer(
     return {
       from,
       to,
-      faults: [...faults, ...proofFaults.flat()].sort((a, b) => a.index - b.index),
+      faults: faults.sort((a, b) => a.index - b.index),
       misnamed,
       sums: sums.filter(({ length }) => length > 0),
     }

@@ -3,6 +3,8 @@
  * docs/specification/counting.md defines its format. The file is stored next to an archive, because Belenios'
  * format has no place for these proofs.
  *
+ * If a budget has limits, a line with each ballot's limit proof follows the JSON (`limits.ts`).
+ *
  * The file needs no signature, because each proof is verified against the archive. It has a checksum only so
  * that accidental damage is not blamed on a trustee.
  */
@@ -10,11 +12,13 @@ import {
   type CodedError,
   fromHex,
   fromJson,
+  fromUtf8,
   isObject,
   ok,
   type Result,
   refuse,
   sha256Hex,
+  toBase64,
   toHex,
   utf8,
 } from '../../base/index.ts'
@@ -27,7 +31,7 @@ const VERSION = 1
 const HASH_BYTES = 32
 
 /**
- * Maximum length of the file. The proofs of `MAX_TRUSTEES` trustees take 40 kB; the rest is room for white
+ * Maximum length of the file's JSON. The proofs of `MAX_TRUSTEES` trustees take 40 kB; the rest is room for white
  * space.
  */
 export const MAX_PROOFS_FILE_BYTES: number = 128 * 1024
@@ -79,14 +83,31 @@ export function encodeProofsFile(proofs: FactorProofs): Uint8Array {
   return utf8(`${JSON.stringify(proofsJson(proofs))}\n`)
 }
 
+/** Writes the line of a ballot's limit proof: the tracker, a space and the proof in base64. */
+export function encodeLimitLine(id: Uint8Array, proof: Uint8Array): Uint8Array {
+  return utf8(`${toBase64(id)} ${toBase64(proof)}\n`)
+}
+
+/** Splits the file into its JSON and the lines of limit proofs, which most files lack. */
+export function splitProofsFile(bytes: Uint8Array): {
+  readonly json: Uint8Array
+  readonly lines: Uint8Array
+} {
+  const second = bytes.indexOf(0x0a) + 1
+  const hasLines = second > 0 && /^[\w+/]{43} $/.test(fromUtf8(bytes.subarray(second, second + 44)) ?? '')
+  const end = hasLines ? second : bytes.length
+  return { json: bytes.subarray(0, end), lines: bytes.subarray(end) }
+}
+
 /**
- * Parses the file from untrusted bytes, without verifying the proofs. If the file is refused, the error's
+ * Parses the file's JSON from untrusted bytes, without verifying the proofs. If the file is refused, the error's
  * `detail` is a complete sentence.
  */
-export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, CodedError<'proofs-malformed'>> {
+export function decodeProofsFile(file: Uint8Array): Result<FactorProofs, CodedError<'proofs-malformed'>> {
   const refuseFile = (problem: string): Result<never, CodedError<'proofs-malformed'>> =>
     refuse('proofs-malformed', `the file of proofs ${problem}`)
 
+  const bytes = splitProofsFile(file).json
   const json = fieldsOf(bytes.length > MAX_PROOFS_FILE_BYTES ? undefined : fromJson(bytes))
   if (json.format !== FORMAT)
     return refuseFile('is damaged, or is another kind of file; export the election again')

@@ -2,10 +2,12 @@
  * Describes which ballots an audit examines, and where they are in the archive. Every field of `BallotWork`
  * except `archive` can be sent to other threads.
  */
+
 import { sha256Hex, toHex } from '../../base/index.ts'
 import { type ArchiveEntry, nameOf } from '../archive/archive.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import type { AnyElection } from '../question-types.ts'
+import type { LimitWork } from './limits.ts'
 import { hashOf, loadFileHeader } from './plain-files.ts'
 
 export interface BallotWork {
@@ -24,6 +26,8 @@ export interface BallotWork {
    * names are checked when they are examined.
    */
   readonly inRun: number
+  /** Present if the ballots must prove limits. */
+  readonly limited?: LimitWork | undefined
 }
 
 /**
@@ -43,6 +47,7 @@ export function createBallotWork(
   count: number,
   run: Uint32Array,
   isWeighted: boolean,
+  limited?: LimitWork,
 ): BallotWork {
   const allocate = (bytes: number): SharedArrayBuffer | ArrayBuffer =>
     typeof SharedArrayBuffer === 'function' ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes)
@@ -51,7 +56,12 @@ export function createBallotWork(
   const weights = isWeighted
     ? new Float64Array(allocate(count * Float64Array.BYTES_PER_ELEMENT))
     : new Uint8Array(allocate(count))
-  return { archive, election: election?.json, headers, weights, inRun: run.length }
+  const work = { archive, election: election?.json, headers, weights, inRun: run.length }
+  if (limited === undefined) return work
+
+  const lines = new Uint8Array(allocate(limited.lines.length))
+  lines.set(limited.lines)
+  return { ...work, limited: { ...limited, lines } }
 }
 
 export function ballotCount({ headers }: Pick<BallotWork, 'headers'>): number {

@@ -5,7 +5,17 @@
  * The equations of all given proofs are added up with weights of 128 bits, which a hash of all proofs chooses. If the
  * sum fails, each proof is checked alone. So a proof's verdict does not depend on its neighbours.
  */
-import { bigEndian, concatAll, memoize, ok, type Result, splitBytes, toHex } from '../../base/index.ts'
+import {
+  bigEndian,
+  concatAll,
+  fromHex,
+  fromUtf8,
+  memoize,
+  ok,
+  type Result,
+  splitBytes,
+  toHex,
+} from '../../base/index.ts'
 import {
   arithmetic,
   bulkFor,
@@ -18,6 +28,7 @@ import {
   POINT_BYTES,
   type Point,
   SCALAR_BYTES,
+  sha256,
   sha256Hex,
 } from '../../crypto/index.ts'
 import { refuseBallot } from '../ballots/rejection.ts'
@@ -60,6 +71,19 @@ export function toLimitClaim(
     return concatAll(answer ? ciphertextsOf(answer).flatMap(({ alpha, beta }) => [alpha, beta]) : [])
   }
   return { id, credential, ciphertextsAt, proof }
+}
+
+/** Builds the claim of a ballot's JSON. That must be canonical, because it is only searched, to save time. */
+export function toArchivedClaim(json: Uint8Array, proof: Uint8Array): LimitClaim {
+  const [head = '', ...answers] = (fromUtf8(json) ?? '').split('{"choices":')
+  const readPoints = (text: string, pattern: RegExp): Uint8Array =>
+    concatAll([...text.matchAll(pattern)].map((match) => fromHex(match[1]!)!))
+  return {
+    id: sha256(json),
+    credential: readPoints(head, /"credential":"([0-9a-f]{64})"/g),
+    ciphertextsAt: (question) => readPoints(answers[question] ?? '', /"(?:alpha|beta)":"([0-9a-f]{64})"/g),
+    proof,
+  }
 }
 
 /** Verifies each claim. A ballot keeps the limits if its own proofs are valid, too. Never throws. */

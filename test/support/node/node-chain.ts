@@ -53,6 +53,8 @@ export interface NodeChain {
 export interface NodeChainOptions {
   readonly mempool?: MempoolOptions
   readonly maxJobs?: number
+  /** Default: a verifier without threads. */
+  readonly verifier?: BallotVerifier
   readonly meter?: Meter
   readonly genesis?: Genesis
   /** Use the id of another genesis file, for a made-up chain. */
@@ -69,7 +71,8 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
   const store = await openChainStore(createMemoryDatabase(), networkId)
   const ballots = createBallotArchive(store)
   const { maxJobs } = options
-  const verifier = createInlineVerifier({ clock, ...(maxJobs === undefined ? {} : { maxJobs }) })
+  const verifier =
+    options.verifier ?? createInlineVerifier({ clock, ...(maxJobs === undefined ? {} : { maxJobs }) })
   const chain = await Chain.open({ genesis, networkId }, { store, verifier, ballots, clock })
   const mempool = new Mempool(options.mempool ?? {}, {
     chain,
@@ -109,6 +112,14 @@ export function chainViewOf({ networkId, chain }: NodeChain): Pick<TestChain, 'n
 export async function openElectionOn(on: NodeChain, voters: number): Promise<ElectionDraft> {
   const [draft] = await openElectionsOn(on, [voters])
   return draft!
+}
+
+/** Brings a draft to `open` on the chain. */
+export async function openDraftOn(on: NodeChain, draft: ElectionDraft, voters: number): Promise<void> {
+  const { draft: first, keys, chunks, signatures } = aPreparation(on.networkId, draft, aRoll(voters))
+  for (const transactions of [[first], keys, ...chunks.map((chunk) => [chunk]), signatures])
+    await on.extend(transactions)
+  await on.extend([], draft.opensAt)
 }
 
 /** Opens several elections with these numbers of voters. */

@@ -108,6 +108,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { voters: 140_000, rounds: 3 },
     load: () => import('./strikes.ts'),
   },
+  budget: {
+    what: 'casting, a validator and the audit with 100 projects and a spending limit, beside the same without one',
+    options: { voters: 20_000 },
+    load: () => import('./budget.ts'),
+  },
   doors: {
     what: 'each command, page and call of an election with --voters, a tenth and a hundredth of them',
     options: { voters: 50_000 },

@@ -3,15 +3,9 @@ import { existsSync } from 'node:fs'
 import { asResult } from '../../../../client/index.ts'
 import { assert } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
-import { createAnyBallot } from '../../../../core/election/internal.ts'
-import {
-  type ElectionRecord,
-  electionOf,
-  type Transaction,
-  takesBallots,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, type Transaction, takesBallots } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { CREDENTIALS_BYTES_MAX, randomChoice, readBytesAs } from '../../../office/base/index.ts'
+import { CREDENTIALS_BYTES_MAX, makeRandomBallot, readBytesAs } from '../../../office/base/index.ts'
 import { sendAndWait } from '../../../office/network/index.ts'
 import { type CredentialHolder, credentialsIn, readCredentials } from '../../../office/register/index.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
@@ -51,11 +45,8 @@ export async function neighboursVote({ network }: Desk, folder: ElectionFolder):
     const secret = credentialSecret(uuid, credential)
     const standing = await connection.client.voter(uuid, publicCredential(secret))
     if (!standing.isOnRoll || standing.isStruckOff || standing.tracker !== undefined) continue
-    const choice = randomChoice(record.draft.questions, systemRandom)
-    ballots.push({
-      kind: 'ballot',
-      ballot: createAnyBallot(electionOf(record)!, secret, choice, systemRandom),
-    })
+    const { accelerator: _, ...ballot } = makeRandomBallot(record, secret, systemRandom)
+    ballots.push(ballot)
   }
 
   const expected = record.voted + ballots.length

@@ -70,9 +70,11 @@ export async function savePublicRecord(
   language?: Language,
   calls?: number,
 ): Promise<CertifiedContent> {
-  const content = await contentOf(uuid, network, reporter, (archive) => copyTo(files.archive, archive))
+  const content = await contentOf(uuid, network, reporter, async (archive, proofs) => {
+    await copyTo(files.archive, archive)
+    await writeProofs(files.archive, proofs)
+  })
   const record = recordOf(content.chain)
-  await writeProofs(files.archive, proofsFileOf(record))
   await writeCompanion(files.archive, record)
   await replaceFile(files.report, await drawReport([content], { language, calls }, network.client))
   return content
@@ -140,7 +142,7 @@ function contentOf(
   uuid: string,
   { client, trust }: Network,
   reporter: Reporter,
-  keep?: (archive: ByteSource) => Promise<void>,
+  keep?: (archive: ByteSource, proofs: Uint8Array | undefined) => Promise<void>,
 ): Promise<CertifiedContent> {
   return withTemporaryFile(async (archive) => {
     reporter.progress('fetching the acts and the public record of the election, and verifying them')
@@ -157,13 +159,14 @@ function contentOf(
     if (certified === undefined) return { chain, proof, logo }
 
     const { record } = certified
+    const proofs = proofsFileOf(record, certified.limitProofs)
     const audit = await runTimedAudit(
       archive.shared(),
       partOf(reporter, 0.5, 1),
       undefined,
       reporter.signal(),
       {
-        proofs: proofsFileOf(record),
+        proofs,
         companion: companionFileOf(record),
         record,
       },
@@ -172,7 +175,7 @@ function contentOf(
     const problem = describeFailure(certified, audit) ?? (await problemOfChanges(client, certified, source))
 
     const facts = loadArchiveFacts(source)
-    await keep?.(source)
+    await keep?.(source, proofs)
     const board = { facts, audit: audit.report }
     return { chain, proof, logo, board, summary: audit.summary, problem }
   })

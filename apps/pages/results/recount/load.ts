@@ -24,7 +24,7 @@ export interface DownloadProgress {
 /** A downloaded archive, with the certified record of its election. */
 export interface DownloadedArchive {
   readonly archive: Blob
-  /** The proofs that the trustees' decryption factors are correct. Undefined if the election has none. */
+  /** The proofs of the trustees' decryption factors, and of any limits. Undefined if the election has none. */
   readonly proofs: Blob | undefined
   readonly certified: CertifiedExport
 }
@@ -72,7 +72,7 @@ export async function loadArchive(
   })
   collect()
 
-  const proofs = proofsFileOf(certified.record)
+  const proofs = proofsFileOf(certified.record, certified.limitProofs)
   return { archive: new Blob(blobs), proofs: proofs && new Blob([proofs as BlobPart]), certified }
 }
 

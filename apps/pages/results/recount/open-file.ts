@@ -11,7 +11,7 @@ import { archiveParts, sourceOf } from '../../../../core/election/index.ts'
 import { actionsLine, button, element, h2, paragraph, SECONDARY, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import type { ObserverLocale } from '../parts.ts'
-import type { ExtraFiles } from './start.ts'
+import type { ExtraFiles } from './worker-messages.ts'
 
 type OpenedFile = FileKind | readonly (ExtraFiles & { readonly archive: Blob; readonly name?: string })[]
 

@@ -17,8 +17,8 @@ import { drawOpened, openFile } from './open-file.ts'
 import { type DownloadLinks, drawOutcome, type RecountOutcome } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
-import { drawStart, type ExtraFiles, titleOf } from './start.ts'
-import type { RecountResult } from './worker-messages.ts'
+import { drawStart, titleOf } from './start.ts'
+import type { ExtraFiles, RecountResult } from './worker-messages.ts'
 
 /** The parts of the page that a recount uses. */
 export interface RecountPage {
@@ -100,7 +100,8 @@ export function openRecount(page: RecountPage): () => void {
       const { client } = await network()
       const loaded = await loadArchive(client, uuid, onProgress, signal)
       const { archive, proofs, certified } = loaded
-      const recounted = await timed(recount(archive, { onProgress, signal, proofs }))
+      const companion = new Blob([certified.record.companion ?? ''])
+      const recounted = await timed(recount(archive, { onProgress, signal, proofs, companion }))
       const isWhole = await checkMissing(client, archive, certified)
       signal.throwIfAborted()
       download = createDownloadLinks(loaded)
@@ -115,7 +116,7 @@ export function openRecount(page: RecountPage): () => void {
 
       const { archive, companion, name: _, ...extraFiles } = opened[0]!
       const recounted = {
-        ...(await timed(recount(archive, { onProgress, signal, ...extraFiles }))),
+        ...(await timed(recount(archive, { onProgress, signal, companion, ...extraFiles }))),
         companion: companion && (await readCompanion(companion)),
       }
 

@@ -8,7 +8,13 @@
 
 import { sumOf } from '../../../../core/base/index.ts'
 import { WORKER } from './worker.ts'
-import type { RecountInput, RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
+import type {
+  ExtraFiles,
+  RecountInput,
+  RecountRequest,
+  RecountResult,
+  WorkerMessage,
+} from './worker-messages.ts'
 
 /**
  * How many ballots a worker gets in one batch. A hints file speeds up verification, so batches are larger
@@ -32,14 +38,10 @@ export interface RecountProgress {
   readonly ballots: number
 }
 
-export interface RecountOptions {
+export interface RecountOptions extends ExtraFiles {
   readonly onProgress: (progress: RecountProgress) => void
   /** Stops the recount when aborted. The recount then rejects with the signal's reason. */
   readonly signal: AbortSignal
-  /** The `.hints` file that `psephos export` writes. It speeds up the recount. */
-  readonly hints?: Blob | undefined
-  /** The archive's `.proofs` file, which proves that the trustees' decryption factors are correct. */
-  readonly proofs?: Blob | undefined
 }
 
 /** The part of the Trusted Types API that this file uses. Some browsers lack the API. */
@@ -61,7 +63,7 @@ const policy = trustedTypes?.createPolicy('recount', {
 
 /** Recounts an archive. Rejects if a worker fails, for example because the device has too little memory. */
 export function recount(archive: Blob, options: RecountOptions): Promise<RecountResult> {
-  const { onProgress, signal, hints, proofs } = options
+  const { onProgress, signal, hints, proofs, companion } = options
   const piece = hints === undefined ? PIECE_BALLOTS : PIECE_WITH_HINTS
   const count = Math.min(navigator.hardwareConcurrency, WORKERS_MAX)
   const workers = Array.from({ length: Math.max(1, count) }, startWorker)
@@ -90,7 +92,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     if (isCounted) return
     isCounted = true
     onProgress({ stage: 'result', done, ballots })
-    send(first, { kind: 'report', proofs })
+    send(first, { kind: 'report' })
   }
 
   return new Promise<RecountResult>((resolve, reject) => {
@@ -116,7 +118,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
       worker.onerror = ({ message }) => reject(new Error(message || 'a worker of the recount failed'))
     }
     onProgress({ stage: 'reading', done: 0, ballots: 0 })
-    send(first, { kind: 'open', archive, hints })
+    send(first, { kind: 'open', archive, hints, proofs, companion })
   }).finally(() => {
     for (const worker of workers) worker.terminate()
   })

@@ -11,15 +11,12 @@ import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { actionsLine, button, element, fieldLabel, panel, paragraph, SECONDARY } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { type ObserverLocale, section, ways } from '../parts.ts'
-import type { RecountOptions } from './recount.ts'
+import type { ExtraFiles } from './worker-messages.ts'
 
 /** Returns the heading of a recount. */
 export function titleOf({ texts: { recount } }: ObserverLocale, record: ElectionRecord | undefined): string {
   return record === undefined ? recount.title : recount.titleOf({ election: record.draft.name })
 }
-
-/** The optional files that can accompany an archive. */
-export type ExtraFiles = Pick<RecountOptions, 'hints' | 'proofs'> & { readonly companion?: Blob | undefined }
 
 /** The state and the actions of the first screen. */
 export interface RecountStart {

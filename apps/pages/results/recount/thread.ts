@@ -2,6 +2,7 @@
  * Runs inside each worker of a recount. The worker reads a large archive in chunks, so that its memory
  * use does not grow with the archive's size.
  */
+
 import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
@@ -15,11 +16,11 @@ import {
   createExaminer,
   createReadAhead,
   type ExaminedBallots,
-  MAX_PROOFS_FILE_BYTES,
   type OpenAudit,
   openAudit,
 } from '../../../../core/election/audit/index.ts'
-import type { RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
+import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
+import type { ExtraFiles, RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
 
 /**
  * Maximum size of an archive that the first worker loads entirely into memory. Loading it all saves time,
@@ -56,7 +57,7 @@ export async function handleRequest(request: RecountRequest): Promise<void> {
     for (const part of Object.values(request))
       if (part instanceof Blob) loaded.set(part, new Uint8Array(await part.arrayBuffer()))
 
-  if (request.kind === 'open') open(request.archive, request.hints)
+  if (request.kind === 'open') open(request.archive, request)
   else if (request.kind === 'help') {
     const work = { ...request.work, archive: sourceOfBlob(request.archive, BALLOTS_BYTES) }
     examine = createExaminer(work, undefined, openHints(request.hints))
@@ -64,7 +65,7 @@ export async function handleRequest(request: RecountRequest): Promise<void> {
   } else if (request.kind === 'examine')
     send({ kind: 'seen', seen: examineBallots(request.from, request.to) })
   else if (request.kind === 'take') for (const seen of request.seen) audit?.take(seen)
-  else send({ kind: 'report', recounted: finishRecount(request.proofs) })
+  else send({ kind: 'report', recounted: finishRecount() })
 }
 
 /**
@@ -77,7 +78,7 @@ function openHints(blob: Blob | undefined): AuditHints | undefined {
   return { source: sourceOfBlob(blob, BALLOTS_BYTES), random: randomBytes }
 }
 
-function open(blob: Blob, hints: Blob | undefined): void {
+function open(blob: Blob, { hints, proofs, companion }: ExtraFiles): void {
   const source = sourceOfBlob(blob, blob.size > READ_WHOLE_BYTES ? AHEAD_BYTES : blob.size)
   let isWorkSent = false
   const sendWork = (work: BallotWork): void => {
@@ -86,7 +87,11 @@ function open(blob: Blob, hints: Blob | undefined): void {
     isWorkSent = true
   }
 
-  audit = openAudit(source, { onWork: sendWork })
+  audit = openAudit(source, {
+    onWork: sendWork,
+    proofs: proofs && readBytes(proofs, 0, proofs.size),
+    companion: companion && readBytes(companion, 0, MAX_COMPANION_BYTES + 1),
+  })
   // If the file is not an archive, `onWork` was never called.
   if (!isWorkSent) sendWork(audit.work)
 
@@ -106,13 +111,10 @@ function examineBallots(from: number, to: number): readonly ExaminedBallots[] {
   return findings
 }
 
-function finishRecount(proofs: Blob | undefined): RecountResult {
+function finishRecount(): RecountResult {
   assert(audit !== undefined, 'the first worker has opened the archive')
   const { head } = audit
-  // Read at most one byte past the size limit. That is enough for the audit to reject a file that is too
-  // large.
-  const file = proofs && readBytes(proofs, 0, MAX_PROOFS_FILE_BYTES + 1)
-  return { report: audit.report(file), ...(head && { head }) }
+  return { report: audit.report(), ...(head && { head }) }
 }
 
 function sourceOfBlob(blob: Blob, aheadBytes: number): ByteSource {

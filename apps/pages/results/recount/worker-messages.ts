@@ -7,13 +7,22 @@ import type { AuditReport, BallotWork, ExaminedBallots } from '../../../../core/
  */
 export type RecountInput = Omit<BallotWork, 'archive'>
 
+/** The optional files that can accompany an archive. */
+export interface ExtraFiles {
+  /** The `.hints` file that `psephos export` writes. It speeds up the recount. */
+  readonly hints?: Blob | undefined
+  /** The `.proofs` file, with the proofs of the trustees' decryption factors and of a budget's limits. */
+  readonly proofs?: Blob | undefined
+  readonly companion?: Blob | undefined
+}
+
 /**
  * A message from the page to a worker. The first worker receives an `open` message, and locates the ballots
  * in the archive. The other workers then receive a `help` message, with the archive and the ballots'
  * locations (`RecountInput`).
  */
 export type RecountRequest =
-  | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
+  | ({ readonly kind: 'open'; readonly archive: Blob } & ExtraFiles)
   | {
       readonly kind: 'help'
       readonly archive: Blob
@@ -27,7 +36,7 @@ export type RecountRequest =
   /**
    * Asks the first worker for the report. Sent once that worker has received the findings for all ballots.
    */
-  | { readonly kind: 'report'; readonly proofs?: Blob | undefined }
+  | { readonly kind: 'report' }
 
 /** A message from a worker to the page. */
 export type WorkerMessage =

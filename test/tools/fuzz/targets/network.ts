@@ -250,6 +250,18 @@ export function responses(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'request of an archive',
+        covers: 'network/messages/queries.ts decodeArchiveRequest',
+        form: 'bytes',
+        samples: [false, true].map((hasLimitProofs) =>
+          network.encodeArchiveRequest({ uuid, hasLimitProofs }),
+        ),
+      },
+      network.decodeArchiveRequest,
+      network.encodeArchiveRequest,
+    ),
+    ofBytes(
+      {
         name: 'question about elections',
         covers: 'network/messages/queries.ts decodeElectionsRequest',
         form: 'bytes',
@@ -518,7 +530,14 @@ function challenge(trust: TrustRoot): FuzzTarget {
   const opening = { answers, randomness: chance.drawn() }
   const json = createChallenge({ networkId, certified, election, ballot, opening })
   return ofText(
-    { name: 'challenge', covers: 'client/voting/challenge.ts verifyChallenge', samples: [json] },
+    {
+      name: 'challenge',
+      covers: [
+        'client/voting/challenge.ts verifyChallenge',
+        'client/voting/challenge-file.ts decodeChallenge',
+      ],
+      samples: [json],
+    },
     (text) => verifyChallenge(text, { trust }),
   )
 }

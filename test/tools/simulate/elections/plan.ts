@@ -68,11 +68,14 @@ export function planOf(seed: number, profile?: string): ElectionRunPlan {
   const dice = createDice(`election ${seed}`)
   const all = Object.entries(TRICKS).flatMap(([name, { roles }]) => roles.map((role) => ({ name, role })))
   const canBegin = ({ name }: Played): boolean =>
-    first === undefined ? name in RETURN_CODE_TRICKS === (seed % RETURN_CODES_EVERY === 0) : name === first
+    first === undefined
+      ? !needsLimit(TRICKS[name]!) && name in RETURN_CODE_TRICKS === (seed % RETURN_CODES_EVERY === 0)
+      : name === first
   const main = pickTrick(dice, all.filter(canBegin))
   const setting = settingFor(TRICKS[main.name]!, dice)
   const tricks = [main]
-  const further = main.role === 'quorum' || setting.hasGroups ? 0 : dice.between(0, MAX_FURTHER_TRICKS)
+  const isAlone = main.role === 'quorum' || setting.hasGroups || setting.hasSpendingLimit
+  const further = isAlone ? 0 : dice.between(0, MAX_FURTHER_TRICKS)
   for (let i = 0; i < further; i++) {
     const isOpen = ({ name, role }: Played): boolean =>
       role !== 'quorum' &&
@@ -101,7 +104,7 @@ function courseOf(
 ): Pick<ElectionRunPlan, 'version' | 'upgrades' | 'hasEndings' | 'isReconciled' | 'isMeeting' | 'hasCopy'> {
   const later = dice.fork('version').chance(OLDER_CHANCE) ? ENDINGS_VERSION : RECONCILING_VERSION
   const drawn = dice.chance(OLDER_CHANCE) ? SAFE_VERSION : later
-  const version = Number(named ?? drawn)
+  const version = setting.hasSpendingLimit ? SECRECY_VERSION : Number(named ?? drawn)
   // Version 3 has no changes of plans, so only later upgrades can meet them.
   const upgrades = changesPlans ? version >= ENDINGS_VERSION && dice.chance(0.1) : setting.upgrades
   const first = upgrades ? version - 1 : version
@@ -142,6 +145,7 @@ function settingFor(trick: Trick, dice: Dice): ElectionRunSetting {
       upgrades: dice.chance(0.15),
       changesPlans: needsChanges(trick),
       hasReturnCodes: trick.needs?.hasReturnCodes?.includes(true) ?? false,
+      hasSpendingLimit: needsLimit(trick),
     }
     if (fits(trick, setting)) return setting
   }
@@ -149,6 +153,11 @@ function settingFor(trick: Trick, dice: Dice): ElectionRunSetting {
 
 function needsChanges({ needs }: Trick): boolean {
   return needs?.changesPlans?.includes(true) ?? false
+}
+
+/** Limits need protocol version 7, which only a profile runs. */
+function needsLimit({ needs }: Trick): boolean {
+  return needs?.hasSpendingLimit?.includes(true) ?? false
 }
 
 function fits({ needs = {} }: Trick, setting: ElectionRunSetting): boolean {

@@ -38,6 +38,8 @@ export interface ElectionRunSetting {
   readonly changesPlans: boolean
   /** Plans change, and the letters have return codes. */
   readonly hasReturnCodes: boolean
+  /** The election is a budget whose two projects together are one cent over its limit. */
+  readonly hasSpendingLimit: boolean
 }
 
 export interface ElectionRunPlan extends ElectionRunSetting {

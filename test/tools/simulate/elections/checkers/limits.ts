@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import type { PaperTotals, Transaction } from '../../../../../core/ledger/index.ts'
 import type { CreateElectionChecker, Final, Truth } from '../types.ts'
 import { SAFE_VERSION } from '../world/cast.ts'
-import { electionIn, hex } from './chain.ts'
+import { ballotIdIn, electionIn, hex } from './chain.ts'
 
 const LAST_TIME = Date.UTC(10_000, 0)
 const MINUTE_MS = 60_000
@@ -56,7 +56,22 @@ function totalsFault(uuid: string, { ballots, details }: PaperTotals, final: Fin
   return ballots > voters ? `${ballots} paper ballots are stated for ${voters} voters` : undefined
 }
 
-function valueFault(transaction: Transaction, final: Final, { institutions }: Truth): string | undefined {
+function spendingFault(uuid: string, ticks: readonly number[] = [], final: Final): string | undefined {
+  const { companion = '{}' } = electionIn(final, uuid)?.record ?? {}
+  const { costs = [], spending } = JSON.parse(companion).rules?.questions[0] ?? {}
+  const cents = ticks.reduce((sum, tick, i) => sum + tick * Math.round(100 * costs[i]), 0)
+  return spending && cents > 100 * spending.max
+    ? `a ballot spends ${cents / 100}, and the limit is ${spending.max}`
+    : undefined
+}
+
+function valueFault(
+  transaction: Transaction,
+  final: Final,
+  { institutions, ballots }: Truth,
+): string | undefined {
+  if (transaction.kind === 'ballot')
+    return spendingFault(transaction.ballot.uuid, ballots.get(ballotIdIn(transaction))?.answers[0], final)
   if (transaction.kind === 'paperTotals') return totalsFault(transaction.uuid, transaction.totals, final)
   if (transaction.kind === 'request') {
     const { uuid, act } = transaction.request.parts[0]!

@@ -2,10 +2,12 @@
  * Voters hand in their credentials and cast their ballots. A device sends a ballot until it is final, and
  * only then the next.
  */
+
 import { toHex } from '../../../../../core/base/index.ts'
+import { proveLimits } from '../../../../../core/election/budgets/index.ts'
 import { type AnyBallot, type AnyElection, ballotId, recorded } from '../../../../../core/election/index.ts'
 import { createAnyBallot, createExchangeBallot } from '../../../../../core/election/internal.ts'
-import { electionOf, type Transaction } from '../../../../../core/ledger/index.ts'
+import { electionOf, provedLimitsOf, type Transaction } from '../../../../../core/ledger/index.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { named } from '../../../../support/ledger/replacements.ts'
@@ -43,8 +45,22 @@ async function vote(
       await world.until(() => world.clock.now() > draft.opensAt + REST_MS)
     world.stayAwake()
     if (dice.chance(0.3)) await world.nextBlock()
-    await world.insist(person.name, aBallotOf(world, draft.uuid, person, answers, number), isNeeded)
+    const ballot = aBallotOf(world, draft.uuid, person, answers, number)
+    await world.insist(person.name, withLimitProof(world, ballot), isNeeded)
   }
+}
+
+function withLimitProof(world: ElectionWorld, transaction: Transaction): Transaction {
+  if (!world.plan.hasSpendingLimit || transaction.kind !== 'ballot') return transaction
+  const record = world.record(transaction.ballot.uuid)!
+  const id = toHex(ballotId(transaction.ballot))
+  const limitProof = proveLimits(
+    electionOf(record)!,
+    provedLimitsOf(record),
+    world.ballots.get(id)!,
+    seededRandom(id),
+  )
+  return { ...transaction, limitProof }
 }
 
 /** Returns the ballot in which a person hands in the credential. */

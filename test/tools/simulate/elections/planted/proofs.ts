@@ -81,6 +81,48 @@ export const PROOFS: readonly PlantedBug[] = [
     seeds: SEEDS,
   },
   {
+    name: 'one-cent-over-without-proof',
+    rule: 'a ballot of a budget with limits has a limit proof',
+    edits: [
+      {
+        file: 'core/ledger/ballots/ballot.ts',
+        find: 'if (limitProof?.length !==',
+        replace: 'if (limitProof && limitProof.length !==',
+      },
+    ],
+    convictedBy: ['limits'],
+    profile: 'over-limit',
+    seeds: SEEDS,
+  },
+  {
+    name: 'one-cent-over-with-large-digit',
+    rule: 'a limit proof shows that each digit is 0 or 1',
+    edits: [
+      {
+        file: 'core/election/budgets/verify-limits.ts',
+        find: 'const [u, v, ...w] =',
+        replace: 'const v = 0n\n    const [u, , ...w] =',
+      },
+    ],
+    convictedBy: ['limits'],
+    profile: 'over-limit',
+    seeds: SEEDS,
+  },
+  {
+    name: 'one-cent-over-from-the-proposer',
+    rule: 'a block verifies the limit proofs that the mempool has not seen',
+    edits: [
+      {
+        file: 'core/ledger/ballots/ballot.ts',
+        find: 'if (verified.ok && limitProof) {',
+        replace: 'if (false) {',
+      },
+    ],
+    convictedBy: ['limits'],
+    profile: 'over-limit',
+    seeds: SEEDS,
+  },
+  {
     name: 'uuid-that-is-a-mark',
     rule: 'the batch verifier searches for marks only in bytes that no other party chose',
     edits: [

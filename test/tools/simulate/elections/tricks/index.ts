@@ -15,6 +15,7 @@ import { markAsUuid } from './mark-as-uuid.ts'
 import { falseName, farFuture } from './odd-draft.ts'
 import { oneVoter } from './one-voter.ts'
 import { otherTotals } from './other-totals.ts'
+import { overLimit } from './over-limit.ts'
 import { ownShuffles } from './own-shuffles.ts'
 import { proposer } from './proposer.ts'
 import { replay } from './replay.ts'
@@ -67,5 +68,6 @@ export const TRICKS: Readonly<Record<string, Trick>> = {
   thief,
   'lone-registrar': loneRegistrar,
   'late-withdrawal': lateWithdrawal,
+  'over-limit': overLimit,
   ...RETURN_CODE_TRICKS,
 }

@@ -10,7 +10,7 @@ import {
   publicCredential,
 } from '../../../../../core/election/index.ts'
 import { exchangeUuid, groupOf } from '../../../../../core/election/internal.ts'
-import type { Provisions } from '../../../../../core/election/rules/index.ts'
+import type { Provisions, QuestionRule } from '../../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -44,6 +44,14 @@ const WEIGHTS: readonly bigint[] = [1n, 2n, 5n, 11n]
 const YES_OR_NO: AnyQuestion = { question: 'Build it?', answers: ['Yes', 'No'], blank: false, min: 1, max: 1 }
 /** A question to which a device can add a cross. */
 const ONE_OR_BOTH: AnyQuestion = { ...YES_OR_NO, answers: ['The bridge', 'The ferry'], max: 2 }
+const BUDGET: QuestionRule = {
+  kind: 'budget',
+  amount: 1000,
+  currency: 'EUR',
+  costs: [600, 400.01],
+  tooCostly: 'skip',
+  spending: { max: 1000 },
+}
 const QUESTIONS: Readonly<Partial<Record<SimulatedElectionKind, AnyQuestion>>> = {
   lists: {
     type: 'Lists',
@@ -73,20 +81,20 @@ export function contestsOf(
   const opensAt = kind === 'exchanged' ? first.closesAt + EXCHANGE_MS : first.opensAt
   const bare = aDraft({
     ...heldBy(threshold, members, mandatory),
-    questions: [plan.hasReturnCodes ? ONE_OR_BOTH : (QUESTIONS[kind] ?? YES_OR_NO)],
+    questions: [plan.hasReturnCodes || plan.hasSpendingLimit ? ONE_OR_BOTH : (QUESTIONS[kind] ?? YES_OR_NO)],
     opensAt,
     closesAt: opensAt + (plan.hasRests ? OPEN_WITH_RESTS_MS : OPEN_MS),
     ...changes,
   })
   if (plan.changesPlans) return changingContests(plan, bare, networkId, dice)
   // A network that upgrades may draft its elections under version 3, which has no companions.
-  const hasRules = !plan.upgrades && plan.seed % 2 === 0
+  const hasRules = plan.hasSpendingLimit || (!plan.upgrades && plan.seed % 2 === 0)
   const reconcile = plan.isReconciled && ({ reconcile: true } as const)
   const provisions: Provisions =
     hasRules && plan.hasEndings
       ? { countMs: FAILURE_MS, ...(plan.hasPaper && { paper: true, release: true, ...reconcile }) }
       : {}
-  const draft = hasRules ? withRules(bare, provisions) : bare
+  const draft = hasRules ? withRules(bare, provisions, plan.hasSpendingLimit ? BUDGET : undefined) : bare
   const people = VOTERS.map((_, number) => personOf(number, plan, draft, dice))
   if (kind === 'poll') {
     const names = { poll: 'The bridge', electorates: ['Athens', 'Piraeus'] }
@@ -131,8 +139,12 @@ function changingContests(
 }
 
 /** Adds a companion with a quorum and a time zone to a draft. */
-export function withRules(draft: ElectionDraft, provisions: Provisions = {}): AccompaniedDraft {
-  const questions = draft.questions.map(() => ({ kind: 'none' }) as const)
+export function withRules(
+  draft: ElectionDraft,
+  provisions: Provisions = {},
+  rule: QuestionRule = { kind: 'none' },
+): AccompaniedDraft {
+  const questions = draft.questions.map(() => rule)
   const rules = { questions, quorum: { counts: 'people', needs: 2 } } as const
   const hasProvisions = Object.keys(provisions).length > 0
   return aDraftWith({ rules, timeZone: 'UTC', ...(hasProvisions && { provisions }) }, draft)

@@ -1,0 +1,82 @@
+/** Makes valid ballots with random choices, for practice and for load tests. */
+import { tabulate, unwrap } from '../../../core/base/index.ts'
+import type { Random } from '../../../core/crypto/index.ts'
+import {
+  type BudgetQuestion,
+  encodeMarks,
+  listMarksFaults,
+  proveLimits,
+} from '../../../core/election/budgets/index.ts'
+import {
+  encryptBallot,
+  isHomomorphic,
+  publicCredential,
+  recorded,
+  signBallot,
+} from '../../../core/election/index.ts'
+import { encryptAnyBallot, signAnyBallot } from '../../../core/election/internal.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  electionOf,
+  provedLimitsOf,
+  type TransactionOf,
+} from '../../../core/ledger/index.ts'
+import { OfficeError } from './error.ts'
+import { drawBelow, randomChoice } from './random-choice.ts'
+
+/** Maximum number of random marks that are tried for one budget. Limits can leave very few valid ballots. */
+const MARKS_TRIES_MAX = 2000
+
+/** Makes a ballot's transaction. It has an accelerator if all questions are plain. The election must have its key. */
+export function makeRandomBallot(
+  record: ElectionRecord,
+  secret: bigint,
+  random: Random,
+): TransactionOf<'ballot'> & { readonly accelerator?: Uint8Array } {
+  const election = electionOf(record)!
+  const answers = election.questions.map((question, index) => {
+    const rule = companionOf(record).rules?.questions[index]
+    const isLimited = rule?.kind === 'budget' && (rule.ballot ?? rule.spending ?? rule.categories)
+    return isLimited ? drawBudgetAnswer({ rule, question }, random) : randomChoice([question], random)[0]!
+  })
+
+  const credential = publicCredential(secret)
+  const recorder = recorded(random)
+  const signed = isHomomorphic(election)
+    ? signBallot(unwrap(encryptBallot(election, credential, answers, recorder.random)), secret, random)
+    : {
+        ballot: signAnyBallot(
+          unwrap(encryptAnyBallot(election, credential, answers, recorder.random)),
+          secret,
+          random,
+        ),
+      }
+
+  const limits = provedLimitsOf(record)
+  if (limits.length === 0) return { kind: 'ballot', ...signed }
+  const opened = { ballot: signed.ballot, answers, randomness: recorder.drawn() }
+  return { kind: 'ballot', ...signed, limitProof: proveLimits(election, limits, opened, random) }
+}
+
+/** Adds random marks that exceed no limit, and sometimes stops as soon as the ballot is valid. */
+function drawBudgetAnswer(budget: BudgetQuestion, random: Random): readonly number[] {
+  const { costs, ballot } = budget.rule
+  const empty = tabulate(costs.length, () => 0)
+  let marks: readonly number[] = empty
+  for (let tries = 1; tries <= MARKS_TRIES_MAX; tries++) {
+    const project = drawBelow(costs.length, random)
+    const more = marks.with(project, 1 + (ballot?.kind === 'ranks' ? Math.max(...marks) : marks[project]!))
+    const faults = listMarksFaults(budget, more)
+    if (faults.every(({ code }) => code === 'too-few' || code === 'under-limit')) marks = more
+    else if (drawBelow(costs.length, random) === 0) marks = empty
+
+    const isValid = listMarksFaults(budget, marks).length === 0
+    if (isValid && (drawBelow(3, random) === 0 || tries > MARKS_TRIES_MAX / 2))
+      return encodeMarks(budget, marks)
+  }
+  throw new OfficeError(
+    'answers-invalid',
+    `no random choice keeps the limits of "${budget.question.question}"`,
+  )
+}

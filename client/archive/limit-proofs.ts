@@ -1,0 +1,79 @@
+/**
+ * Takes the limit proofs out of an archive's download, and verifies them. No certified hash covers these proofs, so
+ * without this check one peer could make an audit blame the validators.
+ */
+import { type CodedError, concatAll, ok, type Result, refuse, toBase64 } from '../../core/base/index.ts'
+import { loadArithmetic } from '../../core/crypto/index.ts'
+import {
+  type LimitClaim,
+  MAX_LIMIT_PROOF_BYTES,
+  toArchivedClaim,
+  verifyLimitProofs,
+} from '../../core/election/budgets/index.ts'
+import { type ArchivePart, encodeLimitLine } from '../../core/election/index.ts'
+import { type ElectionRecord, electionOf, provedLimitsOf } from '../../core/ledger/index.ts'
+import { ARCHIVE_TAGS } from '../../network/index.ts'
+import { LIMIT_PROOFS_AT_ONCE, WAITING_LIMIT_PROOFS_MAX } from '../limits.ts'
+
+type Checked<T> = Result<T, CodedError<'bad-proof'>>
+
+export interface LimitProofCheck {
+  /** The download without the proofs. */
+  readonly chunks: AsyncIterator<Uint8Array>
+  /** Takes the archive's next file, after the board's check has accepted it. */
+  take(part: ArchivePart): Checked<void>
+  /** Returns the proofs as lines of the file of proofs. */
+  end(): Checked<Uint8Array>
+}
+
+const BALLOT_START = '{"election_uuid":'
+
+/** Begins the check of a download in which each ballot's proof comes before the ballot. */
+export async function startLimitProofCheck(
+  record: ElectionRecord,
+  tagged: AsyncIterator<Uint8Array>,
+): Promise<LimitProofCheck> {
+  await loadArithmetic()
+  const waiting: Uint8Array[] = []
+  const unverified: LimitClaim[] = []
+  const lines: Uint8Array[] = []
+
+  const next = async (): Promise<IteratorResult<Uint8Array>> => {
+    for (;;) {
+      const read = await tagged.next()
+      if (read.done) return read
+      const [tag, value] = [read.value[0], read.value.subarray(1)]
+      if (tag === ARCHIVE_TAGS.piece) return { value }
+      if (tag !== ARCHIVE_TAGS.limitProof || value.length > MAX_LIMIT_PROOF_BYTES)
+        throw new Error('a peer sends a malformed part of an archive')
+      if (waiting.push(value) > WAITING_LIMIT_PROOFS_MAX)
+        throw new Error('a peer sends limit proofs without ballots')
+    }
+  }
+
+  const verify = (): Checked<void> => {
+    const claims = unverified.splice(0)
+    const verdicts = verifyLimitProofs(electionOf(record)!, provedLimitsOf(record), claims)
+    const bad = claims.find((_, i) => !verdicts[i]!.ok)
+    if (bad) return refuse('bad-proof', `the limit proof of ballot ${toBase64(bad.id)} is missing or false`)
+    lines.push(...claims.map(({ id, proof }) => encodeLimitLine(id, proof)))
+    return ok(undefined)
+  }
+
+  return {
+    chunks: { next },
+    take: (part) => {
+      if (
+        part.kind !== 'data' ||
+        String.fromCharCode(...part.content.subarray(0, BALLOT_START.length)) !== BALLOT_START
+      )
+        return ok(undefined)
+      unverified.push(toArchivedClaim(part.content, waiting.shift() ?? new Uint8Array()))
+      return unverified.length < LIMIT_PROOFS_AT_ONCE ? ok(undefined) : verify()
+    },
+    end: () => {
+      const verified = verify()
+      return verified.ok ? ok(concatAll(lines)) : verified
+    },
+  }
+}

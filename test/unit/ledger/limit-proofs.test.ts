@@ -114,9 +114,11 @@ describe('a draft of a budget with limits', () => {
   const categories = (count: number, max: number) =>
     tabulate(count, (i) => ({ name: `Category ${i}`, projects: [0, 1], spending: { max } }))
 
-  it('is refused if all projects together miss its minimum', () => {
-    assert.match(refusalOf({ costs: [100, 200], spending: { min: 301 } })!, /no choice of projects/)
-    assert.equal(refusalOf({ costs: [100, 200], spending: { min: 300 } }), undefined)
+  it('is refused if its range lies between the sums of its costs', () => {
+    const { rule, question } = aBudget({ costs: [100, 200], spending: { min: 150, max: 180 } })
+    const chain = aChain()
+    const draft = aBudgetDraft([{ rule, question: { ...question, blank: false } as typeof question }])
+    assertRefused(chain, draftBy(chain, draft), 'draft-invalid', 'check', /no choice of projects/)
   })
 
   it('has at most so many limits and digits', () => {

@@ -1,5 +1,6 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
+import { fromHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {
   archiveHeaderJson,
   parseArchiveHeader,
@@ -9,9 +10,15 @@ import {
   setupJson,
 } from '../../../../core/election/archive/events.ts'
 import { decodeProofsFile } from '../../../../core/election/audit/proofs-file.ts'
+import {
+  listProvedLimits,
+  toArchivedClaim,
+  verifyLimitProofs,
+} from '../../../../core/election/budgets/index.ts'
 import { decodeProof, encodeProof } from '../../../../core/election/formats/compact.ts'
 import * as election from '../../../../core/election/index.ts'
 import { ownedDecryptionJson } from '../../../../core/election/index.ts'
+import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import {
   parseSizedTally,
   parseTally,
@@ -21,10 +28,28 @@ import {
 import { parsePartialDecryption } from '../../../../core/election/tally/partial-decryption.ts'
 import { parseResult, resultJson } from '../../../../core/election/tally/result.ts'
 import { SIX_CIPHERTEXTS } from '../../../support/election/builders.ts'
+import LIMITED from '../../../vectors/limit-proof.json' with { type: 'json' }
 import { hexBytes, recordings, vectors } from '../recordings.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
 import { archiveOf } from './boards.ts'
+
+/** Only the sample is a valid proof of its ballot. */
+function limitProofs(): FuzzTarget {
+  const budget = unwrap(election.parseAnyElection(LIMITED.election))
+  const limits = listProvedLimits(budget.questions, { questions: [LIMITED.rule as BudgetRule] })
+  const sample = fromHex(LIMITED.proof)!
+  return ofBytes(
+    {
+      name: 'limit proof',
+      covers: 'core/election/budgets/verify-limits.ts verifyLimitProofs',
+      form: 'bytes',
+      samples: [sample],
+    },
+    (proof) => verifyLimitProofs(budget, limits, [toArchivedClaim(utf8(LIMITED.ballot), proof)])[0]!,
+    () => sample,
+  )
+}
 
 /** The files of a board. */
 export function boardFiles(): readonly FuzzTarget[] {
@@ -44,6 +69,7 @@ export function boardFiles(): readonly FuzzTarget[] {
       },
       decodeProofsFile,
     ),
+    limitProofs(),
     ofText(
       {
         name: 'event of the board',

@@ -56,7 +56,16 @@ const unwrapHex = (id: string): Uint8Array => fromHex(id) ?? new Uint8Array(0)
 /** What is gossiped and finalised. */
 export function chainDecoders(): readonly FuzzTarget[] {
   const { tallied, transactions: recorded } = recordings()
-  const transactions = [...recorded, ledger.encodeTransaction(SEALED_SIGNATURE)]
+  const limited = {
+    kind: 'ballot',
+    ballot: [...tallied.chain.ballots.values()][0]!,
+    limitProof: new Uint8Array(288),
+  } as const
+  const replacement = { replaced: new Uint8Array(32), signature: new Uint8Array(64) }
+  const transactions = [
+    ...recorded,
+    ...[SEALED_SIGNATURE, limited, { ...limited, replacement }].map(ledger.encodeTransaction),
+  ]
   // The largest blocks show nothing that smaller ones do not.
   const blocks = [...tallied.chain.blocks]
     .map((block) => ({ block, bytes: ledger.encodeBlock(block) }))

@@ -184,7 +184,7 @@ describe('paper ballots of a budget', () => {
       assert.deepEqual(decided(), { votes: [11, 21, 14, 7, 3], funded: [1, 2, 3] })
     }))
 
-  it('with packed approvals count those over a limit as invalid, from a table or a Pabulib file', () =>
+  it('for Equal Shares count those over a limit as invalid, from a table or a Pabulib file', () =>
     counting('approvals', [1, 0, 0, 0, 0], async ({ type, state, decided }) => {
       const table = utf8(`1,2,3,4,5\n${',x,x,x,\n'.repeat(9)}x,x,,,\n`)
       const fault = /Line \d+: The projects cost 1000.01 EUR, but the maximum is 1000.00 EUR/
@@ -203,6 +203,7 @@ describe('paper ballots of a budget', () => {
         'j;p1,p2',
       ]
       assert.match(await state({ result: [[]], rankings: { 1: 'ballots' } }, file.join('\n')), fault)
-      assert.deepEqual(decided(), { votes: [3, 9, 9, 9, 0], funded: [1, 2, 3] })
+      // The nine valid paper voters have 750 EUR of the budget.
+      assert.deepEqual(decided(), { votes: [3, 9, 9, 9, 0], funded: [3, 2] })
     }))
 })

@@ -16,7 +16,10 @@ export const BUDGETS: Readonly<Record<'ticks' | 'points' | 'ranks' | 'approvals'
   ticks: aBudget({ spending: { min: 300, max: 1000 }, categories: [{ ...GREEN, choices: { max: 2 } }] }),
   points: aBudget({ categories: [GREEN] }, { kind: 'points', min: 3, max: 3, most: 3, blank: true }),
   ranks: aBudget({}, { kind: 'ranks', min: 1, max: 3, values: [3, 2, 1], blank: true }),
-  approvals: aBudget({ spending: { max: 1000 } }, { kind: 'approvals', min: 1, max: 3 }),
+  approvals: aBudget(
+    { spending: { max: 1000 }, equalShares: { completion: 'none' } },
+    { kind: 'approvals', min: 1, max: 3 },
+  ),
 }
 
 /** Closes a budget in which ten voters are struck off, and three others have cast the marks `online`. */

@@ -147,14 +147,26 @@ const OVERVIEW = `
 
 /** The projects of a budget. In a narrow window, the figures stand between a project's bar and its reason. */
 const PROJECTS = `
-.projects .bar { block-size: .45em; margin-block: .25em }
-.projects .reason { display: block; font-size: .85em; font-weight: 400; line-height: 1.35 }
+.projects { font-size: .92em; line-height: 1.3 }
+.projects .bar { block-size: .4em; margin-block: .3em }
 .projects .number { text-align: end; font-variant-numeric: tabular-nums }
-.all-projects > summary { padding-block: .4em; cursor: pointer }
+.reason { font-size: .9em; font-weight: 400 }
+.reason details, .reason details[open] { margin: 0; padding: 0; border: 0 }
+.reason summary, .all-projects > summary { min-block-size: 24px; margin: 0; padding-block: .2em; font-weight: 400;
+  cursor: pointer }
+.reason dl { display: grid; grid-template-columns: 1fr auto; gap: .25em 1em; margin: .2em 0; padding-inline-start: 1em }
+.reason :is(dt, dd) { margin: 0; font-weight: 400 }
+.reason dd { text-align: end; white-space: nowrap }
+@media print { .reason ::details-content { content-visibility: visible } }
 @media screen and (max-width: 44em) {
-  .projects tbody .is-answer { gap: 0 .6em; justify-content: space-between }
-  .projects tbody .is-answer td.number { text-align: start; white-space: nowrap; font-size: .92em }
-  .projects .is-answer td:not(:empty)::before { display: block; margin: 0 }
+  .projects tbody tr.is-answer { gap: 0 .4em; align-items: start }
+  .projects .is-answer th { display: contents }
+  .projects .is-answer th > :first-child { flex: 1 1 0; min-inline-size: 55% }
+  .projects .is-answer td.number { flex: 1 0 31%; text-align: start; white-space: nowrap }
+  .projects .is-answer th + td.number:nth-last-child(3) { flex-basis: 16% }
+  .projects .is-answer td.number:last-child { flex-basis: 42% }
+  .projects .is-answer td:not(:empty)::before { display: block; margin: 0; white-space: normal }
+  .projects .reason { order: 1; inline-size: 100%; margin-block-start: .35em }
 }
 `
 

@@ -37,7 +37,8 @@ export function drawVotes(question: string, table: Omit<VotesTable, 'notes'>): D
   ]
 }
 
-function drawNameCell({ kind, name, mark, reason, bar }: VotesRow, lines: readonly number[]): Drawing {
+function drawNameCell(row: VotesRow, lines: readonly number[]): Drawing {
+  const { kind, name, mark, reason, bar } = row
   const isChoice = kind !== 'blank' && kind !== 'invalid'
   return draw(
     'th',
@@ -45,8 +46,14 @@ function drawNameCell({ kind, name, mark, reason, bar }: VotesRow, lines: readon
     isChoice ? { foreign: name } : name,
     mark !== undefined && [' ', draw('span', { class: 'outcome' }, mark)],
     bar !== undefined && drawBar(bar, isChoice ? lines : []),
-    reason !== undefined && [' ', draw('span', { class: 'reason' }, reason)],
+    reason !== undefined && drawBox('reason', reason, drawPayments(row)),
   )
+}
+
+function drawPayments({ payments }: VotesRow): Drawing {
+  if (payments === undefined) return []
+  const items = payments.items.map(([name, amount]) => [draw('dt', {}, name), draw('dd', {}, amount)])
+  return draw('details', {}, draw('summary', {}, payments.heading), draw('dl', {}, items))
 }
 
 function drawHead(texts: readonly string[], numbers: readonly string[]): Drawing {

@@ -18,7 +18,7 @@ export {
 } from './json.ts'
 export { type OpenTie, openTieOf, openTies, withLot } from './lots.ts'
 export { type OverviewCheck, type OverviewPaper, type OverviewRow, overviewRows } from './overview.ts'
-export { budgetView, type NamedBudget } from './projects.ts'
+export { budgetView, type NamedBudget, paymentsText } from './projects.ts'
 export {
   answerRows,
   candidateNames,

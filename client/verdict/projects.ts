@@ -1,5 +1,5 @@
 /** Answers "why not my project?": the verdict on a budget, and a table with one line for each project. */
-import { compact, itemsAt } from '../../core/base/index.ts'
+import { compact, itemsAt, present, sumBigInts } from '../../core/base/index.ts'
 import { toCents } from '../../core/election/budgets/index.ts'
 import type { BudgetRule } from '../../core/election/rules/index.ts'
 import type { BudgetVerdict, ProjectOutcome } from '../../core/election/verdict/index.ts'
@@ -9,7 +9,7 @@ import type { VerdictLocale } from './texts.ts'
 import type { QuestionView, VotesRow, VotesTable } from './view-types.ts'
 
 /** Maximum number of winners that a project's line names for taking its supporters' money. JSON has all of them. */
-const MAX_NAMED_WINNERS = 3
+const MAX_NAMED_WINNERS = 5
 
 export interface NamedBudget {
   readonly rule: BudgetRule
@@ -101,15 +101,17 @@ export function buildProjectsTable(
       ...(hasTurns ? [left === undefined ? '' : amountText(left, rule, locale)] : []),
     ]
     const bar = barPercent(outcome.votes, most)
-    return {
+    const payments = listPayments(outcome, budget, locale)
+    return present({
       kind: 'answer',
       name: names[project]!,
       isWinner,
       cells,
       bar,
-      ...(mark && { mark }),
-      ...(reason && { reason }),
-    }
+      mark,
+      reason: reason || undefined,
+      payments,
+    })
   })
 
   const turn = hasTurns && (shares ? t.projects.supportersLeft : t.projects.left)
@@ -144,7 +146,7 @@ function explainProject(
   budget: NamedBudget,
   locale: VerdictLocale,
 ): readonly string[] {
-  const { reason, left, category, rival, minimum = 1n, lacksMoney, lacksVotes, supporters } = outcome
+  const { reason, left, category, rival, minimum = 1n, lacksMoney, lacksVotes } = outcome
   const { rule } = budget
   const t = locale.verdict.projects
   const money = (amount: number): string => amountText(amount, rule, locale)
@@ -170,26 +172,32 @@ function explainProject(
       reason !== 'stopped' &&
       t.ofCategory({ name: locale.name(rule.categories![category]!.name) }),
     outcome.isLeftover && reason === 'funded' && t.leftover,
-    ...(reason === 'supporters-spent' && supporters ? paymentLines(supporters.paid, budget, locale) : []),
   ])
 }
 
-/** Says which winners took the money of a project's supporters. */
-function paymentLines(
-  paid: NonNullable<ProjectOutcome['supporters']>['paid'],
+/** Lists the winners that took the money of a losing project's supporters. */
+function listPayments(
+  { reason, supporters }: ProjectOutcome,
   { rule, names }: NamedBudget,
   locale: VerdictLocale,
-): readonly string[] {
+): VotesRow['payments'] {
+  if (reason !== 'supporters-spent' || !supporters?.paid.length) return undefined
   const t = locale.verdict.projects
   const money = (amount: number): string => amountText(amount, rule, locale)
-  const named = paid
+  const items = supporters.paid
     .slice(0, MAX_NAMED_WINNERS)
-    .map(({ project, amount }) => t.payment({ name: locale.name(names[project]!), amount: money(amount) }))
-  const rest = paid.slice(MAX_NAMED_WINNERS).reduce((sum, { amount }) => sum + toCents(amount), 0n)
-  return compact([
-    named.length > 0 && t.paid({ payments: locale.format.all(named) }),
-    rest > 0n && t.paidOthers({ amount: money(Number(rest) / 100) }),
-  ])
+    .map(({ project, amount }) => [locale.name(names[project]!), money(amount)] as const)
+  const rest = sumBigInts(supporters.paid.slice(MAX_NAMED_WINNERS), ({ amount }) => toCents(amount))
+  if (rest > 0n) items.push([t.paidOthers, money(Number(rest) / 100)])
+  return { heading: t.paid, items }
+}
+
+/** Writes a row's payments as one line. */
+export function paymentsText({ payments }: VotesRow): string | undefined {
+  return (
+    payments &&
+    `${payments.heading}: ${payments.items.map(([name, amount]) => `${name} (${amount})`).join(', ')}`
+  )
 }
 
 function nameProjects(

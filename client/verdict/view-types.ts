@@ -57,6 +57,11 @@ export interface VotesRow {
   readonly mark?: string
   /** Says what a project lacked. */
   readonly reason?: string
+  /** By Equal Shares, the winners that took the money of a project's supporters. */
+  readonly payments?: {
+    readonly heading: string
+    readonly items: readonly (readonly [name: string, amount: string])[]
+  }
   readonly isWinner: boolean
   readonly cells: readonly string[]
   /** The length of the row's bar, from 0 to 100. Missing if the row has no share. */

@@ -1,4 +1,4 @@
-/** The picture of a budget's result: its top, the last winners by votes, and losers by Equal Shares. */
+/** The picture of a budget's result: by votes, and by Equal Shares. */
 import type { Page } from 'playwright-core'
 import { sortBy, tabulate } from '../../core/base/index.ts'
 import { type BudgetBallot, type BudgetRule, buildBudgetQuestion } from '../../core/election/rules/index.ts'
@@ -17,7 +17,7 @@ function noise(seed: number): number {
   return Math.abs(Math.sin(seed) * 43_758.5453) % 1
 }
 
-const MARKS = tabulate(400, (voter) => {
+const MARKS = tabulate(200, (voter) => {
   const liking = (project: number): number => noise(100 * voter + project) * (2 + noise(project + 0.5) ** 3)
   const chosen = sortBy(PROJECTS.keys(), (project) => -liking(project)).slice(0, 10)
   return PROJECTS.map((_, project) => Number(chosen.includes(project)))
@@ -53,21 +53,17 @@ async function openResult(studio: Studio, more: Partial<BudgetRule>): Promise<Pa
   return page
 }
 
-async function shootLosers(page: Page): Promise<Buffer> {
-  await page
+await runScene(async (studio) => {
+  const byVotes = await openResult(studio, { amount: 100_000 })
+  const byShares = await openResult(studio, { equalShares: { completion: 'add1' } })
+  await byShares.locator('.reason summary').first().click()
+  await byShares
     .locator('.is-winner:has(+ tr .reason)')
     .first()
     .evaluate((row) => row.scrollIntoView())
-  return takeScreenshot(page)
-}
-
-await runScene(async (studio) => {
-  const byVotes = await openResult(studio, {})
-  const top = await takeScreenshot(byVotes)
-  const byShares = await openResult(studio, { equalShares: { completion: 'add1' } })
   await studio.save(
     'budget-result',
-    [top, await shootLosers(byVotes), await shootLosers(byShares)],
+    [await takeScreenshot(byVotes), await takeScreenshot(byShares)],
     TELEPHONE,
   )
 })

@@ -17,6 +17,7 @@ import {
   decide,
   finalityLines,
   type OverviewPaper,
+  paymentsText,
   resultView,
   turnoutShare,
   type VotesTable,
@@ -187,12 +188,15 @@ function countLines(part: CountPart): readonly string[] {
  * columns before it are left out. Candidates are indented below their list.
  */
 function noticeLines(texts: Texts, { columns, rows, notes }: VotesTable, sum: number): readonly string[] {
-  const lines = rows.map(({ kind, name, cells, mark, reason }) => {
+  const lines = rows.map((row) => {
+    const { kind, name, cells, mark, reason } = row
     const more = cells.flatMap((cell, i) => (i > sum && cell !== '' ? [`${columns[i]}: ${cell}`] : []))
     if (mark !== undefined) more.push(mark)
     const margin = kind === 'candidate' ? '    ' : '  '
     const line = `${margin}${name}: ${cells[sum]}`
-    return compact([line, more.length > 0 && `(${namesText(texts, more)})`, reason]).join(' ')
+    return compact([line, more.length > 0 && `(${namesText(texts, more)})`, reason, paymentsText(row)]).join(
+      ' ',
+    )
   })
   return [...lines, ...notes]
 }

@@ -2,10 +2,12 @@
 import {
   type DecidedElection,
   isExchange,
+  paymentsText,
   type QuestionView,
   resultView,
   type SeatGroup,
   type VerdictLocale,
+  type VotesRow,
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
 import { compact, maxOf, sortBy } from '../../../../core/base/index.ts'
@@ -59,19 +61,25 @@ function tableText({ heading, columns, rows, lines, notes, isBudget }: VotesTabl
   const widths = columns.map((name, i) => maxOf(rows, ({ cells }) => cells[i]!.length, name.length))
   const aligned = (cells: readonly string[]): readonly string[] =>
     cells.map((cell, i) => cell.padStart(widths[i]!))
-  // The reasons of projects need the place of the bars.
-  const sorted = sortBy(isBudget ? [] : lines, ({ percent }) => percent)
+  const sorted = sortBy(lines, ({ percent }) => percent)
   const percents = sorted.map(({ percent }) => percent)
 
-  const body = rows.map(({ kind, name, cells, bar, mark = '', reason }) => [
+  // The reasons of projects take the place of the bars. They are no column, because they can be long.
+  const body = rows.map(({ kind, name, cells, bar, mark = '' }) => [
     kind === 'candidate' ? `  ${name}` : name,
     ...aligned(cells),
-    bar === undefined || isBudget
-      ? compact([mark || undefined, reason]).join('. ')
-      : `${barText(bar, percents)}  ${mark}`.trimEnd(),
+    ...(isBudget ? [] : [bar === undefined ? mark : `${barText(bar, percents)}  ${mark}`.trimEnd()]),
   ])
-  const drawn = table([[heading, ...aligned(columns)], ...body]).replace(/ +$/gm, '')
+  const [head, dashes, ...drawnRows] = table([[heading, ...aligned(columns)], ...body]).split('\n')
+  const explained = drawnRows.flatMap((line, i) => (isBudget ? explainRow(line, rows[i]!) : line))
+  const drawn = [head, dashes, ...explained].join('\n').replace(/ +$/gm, '')
   return paragraphs([drawn, linesText([...sorted.map(({ label }) => `| ${label}`), ...notes])], gap)
+}
+
+function explainRow(line: string, row: VotesRow): readonly string[] {
+  const payments = paymentsText(row)
+  const said = oneLine(compact([row.mark, row.reason]).join('. '))
+  return compact([`${line}  ${said}`, payments && indent(oneLine(payments))])
 }
 
 /**

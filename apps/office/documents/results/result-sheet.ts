@@ -1,7 +1,13 @@
 /** Draws a result as a sheet that people read, in the language of its view. */
 import type { CountPart } from '../../../../client/counting/index.ts'
 import type { ElectionFigures } from '../../../../client/index.ts'
-import type { QuestionView, ResultView, VotesTable } from '../../../../client/verdict/index.ts'
+import {
+  paymentsText,
+  type QuestionView,
+  type ResultView,
+  type VotesTable,
+} from '../../../../client/verdict/index.ts'
+import { compact } from '../../../../core/base/index.ts'
 import type { CoverSheet, SheetRow } from '../../base/files/spreadsheet.ts'
 
 const GAP: SheetRow = { cells: [] }
@@ -38,14 +44,11 @@ function questionRows({
 function votesRows({ heading, columns, rows, notes }: VotesTable): readonly SheetRow[] {
   return [
     bold(heading, ...columns),
-    ...rows.map(({ kind, name, cells, mark = '', reason }) => ({
-      cells: [
-        kind === 'candidate' ? `    ${name}` : name,
-        ...cells.map(figure),
-        mark,
-        ...(reason ? [reason] : []),
-      ],
-    })),
+    ...rows.map((row) => {
+      const { kind, name, cells, mark = '', reason } = row
+      const why = compact([reason, paymentsText(row)])
+      return { cells: [kind === 'candidate' ? `    ${name}` : name, ...cells.map(figure), mark, ...why] }
+    }),
     ...notes.map(sentence),
   ]
 }

@@ -82,7 +82,7 @@ describe('the screens of a result', () => {
     ['ranks', /Project 2.*It lacked 0\.01 EUR\. 3 more votes would have funded it.*Invalid/],
     [
       'shares',
-      /Project 2.*It lacked 300\.01 EUR\. Its supporters’ money went to “Project 1” \(400\.00 EUR\)/,
+      /Project 2.*It lacked 300\.01 EUR\. Where its supporters’ money went:? Project 1 \(?400\.00 EUR/,
     ],
   ] as const
   for (const [kind, pattern] of reasons)

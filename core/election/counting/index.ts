@@ -26,7 +26,7 @@ export { listPreferences, MISTAKES, type MistakeRule } from './preferences.ts'
 export type { DefeatStrength, PairsOutcome } from './schulze.ts'
 export {
   type ApprovalBallot,
-  findFirmShares,
+  areSharesFirm,
   groupApprovals,
   type SharesElection,
   type SharesSettings,

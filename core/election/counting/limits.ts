@@ -15,5 +15,5 @@ export const MAX_ADD1_TRIES = 5000
 export const MAX_TIE_WORK = 20_000_000
 /** Minimum number of such ways that are tried in an election of any size: all orders of three projects. */
 export const MIN_TIE_WAYS = 6
-/** Maximum number of sweeps that test whether uncertain ballots could change the result of Add1. */
-export const MAX_FIRM_SWEEPS = 600
+/** Maximum number of tries that test whether uncertain ballots could change the result of Add1. */
+export const MAX_FIRM_TRIES = 1000

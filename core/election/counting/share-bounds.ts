@@ -11,7 +11,7 @@
  * multiplies and divides, which gives the same result in every engine.
  */
 import { sumBigInts, sumOf } from '../../base/index.ts'
-import { MAX_FIRM_SWEEPS } from './limits.ts'
+import { MAX_FIRM_TRIES } from './limits.ts'
 
 /** The projects that a ballot approves, each once. */
 export type ApprovalBallot = readonly number[]
@@ -188,56 +188,42 @@ export function boundWinners(
   }
 }
 
-/** Returns the winners if they are the same with any such changes of the ballots. It can miss winners that are. */
-export function findFirmShares(
-  election: SharesElection,
-  changes: BallotChanges,
-): readonly number[] | undefined {
+/** Whether the winners of the count stay the same with any such changes of the ballots. It can deny that wrongly. */
+export function areSharesFirm(election: SharesElection, winners: readonly number[], changes: BallotChanges): boolean {
   const { people, running, minimumVotes } = election
   const { added, removed } = changes
   const fits = (projects: readonly number[]): boolean => fitsBudget(election, projects)
   const listEligible = (more: number): readonly number[] =>
     running.filter(({ votes }) => votes + more >= minimumVotes).map(({ number }) => number)
   const [fewest, most] = [listEligible(-removed), listEligible(added)]
-  if (most.length === 0) return []
-  if (election.raise !== undefined && fits(fewest)) return fewest.length === most.length ? fewest : undefined
-  if (people <= removed) return undefined
+  if (most.length === 0 || (election.raise !== undefined && fits(fewest))) return fewest.length === most.length
+  if (people <= removed) return false
 
+  // A result never overspends, so a possible project that does not fit beside the certain ones is no winner.
+  const isSettled = ({ certain, possible }: WinnerBounds): boolean =>
+    certain.length === winners.length &&
+    winners.every((project) => certain.includes(project)) &&
+    possible.every((project) => certain.includes(project) || !fits([...certain, project]))
   const amount = Number(election.amount)
   const start = [amount / (people + added), amount / (people - removed)] as const
-  // A result never overspends, so a possible project that does not fit beside the certain ones is no winner.
-  const settle = ({ certain, possible }: WinnerBounds): readonly number[] | undefined =>
-    possible.every((project) => certain.includes(project) || !fits([...certain, project]))
-      ? certain
-      : undefined
-  if (election.raise === undefined) return settle(boundWinners(election, start, changes))
+  const isFirstSettled = isSettled(boundWinners(election, start, changes))
+  if (election.raise === undefined) return isFirstSettled
 
+  // After each share, Add1 must go on, or end with these winners.
   const raise = Number(election.raise)
   const nextAfter = (share: number): number => (Math.floor(share / raise) + 1) * raise
-  let winners: readonly number[] | undefined
-  /** Whether Add1 goes on after each of these shares, or ends there with the same winners as elsewhere. */
-  const isHarmless = (own: WinnerBounds, next: readonly [number, number]): boolean => {
-    if (fits(boundWinners(election, next, changes).possible)) return true
-    const settled = settle(own)
-    winners ??= settled
-    return (
-      settled !== undefined &&
-      settled.length === winners?.length &&
-      settled.every((one) => winners?.includes(one))
-    )
-  }
-
+  const goesOn = (next: readonly [number, number]): boolean => fits(boundWinners(election, next, changes).possible)
   let from = nextAfter(start[0] * NARROWER)
-  if (!isHarmless(boundWinners(election, start, changes), [from, nextAfter(start[1] * WIDER)]))
-    return undefined
-  for (let [sweeps, width] = [0, 1]; sweeps < MAX_FIRM_SWEEPS; sweeps += 2) {
+  if (!isFirstSettled && !goesOn([from, nextAfter(start[1] * WIDER)])) return false
+
+  for (let [tries, width] = [0, 1]; tries < MAX_FIRM_TRIES; tries++) {
     const to = from + (width - 1) * raise
-    const own = boundWinners(election, [from, to], changes)
-    const overspends = !fits(own.certain)
-    if (overspends && to > start[1] * WIDER) return winners
-    if (overspends || isHarmless(own, [from + raise, to + raise])) [from, width] = [to + raise, 2 * width]
+    const own = goesOn([from + raise, to + raise]) ? undefined : boundWinners(election, [from, to], changes)
+    const overspends = own !== undefined && !fits(own.certain)
+    if (overspends && to > start[1] * WIDER) return true
+    if (own === undefined || overspends || isSettled(own)) [from, width] = [to + raise, 2 * width]
     else if (width > 1) width = Math.ceil(width / 4)
-    else return undefined
+    else return false
   }
-  return undefined
+  return false
 }

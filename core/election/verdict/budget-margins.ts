@@ -5,7 +5,7 @@
  * Declared results depend on its answers, so a sharper test needs a new protocol version.
  */
 import { sumBigInts, sumOf } from '../../base/index.ts'
-import { findFirmShares } from '../counting/index.ts'
+import { areSharesFirm, countEqualShares } from '../counting/index.ts'
 import type { BudgetRule } from '../rules/index.ts'
 import { addUpBallots } from './budget.ts'
 import { compareFundings, prepareShares } from './budget-shares.ts'
@@ -49,8 +49,11 @@ export function isBudgetFirm(rule: BudgetRule, cast: BudgetVotes, doubt: BudgetD
   if (rule.equalShares === undefined) return findFirmFunding(rule, votes, withdrawn, doubt) !== undefined
 
   const [added, removed] = [Number(doubt.tooFew), sumOf(doubt.surpluses, ({ tooMany }) => Number(tooMany))]
-  const byShares = findFirmShares(prepareShares(rule, approvals, withdrawn), { added, removed })
-  if (byShares === undefined || !rule.equalShares.comparison) return byShares !== undefined
+  const election = prepareShares(rule, approvals, withdrawn)
+  // The bounds hold for every order of ties, so any order serves.
+  const { funded: byShares, isBisected } = countEqualShares(election, (tied) => tied[0]!)
+  if (isBisected || !areSharesFirm(election, byShares, { added, removed })) return false
+  if (!rule.equalShares.comparison) return true
 
   const byVotes = findFirmFunding(rule, votes, withdrawn, doubt)
   if (byVotes === undefined) return false

@@ -214,7 +214,8 @@ describe('uncertain ballots in a budget', () => {
         const winners = winnersOf(decideBudget(rule, { ballots, withdrawn }))
         const isUnchanged = boxes.every((box) => {
           const verdict = decideBudget(rule, { ballots: box, withdrawn })
-          return verdict.status !== 'tied' && winnersOf(verdict) === winners
+          if (verdict.status !== 'tied') return winnersOf(verdict) === winners
+          return ORDERS.every((lot) => winnersOf(decideBudget(rule, { ballots: box, withdrawn, lot })) === winners)
         })
         const doubt = { surpluses: [{ tooMany: BigInt(tooMany) }], tooFew: BigInt(tooFew) }
         const isFirm = isBudgetFirm(rule, { ballots, withdrawn }, doubt)
@@ -222,7 +223,6 @@ describe('uncertain ballots in a budget', () => {
         firm += Number(isFirm)
         unchanged += Number(isUnchanged)
       })
-      console.log(name, firm, unchanged)
       assert.ok(firm > 0.6 * unchanged, `${firm} of ${unchanged}`)
     })
 })

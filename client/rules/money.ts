@@ -8,7 +8,7 @@ type MoneyLocale = Pick<RuleLocale, 'format'>
  * Writes an amount such as `25,000 EUR`. If one amount of the budget has cents, all are written with them.
  */
 export function amountText(amount: number, rule: BudgetRule, { format }: MoneyLocale): string {
-  return `${format.number(amount, hasCents(rule) || !Number.isInteger(amount) ? 2 : 0)} ${rule.currency}`
+  return `${format.number(amount, hasCents(rule) || !Number.isInteger(amount) ? 2 : 0)} ${rule.currency}`.trimEnd()
 }
 
 /** Writes what an answer costs; undefined if it is not a project of a budget. */

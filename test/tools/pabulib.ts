@@ -4,7 +4,11 @@
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { compareWithFile, compareWithoutFaulty, countBudget } from '../../apps/office/counting/budgets/count-budget.ts'
+import {
+  compareWithFile,
+  compareWithoutFaulty,
+  countBudget,
+} from '../../apps/office/counting/budgets/count-budget.ts'
 import { type PabulibBudget, readPabulib } from '../../apps/office/counting/budgets/read.ts'
 import { deriveVote, type PabulibVote } from '../../apps/office/counting/budgets/vote.ts'
 import { groupBy } from '../../core/base/index.ts'
@@ -34,7 +38,9 @@ function findDraftError({ rule, projects, choices }: PabulibVote): string | unde
   if (!companion.ok) return companion.error.detail
   const draft = aDraftWith(companion.value, { questions })
   const checked = checkDraftForm(draft)
-  return checked.ok ? findLimitsError(provedLimitsOf({ draft, companion: companion.value })) : checked.error.detail
+  return checked.ok
+    ? findLimitsError(provedLimitsOf({ draft, companion: companion.value }))
+    : checked.error.detail
 }
 
 function examine(budget: PabulibBudget): Omit<Finding, 'file' | 'isPolish'> {
@@ -57,12 +63,14 @@ function examine(budget: PabulibBudget): Omit<Finding, 'file' | 'isPolish'> {
 
 function report(title: string, findings: readonly Finding[], field: 'holding' | 'counting' | 'faults'): void {
   const known = findings.filter((finding) => finding[field] !== undefined)
-  console.log(`\n${title}: ${known.length}`)
+  process.stdout.write(`\n${title}: ${known.length}\n`)
   const causes = groupBy(known, (finding) => finding[field]!.replace(/\d+/g, 'N'))
   for (const [cause, { length }] of [...causes].sort(([, a], [, b]) => b.length - a.length)) {
     const names = causes.get(cause)!.map(({ file }) => file)
     const files = length > 30 ? '' : `: ${names.join(' ')}`
-    console.log(`${String(length).padStart(6)} ${((100 * length) / known.length).toFixed(1).padStart(5)}%  ${cause}${files}`)
+    process.stdout.write(
+      `${String(length).padStart(6)} ${((100 * length) / known.length).toFixed(1).padStart(5)}%  ${cause}${files}\n`,
+    )
   }
 }
 
@@ -82,6 +90,10 @@ const findings = readdirSync(directory)
   })
 
 report('Votes', findings, 'holding')
-report('Votes outside Poland', findings.filter(({ isPolish }) => !isPolish), 'holding')
+report(
+  'Votes outside Poland',
+  findings.filter(({ isPolish }) => !isPolish),
+  'holding',
+)
 report('Published results', findings, 'counting')
 report('Counted files with faulty ballots', findings, 'faults')

@@ -2,6 +2,7 @@
 import { InvalidArgumentError } from 'commander'
 import { tabulate } from '../../../core/base/index.ts'
 import { METHODS, MISTAKES } from '../../../core/election/counting/index.ts'
+import { MAX_SUPPORT_PERCENT } from '../../../core/election/rules/index.ts'
 import { FUNDINGS } from '../../office/counting/index.ts'
 import type { Command } from '../command.ts'
 import { addMappingOptions } from '../mapping-options.ts'
@@ -56,6 +57,17 @@ export function defineCounting(program: Command): void {
     .option('--marks <grades>', 'approval: the grades that count as a mark', appendNames)
     .choice('--funding <rule>', 'budget: how projects are funded (default: what the file says)', FUNDINGS)
     .number('--minimum-votes <n>', 'budget: the votes that a project needs', { min: 0, max: VOTES_MAX })
+    .option('--minimum-percent <n>', 'budget: the percentage of all votes that a project needs', parsePercent)
+    .option('--minimum-after-skip <n>', 'budget: the same, but only once a project was skipped', parsePercent)
+    .number('--part-funding <n>', 'budget: a project gets the rest, if that is n percent of its cost', {
+      min: 0,
+      max: 99,
+    })
+    .option(
+      '--exclusive <ids>',
+      'budget: projects of which at most one is funded; repeat it for each group',
+      appendGroup,
+    )
     .option('--out <file>', 'also write the ballots to a new .blt, .csv or .pb file, for a recount')
     .option('--answers <names>', 'all answers; other columns are left out, other names refused', appendNames)
     .option('--places <columns>', 'the columns that name answers, from first to last place', appendNames)
@@ -73,6 +85,7 @@ export function defineCounting(program: Command): void {
       'psephos count grades.csv --method majority-judgment --grades "Good, Fair, Poor"',
       'psephos count scans.xlsx --method instant-runoff --mistakes skip-empty --withdraw Bob',
       'psephos count election.bel paper.csv --out all.blt',
+      'psephos count town.pb --funding greedy-no-skip --part-funding 80 --exclusive "4, 17"',
       'psephos count election.bel --json',
     )
     .runs(async () => (await import('./count.ts')).runCount)
@@ -152,6 +165,19 @@ function parseNames(text: string): readonly string[] {
 /** Parses an option that can be repeated, so that no earlier value is lost. */
 function appendNames(text: string, earlier: readonly string[] = []): readonly string[] {
   return [...earlier, ...parseNames(text)]
+}
+
+function appendGroup(
+  text: string,
+  earlier: readonly (readonly string[])[] = [],
+): readonly (readonly string[])[] {
+  return [...earlier, parseNames(text)]
+}
+
+function parsePercent(text: string): number {
+  if (/^\d+(\.\d\d?)?$/.test(text) && Number(text) > 0 && Number(text) <= MAX_SUPPORT_PERCENT)
+    return Number(text)
+  throw new InvalidArgumentError(`Write a number from 0.01 to ${MAX_SUPPORT_PERCENT}.`)
 }
 
 /** Parses `--grades`: a list of names, or a number N for the grades 1 to N. */

@@ -22,6 +22,7 @@ import {
   formatCountedBudget,
   isBudgetFile,
   type MappedSheet,
+  PERCENT_FIELDS,
 } from '../../office/counting/index.ts'
 import { drawMappingTable, loadMapping, saveMapping } from '../../office/importing/index.ts'
 import type { RepeatedOptions } from '../advice.ts'
@@ -38,7 +39,7 @@ interface Options extends Omit<CountOptions, 'mapping'>, BudgetOptions {
   readonly out?: string
 }
 
-const BUDGET_OPTIONS: readonly string[] = ['funding', 'minimumVotes']
+const BUDGET_OPTIONS: readonly string[] = ['funding', 'minimumVotes', 'exclusive', ...PERCENT_FIELDS]
 const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', 'out', 'yes', 'json']
 
 export async function runCount(

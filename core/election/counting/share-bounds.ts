@@ -189,14 +189,19 @@ export function boundWinners(
 }
 
 /** Whether the winners of the count stay the same with any such changes of the ballots. It can deny that wrongly. */
-export function areSharesFirm(election: SharesElection, winners: readonly number[], changes: BallotChanges): boolean {
+export function areSharesFirm(
+  election: SharesElection,
+  winners: readonly number[],
+  changes: BallotChanges,
+): boolean {
   const { people, running, minimumVotes } = election
   const { added, removed } = changes
   const fits = (projects: readonly number[]): boolean => fitsBudget(election, projects)
   const listEligible = (more: number): readonly number[] =>
     running.filter(({ votes }) => votes + more >= minimumVotes).map(({ number }) => number)
   const [fewest, most] = [listEligible(-removed), listEligible(added)]
-  if (most.length === 0 || (election.raise !== undefined && fits(fewest))) return fewest.length === most.length
+  if (most.length === 0 || (election.raise !== undefined && fits(fewest)))
+    return fewest.length === most.length
   if (people <= removed) return false
 
   // A result never overspends, so a possible project that does not fit beside the certain ones is no winner.
@@ -212,7 +217,8 @@ export function areSharesFirm(election: SharesElection, winners: readonly number
   // After each share, Add1 must go on, or end with these winners.
   const raise = Number(election.raise)
   const nextAfter = (share: number): number => (Math.floor(share / raise) + 1) * raise
-  const goesOn = (next: readonly [number, number]): boolean => fits(boundWinners(election, next, changes).possible)
+  const goesOn = (next: readonly [number, number]): boolean =>
+    fits(boundWinners(election, next, changes).possible)
   let from = nextAfter(start[0] * NARROWER)
   if (!isFirstSettled && !goesOn([from, nextAfter(start[1] * WIDER)])) return false
 

@@ -2,7 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { present, sumOf, tabulate } from '../../../core/base/index.ts'
 import { listMarksFaults, type ProjectMarks } from '../../../core/election/budgets/index.ts'
-import { type BudgetBallot, type BudgetRule, findFundingConflict } from '../../../core/election/rules/index.ts'
+import {
+  type BudgetBallot,
+  type BudgetRule,
+  findFundingConflict,
+} from '../../../core/election/rules/index.ts'
 import { type BudgetVerdict, decideBudget, isBudgetFirm } from '../../../core/election/verdict/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { drawing, shuffled } from '../../support/counting/random-ballots.ts'
@@ -21,7 +25,10 @@ const ORDERS = ordersOf(PROJECTS)
 
 const winnersOf = ({ projects }: BudgetVerdict): string =>
   projects
-    .flatMap(({ project, reason }) => ({ funded: [`${project}`], 'part-funded': [`${project}p`] })[reason as string] ?? [])
+    .flatMap(
+      ({ project, reason }) =>
+        ({ funded: [`${project}`], 'part-funded': [`${project}p`] })[reason as string] ?? [],
+    )
     .sort()
     .join()
 
@@ -35,7 +42,10 @@ function drawRule(draw: Draw): BudgetRule {
     minimumPercent: perhaps(5 + draw(20)),
     minimumAfterSkip: perhaps(10 + draw(20)),
     exclusive: perhaps(tabulate(1 + draw(2), () => some(2 + draw(2)))),
-    categories: perhaps(tabulate(1 + draw(2), (i) => ({ name: `${i}`, projects: some(2), amount: 1 + draw(9) })), 2),
+    categories: perhaps(
+      tabulate(1 + draw(2), (i) => ({ name: `${i}`, projects: some(2), amount: 1 + draw(9) })),
+      2,
+    ),
     poolLeftover: perhaps(true as const, 3),
     partFunding: perhaps(40 * draw(3), 2),
     tieOrder: perhaps(shuffled(4, draw), 3),
@@ -47,7 +57,15 @@ function drawSharesRule(draw: Draw): BudgetRule {
   const completion = draw(3) ? 'add1' : 'none'
   const equalShares = { completion, ...(draw(3) === 0 && { comparison: true }) } as const
   const costs = PROJECTS.map(() => (draw(2) ? 20 * draw(5) : draw(100)))
-  return { kind: 'budget', amount: 100, currency: 'EUR', costs, tooCostly: 'skip', minimumVotes: 1 + draw(2), equalShares }
+  return {
+    kind: 'budget',
+    amount: 100,
+    currency: 'EUR',
+    costs,
+    tooCostly: 'skip',
+    minimumVotes: 1 + draw(2),
+    equalShares,
+  }
 }
 
 /** Funds one project after the other, by votes and then by `order`. */
@@ -58,7 +76,8 @@ function fundPlainly(rule: BudgetRule, votes: readonly number[], order: readonly
     .toSorted((a, b) => votes[b]! - votes[a]!)
     .filter((one) => votes[one]! >= (rule.minimumVotes ?? 1) && reaches(one, rule.minimumPercent))
   const funded: number[] = []
-  const spent = (among: readonly number[]): number => sumOf(funded, (one) => (among.includes(one) ? costs[one]! : 0))
+  const spent = (among: readonly number[]): number =>
+    sumOf(funded, (one) => (among.includes(one) ? costs[one]! : 0))
   const isExcluded = (one: number): boolean =>
     exclusive.some((group) => group.includes(one) && group.some((other) => funded.includes(other)))
 
@@ -78,7 +97,8 @@ function fundPlainly(rule: BudgetRule, votes: readonly number[], order: readonly
     else failed.push(one)
   }
   for (const one of rule.poolLeftover ? ranked : [])
-    if (!funded.includes(one) && !isExcluded(one) && spent(PROJECTS) + costs[one]! <= rule.amount) funded.push(one)
+    if (!funded.includes(one) && !isExcluded(one) && spent(PROJECTS) + costs[one]! <= rule.amount)
+      funded.push(one)
   return funded.sort().join()
 }
 
@@ -90,10 +110,11 @@ function sharePlainly(rule: BudgetRule, all: readonly ProjectMarks[], order: rea
   const eligible = order
     .filter((one) => votes[one]! >= rule.minimumVotes!)
     .sort((a, b) => rule.costs[a]! - rule.costs[b]! || votes[b]! - votes[a]!)
-  const fits = (projects: readonly number[]): boolean => sumOf(projects, (one) => rule.costs[one]!) <= rule.amount
+  const fits = (projects: readonly number[]): boolean =>
+    sumOf(projects, (one) => rule.costs[one]!) <= rule.amount
 
   const spend = (share: bigint): readonly number[] => {
-    const money = ballots.map(() => share)
+    let money = ballots.map(() => share)
     const funded = eligible.filter((one) => rule.costs[one] === 0)
     for (;;) {
       let best: { one: number; price: bigint; cost: bigint } | undefined
@@ -103,11 +124,13 @@ function sharePlainly(rule: BudgetRule, all: readonly ProjectMarks[], order: rea
         let unpaid = cost * unit
         while (own.length > 0 && own[0]! * BigInt(own.length) < unpaid) unpaid -= own.shift()!
         const price = own.length > 0 ? unpaid / BigInt(own.length) : undefined
-        if (price !== undefined && (!best || price * best.cost < best.price * cost)) best = { one, price, cost }
+        if (price !== undefined && (!best || price * best.cost < best.price * cost))
+          best = { one, price, cost }
       }
       if (!best) return funded
       funded.push(best.one)
-      for (const [i, own] of money.entries()) if (ballots[i]![best.one]) money[i] = own > best.price ? own - best.price : 0n
+      const { one, price } = best
+      money = money.map((own, i) => (ballots[i]![one] ? own - (own > price ? price : own) : own))
     }
   }
 
@@ -121,8 +144,13 @@ function sharePlainly(rule: BudgetRule, all: readonly ProjectMarks[], order: rea
 
   const [byShares, byVotes] = [funded.toSorted().join(), fundPlainly(rule, votes, order)]
   const gain = (marks: ProjectMarks): number =>
-    sumOf(PROJECTS, (one) => marks[one]! * (Number(byVotes.includes(`${one}`)) - Number(byShares.includes(`${one}`))))
-  return rule.equalShares!.comparison && sumOf(ballots, (marks) => Math.sign(gain(marks))) > 0 ? byVotes : byShares
+    sumOf(
+      PROJECTS,
+      (one) => marks[one]! * (Number(byVotes.includes(`${one}`)) - Number(byShares.includes(`${one}`))),
+    )
+  return rule.equalShares!.comparison && sumOf(ballots, (marks) => Math.sign(gain(marks))) > 0
+    ? byVotes
+    : byShares
 }
 
 /** Checks a verdict against each order for ties, and that lots end every tie. Returns whether it was tied. */
@@ -171,7 +199,9 @@ describe('the count of a budget', () => {
 
       for (const { project, lacksVotes } of decide({ tieOrder: PROJECTS }).projects) {
         const winsWith = (more: number): boolean =>
-          fundPlainly(rule, votes.with(project, votes[project]! + more), PROJECTS).split(',').includes(`${project}`)
+          fundPlainly(rule, votes.with(project, votes[project]! + more), PROJECTS)
+            .split(',')
+            .includes(`${project}`)
         if (lacksVotes === undefined) assert.ok(winsWith(0) || rule.minimumPercent || !winsWith(100))
         else assert.ok(winsWith(Number(lacksVotes)) && !winsWith(Number(lacksVotes) - 1))
       }
@@ -207,15 +237,27 @@ describe('uncertain ballots in a budget', () => {
         const piles = tabulate(2 + draw(4), () => possible[draw(possible.length)]!)
         const ballots = piles.flatMap((marks) => Array<ProjectMarks>(1 + draw(12)).fill(marks))
         const withdrawn = draw(5) === 0 ? [draw(4)] : []
-        const [tooMany, tooFew] = [[0, 1], [1, 0], [1, 1]][draw(3)] as [number, number]
+        const [tooMany, tooFew] = [
+          [0, 1],
+          [1, 0],
+          [1, 1],
+        ][draw(3)] as [number, number]
 
-        const fewer = [ballots, ...piles.slice(0, tooMany * 9).map((marks) => ballots.toSpliced(ballots.indexOf(marks), 1))]
-        const boxes = fewer.flatMap((box) => [box, ...possible.slice(0, tooFew * 99).map((marks) => [...box, marks])])
+        const fewer = [
+          ballots,
+          ...piles.slice(0, tooMany * 9).map((marks) => ballots.toSpliced(ballots.indexOf(marks), 1)),
+        ]
+        const boxes = fewer.flatMap((box) => [
+          box,
+          ...possible.slice(0, tooFew * 99).map((marks) => [...box, marks]),
+        ])
         const winners = winnersOf(decideBudget(rule, { ballots, withdrawn }))
         const isUnchanged = boxes.every((box) => {
           const verdict = decideBudget(rule, { ballots: box, withdrawn })
           if (verdict.status !== 'tied') return winnersOf(verdict) === winners
-          return ORDERS.every((lot) => winnersOf(decideBudget(rule, { ballots: box, withdrawn, lot })) === winners)
+          return ORDERS.every(
+            (lot) => winnersOf(decideBudget(rule, { ballots: box, withdrawn, lot })) === winners,
+          )
         })
         const doubt = { surpluses: [{ tooMany: BigInt(tooMany) }], tooFew: BigInt(tooFew) }
         const isFirm = isBudgetFirm(rule, { ballots, withdrawn }, doubt)

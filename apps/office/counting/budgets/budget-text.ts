@@ -1,36 +1,40 @@
 /** Shows the count of a budget file, as text for a terminal and as JSON. */
 
-import { compact, sortDescending } from '../../../../core/base/index.ts'
+import { fundingLines } from '../../../../client/rules/index.ts'
+import { budgetView as viewProjects } from '../../../../client/verdict/index.ts'
+import { compact, groupBy, sortBy, sortDescending } from '../../../../core/base/index.ts'
+import type { ProjectReason } from '../../../../core/election/verdict/index.ts'
 import { ENGLISH_VERDICTS } from '../../base/format/english.ts'
 import { count, oneLine } from '../../base/format/text.ts'
-import { figuresTable } from '../../base/terminal/figures.ts'
+import { questionText } from '../../base/terminal/result-drawing.ts'
 import { shortenNames } from '../../base/terminal/short-names.ts'
 import { listSome } from '../ballots/rankings.ts'
-import { hasPoints } from './ballots.ts'
 import { type BudgetCount, compareWithFile, compareWithoutFaulty } from './count-budget.ts'
-import type { FundingRule } from './fundings.ts'
-import { CENTS } from './sections.ts'
 
-const FUNDING_TEXTS: Readonly<Record<FundingRule, string>> = {
-  greedy: 'Funding by votes: a project that costs more than is left is skipped.',
-  'greedy-no-skip': 'Funding by votes: the count stops at the first project that costs more than is left.',
-  equalshares: 'Method of Equal Shares.',
-  'equalshares-comparison': 'Method of Equal Shares, compared with funding by votes.',
-  'equalshares/add1': 'Method of Equal Shares with Add1.',
-  'equalshares/add1-comparison': 'Method of Equal Shares with Add1, compared with funding by votes.',
+/** The `result` of a project in JSON, unless it is "not funded". Its `reason` says more. */
+const RESULTS: Partial<Record<ProjectReason, string>> = {
+  funded: 'funded',
+  'part-funded': 'funded',
+  withdrawn: 'withdrawn',
+  tied: 'tied',
+  undecided: 'undecided',
+  'too-few-votes': 'too few votes',
 }
 
-/** Writes the verdict, the projects in the order of their votes, and how the count went. */
+/** Writes the verdict, one line for each project, the rule, and what the count found in the file. */
 export function budgetText(counted: BudgetCount): string {
-  const paragraph = (lines: readonly string[]): string => lines.map(oneLine).join('\n')
-  return [
-    oneLine(counted.budget.meta.get('description')?.text ?? ''),
-    paragraph([verdictLine(counted), ...tieLines(counted)]),
-    projectsTable(counted),
-    paragraph([...methodLines(counted), ...fileLines(counted)]),
-  ]
-    .filter(Boolean)
-    .join('\n\n')
+  const { title, budget, rule, verdict } = counted
+  const names = shortenNames(budget.names).map((name, i) =>
+    name === budget.ids[i] ? name : `${budget.ids[i]} ${name}`,
+  )
+  const view = viewProjects(title, { rule, names, verdict }, ENGLISH_VERDICTS)
+  const remarks = compact([
+    verdict.status === 'tied' && 'Decide the tie with --tie-order.',
+    ...faultLines(counted),
+  ])
+  const reasons = [...view.reasons, ...remarks]
+  const text = questionText({ ...view, reasons, rule: fundingLines(names, rule, ENGLISH_VERDICTS) })
+  return `${text.replace(/^\n+/, '')}\n\n${fileLines(counted).map(oneLine).join('\n')}`
 }
 
 /** Returns a count as JSON. Projects are named by their ids, and amounts are in units of the currency. */
@@ -59,13 +63,27 @@ export function budgetView(counted: BudgetCount): object {
     })),
     share: shares?.share,
     comparison,
-    projects: sortByVotes(counted).map((project) => ({
-      id: budget.ids[project],
-      name: budget.names[project],
-      cost: budget.costs[project]! / CENTS,
-      votes: budget.totals[project],
-      result: describeResult(counted, project),
-    })),
+    isBisected: shares?.isBisected,
+    projects: sortDescending(
+      sortBy(verdict.projects, ({ project }) => project),
+      ({ votes }) => Number(votes),
+    ).map((outcome) => {
+      const { project, votes, minimum, lacksVotes, rival, category, supporters, ...rest } = outcome
+      const paid = supporters?.paid.map(({ project, amount }) => ({ id: budget.ids[project], amount }))
+      return {
+        id: budget.ids[project],
+        name: budget.names[project],
+        cost: rule.costs[project],
+        votes: Number(votes),
+        result: RESULTS[rest.reason] ?? 'not funded',
+        ...rest,
+        minimum: minimum && Number(minimum),
+        lacksVotes: lacksVotes && Number(lacksVotes),
+        rival: budget.ids[rival ?? -1],
+        category: rule.categories?.[category ?? -1]?.name,
+        supporters: supporters && { had: supporters.had, paid },
+      }
+    }),
     faulty: budget.faulty.map(({ line, fault }) => ({ line, fault })),
     changedByFaulty: idsOf(compareWithoutFaulty(counted)),
     differsFromFile: idsOf(compareWithFile(counted)),
@@ -74,61 +92,22 @@ export function budgetView(counted: BudgetCount): object {
   }
 }
 
-/** Says how many projects are funded. A city funds too many to name them in one sentence. */
-function verdictLine({ rule, verdict: { status, funded, spent, left } }: BudgetCount): string {
-  const { verdict: texts } = ENGLISH_VERDICTS
-  const money = (cents: number): string => moneyText(cents, rule.currency)
-  const projects = `${funded.length} of ${count(rule.costs.length, 'project')}`
-  const headlines = {
-    funded: texts.funded({ names: projects }),
-    tied: `Funded before the tie: ${projects}.`,
-    nobody: texts.noneFunded,
-  }
-  const amounts = texts.money({ amount: money(rule.amount), spent: money(spent), left: money(left) })
-  return `${headlines[status]} ${amounts}`
-}
+/** Says whether the faulty ballots change the winners, and lists them by their fault. */
+function faultLines(counted: BudgetCount): readonly string[] {
+  const { budget, withoutFaulty } = counted
+  if (withoutFaulty === undefined) return []
 
-function tieLines(counted: BudgetCount): readonly string[] {
-  const { rule, verdict } = counted
-  const { shares } = verdict
-  const order = rule.tieOrder === undefined ? 'the order of the file' : 'the order that was given for ties'
-  return (verdict.shares?.turns ?? verdict.ties).map(({ answers, chosen }) => {
-    const tie = `Tie between the projects ${idsText(counted, answers)}`
-    if (chosen === undefined) return `${tie}: the money does not cover them all. Decide it with --tie-order.`
-    if (shares !== undefined) return `${tie}: ${idsText(counted, chosen)} went first, by ${order}.`
-    return `${tie}: ${order} funds ${idsText(counted, chosen) || 'none of them'}.`
-  })
-}
-
-function projectsTable(counted: BudgetCount): string {
-  const { ids, names, totals, costs, type } = counted.budget
-  const short = shortenNames(names)
-  const rows = sortByVotes(counted).map((project) => [
-    ids[project]!,
-    short[project]!,
-    describeResult(counted, project),
-    String(totals[project]),
-    moneyText(costs[project]! / CENTS),
-  ])
-  return figuresTable([['id', 'project', 'result', hasPoints(type) ? 'points' : 'votes', 'cost'], ...rows], 3)
-}
-
-function methodLines({
-  budget,
-  funding,
-  rule,
-  verdict: { shares, comparison },
-}: BudgetCount): readonly string[] {
-  const unit = hasPoints(budget.type) ? 'point' : 'vote'
-  return compact([
-    FUNDING_TEXTS[funding],
-    rule.minimumVotes !== undefined && `A project needs at least ${count(rule.minimumVotes, unit)}.`,
-    shares && `Each voter's share: ${moneyText(shares.share, rule.currency)}.`,
-    comparison &&
-      `Ballots that get more of their projects by Equal Shares: ${comparison.forShares}; ` +
-        `by votes: ${comparison.forVotes}.`,
-    comparison && (shares ? 'So Equal Shares decides.' : 'So the projects are funded by votes.'),
-  ])
+  const changed = compareWithoutFaulty(counted)
+  const effect =
+    changed.length === 0
+      ? 'the winners are the same'
+      : `the result differs for these projects: ${idsText(counted, changed)}`
+  return [
+    `The count includes ${count(budget.faulty.length, 'faulty ballot')}. Without faulty ballots, ${effect}.`,
+    ...[...groupBy(budget.faulty, ({ fault }) => fault)].map(
+      ([fault, ballots]) => `Line ${listSome(ballots.map(({ line }) => line))}: the ballot ${fault}.`,
+    ),
+  ]
 }
 
 function fileLines(counted: BudgetCount): readonly string[] {
@@ -154,23 +133,6 @@ function findBlankLines({ budget: { ballots = [], sections } }: BudgetCount): re
   return ballots.flatMap(({ projects }, i) => (projects.length === 0 ? [sections.VOTES.rows[i]!.number] : []))
 }
 
-function describeResult({ budget, rule, withdrawn, verdict }: BudgetCount, project: number): string {
-  if (verdict.funded.includes(project)) return 'funded'
-  if (withdrawn.includes(project)) return 'withdrawn'
-  if (verdict.ties.some(({ answers, chosen }) => chosen === undefined && answers.includes(project)))
-    return 'tied'
-  if (verdict.undecided.includes(project)) return 'undecided'
-  return budget.totals[project]! < (rule.minimumVotes ?? 1) ? 'too few votes' : 'not funded'
-}
-
-function sortByVotes({ budget: { totals } }: BudgetCount): readonly number[] {
-  return sortDescending(totals.keys(), (item) => totals[item]!)
-}
-
 function idsText({ budget }: BudgetCount, projects: readonly number[]): string {
   return projects.map((project) => budget.ids[project]).join(', ')
-}
-
-function moneyText(amount: number, currency = ''): string {
-  return `${amount.toFixed(Number.isInteger(amount) ? 0 : 2)} ${currency}`.trimEnd()
 }

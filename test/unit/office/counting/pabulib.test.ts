@@ -8,12 +8,14 @@ import {
 } from '../../../../apps/office/counting/budgets/count-budget.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/counting/budgets/limits.ts'
 import { type PabulibBudget, readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
+import { deriveVote, marksOf } from '../../../../apps/office/counting/budgets/vote.ts'
 import {
   type ElectionBudget,
   formatCountedBudget,
   formatElectionBudget,
 } from '../../../../apps/office/counting/budgets/write.ts'
-import { fundProjects } from '../../../../core/election/verdict/index.ts'
+import { decideBudget, fundProjects } from '../../../../core/election/verdict/index.ts'
+import { aBudget } from '../../../support/election/budgets.ts'
 
 const TOWN = `META
 key;value
@@ -67,7 +69,6 @@ describe('reading a Pabulib file', () => {
     ['a voter twice', '4;c', '3;c', /line 20: voter_id "3" is also on line 19/],
     ['a key twice', 'unit;Harbour', 'budget;5', /line 4: key "budget" is also on line 3/],
     ['an unknown project', '4;c', '4;d', /line 20: there is no project "d"/],
-    ['a project twice on a ballot', '4;c', '4;c,c', /line 20: .* twice/],
     ['a ballot without a semicolon', '4;c', '4,c', /line 20: a ballot needs ";"/],
     ['a ballot that is commented out', '4;c', '#4;c', /line 20: .* comment/],
     ['ditto marks that join ballots', '3;a\n4;c', '3;a;"\n4;c;"', /line 19: a quotation mark/],
@@ -75,9 +76,6 @@ describe('reading a Pabulib file', () => {
     ['a missing ballot', '4;c', '', /line 8: num_votes is 4, but .* 3/],
     ['a wrong total', '30;2', '30;5', /line 14: votes is 5, but .* 2/],
     ['an unclear amount', '100.50', '100.500', /line 4: budget is "100.500"/],
-    ['too many choices', '3;a', '3;a,b,c', /line 19: the ballot breaks max_length 2/],
-    ['a ballot that costs too much', 'max_length;2', 'max_sum_cost;109', /line 17: .* max_sum_cost/],
-    ['two choices instead of one', 'approval', 'choose-1', /line 17: .* more than one/],
     ['points on approval ballots', ';age', ';points', /vote_type is approval/],
     ['places whose points are unknown', 'approval', 'ordinal', /add a column points/],
   ]
@@ -109,8 +107,11 @@ describe('reading a Pabulib file', () => {
 describe('counting a Pabulib file', () => {
   it('begins with the verdict, and lists the projects by their votes', () => {
     const text = budgetText(count(TOWN))
-    assert.match(text, /^Funded: 2 of 3 projects. Budget: 100.50 EUR. Allocated: 100.50 EUR. Left: 0 EUR./)
-    assert.match(text, /Park; large +funded +3 +80\n.*Library +not funded.*\n.*Bench +funded/)
+    assert.match(text, /^ +2 of 3 projects are funded, for 100.50 EUR/)
+    assert.match(
+      text,
+      /a Park; large +3 +80.00 EUR .*funded\n.*b Library .*lacked 9.50 EUR.*\n.*c Bench .*funded/,
+    )
   })
 
   it('lets options replace the rule, and says where the result differs from the file', () => {
@@ -131,7 +132,7 @@ describe('counting a Pabulib file', () => {
 
   it('leaves a tie open until an order decides it', () => {
     const tied = aFile('cost;selected a;60;1 b;70;0', 'vote 1;a,b')
-    assert.match(budgetText(count(tied)), /Tie between the projects a, b: .*--tie-order/)
+    assert.match(budgetText(count(tied)), /a and b are tied.*--tie-order/s)
     assert.equal(read(formatCountedBudget(count(tied))).selected, undefined)
     assert.equal(fundedIn(count(tied, { tieOrder: ['b', 'a'] })), 'b')
   })
@@ -148,28 +149,164 @@ describe('counting a Pabulib file', () => {
   it('funds by votes after a comparison only if more ballots gain by it', () => {
     const funding = 'equalshares-comparison'
     const lost = count(TOWN, { funding })
-    assert.deepEqual([fundedIn(lost), lost.comparison], ['ac', { forShares: 0, forVotes: 1 }])
+    assert.deepEqual([fundedIn(lost), lost.verdict.comparison], ['ac', { forShares: 0, forVotes: 1 }])
     assert.equal(fundedIn(count(aFile('cost a;100 b;30', 'vote 1;a,b 2;a 3;a,b 4;b'), { funding })), 'b')
   })
 
   it('gives an equal share also to voters whose projects miss the minimum', () => {
     const file = aFile('cost a;90 b;50 c;10 d;10', 'vote 1;a,b 2;a,b 3;c 4;d')
     const counted = count(file, { funding: 'equalshares', minimumVotes: 2 })
-    assert.match(budgetText(counted), /Each voter's share: 25\./)
+    assert.match(budgetText(counted), /share was 25\./)
     assert.equal(fundedIn(counted), 'b')
   })
 
   it('funds nothing without ballots', () => {
-    assert.match(budgetText(count(aFile('cost a;0', 'vote'))), /^No project is funded/)
+    assert.match(budgetText(count(aFile('cost a;0', 'vote'))), /^ +No project is funded/)
+  })
+})
+
+describe('the faulty ballots of a Pabulib file', () => {
+  const votes = 'vote 1;a 2;b 3;b 4;a,c 5;a,a'
+  const file = (meta: string): string =>
+    aFile('cost;category a;60;x b;60;x c;50;x', votes).replace('budget;100', `budget;100\n${meta}`)
+
+  for (const [meta, fault] of [
+    ['max_length;1', 'breaks max_length 1'],
+    ['max_sum_cost;109.99', 'breaks max_sum_cost 109.99'],
+    ['categories;x\nmax_sum_cost_per_category;100', 'breaks the limit on spending in "x"'],
+    ['categories;x\nmax_length_per_category;1', 'breaks the limit on choices in "x"'],
+  ] as const)
+    it(`include one that ${fault}`, () =>
+      assert.deepEqual(
+        read(file(meta)).faulty.map((one) => [one.index, one.fault]),
+        [
+          [3, fault],
+          [4, 'names a project twice'],
+        ],
+      ))
+
+  it('are counted, and the count says whether they change the winners', () => {
+    const counted = count(file('max_length;1'))
+    assert.equal(fundedIn(counted), 'a')
+    assert.match(budgetText(counted), /2 faulty ballots.* differs for these projects: a, b\.\n.*Line 17: /)
+    assert.match(
+      budgetText(count(TOWN.replace('max_length;2', 'min_length;2'), { withdraw: ['b', 'c'] })),
+      /the winners are the same/,
+    )
+  })
+})
+
+describe("a city's own rule in a Pabulib file", () => {
+  const votes = 'vote 1;a,b,c,d 2;a,b,c 3;a,b 4;a'
+  const file = (meta: string, rule = 'greedy-custom'): string =>
+    aFile('cost;category a;50;x b;60;x c;30;y d;15;x', votes).replace('rule;greedy', `rule;${rule}\n${meta}`)
+  const divided = 'categories;x,y\nbudget_per_category;70,30'
+  const leftover = 'leftover_budget;Fund additional projects that fit within leftover budget ordered by score'
+  const support =
+    'comment;#1: When a project does not fit the remaining budget, the city considers the next affordable project only if it ' +
+    'received at least 15% of the valid votes.'
+
+  const cases: readonly (readonly [string, string, BudgetOptions, string])[] = [
+    ['budgets for categories', file(divided, 'greedy-no-skip'), {}, 'ac'],
+    ['their leftover', file(`${divided}\n${leftover}`), {}, 'acd'],
+    [
+      'an option that replaces them',
+      file('categories;x,y\nbudget_per_category;9,9'),
+      { funding: 'greedy' },
+      'acd',
+    ],
+    [
+      'part funding',
+      file('leftover_budget;Partially fund one additional project with highest score'),
+      {},
+      'ab',
+    ],
+    ['part funding by an option', file(''), { funding: 'greedy-no-skip', partFunding: 83 }, 'ab'],
+    ['a rest that is too small', file(''), { funding: 'greedy-no-skip', partFunding: 84 }, 'a'],
+    ['a minimum after a skip', file(support), {}, 'ac'],
+    ['a percentage', file('', 'greedy-threshold'), { minimumPercent: 20.01 }, 'a'],
+    ['exclusive projects', file('', 'greedy-exclusive'), { exclusive: [['c', 'a']] }, 'ad'],
+  ]
+  for (const [name, text, options, funded] of cases)
+    it(`applies ${name}, and writes a file that counts the same`, () => {
+      const counted = count(text, options)
+      assert.equal(fundedIn(counted), funded)
+      const written = formatCountedBudget(count(formatCountedBudget(counted)))
+      assert.deepEqual(count(written).verdict, counted.verdict)
+      assert.match(budgetText(count(written)), /names the same projects/)
+    })
+
+  it('is refused if a sentence differs, or if the options do not fit together', () => {
+    assert.throws(() => count(file(support.replace('only if', 'unless'))), /"greedy-custom".*--funding/)
+    assert.throws(() => count(file('', 'greedy-exclusive')), /--exclusive/)
+    assert.throws(
+      () => count(file('', 'greedy'), { partFunding: 80 }),
+      /--part-funding needs --funding greedy-no-skip/,
+    )
+    assert.throws(
+      () => count(file('', 'equalshares'), { exclusive: [['a', 'b']] }),
+      /Equal Shares .* --exclusive/,
+    )
+    assert.throws(() => count(file(divided, 'equalshares')), /amounts for categories/)
+  })
+})
+
+describe('a Pabulib file as an election', () => {
+  it('gives points and ranks their kind of ballot, and each voter marks', () => {
+    const points = read(
+      aFile('cost a;1 b;1', 'vote;points 1;b,a;2,1', 'cumulative').replace(
+        'rule',
+        'max_sum_points;3\nmin_points;2\nrule',
+      ),
+    )
+    const { rule, unsupported } = deriveVote(points)
+    assert.deepEqual(rule.ballot, { kind: 'points', projects: ['a', 'b'], min: 1, max: 3, most: 3 })
+    assert.deepEqual([marksOf(points, points.ballots![0]!), unsupported], [[1, 2], ['min_points 2']])
+
+    const ranks = read(aFile('cost;name a;1;Park b;1;Park', 'vote;points 1;b,a;5,2', 'ordinal'))
+    const ballot = { kind: 'ranks', projects: ['Park (a)', 'Park (b)'], min: 1, max: 2, values: [5, 2] }
+    assert.deepEqual([deriveVote(ranks).rule.ballot, marksOf(ranks, ranks.ballots![0]!)], [ballot, [2, 1]])
+  })
+
+  it('says that a rule is unclear, and still gives the limits', () => {
+    const { unclear, rule, choices } = deriveVote(read(TOWN.replace('rule;greedy', 'max_sum_cost;110.5')))
+    assert.match(unclear ?? '', /names no rule/)
+    assert.deepEqual([rule.spending, choices], [{ max: 110.5 }, { min: 1, max: 2, blank: false }])
   })
 })
 
 describe('writing a Pabulib file', () => {
+  it("writes an election's whole rule and its public ballots, so that a count gives the same", () => {
+    const categories = [{ name: 'Parks, green', projects: [0, 1], amount: 700 }]
+    for (const [{ rule }, marks] of [
+      [
+        aBudget({ categories, exclusive: [[2, 3]] }, { kind: 'ranks', min: 1, max: 3, values: [5, 2, 1] }),
+        [
+          [2, 1, 3, 0, 0],
+          [0, 0, 0, 1, 2],
+        ],
+      ],
+      [
+        aBudget({ equalShares: { completion: 'add1' } }, { kind: 'approvals', min: 1, max: 5 }),
+        [
+          [1, 1, 0, 0, 1],
+          [0, 0, 1, 1, 0],
+        ],
+      ],
+    ] as const) {
+      const verdict = decideBudget(rule, { ballots: marks })
+      const votes = rule.costs.map((_, i) => verdict.projects.find(({ project }) => project === i)!.votes)
+      const election = { title: 'Parks', election: 'x', answers: rule.ballot!.projects, ballots: 2 }
+      const counted = count(formatElectionBudget({ ...election, rule, votes, marks, verdict }))
+      assert.equal(fundedIn(counted), verdict.funded.map((project) => project + 1).join(''))
+    }
+  })
+
   it('keeps the ballots and columns of a counted file, with the new rule and result', () => {
     const written = formatCountedBudget(count(TOWN, { minimumVotes: 2 }))
     assert.match(written, /\nrule;greedy-threshold\n.*\nc;20.5;1;Bench;0;-7.1\n/s)
     assert.deepEqual(read(written).ballots, read(TOWN).ballots)
-    assert.match(budgetText(count(written)), /^Funded: 1 of 3.*names the same projects/s)
+    assert.match(budgetText(count(written)), /^ +1 of 3.*names the same projects/s)
   })
 
   it('calls only those comments unapplied that a further count does not apply', () => {

@@ -33,7 +33,7 @@ const READERS: ReleaseReaders = {
 function loadReadings(release: string): readonly RecordedReading[] {
   const text = brotliDecompressSync(readFileSync(readingsFile(release))).toString()
   return JSON.parse(text, (key, value) => (key === 'earlier' ? undefined : value))
-    .filter((one: RecordedReading) => !wasUnclear(one) && !wasMisread(one))
+    .filter((one: RecordedReading) => !wasUnclear(one) && !wasMisread(one) && !hadFaultyBallot(one))
     .map(withSpelling)
 }
 
@@ -47,6 +47,13 @@ const outcomeToday = memoizeByKey(
 function wasUnclear({ bytes, options, outcome }: RecordedReading): boolean {
   const isRefused = isDeepStrictEqual(outcome, { refused: 'file-unreadable' })
   return isRefused && !('encoding' in options) && hasCodePage(Buffer.from(bytes, 'latin1'))
+}
+
+/** Whether a release refused a budget for a ballot that today's reader lists as faulty. */
+function hadFaultyBallot({ reader, bytes, outcome }: RecordedReading): boolean {
+  if (reader !== 'readPabulib' || !isDeepStrictEqual(outcome, { refused: 'budget-malformed' })) return false
+  const budget = readPabulib(Buffer.from(bytes, 'latin1').toString())
+  return budget.ok && budget.value.faulty.length > 0
 }
 
 /** Whether a release read a workbook with the mistakes of 0.5: with its escapes, or with a fee as a bare number. */

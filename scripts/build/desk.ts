@@ -23,6 +23,8 @@ export async function buildDesk(): Promise<readonly string[]> {
     loader: { '.svg': 'copy' },
     bundle: true,
     minify: true,
+    // The trial page has the texts of all languages, which escapes would make twice as large.
+    charset: 'utf8',
     format: 'esm',
     platform: 'browser',
     target: ['es2022', 'safari16.4', 'chrome110'],

@@ -168,8 +168,10 @@ export async function buildProgram(): Promise<readonly string[]> {
  * files keep their escapes: V8 stores a source with one such character in two bytes for each character.
  */
 async function unescapeTranslations({ outputs }: Metafile): Promise<void> {
-  for (const [name, { entryPoint }] of Object.entries(outputs)) {
-    if (!/\bcompiled\/.*\/(ar|ja|ru)\.ts$/.test(entryPoint ?? '')) continue
+  for (const [name, { inputs }] of Object.entries(outputs)) {
+    const sources = Object.keys(inputs)
+    if (sources.length === 0 || !sources.every((path) => /\bcompiled\/.*\/(ar|ja|ru)\.ts$/.test(path)))
+      continue
 
     const path = join(ROOT, name)
     const { code } = await transform(await readFile(path, 'utf8'), { charset: 'utf8' })

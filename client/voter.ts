@@ -12,10 +12,9 @@ import {
 import { checkedExchangesAmong, exchangeIn } from '../core/election/internal.ts'
 import {
   type ElectionRecord,
+  firstUuidOf,
   hasEnded,
   isPollId,
-  isSeriesId,
-  memberUuid,
   networkIdOf,
   parseGenesis,
   provisionsOf,
@@ -180,8 +179,7 @@ export function voterOf(session: Session): Voter {
     currentElections: async (newest) =>
       listed(await (await loadLists()).listCurrentElections(reader(), newest)),
     election: async (uuid) => {
-      const first = isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid
-      const bare = await lookUpElection(reader(), first)
+      const bare = await lookUpElection(reader(), firstUuidOf(uuid))
       // The votes of an exchange mean nothing. A device finds its credential on the election's roll.
       const read = exchangeIn(bare.record.draft.questions) ? bare : await withVotes(reader(), bare)
       last.known = read
@@ -272,8 +270,8 @@ export function voterOf(session: Session): Voter {
         ...(sum && (await loadProjectFields(members.map(({ read }) => read.record)))),
       })
     },
-    prepareLogIn: async ({ election, earlierEntry }) =>
-      (await withSecrets(loadLogIns())).prepareLogIn(reader(), election, earlierEntry),
+    prepareLogIn: async ({ election, earlierEntry, paper }) =>
+      (await withSecrets(loadLogIns())).prepareLogIn(reader(), election, earlierEntry, paper),
     readDesk: async (address) => (await loadLogIns()).readDesk(address, network, fetchDesk),
     logInAddress,
     takeToken: async (logIn) => (await loadLogIns()).fetchToken(logIn, fetchDesk),

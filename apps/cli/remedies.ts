@@ -217,6 +217,7 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'add-voters': 'Add --voters FILE',
   'add-lists': 'Add --voters FILE --register FILE',
   'compare-original': 'To find out, add --voters FILE --register FILE --old-register FILE',
+  'retract-roll': ({ id }) => shell`To do so: psephos change retract ${id} roll ${SIGNER}`,
   'omit-register': 'Leave out --register and --missing',
   'omit-old-register': 'Leave out --old-register',
   'publish-roll': ({ id, file }) =>

@@ -1,7 +1,7 @@
 /** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
 import { present, type Result } from '../../core/base/index.ts'
-import type { PaperSeries } from '../../core/election/rules/index.ts'
+import { choicesIn, type PaperSeries } from '../../core/election/rules/index.ts'
 import { keepHeapSmall } from '../../node/system/index.ts'
 import {
   count,
@@ -214,7 +214,11 @@ export async function confirmAllotment(
 ): Promise<void> {
   for (const doubt of allot(series, list).doubts) warn(prompter, doubt)
   const indexes = requireAllotment(series, list)
-  const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), indexes[i]!.length])
+  const rows = series.papers.map((name, i) => [
+    name,
+    audienceText(audienceOf(series, i)),
+    choicesIn(series).includes(i) ? '' : indexes[i]!.length,
+  ])
   const facts = table([['ballot paper', 'for', 'voters'], ...rows]).split('\n')
   await requireYes(
     prompter,

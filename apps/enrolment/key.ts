@@ -14,7 +14,7 @@ import {
   SIGNATURE_BYTES,
   sign,
 } from '../../core/crypto/index.ts'
-import { provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
+import { companionOf, firstUuidOf, provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
 import { hexSchema, readKeyFile } from '../../node/home/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
 import { OfficeError, say, textOf, usageError, writeNewFile } from '../office/base/index.ts'
@@ -41,7 +41,7 @@ export async function createEnrolmentKey(
   { out, wanted }: { readonly out: string; readonly wanted: number | undefined },
   { client, trust, key: signingKey, genesis }: SigningSession,
 ): Promise<{ readonly registrar: string; readonly until: number; readonly electionName: string }> {
-  const { record } = await client.election(election)
+  const { record } = await client.election(firstUuidOf(election))
   if (provisionsOf(record).returnCodes)
     throw new OfficeError('only-letters', textOf(say.returnCodes.onlyLetters))
   if (provisionsOf(record).maker)
@@ -79,7 +79,7 @@ export async function createEnrolmentKey(
   await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
 
   const name = nameOf(genesis, 'registrar', signingKey.publicKey)
-  return { registrar: name, until, electionName: draft.name }
+  return { registrar: name, until, electionName: companionOf(record).series?.name ?? draft.name }
 }
 
 interface KeyScope {

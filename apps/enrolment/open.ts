@@ -18,7 +18,7 @@ import { readEnrolmentKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
 import { importClientKey } from './log-in/authentication.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'
-import { type ElectionFacts, loadFacts, readFacts, saveFacts } from './serving/facts.ts'
+import { type ElectionFacts, fetchEnrolled, loadFacts, readFacts, saveFacts } from './serving/facts.ts'
 import type { EnrolmentSettings } from './settings.ts'
 import { type EnrolmentOptions, type RunningEnrolmentServer, startEnrolmentServer } from './start.ts'
 
@@ -129,7 +129,9 @@ export async function openEnrolmentServer(
   const withNetwork = <T>(use: (client: Client) => Promise<T>): Promise<T> =>
     withNodes(settings, files, reporter, use)
   const ask = (): Promise<boolean> =>
-    withNetwork(async (client) => hasEndedWithoutResult((await client.election(settings.election)).record))
+    withNetwork(async (client) =>
+      (await fetchEnrolled(client, settings.election)).every(hasEndedWithoutResult),
+    )
 
   return startEnrolmentServer(options, {
     cancellation: { ask },

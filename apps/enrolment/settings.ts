@@ -43,7 +43,7 @@ export const ENROLMENT_SETTINGS = z.strictObject({
   election: TEXT.refine(
     isUuid,
     "expected the id (UUID) of an election, as 'psephos election draft' prints it",
-  ).describe('The uuid of the election.'),
+  ).describe('The uuid of the election, or the id of several ballot papers.'),
   genesis: TEXT.describe('The genesis file of the network.'),
   peers: z
     .array(TEXT)

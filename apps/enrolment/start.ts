@@ -42,6 +42,7 @@ export interface EnrolmentOptions {
    * the election's credentials.
    */
   readonly exchanges?: readonly string[]
+  readonly series?: EnrolmentTerms['series']
   readonly voters: VoterList
   readonly key: EnrolmentSigner
   /** The secret that the identity provider shares with this enrolment server. */

@@ -113,7 +113,10 @@ export interface LogInVoter {
    */
   prepareLogIn(
     voter: {
+      /** The election, or the id of several ballot papers. One credential is then valid for all of the voter's. */
       readonly election: string
+      /** The name of the chosen ballot paper. Required if the series lets voters choose one. */
+      readonly paper?: string | undefined
       /**
        * The `entry` from this device's previous attempt. If the exchanges split voters into groups, the new
        * entry stays in the same groups as the previous one. If each attempt picked new groups, an enrolment

@@ -4,7 +4,7 @@
  */
 import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
-import { registrarsOf } from '../../core/ledger/index.ts'
+import { firstUuidOf, registrarsOf } from '../../core/ledger/index.ts'
 import type { Fetch } from '../../network/index.ts'
 import type { HandedIn, LoggedIn } from '../api/enrolment.ts'
 import { PsephosError } from '../error.ts'
@@ -28,7 +28,7 @@ export async function handIn(
   if (uuid === undefined)
     throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 
-  const { record } = await electionWithoutVotes(reader, uuid)
+  const { record } = await electionWithoutVotes(reader, firstUuidOf(uuid))
   reader.signal?.throwIfAborted()
   return handInAt(
     desks,

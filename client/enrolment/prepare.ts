@@ -10,7 +10,7 @@
  * decrypt the credential.
  */
 
-import { assert, bigEndian, fromHex, tabulate, toHex, unique } from '../../core/base/index.ts'
+import { assert, bigEndian, fromHex, itemsAt, tabulate, toHex, unique } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import {
   type AnyElection,
@@ -25,10 +25,12 @@ import {
   SALT_BYTES,
 } from '../../core/election/index.ts'
 import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/internal.ts'
+import { choicesIn } from '../../core/election/rules/index.ts'
+import { companionOf, enrolledUuids, firstUuidOf, isSeriesId } from '../../core/ledger/index.ts'
 import type { PreparedLogIn } from '../api/enrolment.ts'
 import type { HandedTicket } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
-import type { ChainReader } from '../queries/certified-reads.ts'
+import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
 
 /** A ticket that has no proof yet, together with the ticket's private code. */
@@ -45,18 +47,24 @@ export async function prepareLogIn(
   reader: ChainReader & { readonly random: Random },
   uuid: string,
   earlierEntry = '',
+  paper?: string,
 ): Promise<PreparedLogIn> {
   const { random, trust } = reader
-  const exchanges = await openExchanges(reader, uuid)
+  const uuids = await fetchTicketUuids(reader, uuid, paper)
+  const exchanges = isSeriesId(uuid) ? [] : await openExchanges(reader, uuid)
 
   const credential = createCredential(random)
-  const point = publicCredential(credentialSecret(uuid, credential))
+  const pointIn = (election: string): Uint8Array => publicCredential(credentialSecret(election, credential))
+  const point = pointIn(uuid)
   const hidesWhoVotes = exchanges.length > 0
   const drawn: readonly DrawnTicket[] = hidesWhoVotes
     ? chooseExchanges(exchanges, earlierEntry, random).map((exchange) =>
         createExchangeTicket(exchange, point, random),
       )
-    : [{ code: credential, ticket: { election: uuid, credential: toHex(point) } }]
+    : uuids.map((election) => ({
+        code: credential,
+        ticket: { election, credential: toHex(pointIn(election)) },
+      }))
 
   const salt = random(SALT_BYTES)
   const nonce = logInNonce(
@@ -74,6 +82,29 @@ export async function prepareLogIn(
 
   const entry = { network: toHex(trust.networkId), tickets: proven, salt: toHex(salt) }
   return { credential, nonce, entry: JSON.stringify(entry), hidesWhoVotes }
+}
+
+/** Returns the ids for which the credential itself is a ticket. Fails unless `paper` is one of the choices, if any. */
+async function fetchTicketUuids(reader: ChainReader, id: string, paper?: string): Promise<readonly string[]> {
+  const first = isSeriesId(id) ? (await electionWithoutVotes(reader, firstUuidOf(id))).record : undefined
+  const series = first && companionOf(first).series
+  if (series?.kind === 'meeting')
+    throw new PsephosError('not-enrolling', `${id} is a meeting, which needs voting codes`)
+  if (first?.roll !== undefined)
+    throw new PsephosError(
+      'not-enrolling',
+      `the rolls of the ballot papers ${id} are complete, so enrolment is over`,
+    )
+
+  const names = itemsAt(series?.papers ?? [], choicesIn(series))
+  if (paper === undefined ? names.length > 0 : !names.includes(paper))
+    throw new PsephosError(
+      'answers-invalid',
+      names.length === 0
+        ? `voters of ${id} choose no ballot paper`
+        : `choose one of these ballot papers: ${names.map((name) => JSON.stringify(name)).join(', ')}`,
+    )
+  return series ? enrolledUuids(id, series, series.papers.indexOf(paper ?? '')) : [id]
 }
 
 /**

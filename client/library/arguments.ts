@@ -134,7 +134,7 @@ export const VOTER: Methods<Voter> = {
   poll: BY_TEXT,
   custody: BY_TEXT,
   verify: [TEXT],
-  prepareLogIn: [{ election: TEXT, earlierEntry: [TEXT], ...SIGNAL }],
+  prepareLogIn: [{ election: TEXT, earlierEntry: [TEXT], paper: [TEXT], ...SIGNAL }],
   readDesk: BY_TEXT,
   logInAddress: [TEXT, TEXT, TEXT],
   takeToken: [{ desk: TEXT, reference: TEXT, ...SIGNAL }],

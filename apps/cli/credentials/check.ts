@@ -8,8 +8,8 @@ import { type Client, invalidText } from '../../../client/index.ts'
 import { fromHex, mapAsync, shell } from '../../../core/base/index.ts'
 import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
 import { eligibleOf, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
-import { localTime, OfficeError } from '../../office/base/index.ts'
-import type { ConnectionOptions } from '../../office/network/index.ts'
+import { localTime, OfficeError, oneLine } from '../../office/base/index.ts'
+import { type ConnectionOptions, mayNamePapers } from '../../office/network/index.ts'
 import { withVoterNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
@@ -31,6 +31,8 @@ export async function runCheck(
   const point = publicCredential(credentialSecret(uuid, credential.value))
 
   await withVoterNetwork(options, context, async ({ client }) => {
+    if (mayNamePapers(uuid))
+      return checkPapers(client, { series: uuid, credential: credential.value }, complaint, context)
     const { record } = await client.election(uuid)
     if (hasEndedWithoutResult(record)) throw abandonedError(`election ${uuid}`, record.reason)
     if (record.roll === undefined) throw await explainMissingRoll(client, uuid, enrolled, complaint)
@@ -53,6 +55,28 @@ export async function runCheck(
     )
     context.end({ election: uuid, weight, height })
   })
+}
+
+async function checkPapers(
+  client: Client,
+  letter: Parameters<Client['papers']>[0],
+  complaint: string,
+  context: CommandContext,
+): Promise<void> {
+  const { papers, unready, whyInvalid } = await client.papers(letter)
+  if (whyInvalid) throw new OfficeError('code-invalid', invalidText(whyInvalid))
+  const own = papers.filter(({ status }) => status.isOnRoll).map(({ election }) => election)
+  if (own.length === 0)
+    throw unready > 0
+      ? new OfficeError('roll-missing', 'some ballot papers have no accepted roll yet; try again later')
+      : new OfficeError(
+          'unknown-credential',
+          `this credential is on the roll of no ballot paper. ${complaint}`,
+        )
+
+  if (unready > 0) context.warn('some ballot papers have no roll yet, and may be yours')
+  context.say(`This credential is on the rolls of: ${own.map(({ name }) => oneLine(name)).join(', ')}.`)
+  context.end({ election: letter.series, papers: own.map(({ uuid }) => uuid) })
 }
 
 /** Returns the error for a credential that is void because its election or exchange was abandoned. */

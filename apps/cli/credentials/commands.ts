@@ -262,12 +262,16 @@ function defineEnrolment(credentials: Command): void {
       'make your own credential as a voter, and get it onto the roll: by a log-in, or by hand',
     )
     .network()
-    .requiredOption('--election <uuid>', 'the election it is for')
+    .requiredOption(
+      '--election <uuid>',
+      'the election it is for, or with --log-in the id of several ballot papers',
+    )
     .requiredOption('--out <file>', 'the file for your private credential: keep it, because you vote with it')
     .option(
       '--log-in <server...>',
       'the addresses of all enrolment servers; you log in at the first one that answers',
     )
+    .option('--paper <name>', 'the ballot paper that you choose, if voters choose one')
     .option('--open', 'show the page for logging in in your browser')
     .number('--port <port>', 'the port of this machine to which the log-in returns (default: any)', {
       max: 65_535,

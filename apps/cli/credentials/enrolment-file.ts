@@ -21,6 +21,8 @@ const KEY = z.object({
 const SHAPE = z.object({
   psephos: z.literal('enrolment'),
   election: z.string(),
+  /** The name of the chosen ballot paper. */
+  paper: z.string().optional(),
   /** Whether an exchange prevents registrars from seeing who votes. */
   hidesWhoVotes: z.boolean(),
   nonce: z.string(),

@@ -17,6 +17,7 @@ import {
   registrarsIn,
 } from '../../../client/index.ts'
 import { reasonOf, toHex } from '../../../core/base/index.ts'
+import { companionOf, firstUuidOf } from '../../../core/ledger/index.ts'
 import { printCustody } from '../../office/acts/index.ts'
 import {
   count,
@@ -60,6 +61,7 @@ export interface LogInCommandOptions extends ConnectionOptions {
   /** Addresses of enrolment servers. The voter logs in at the first one that answers. */
   readonly logIn: readonly string[]
   readonly out: string
+  readonly paper?: string
   readonly port?: number
   readonly open?: boolean
 }
@@ -78,6 +80,10 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
   if (earlier === undefined) await requireFree(out)
   else if (earlier.election !== uuid)
     throw usageError(`${out} is your credential for election ${earlier.election}; give another --out`)
+  else if (earlier.paper !== (options.paper ?? earlier.paper))
+    throw usageError(
+      `${out} is your credential for another choice; to change it, log in again with another --out`,
+    )
   if (earlier !== undefined && earlier.receipts.length > 0 && earlier.failedAt === undefined)
     return printHandedIn(out, earlier, context)
 
@@ -91,7 +97,7 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
     if (resumed !== undefined)
       context.show(`${out} has your credential already, so this log-in goes on with it`)
 
-    await printCustody(client, uuid, context)
+    await printCustody(client, firstUuidOf(uuid), context)
     const { handedIn, isSure } = await enrolAtServer(client, file, server, options, context)
 
     const { receipts, refusals, hasMajority } = handedIn
@@ -149,17 +155,18 @@ function requireOpen({ opensAt, closesAt, contact, time: now = Date.now() }: Des
 /** Makes the credential and writes it to its file. Then writes the enrolment file with the entry to send. */
 async function prepareEntry(
   client: Client,
-  { election, out }: LogInCommandOptions,
+  { election, out, paper }: LogInCommandOptions,
   { address, notice: { registrar, contact, closesAt } }: ChosenServer,
   { progress }: CommandContext,
 ): Promise<EnrolmentFile> {
   progress('reading the election, and making your credential on this machine')
-  const prepared = await client.prepareLogIn(election, await loadEarlierEntry(out, election))
+  const prepared = await client.prepareLogIn(election, await loadEarlierEntry(out, election), paper)
   await writeNewFile(out, `${prepared.credential}\n`, 0o600)
 
   const { nonce, hidesWhoVotes } = prepared
   const file: EnrolmentFile = {
     election,
+    paper,
     hidesWhoVotes,
     nonce,
     entry: JSON.parse(prepared.entry) as EnrolmentFile['entry'],
@@ -264,7 +271,12 @@ async function printNextSteps(
   out: string,
   context: CommandContext,
 ): Promise<void> {
-  const { draft } = (await client.election(election)).record
+  const { record } = await client.election(firstUuidOf(election))
+  const draft = {
+    ...record.draft,
+    uuid: election,
+    name: companionOf(record).series?.name ?? record.draft.name,
+  }
   const servers = registrarsIn(receipts)
   if (2 * servers <= draft.registrars.length)
     context.warn(

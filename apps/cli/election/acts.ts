@@ -2,6 +2,7 @@
 
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { allTrustees, companionOf, provisionsOf } from '../../../core/ledger/index.ts'
+import { hasLetters } from '../../office/acts/index.ts'
 import { briefTime, localTime, machineTimeZone, oneLine, table } from '../../office/base/index.ts'
 import { codesFolder, draftedTable, listedExchanges } from '../../office/register/index.ts'
 import type { CommandContext } from '../context.ts'
@@ -21,7 +22,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const { plan, election, weights } = drafted
   const { papers, poll } = plan
   const { voters = 'voters.csv' } = options
-  if (papers !== undefined) return reportDraftedPapers(papers, voters, context)
+  if (papers !== undefined) return reportDraftedPapers(papers, hasLetters(plan) && voters, context)
 
   const { record, height } = election
   const draft = plan.content.drafts[0]!

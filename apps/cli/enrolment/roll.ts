@@ -5,6 +5,7 @@ import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.t
 import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
+import { table } from '../../office/base/index.ts'
 import { publishCommand } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, type OutputPassage } from '../layout/layout.ts'
@@ -39,19 +40,37 @@ export async function runRoll(
       `Enrolment servers: ${listText(registrars)}.`,
     byLetter !== 0 && `${context.count(byLetter, 'other has', 'others have')} a letter.`,
     ...faults.map((fault) => `! ${faultText(fault)}`),
-    ...rollsText(made, context),
+    ...(made.papers ? papersText(made, made.papers, context) : rollsText(made, context)),
     missing !== undefined && missingText(missing, made, context),
-    atTerminal(...publishingText(made, context)),
+    made.papers
+      ? shell`  psephos roll publish ${made.election} ${made.papers.registers} --voters ${options.voters!} --missing omit ${context.given.registrar}`
+      : atTerminal(...publishingText(made, context)),
   )
   context.end(made)
 }
 
-function missingText(missing: string, { election, isExchange }: MadeRolls, context: CommandContext): string {
+function papersText(
+  { rolls }: MadeRolls,
+  { names, registers }: NonNullable<MadeRolls['papers']>,
+  { stress }: CommandContext,
+): readonly OutputPassage[] {
+  return [
+    table([['ballot paper', 'voters'], ...names.map((name, i) => [name, rolls[i + 1]!.voters])]),
+    `  ${registers}  ${stress('confidential')}: all rolls and registers. One registrar publishes, the others sign their own`,
+  ]
+}
+
+function missingText(
+  missing: string,
+  { election, isExchange, papers }: MadeRolls,
+  context: CommandContext,
+): string {
   const letters = isExchange
     ? shell`psephos credentials tickets show.json --voters ${missing} --out LETTERS`
     : shell`psephos credentials generate --voters ${missing} --election ${election} --spares 0 --out LETTERS`
   const file = `  ${missing}  ${context.stress('confidential')}: who is on no roll. `
-  return context.isForPerson
+  if (papers?.hasChoice) return file
+  return context.isForPerson || papers
     ? `${file}If they get letters, make those from this file before you publish ` +
         `(credentials ${isExchange ? 'tickets' : 'generate'}), and repeat this command with --letters.`
     : `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:` +

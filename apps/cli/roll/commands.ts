@@ -22,7 +22,7 @@ function addComparingOptions(command: Command): Command {
     .option(...OTHER_REGISTERS)
     .choice(
       '--missing <what>',
-      'with --register: accept a roll that leaves out voters who did not enrol, and name them',
+      'with --register or registers.zip: accept a roll that leaves out voters who did not enrol, and name them',
       ['omit'],
     )
 }

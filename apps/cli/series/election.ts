@@ -8,15 +8,25 @@ import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 
+/** `voters` is the list from which the codes are made, or false if voters log in. */
 export async function reportDraftedPapers(
   { id, drafts }: PlannedPapers,
-  voters: string,
+  voters: string | false,
   context: CommandContext,
 ): Promise<void> {
   const { opensAt, closesAt } = drafts[0]!
   const { folder } = await codesFolder(id)
   const save = shell`psephos election show ${id} --json ${context.given.network} > papers.json`
-  const generate = shell`psephos credentials generate --voters ${voters} --election ${id} --draft papers.json --out ${folder}`
+  const generate = shell`psephos credentials generate --voters ${voters || ''} --election ${id} --draft papers.json --out ${folder}`
+  const making = [
+    'Their trustees make the keys by themselves. Before they open, a registrar makes the codes:',
+    inPipe(`  ${save}`, `  ${generate}`),
+    atTerminal(`  ${save} && ${generate}`),
+  ]
+  const enrolling = [
+    'Their trustees make the keys by themselves. Each registrar sets up one enrolment server for all papers:',
+    shell`  psephos enrolment key ${id} --out desk.key ${context.given.registrar}`,
+  ]
 
   context.say(
     `The ballot papers ${id} are drafted.`,
@@ -24,9 +34,7 @@ export async function reportDraftedPapers(
     '',
     table([['uuid', 'ballot paper'], ...drafts.map(({ uuid, name }) => [uuid, name])]),
     '',
-    'Their trustees make the keys by themselves. Before they open, a registrar makes the codes:',
-    inPipe(`  ${save}`, `  ${generate}`),
-    atTerminal(`  ${save} && ${generate}`),
+    ...(voters === false ? enrolling : making),
     ...printerAdvice(drafts[0]!, context),
   )
   const papers = drafts.map(({ uuid, name }) => ({ election: uuid, name }))

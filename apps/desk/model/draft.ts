@@ -8,6 +8,7 @@ import { dependsOnEligible } from '../../../client/rules/index.ts'
 import { countWhere, unique, without } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
+  CHOOSERS,
   isPlainLine,
   MAX_LABEL_LENGTH,
   MAX_SERIES,
@@ -85,7 +86,7 @@ function checkOptions(draft: DraftContent, root: DraftField): void {
 
 /** Whether a draft has rules but no eligible voters, although its roll will only have those who log in. */
 export function lacksEligible(draft: DraftContent): boolean {
-  // Several ballot papers always need letters, and are refused for that reason.
+  // Each ballot paper gets its own eligible voters when the draft is published.
   if (draft.paperHeads !== undefined) return false
   const { rules } = finishedQuestions(draft)
   return accessOf(draft) !== 'letters' && rules !== undefined && rules.eligible === undefined
@@ -137,7 +138,10 @@ function checkPapers(draft: DraftContent, root: DraftField): void {
 
   if (starts.length < 2 || starts.length > MAX_SERIES)
     root.at('paperHeads', 0).note('papers-count', { max: MAX_SERIES })
-  if (accessOf(draft) !== 'letters') root.at('exchange').note('papers-need-letters')
+  if (accessOf(draft) === 'hidden') root.at('exchange').note('papers-no-exchange')
+  const choices = countWhere(starts, (i) => draft.paperHeads![i]!.column === CHOOSERS.column)
+  if (choices === 1 || (choices > 0 && (accessOf(draft) === 'letters' || paperSetting(draft))))
+    root.at('exchange').note('papers-choice')
 }
 
 function checkReturnCodes(

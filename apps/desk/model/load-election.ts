@@ -6,6 +6,7 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type CodedError, intersect, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
+import { choicesIn } from '../../../core/election/rules/index.ts'
 import { administratorOf, companionOf, hasResult, type WithCompanion } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { vacanciesOf } from '../../office/acts/index.ts'
@@ -86,7 +87,7 @@ export async function loadElection(
     hasDraft,
     isDraftComplete: hasDraft && draftProblems(draft, now).length === 0,
     isForGroups: draft.electorates !== undefined,
-    logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
+    logsIn: accessOf(draft) !== 'letters' || counted !== undefined || choicesIn(papers?.series).length > 0,
     exchangesWithVoters: counted && exchangesWithVoters(counted),
     opensAt: valueIn(opening),
     isRecounted: await isRecounted(desk.folder, members),

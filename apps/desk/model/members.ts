@@ -210,15 +210,16 @@ const ROLL_SETS = fileSchema({
 
 const rollSetsFile = electionFile('rolls.json', ROLL_SETS)
 
-/** Records which rolls belong together. Throws if the roll of all voters already belongs to other rolls. */
+/** Records which rolls belong together. Unless it `replaces`, throws if the roll of all voters has other rolls. */
 export async function noteRolls(
   folder: ElectionFolder,
   wholeHash: Uint8Array,
   papers: ReadonlyMap<string, Uint8Array>,
+  replaces = false,
 ): Promise<void> {
   const hashes = [...papers].map(([uuid, hash]) => [uuid, toHex(hash)] as const)
   await rollSetsFile(folder).change((before) => {
-    const set = before.sets[toHex(wholeHash)] ?? Object.fromEntries(hashes)
+    const set = (replaces ? undefined : before.sets[toHex(wholeHash)]) ?? Object.fromEntries(hashes)
     if (hashes.some(([uuid, hash]) => set[uuid] !== hash))
       throw new OfficeError(
         'register-unfit',

@@ -4,7 +4,8 @@
  */
 
 import { asResult } from '../../../client/index.ts'
-import { toHex, utf8 } from '../../../core/base/index.ts'
+import { itemsAt, toHex, utf8 } from '../../../core/base/index.ts'
+import { CHOOSERS } from '../../../core/election/rules/index.ts'
 import {
   type ApprovedPlan,
   type PublicationPlan,
@@ -18,10 +19,12 @@ import {
   findFinerScale,
   hasUnequalWeights,
   readStructured,
+  type VoterList,
   wholeIn,
 } from '../../office/importing/index.ts'
 import type { SigningSession } from '../../office/network/index.ts'
-import { accessOf, type DraftContent, papersFile } from '../store/draft.ts'
+import { allot } from '../../office/register/index.ts'
+import { accessOf, type DraftContent, finishedQuestions, paperStarts, papersFile } from '../store/draft.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'
 import type { Desk } from './desk.ts'
@@ -68,6 +71,8 @@ export async function planDraft(
   if (scale && !progress.isPublishing) draft = { ...draft, weightScale: Number(scale) }
   if (listed && lacksEligible(draft) && !progress.isPublishing)
     draft = { ...draft, eligible: eligibleOn(listed, listedScale) }
+  if (draft.paperHeads && !progress.isPublishing)
+    draft = withPaperEligible(draft, needsList ? list : undefined)
 
   // A correction has the name of the elections that it replaces, and an interrupted run has published some.
   const isNew = (draft.corrects ?? progress.replaces) === undefined && !progress.isPublishing
@@ -88,6 +93,23 @@ export async function planDraft(
   // Ids are hashes of the content as a command reads it from a file, which turns most numbers into strings.
   const json = readStructured(utf8(JSON.stringify(file)))
   return { draft, plan: json.ok ? await planPublication(json.value, context) : json }
+}
+
+/** States the eligible voters of each ballot paper that has rules. With no list, it states none. */
+function withPaperEligible(draft: DraftContent, list: VoterList | undefined): DraftContent {
+  const starts = paperStarts(draft)
+  const paperHeads = draft.paperHeads!.map(({ eligible: _, ...head }, i) => {
+    const { name, column, values } = head
+    const questions = draft.questions.slice(i, starts[starts.indexOf(i) + 1])
+    // The list does not say who will choose a paper.
+    if (!list || !starts.includes(i) || column === CHOOSERS.column) return head
+    if (finishedQuestions({ ...draft, questions }).rules === undefined) return head
+    const audiences = [column === '' ? null : { column, values }]
+    const [places = []] = allot({ kind: 'papers', name, nonce: '', papers: [name], audiences }, list).places
+    const weights = itemsAt(list.voters, places).map(({ weight }) => weight)
+    return weights.length === 0 ? head : { ...head, eligible: eligibleOn(weights, list.weightScale) }
+  })
+  return { ...draft, paperHeads }
 }
 
 /** Publishes the plan of `draft`, and waits until it is final. */

@@ -201,6 +201,8 @@ const PAPER_HEAD = z.object({
   /** The column of the list of voters that must have one of the `values`; empty if all voters get it. */
   column: z.string(),
   values: STRINGS.readonly(),
+  /** If voters log in: the people who can get the paper. Set from the list when the draft is published. */
+  eligible: z.unknown().optional(),
 })
 export type PaperHead = z.infer<typeof PAPER_HEAD>
 
@@ -343,11 +345,12 @@ export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'pape
 export function papersFile({ uuid, questions, paperHeads = [], ...common }: DraftContent): object {
   const starts = paperStarts({ paperHeads })
   const papers = starts.map((start, i) => {
-    const { name, column, values } = paperHeads[start]!
+    const { name, column, values, eligible } = paperHeads[start]!
     return {
       name,
       ...(column !== '' && { for: { [column]: values } }),
       questions: questions.slice(start, starts[i + 1]),
+      ...(eligible !== undefined && { eligible }),
     }
   })
   return { ...common, nonce: uuid, papers }

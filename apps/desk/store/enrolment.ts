@@ -134,12 +134,8 @@ export function exchangesWithVoters({
 }
 
 /** Returns the path of a roll to sign. */
-export function rollPath(
-  folder: ElectionFolder,
-  { lists, isExchange }: CountedEvidence,
-  { election }: MadeRoll,
-): string {
-  return join(evidenceFolder(folder), lists, isExchange ? election : '', 'roll.json')
+export function rollPath(folder: ElectionFolder, { lists }: CountedEvidence, { election }: MadeRoll): string {
+  return join(evidenceFolder(folder), lists, election === folder.uuid ? '' : election, 'roll.json')
 }
 
 /** Returns the path of a roll's register, which names the person behind each entry. */

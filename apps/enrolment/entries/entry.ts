@@ -11,6 +11,7 @@ import {
   equalBytes,
   fromHex,
   ok,
+  present,
   type Result,
   refuse,
 } from '../../../core/base/index.ts'
@@ -22,6 +23,8 @@ import {
   verifyEnrolment,
 } from '../../../core/election/index.ts'
 import { groupOf, listBallotFaults, parseAnyBallot } from '../../../core/election/internal.ts'
+import { choicesIn } from '../../../core/election/rules/index.ts'
+import { enrolledUuids } from '../../../core/ledger/index.ts'
 import { TOKEN_LENGTH_MAX } from '../limits.ts'
 import { type ProviderKeys, unverifiedClaims, verifyToken } from '../log-in/token.ts'
 import type { IdentityClaims, IndexedVoter, VoterIndex } from './people.ts'
@@ -40,7 +43,12 @@ export interface IdentifiedEntry {
   readonly issuedAt: number
   /** The client id of the enrolment server through which the person logged in. */
   readonly client: string
+  /** The number of the ballot paper that the voter has chosen, if the series lets voters choose. */
+  readonly choice?: number
 }
+
+/** Whether a person gets the ballot paper with this uuid by the list of voters. */
+export type PaperRule = (person: IndexedVoter, uuid: string) => boolean
 
 const CREDENTIAL_BYTES = 32
 const PROOF_BYTES = 64
@@ -93,8 +101,17 @@ export class EntryCheck {
   readonly people: VoterIndex
   readonly #keys: ProviderKeys
   readonly #exchanges: ReadonlyMap<string, KnownExchange>
+  readonly #gets: PaperRule
+  /** Maps the joined ids of each valid list of a series' tickets to the choice that it makes. */
+  readonly #forms = new Map<string, number | undefined>()
 
-  constructor(terms: EnrolmentTerms, people: VoterIndex, keys: ProviderKeys) {
+  /** A server gives no `gets`. It keeps the tickets of all papers, so that a corrected ward needs no new log-in. */
+  constructor(terms: EnrolmentTerms, people: VoterIndex, keys: ProviderKeys, gets: PaperRule = () => true) {
+    const { election, series } = terms
+    const choices = choicesIn(series)
+    for (const choice of choices.length > 0 ? choices : [undefined])
+      if (series) this.#forms.set(JSON.stringify(enrolledUuids(election, series, choice)), choice)
+    this.#gets = gets
     this.terms = terms
     this.people = people
     this.#keys = keys
@@ -104,11 +121,20 @@ export class EntryCheck {
   /** Verifies the log-in of an entry, and finds the person. */
   async identify(entry: Entry): Promise<Result<IdentifiedEntry, EntryRejection>> {
     const { terms } = this
-    const isKnown = entry.tickets.every(({ election }) =>
-      this.#exchanges.size === 0 ? election === terms.election : this.#exchanges.has(election),
-    )
+    const uuids = entry.tickets.map(({ election }) => election)
+    const isKnown = terms.series
+      ? uuids[0] === terms.election
+      : uuids.every((uuid) =>
+          this.#exchanges.size === 0 ? uuid === terms.election : this.#exchanges.has(uuid),
+        )
     if (entry.network !== terms.network || !isKnown)
       return refuse('other-election', 'the entry is for another network, election or exchange')
+    const form = JSON.stringify(uuids)
+    if (terms.series && !this.#forms.has(form))
+      return refuse(
+        'ticket-invalid',
+        'an entry has one ticket for each ballot paper, and only one for a chosen paper',
+      )
 
     const tickets = entry.tickets.map(({ election, credential }) => ({
       election,
@@ -124,12 +150,20 @@ export class EntryCheck {
 
     const person = findPerson(this.people, claims)
     if (!person.ok) return person
-    return ok({ entry, nonce, person: person.value, at, issuedAt, client })
+    return ok({
+      entry,
+      nonce,
+      person: person.value,
+      at,
+      issuedAt,
+      client,
+      ...present({ choice: this.#forms.get(form) }),
+    })
   }
 
   /**
    * Verifies and returns the tickets that go on a roll for this person. If the election has no exchange, that
-   * is the one ticket for the election itself. Otherwise it is one ticket for the exchange that matches the
+   * is the one ticket for the election itself, or those of the person's ballot papers. Otherwise it is one ticket for the exchange that matches the
    * person's weight, and one ticket for the reserve exchange.
    *
    * A ticket for an exchange may lack a valid proof: older devices made no proofs, an enrolment server can
@@ -140,12 +174,16 @@ export class EntryCheck {
   tickets({ entry, nonce, person }: IdentifiedEntry): Result<readonly HandedTicket[], EntryRejection> {
     const matching = entry.tickets.flatMap((ticket) => {
       const exchange = this.#exchanges.get(ticket.election)
-      return exchange === undefined || exchange.weight === person.weight ? [{ ticket, exchange }] : []
+      const isMatch = exchange ? exchange.weight === person.weight : this.#gets(person, ticket.election)
+      return isMatch ? [{ ticket, exchange }] : []
     })
 
     if (matching.length === 0)
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
-    if (countDistinct(matching, ({ exchange }) => exchange?.isReserve) < matching.length)
+    if (
+      !this.terms.series &&
+      countDistinct(matching, ({ exchange }) => exchange?.isReserve) < matching.length
+    )
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
     // The first ticket and the reserve ticket must belong to the same group of voters. Otherwise the person
     // would get two credentials if one group's first exchange and another group's reserve exchange took

@@ -150,8 +150,8 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const facts = await loadFacts(data, election)
 
   if (facts === undefined) throw noEntriesError(data)
-  const { electionName, exchanges } = facts
-  const terms = buildTerms(settings, { network, exchanges })
+  const { electionName, exchanges, series } = facts
+  const terms = buildTerms(settings, { network, exchanges, series })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
   const names = Object.fromEntries(facts.registrars)
 

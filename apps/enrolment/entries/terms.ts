@@ -3,14 +3,17 @@
  * registrars that have the same terms accept the same entries.
  */
 
+import * as z from 'zod'
 import type { CertifiedExchange } from '../../../client/index.ts'
-import { assert, sortByText } from '../../../core/base/index.ts'
+import { assert, present, sortByText } from '../../../core/base/index.ts'
+import { checkedJson } from '../../../core/base/json/index.ts'
 import {
   type AnyElection,
   type ExchangeTerms,
   exchangeIn,
   parseAnyElection,
 } from '../../../core/election/internal.ts'
+import { type PaperSeries, requireSeries } from '../../../core/election/rules/index.ts'
 import { hasEndedWithoutResult, preparedElection } from '../../../core/ledger/index.ts'
 import type { TokenRule } from '../log-in/token.ts'
 import type { EnrolmentSettings } from '../settings.ts'
@@ -32,7 +35,17 @@ export interface EnrolmentTerms extends TokenRule {
    * the election's credentials.
    */
   readonly exchanges: readonly string[]
+  /** Set if `election` is the id of several ballot papers. There are then no exchanges. */
+  readonly series?: PaperSeries
 }
+
+/** Reads a series of ballot papers in a file. */
+export const SERIES: z.ZodType<PaperSeries> = z.unknown().transform((json, context) => {
+  const read = checkedJson('malformed', () => requireSeries(json))
+  if (read.ok && read.value.kind === 'papers') return read.value
+  context.addIssue('no series of ballot papers')
+  return z.NEVER
+})
 
 /** An exchange with the key that is needed to verify its ballots. */
 export interface KnownExchange extends ExchangeTerms {
@@ -102,6 +115,7 @@ export function encodeTerms(terms: EnrolmentTerms): string {
     backdatesTokens: terms.backdatesTokens === true,
     acceptsSessions: terms.acceptsSessions === true,
     signedUserinfo: terms.signedUserinfo === true,
+    series: terms.series ?? null,
   })
 }
 
@@ -111,7 +125,12 @@ export function buildTerms(
   {
     network,
     exchanges = [],
-  }: { readonly network: string; readonly exchanges?: readonly string[] | undefined },
+    series,
+  }: {
+    readonly network: string
+    readonly exchanges?: readonly string[] | undefined
+    readonly series?: PaperSeries | undefined
+  },
 ): EnrolmentTerms {
   const { issuer, clientId, acr } = provider
   return {
@@ -122,6 +141,7 @@ export function buildTerms(
     acr,
     person,
     exchanges,
+    ...present({ series }),
     ...(provider.assignsAddresses && { assignsAddresses: true }),
     ...(provider.kind === 'entra' && { backdatesTokens: true }),
     ...(provider.acceptsSessions && { acceptsSessions: true }),

@@ -61,6 +61,7 @@ interface Held extends VerifiedEntry {
 type Conflict =
   | 'log-in-used'
   | 'entries-disputed'
+  | 'choice-disputed'
   | 'entries-outvoted'
   | 'entries-replaced'
   | 'entries-unusable'
@@ -78,6 +79,9 @@ const DETAILS: Readonly<Record<Conflict, string>> = {
   'entries-disputed':
     'the servers have different entries in their names, and most servers have none of them, so none ' +
     'counts. Ask them how often they logged in, and send them letters',
+  'choice-disputed':
+    'most servers do not have their choice of a ballot paper, or a server has a later one, so they are on no ' +
+    'roll. Ask them how often they logged in',
   'entries-outvoted':
     'a later entry in their names does not count, because most servers do not have it. Ask them whether ' +
     'they enrolled again',
@@ -118,7 +122,7 @@ export function resolveConflicts(entries: readonly VerifiedEntry[], servers: num
     const held = mergeByKey(personEntries, ({ nonce }) => nonce, servers)
     common.push(...held.filter(({ isCommon }) => isCommon))
 
-    const { entry, conflict } = chooseEntry(held)
+    const { entry, conflict } = settleChoice(chooseEntry(held), personEntries)
     const { name } = personEntries[0]!.person
     if (conflict !== undefined) appendTo(conflicts, conflict, name)
     if (entry === undefined) continue
@@ -255,6 +259,21 @@ function chooseEntry(held: readonly Held[]): { readonly entry?: Held; readonly c
   if (next?.at === latest.at) return { conflict: 'log-in-used' }
   const isContested = held.some((entry) => entry !== latest && entry.at >= latest.at)
   return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
+}
+
+/**
+ * Drops an entry with a chosen ballot paper, unless most servers hold it and no file has a later, different choice.
+ * Two registrars who have the honest servers' files then never count different choices of one person, even if a
+ * cheating server gives them different files: each sees both choices, and drops the earlier one.
+ */
+function settleChoice(
+  chosen: ReturnType<typeof chooseEntry>,
+  copies: readonly VerifiedEntry[],
+): ReturnType<typeof chooseEntry> {
+  const { entry } = chosen
+  if (entry?.choice === undefined) return chosen
+  const isChanged = copies.some(({ choice, at }) => choice !== entry.choice && at >= entry.at)
+  return entry.isCommon && !isChanged ? chosen : { conflict: 'choice-disputed' }
 }
 
 /** Merges the copies that have the same key. */

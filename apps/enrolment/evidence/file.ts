@@ -11,6 +11,7 @@ import * as z from 'zod'
 import { isSigned, serverKeyBytes } from '../../../client/index.ts'
 import { isObject, reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
+import { isSeriesId } from '../../../core/ledger/index.ts'
 import { hexSchema } from '../../../node/home/index.ts'
 import {
   isFailure,
@@ -22,7 +23,7 @@ import {
 } from '../../office/base/index.ts'
 import { readEntry } from '../entries/entry.ts'
 import type { EntryStore, StoredEntry } from '../entries/entry-store.ts'
-import { type EnrolmentTerms, parseExchange } from '../entries/terms.ts'
+import { type EnrolmentTerms, parseExchange, SERIES } from '../entries/terms.ts'
 import { EVIDENCE_LINE_MAX, MALFORMED_LINES_MAX } from '../limits.ts'
 import type { EnrolmentSigner } from '../serving/enrolment-server.ts'
 
@@ -36,6 +37,7 @@ const TERMS: z.ZodType<EnrolmentTerms> = z.object({
   acr: listOf(z.string()),
   person: recordOf(z.string()),
   exchanges: listOf(z.string()),
+  series: SERIES.exactOptional(),
   backdatesTokens: z.boolean().exactOptional(),
   acceptsSessions: z.boolean().exactOptional(),
   signedUserinfo: z.boolean().exactOptional(),
@@ -181,6 +183,9 @@ export function parseHead(path: string, text: string): EvidenceHead {
     throw invalidFileError(path, 'is from a server whose key no registrar has signed')
   if (terms.exchanges.some((json) => parseExchange(json) === undefined))
     throw invalidFileError(path, 'has an exchange that cannot be read')
+
+  if (terms.series !== undefined && (terms.exchanges.length > 0 || !isSeriesId(terms.election)))
+    throw invalidFileError(path, 'has ballot papers that do not fit its election')
 
   return parsed.data
 }

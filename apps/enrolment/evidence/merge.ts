@@ -14,15 +14,19 @@
  *   neither. The report can miss an old key that is enrolled under another name.
  * - Differing or damaged files, or a corrected weight, can put a person into two groups of an exchange. A
  *   command notices this only if the registrar signs each group's roll with its register.
+ * - If voters choose a ballot paper, a server can keep a voter off all rolls: with a later log-in that it obtains, or
+ *   by withholding an entry that an honest server has missed. The report names that voter.
  * - If a spreadsheet stores `00042` but shows `M00042`, the wrong account can enrol. A list in CSV prevents
  *   this.
  */
 
 import type { HandedTicket } from '../../../client/index.ts'
 import { addTo, fromHex, mapAsync, sortByText, sortDescending } from '../../../core/base/index.ts'
+import { memberUuids } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
 import type { VoterList } from '../../office/importing/index.ts'
-import { EntryCheck } from '../entries/entry.ts'
+import { requireAllotment } from '../../office/register/index.ts'
+import { EntryCheck, type PaperRule } from '../entries/entry.ts'
 import { findMissingColumn, type IndexedVoter, namesInListOrder, VoterIndex } from '../entries/people.ts'
 import { type EnrolmentTerms, encodeTerms, indexExchanges } from '../entries/terms.ts'
 import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from '../limits.ts'
@@ -142,7 +146,7 @@ export async function mergeChoices(
 
   const people = new VoterIndex(voters, terms.person, terms.assignsAddresses)
   const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
-  const verifier = createEntryVerifier(new EntryCheck(terms, people, provider))
+  const verifier = createEntryVerifier(new EntryCheck(terms, people, provider, allotPapers(terms, voters)))
 
   const faults: MergeWarning[] = [...warnOfSessions(terms), ...differing, ...unknownKeys]
   let done = 0
@@ -187,6 +191,14 @@ export async function mergeChoices(
       terms.exchanges.length === 0 ? [] : findLoneEntries([...kept, ...accepted], valid, files.length),
     ballots: (entries) => collectBallots(entries, sourcePaths, verifier),
   }
+}
+
+/** Returns who gets which ballot paper by the registrar's own list. All people can choose each of the choices. */
+function allotPapers({ election, series }: EnrolmentTerms, voters: VoterList): PaperRule | undefined {
+  if (series === undefined) return undefined
+  const places = requireAllotment(series, voters)
+  const papers = new Map(memberUuids(election, series).map((uuid, i) => [uuid, new Set(places[i])]))
+  return ({ place }, uuid) => papers.get(uuid)?.has(place) ?? true
 }
 
 /** Verifies the entries of the counting file with the index `file`, and returns the warnings about them. */
@@ -371,7 +383,8 @@ function buildRolls(
   terms: EnrolmentTerms,
   entries: readonly VerifiedEntry[],
 ): ReadonlyMap<string, readonly Enrollee[]> {
-  const uuids = terms.exchanges.length === 0 ? [terms.election] : [...indexExchanges(terms).keys()]
+  const papers = terms.series ? memberUuids(terms.election, terms.series) : []
+  const uuids = terms.exchanges.length === 0 ? [terms.election, ...papers] : [...indexExchanges(terms).keys()]
   return new Map(uuids.map((uuid) => [uuid, buildRoll(uuid, entries)]))
 }
 

@@ -100,6 +100,11 @@ export function withAcceptedRolls(
   }
 
   const acceptedEntries = [...named.values()].flatMap(({ entries }) => entries)
+  // The register of all voters must have everybody who is on the accepted roll of a ballot paper.
+  if (terms.series) {
+    const entries = indexBy([...ownEntries, ...acceptedEntries], ({ person }) => person)
+    rolls.set(terms.election, buildRoll(terms.election, [...entries.values()]))
+  }
   const shared = findSharedKeys(acceptedEntries, verified, servers.length)
   const faults = [
     ...withoutRepeats([...shared.values(), ...merged.faults]),

@@ -5,8 +5,18 @@
 
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
-import { collect, compact, setOf, sortBy, sumOf, toHex, unique, without } from '../../../core/base/index.ts'
+import {
+  collect,
+  compact,
+  countDistinct,
+  setOf,
+  sortBy,
+  toHex,
+  unique,
+  without,
+} from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
+import { choicesIn } from '../../../core/election/rules/index.ts'
 import {
   makePrivateDirectory,
   OfficeError,
@@ -39,6 +49,7 @@ import {
 import { KEY_NOTES_MAX } from '../limits.ts'
 import { withAcceptedRolls } from './accepted.ts'
 import { readLetters } from './letters.ts'
+import { collectLetters, packPapers, requireFinalChoices } from './papers.ts'
 
 export interface MakeRollOptions {
   readonly list: VoterList
@@ -59,6 +70,8 @@ export interface MakeRollOptions {
   readonly accepted?: ReadonlyMap<string, string>
   /** Additional signed evidence files. An accepted roll might have been built from them. */
   readonly otherFiles?: readonly string[]
+  /** Whether the caller itself keeps a registrar from signing the rolls of early files. */
+  readonly isPreview?: boolean
 }
 
 export interface WrittenEnrolmentRoll {
@@ -80,7 +93,14 @@ export interface MadeRolls {
   /** The number of people who get their credential or ticket by letter. */
   readonly byLetter: number
   readonly eligible: number
+  /** For ballot papers, the first is the roll of all voters, which is never published. */
   readonly rolls: readonly WrittenEnrolmentRoll[]
+  /** For ballot papers: their names, and the path of the file with all rolls and registers. */
+  readonly papers?: {
+    readonly names: readonly string[]
+    readonly hasChoice: boolean
+    readonly registers: string
+  }
   /** Exchanges for which nobody has a ticket. */
   readonly empty: readonly string[]
   /**
@@ -129,6 +149,8 @@ export async function makeRolls(
   )
   const { terms, people, enrolled, desks: servers, electionName } = merged
   const faults = withFewKeyNotes(merged.faults)
+  const { series } = terms
+  if (!options.isPreview) requireFinalChoices(merged)
   warnOfFiles(merged, reporter)
 
   if ([...merged.rolls.values()].every((roll) => roll.length === 0)) {
@@ -136,7 +158,9 @@ export async function makeRolls(
     throw new OfficeError('nobody-enrolled', `no entry counts, so the roll would be empty${reasons}`)
   }
 
-  const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, reporter)
+  const letters = series
+    ? await collectLetters(options.letters ?? [], merged, reporter)
+    : await readLetters(options.letters ?? [], merged.rolls, people, exchanges, reporter)
   const allRolls = [...merged.rolls].map(([uuid, enrollees]) => {
     const rollLetters = letters.filter(({ election }) => election === uuid)
     return {
@@ -146,10 +170,10 @@ export async function makeRolls(
       owners: collect(rollLetters, (letter) => letter.owners),
     }
   })
-  const rolls = allRolls.filter(({ enrollees, unnamed }) => enrollees.length + unnamed.length > 0)
+  const rolls = allRolls.filter(({ enrollees, unnamed }) => series || enrollees.length + unnamed.length > 0)
 
   await makePrivateDirectory(out)
-  const directoryOf = (uuid: string): string => (isExchange ? join(out, uuid) : out)
+  const directoryOf = (uuid: string): string => (uuid === terms.election ? out : join(out, uuid))
   for (const { election } of rolls) await requireFree(join(directoryOf(election), 'roll.json'))
 
   const written: WrittenEnrolmentRoll[] = []
@@ -167,7 +191,8 @@ export async function makeRolls(
     written.push({ election, isReserve, voters: entries.length, roll, register })
   }
 
-  const voters = rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person))
+  const counted = series ? rolls.slice(0, 1) : rolls
+  const voters = counted.flatMap(({ enrollees }) => enrollees.map(({ person }) => person))
   const onRoll = setOf(voters, ({ place }) => place)
   const absent = people.all.filter(({ place }) => !onRoll.has(place))
   const missing = join(out, `missing.${format}`)
@@ -182,8 +207,18 @@ export async function makeRolls(
     ...(await withLoneBallots(choices, merged.acceptedEntries, out, faults)),
     eligible: people.all.length,
     rolls: written,
+    ...(series && {
+      papers: {
+        names: series.papers,
+        hasChoice: choicesIn(series).length > 0,
+        registers: await packPapers(out, written),
+      },
+    }),
     empty: without(allRolls, rolls).map(({ election }) => election),
-    byLetter: sumOf(letters, (letter) => letter.people.length),
+    byLetter: countDistinct(
+      letters.flatMap((letter) => letter.people),
+      ({ person }) => person.place,
+    ),
     ...(absent.length > 0 && { missing }),
     ...(!isExchange && { weights: warnOfWeights(voters, reporter) }),
   }

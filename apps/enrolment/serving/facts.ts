@@ -11,15 +11,18 @@ import { fromJson, present, toHex } from '../../../core/base/index.ts'
 import {
   cancellationOf,
   companionOf,
+  type ElectionRecord,
   hasEndedWithoutResult,
+  isSeriesId,
   provisionsOf,
   registrarsOf,
+  seriesIdIn,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, readInput, replaceFile } from '../../office/base/index.ts'
 import { requireEligible } from '../../office/importing/index.ts'
-import { nameOf, requireCurrent } from '../../office/network/index.ts'
-import { listPreparedExchanges } from '../entries/terms.ts'
+import { nameOf, requireCurrent, requirePapers, versionsOf } from '../../office/network/index.ts'
+import { listPreparedExchanges, SERIES } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 
 const FACTS = z.object({
@@ -31,19 +34,31 @@ const FACTS = z.object({
   registrars: z.array(z.tuple([z.string(), z.string()]).readonly()).readonly(),
   /** Each exchange as a Belenios election in JSON. */
   exchanges: z.array(z.string()).readonly(),
+  series: SERIES.exactOptional(),
   weightScale: z.int().min(1).exactOptional(),
 })
 
 export type ElectionFacts = Readonly<z.infer<typeof FACTS>>
 
+/** Reads the election with this id, or the ballot papers of this series as they were first drafted. */
+export async function fetchEnrolled(
+  client: Pick<Client, 'election' | 'group'>,
+  id: string,
+): Promise<readonly ElectionRecord[]> {
+  if (!isSeriesId(id)) return [(await client.election(id)).record]
+  return requirePapers(await client.group(id)).members.map((member) => versionsOf(member)[0]!.record)
+}
+
 /**
  * Reads the facts from the network. Undefined while the trustees are still making the keys of the exchanges.
  */
 export async function readFacts(
-  client: Pick<Client, 'election' | 'exchanges' | 'genesis'>,
+  client: Pick<Client, 'election' | 'exchanges' | 'genesis' | 'group'>,
   uuid: string,
 ): Promise<ElectionFacts | undefined> {
-  const election = await client.election(uuid)
+  const papers = isSeriesId(uuid) ? await fetchEnrolled(client, uuid) : []
+  const live = papers.filter((paper) => !hasEndedWithoutResult(paper))
+  const election = await client.election((live[0] ?? papers[0])?.draft.uuid ?? uuid)
   const { record } = election
   const { draft, reason } = record
   requireCurrent([record])
@@ -56,23 +71,29 @@ export async function readFacts(
       'election-abandoned',
       `election ${uuid} ${statusOf(record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,
     )
-  if (provisionsOf(record).spares !== undefined || companionOf(record).series !== undefined)
+  const { series } = companionOf(record)
+  if (provisionsOf(record).spares !== undefined || series?.kind === 'meeting')
     throw new OfficeError(
       'draft-invalid',
-      `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +
-        'For log-ins, draft a single election with "logIn: true"',
+      `election ${uuid} has spare codes or belongs to a meeting, so a registrar must make its codes. ` +
+        'For log-ins, draft an election with "logIn: true"',
     )
-  requireEligible(record)
+  if (series !== undefined && papers.length === 0)
+    throw new OfficeError(
+      'draft-invalid',
+      `${uuid} is one ballot paper; give the id of all, ${seriesIdIn(uuid)}`,
+    )
+  for (const paper of [record, ...live]) requireEligible(paper)
 
   const genesis = await client.genesis()
-  const exchanges = listPreparedExchanges(await client.exchanges(election))
+  const exchanges = series ? [] : listPreparedExchanges(await client.exchanges(election))
   return (
     exchanges && {
       election: uuid,
-      electionName: draft.name,
+      electionName: series?.name ?? draft.name,
       opensAt: draft.opensAt,
       exchanges,
-      ...present({ weightScale: companionOf(record).rules?.weightScale }),
+      ...present({ series, weightScale: companionOf(record).rules?.weightScale }),
       registrars: registrarsOf(record).map((key) => [toHex(key), nameOf(genesis, 'registrar', key)]),
     }
   )

@@ -216,7 +216,8 @@ async function load(session: VoterSession, wanted?: WantedElection, step: VoteSt
     const arrived = linked ? session.ownBallots.of(election!.uuid, session.owner)?.arrived : undefined
     const own = arrived && (await fetchOwnAnswer(session, election!.uuid, arrived).catch(ignoreError))
     const exchange = election?.uuid === uuid ? undefined : uuid
-    const enrolment = election && !guide ? await session.enrolments?.open(election, exchange) : undefined
+    const enrolment =
+      election && (await (guide?.openEnrolment() ?? session.enrolments?.open(election, exchange)))
     if (session.step !== opening) return
 
     session.election = election

@@ -230,6 +230,8 @@ export interface SeriesGuide {
   readonly name: string
   /** The ballot paper that speaks for all on the start screen, or the roster of the meeting. */
   readonly leading: Election
+  /** Opens the enrolment module for all ballot papers together, if their voters may log in. */
+  openEnrolment(): Promise<EnrolmentModule | undefined>
   /** Draws the state of a meeting for the start screen; undefined for ballot papers. */
   drawMeeting(): readonly ElementChild[] | undefined
   /** Draws the start screen's notice that ballots were cast on this device. */

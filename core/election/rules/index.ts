@@ -8,6 +8,7 @@ export {
 } from './appearance.ts'
 export * from './base.ts'
 export * from './budget-question.ts'
+export * from './choice.ts'
 export * from './companion.ts'
 export * from './limits.ts'
 export * from './money.ts'

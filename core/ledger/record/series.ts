@@ -11,7 +11,7 @@
 import { bigEndian, concat, toHex, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { base58Digits, isUuid } from '../../election/index.ts'
-import type { ElectionSeries, PaperSeries } from '../../election/rules/index.ts'
+import { choicesIn, type ElectionSeries, type PaperSeries } from '../../election/rules/index.ts'
 import type { ElectionDraft } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
 
@@ -66,6 +66,23 @@ export function memberUuid(id: string, number: number): string {
 export function memberUuids(id: string, series: ElectionSeries): readonly string[] {
   const length = series.kind === 'papers' ? series.papers.length : 1 + series.motions
   return Array.from({ length }, (_, number) => memberUuid(id, number))
+}
+
+/**
+ * Returns the ids for which a log-in has tickets, in order: the series' own, which is never on the chain, and those
+ * of the papers. Of the papers that voters choose, it has only the one with the number `chosen`.
+ */
+export function enrolledUuids(id: string, series: PaperSeries, chosen?: number): readonly string[] {
+  const choices = choicesIn(series)
+  return [
+    id,
+    ...memberUuids(id, series).filter((_, number) => number === chosen || !choices.includes(number)),
+  ]
+}
+
+/** Returns the uuid of the first member if `id` has the form of a series' id, and otherwise `id`. */
+export function firstUuidOf(id: string): string {
+  return isSeriesId(id) ? memberUuid(id, 0) : id
 }
 
 /** Whether a text has the form of a series' id. */

@@ -40,7 +40,7 @@ export const PEOPLE: ProviderAccounts = {
   twin: { email: 'twins@athens.example', name: 'Twin' },
 }
 
-const VOTERS = `name,email
+export const VOTERS = `name,email
 Ada,ada@athens.example
 Bo,bo@athens.example
 Cy,cy@athens.example
@@ -63,6 +63,8 @@ export interface EnrolmentStage {
    * of the draft file.
    */
   anElection(name: string, opensIn: string, closesAt?: number, exchange?: object): Promise<Enrolling>
+  /** Drafts several ballot papers, and opens their servers for an hour. */
+  somePapers(name: string, papers: readonly object[]): Promise<Enrolling>
   /** Ends everything, also after a test that failed. */
   close(): Promise<void>
 }
@@ -130,6 +132,11 @@ async function start(directory: string): Promise<EnrolmentStage> {
       elections.push(election)
       return election
     },
+    somePapers: async (name, papers) => {
+      const id = await draft(town, { name, papers, logIn: true, opensAt: '+30m', closesAt: '+5h' })
+      elections.push(await enrolling(stage, id))
+      return elections.at(-1)!
+    },
     close: async () => {
       for (const election of elections) await election.close()
       await browser.close()
@@ -146,8 +153,9 @@ async function enrolling(
   closesAt = Date.now() + 3_600_000,
 ): Promise<Enrolling> {
   const desks: TestEnrolmentServer[] = []
+  const opensAt = Date.now() - 60_000
   const keys = await Promise.all(town.registrarKeys.map((path) => loadKey(path, 'registrar')))
-  const { exchanges } = await until('the trustees have made the keys of the exchange', () =>
+  const { exchanges, series } = await until('the trustees have made the keys of the exchange', () =>
     readFacts(town.client, uuid),
   )
   const castingAt = (place: number): NonNullable<EnrolmentDependencies['casting']> => {
@@ -161,6 +169,7 @@ async function enrolling(
         provider,
         registrarKey,
         exchanges,
+        series,
         voters: VOTERS,
         port: ports[place]!,
         dependencies: { casting: castingAt(place) },
@@ -168,6 +177,7 @@ async function enrolling(
         network: Buffer.from(town.trust.networkId).toString('hex'),
         settings: {
           election: uuid,
+          opensAt,
           closesAt,
           provider: { ...PROVIDER, issuer: provider.issuer, clientId: `desk-${place + 1}` },
         },

@@ -4,7 +4,8 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { utf8 } from '../../../core/base/index.ts'
-import { memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { choicesIn } from '../../../core/election/rules/index.ts'
+import { companionOf, elections, memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
 import {
   countPapers,
   generated,
@@ -20,6 +21,7 @@ import { atADesk, type DeskBrowser, PASSPHRASE as passphrase } from '../../suppo
 import { beginDraft, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { bringList } from '../../support/desk/registrar.ts'
 import { helpVoter } from '../../support/desk/voter-page.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -40,6 +42,44 @@ async function choose(browser: DeskBrowser, page: string, election: string, name
 }
 
 describe('several ballot papers at the desk', () => {
+  it('can be chosen by voters who log in, and count the eligible voters of the others', () =>
+    atADesk(async ({ browser, chain }) => {
+      const papers = [2, 3].flatMap((n) => [
+        [`question-${n}`, `Seat ${n}?`],
+        [`answer-${n}-1`, 'Ada'],
+        [`answer-${n}-2`, 'Ben'],
+        [`max-${n}`, '1'],
+        [`paper-${n}`, `Ward ${n}`],
+        [`chosen-${n}`, 'yes'],
+      ])
+      const first = await beginDraft(browser)
+      const election = first.election!
+      const form = { ...first, ...WRITTEN, ...Object.fromEntries(papers), lists: 'papers', 'paper-1': 'City' }
+      await browser.send('draft', form)
+      assert.match(
+        words(await browser.open(`publish?election=${election}`)),
+        /offer at least two, choose a log-in/,
+      )
+      const voters = formFields((await browser.open(`draft?election=${election}&step=voters`)).text)
+      await browser.send('draft', {
+        ...voters,
+        lists: 'papers',
+        access: 'log-in',
+        quorum: 'typedNumber',
+        'quorum-amount': '2',
+        does: 'save',
+      })
+      await bringList(browser, election, WARD_LIST)
+      assert.match(words(await browser.open(`publish?election=${election}`)), /Voters who choose it/)
+      await browser.send('publish', { election, name: WRITTEN.name, passphrase })
+      const companions = elections(chain.state).map(({ draft }) => companionOf(recordOf(chain, draft.uuid)))
+      assert.deepEqual(choicesIn(companions[0]?.series), [1, 2])
+      assert.deepEqual(
+        companions.map(({ rules }) => rules?.eligible?.people),
+        [5, undefined, undefined],
+      )
+    }))
+
   it('are written in one form, published together and listed once', () =>
     atADesk(async ({ browser, chain }) => {
       const questions = [2, 3, 4].flatMap((n) => [

@@ -3,6 +3,7 @@
  * one. It needs only an identity provider.
  */
 import { createHash } from 'node:crypto'
+import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import type { EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
 import {
@@ -109,6 +110,23 @@ export async function anEnrolmentServer(options: TestEnrolmentServerOptions): Pr
     },
   )
   return { ...desk, log }
+}
+
+/** Writes a server's evidence to `path`, and returns that path. */
+export async function exportEvidenceOf(
+  { terms, book }: RunningEnrolmentServer,
+  registrarKey: Uint8Array,
+  path: string,
+  exportedAt: number,
+): Promise<string> {
+  const key = anEnrolmentSigner(terms.network, terms.election, registrarKey, terms.closesAt + 86_400_000)
+  await writeEvidence(
+    path,
+    { terms, electionName: 'The bridge', registrar: key.registrar.slice(0, 8), exportedAt },
+    book,
+    key,
+  )
+  return path
 }
 
 /** Returns a server's key, signed by a registrar. */

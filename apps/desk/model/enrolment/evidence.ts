@@ -321,6 +321,7 @@ async function countFiles(
     registrars,
     registrarName,
     accepted,
+    isPreview: true,
     otherFiles: accepted.size === 0 ? [] : others.map(({ path }) => path),
   }
   const paths = all.map(({ path }) => path)

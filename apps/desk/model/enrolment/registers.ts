@@ -20,12 +20,14 @@ import {
   evidenceFolder,
   findMatchingRolls,
   loadCounted,
+  loadRollHashes,
   type MadeRoll,
   registerPath,
   rollPath,
 } from '../../store/enrolment.ts'
 import { ifExists } from '../../store/small-files.ts'
 import type { DeskElection } from '../desk-election.ts'
+import { noteRolls } from '../members.ts'
 import { acceptedRolls } from '../tasks/enrolment.ts'
 
 /** The rolls that the network has accepted. */
@@ -45,10 +47,22 @@ export async function storeEnrolmentRegisters(
   counted: CountedEvidence,
   { accepted, signed }: Accepted,
 ): Promise<void> {
-  for (const roll of await findMatchingRolls(folder, counted, accepted)) {
+  const matching = await findMatchingRolls(folder, counted, accepted)
+  // The registers of ballot papers are stored together, so they must fit all accepted rolls.
+  if (isOfPapers(counted) && matching.length < accepted.size) return
+  for (const roll of isOfPapers(counted) ? selectOnePaper(matching, signed) : matching) {
     const isFixed = signed.includes(roll.election) && (await isRegisterStored(folder, counted, roll))
     if (!isFixed) await storeEnrolmentRegister(folder, counted, roll)
   }
+}
+
+function isOfPapers({ isExchange, rolls }: CountedEvidence): boolean {
+  return !isExchange && rolls.length > 1
+}
+
+function selectOnePaper(rolls: readonly MadeRoll[], signed: readonly string[]): readonly MadeRoll[] {
+  const own = rolls.filter(({ election }) => signed.includes(election))
+  return [...own, ...rolls].slice(0, 1)
 }
 
 /** Stores the register of a roll, and replaces any register that was stored before. */
@@ -72,6 +86,13 @@ export async function storeEnrolmentRegister(
     await mkdir(out, { recursive: true })
     await cp(join(evidenceFolder(folder), counted.lists), out, { recursive: true })
   })
+  if (!isOfPapers(counted)) return
+
+  const hashes = [...(await loadRollHashes(folder, counted))].map(
+    ([uuid, hash]) => [uuid, fromHex(hash)!] as const,
+  )
+  const [whole, ...papers] = hashes
+  await noteRolls(folder, whole![1], new Map(papers), true)
 }
 
 /** Whether this desk has stored a register of the roll. */
@@ -82,7 +103,9 @@ export async function isRegisterStored(
 ): Promise<boolean> {
   const { hash } = await readRoll(rollPath(folder, counted, roll))
   if (counted.isExchange) return existsSync(storedRegisterPath(folder, hash))
-  const path = folder.roll()
+  const path = ifExists(
+    join(folder.credentials, roll.election === folder.uuid ? '' : roll.election, 'roll.json'),
+  )
   return path !== undefined && equalBytes((await readRoll(path)).hash, hash)
 }
 

@@ -1,14 +1,35 @@
 /** Signs the rolls that follow from the enrolment servers' evidence, or from the exchanges. */
 
 import { rm } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { mapAsync } from '../../../../core/base/index.ts'
+import { mapAsync, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
-import { type ApprovedSession, findExchangeGaps, rollStatusOf } from '../../../office/acts/index.ts'
+import { fetchEnrolled } from '../../../enrolment/serving/facts.ts'
+import {
+  type ApprovedSession,
+  coveredBy,
+  findExchangeGaps,
+  planRollRetraction,
+  ROLL_RETRACTION,
+  rollStatusOf,
+  signedRollOf,
+} from '../../../office/acts/index.ts'
 import { isFailure, OfficeError, type Problem, warn } from '../../../office/base/index.ts'
-import { type ListedPeople, readRoll, writeExchangedRoll } from '../../../office/register/index.ts'
-import { type CountedEvidence, type MadeRoll, rollPath } from '../../store/enrolment.ts'
+import {
+  type ListedPeople,
+  REGISTERS_FILE,
+  readRoll,
+  writeExchangedRoll,
+} from '../../../office/register/index.ts'
+import {
+  type CountedEvidence,
+  evidenceFolder,
+  loadRollHashes,
+  type MadeRoll,
+  rollPath,
+} from '../../store/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
 import { valueIn } from '../failures.ts'
@@ -43,6 +64,7 @@ export async function signAll(
   { isComplete, allowsTwice }: Answers,
   session: ApprovedSession,
 ): Promise<void> {
+  if (election.papers) return signPapers(desk, election, counted, session)
   const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
     (await session.client.election(draft.uuid)).record
 
@@ -78,6 +100,36 @@ export async function signAll(
   } while (left.size < before)
 
   if (failures.length > 0) throw failures[0]
+}
+
+/** Signs the rolls of all ballot papers, after the same checks as the command's. */
+async function signPapers(
+  desk: Desk,
+  { uuid, folder, progress }: DeskElection,
+  counted: CountedEvidence,
+  session: ApprovedSession,
+): Promise<void> {
+  const hashes = await loadRollHashes(folder, counted)
+  const records = await fetchEnrolled(session.client, uuid)
+  // The new signatures replace the old ones. No moment must have both, because the others could complete a mixture.
+  const outdated = records.filter((record) => {
+    const signed = signedRollOf(record, session.key)
+    return signed !== undefined && toHex(signed) !== hashes.get(record.draft.uuid)
+  })
+  if (outdated.length > 0)
+    await ROLL_RETRACTION.sign(
+      coveredBy(session.approved, planRollRetraction(outdated, session.key)),
+      session,
+    )
+  const store = (): Promise<void> => storeEnrolmentRegister(folder, counted, counted.rolls[0]!)
+  if (records.every(({ roll }) => roll === undefined)) await store()
+
+  const list = await loadVoters(folder, progress.voters!)
+  const file = join(evidenceFolder(folder), counted.lists, REGISTERS_FILE)
+  // The clerk has seen who has not enrolled, and this desk has made the registers itself.
+  const known = ['omitted', 'unsealed']
+  await signOwnRolls(desk, session, uuid, file, { publishes: true, list, missing: 'omit' }, undefined, known)
+  await store()
 }
 
 /**

@@ -14,8 +14,8 @@ import {
   hasResult,
   isDraft,
 } from '../../../../core/ledger/index.ts'
-import { requestsOf } from '../../../office/network/index.ts'
-import { recordsIn, recordsOf } from '../members.ts'
+import { isFirstPaper, requestsOf } from '../../../office/network/index.ts'
+import { provisionsIn, recordsIn } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
 import { awaitedForResult } from './after.ts'
 import { hasDigits } from './return-codes.ts'
@@ -43,7 +43,8 @@ export function logsIn({ files, exchanges = [] }: ElectionSnapshot): boolean {
  */
 export function mayLogIn(snapshot: ElectionSnapshot): boolean {
   const { slowest, files } = snapshot
-  if (slowest !== undefined && companionOf(slowest.record).series !== undefined) return false
+  const isMember = slowest !== undefined && companionOf(slowest.record).series !== undefined
+  if (isMember && (snapshot.kind !== 'papers' || provisionsIn(snapshot).spares)) return false
   if (hasDigits(snapshot) || namesMaker(snapshot)) return false
   return mayPublishRoll(snapshot) && !files.hasDraft && files.roll === undefined
 }
@@ -100,7 +101,13 @@ export function livingExchanges(snapshot: ElectionSnapshot): readonly ElectionWi
  */
 export function enrolledIn(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
   const held = recordsIn(heldExchanges(snapshot))
-  return held.length > 0 ? held : recordsOf(snapshot)
+  return held.length > 0 ? held : recordsIn(enrolledMembers(snapshot))
+}
+
+/** Leaves out withdrawn ballot papers, and corrected ones, whose voters enrol anew. */
+function enrolledMembers({ kind, members }: ElectionSnapshot): readonly ElectionWithCeremony[] {
+  if (kind !== 'papers') return members
+  return members.filter(({ record }) => isFirstPaper(record) && (record.roll ?? awaitsRoll(record)))
 }
 
 /**
@@ -149,7 +156,7 @@ const enrolment: TaskRule = (snapshot) => {
 
   const held = heldExchanges(snapshot)
   const living = livingExchanges(snapshot)
-  if (held.length === 0) return signRolls('enrolment', snapshot, snapshot.members)
+  if (held.length === 0) return signRolls('enrolment', snapshot, enrolledMembers(snapshot))
   return signRolls('enrolment', snapshot, living.length === 0 ? held : living)
 }
 

@@ -18,7 +18,8 @@ import type { Desk } from '../desk.ts'
 
 /**
  * Checks and signs the rolls that were made from an approved source. Their problems become warnings.
- * Making them takes time, so it fails if the network has by now another roll than the `known` ones.
+ * Making them takes time, so it fails if the network has by now another roll than the `known` ones. `seen` has the
+ * codes of further problems that the clerk's page has covered.
  */
 export async function signOwnRolls(
   { folder }: Desk,
@@ -27,6 +28,7 @@ export async function signOwnRolls(
   file: string,
   input: RollInput,
   known?: readonly Uint8Array[],
+  seen: readonly string[] = [],
 ): Promise<void> {
   const { client, key, reporter } = session
   const signing = { registrar: key.publicKey, signer: { key: keyPath(folder, 'registrar'), signingKey: key } }
@@ -41,6 +43,7 @@ export async function signOwnRolls(
   // The clerk's page may have known only an estimate of the roll.
   if (session.approved.disclosure?.reason === undefined) requireSecrecy(plan)
   const shown = [
+    ...seen,
     'weights',
     ...(plan.disclosure?.codes ?? []),
     'short-exchange',

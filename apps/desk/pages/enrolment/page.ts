@@ -9,7 +9,7 @@ import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { MergeWarning } from '../../../enrolment/evidence/merge.ts'
 import { LATE_ENTRY_MS } from '../../../enrolment/limits.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { peopleOn } from '../../../office/acts/index.ts'
+import { peopleOn, type RollPeople } from '../../../office/acts/index.ts'
 import {
   type Html,
   html,
@@ -335,8 +335,9 @@ async function sign(
   ]
 
   // The rolls of exchanges have no votes.
-  const own = seen.rolls.find((roll) => roll.election === election.uuid)
-  const people = own && new Map([[election.uuid, peopleOn(await readRoll(rollPath(folder, seen, own)))]])
+  const people = new Map<string, RollPeople>()
+  for (const roll of seen.isExchange ? [] : seen.rolls.filter(({ voters }) => voters > 0))
+    people.set(roll.election, peopleOn(await readRoll(rollPath(folder, seen, roll))))
 
   return showRollSigning(
     request,
@@ -352,7 +353,7 @@ async function sign(
         allowsTwice,
       },
       problems,
-      ...(people && { people }),
+      people,
       signers: agreement.signers,
       records: enrolledIn(election.snapshot),
       path: 'enrolment',

@@ -4,6 +4,7 @@
  */
 
 import { setOf, unique } from '../../../../core/base/index.ts'
+import { CHOOSERS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { FEW_VALUES_MAX, type Html, html, typed, userText } from '../../../office/base/index.ts'
 import { nameKey, valueKey } from '../../../office/importing/index.ts'
@@ -27,7 +28,9 @@ export function paperFields(texts: Texts, view: PaperFieldsView, number: number)
   const { draft, errors, wards = [] } = view
   if (draft.paperHeads === undefined) return undefined
 
-  const head = draft.paperHeads[number - 1] ?? NEW_HEAD
+  const stored = draft.paperHeads[number - 1] ?? NEW_HEAD
+  const isChosen = stored.column === CHOOSERS.column
+  const head = isChosen ? { ...stored, column: '', values: [] } : stored
   const values = { name: `values-${number}`, label: t.values, hint: t.valuesHint, lines: 2 }
   const audience =
     wards.length > 0
@@ -45,6 +48,7 @@ export function paperFields(texts: Texts, view: PaperFieldsView, number: number)
     block({ class: 'paper-head' }, [
       field({ name: `paper-${number}`, label: t.name, hint: t.nameHint, value: head.name }, errors),
       audience,
+      checkbox(`chosen-${number}`, t.chosen, isChosen),
     ]),
   ]
 }
@@ -97,5 +101,5 @@ export function paperHeadFrom(form: SubmittedForm, number: number): PaperHead {
     ticks.length > 0
       ? { column: headings.length === 1 ? headings[0]! : '', values: ticks.map(form.text) }
       : { column: form.text(`column-${number}`), values: linesOf(form.text(`values-${number}`)) }
-  return { ...(name === '' && NEW_HEAD), name, ...audience }
+  return { ...(name === '' && NEW_HEAD), name, ...(form.isYes(`chosen-${number}`) ? CHOOSERS : audience) }
 }

@@ -1,7 +1,7 @@
 /** The parts that the pages of an election get if it has several ballot papers. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import type { PaperSeries } from '../../../../core/election/rules/index.ts'
+import { choicesIn, type PaperSeries } from '../../../../core/election/rules/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/base/index.ts'
@@ -22,6 +22,7 @@ export function isSinglePaper(election: GroupSelection): boolean {
 export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): HtmlPart {
   const audience = audienceOf(series, paper)
   if (audience === undefined) return texts.table.title
+  if (choicesIn(series).includes(paper)) return texts.papers.chosen
   // A value can have a comma.
   const values = audience.values.map((value, i) => [i > 0 ? ' | ' : '', userText(value)])
   return html`${userText(audience.column)} = ${values}`
@@ -37,7 +38,7 @@ export function allotmentHtml(
   const rows = places.map((own, i) => [
     userText(series.papers[i]!),
     audienceHtml(texts, series, i),
-    own.length,
+    choicesIn(series).includes(i) ? '' : own.length,
   ])
   return stack([
     rows.length > 0 && table({ caption: t.title, columns: [t.name, t.audience, texts.voters.count], rows }),

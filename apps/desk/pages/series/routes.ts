@@ -11,6 +11,7 @@ const OF_ALL: readonly string[] = [
   'all-voters',
   'codes',
   'compare',
+  'enrolment',
   'return-key',
   'letters',
   'mail',

@@ -18,7 +18,13 @@ import { compact, groupBy, present, setOf } from '../../../../core/base/index.ts
 import type { Booklet, Picture } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import { type Appearance, type PaperSeries, type QuestionRule, shownQuestion } from '../../../../core/election/rules/index.ts'
+import {
+  type Appearance,
+  choicesIn,
+  type PaperSeries,
+  type QuestionRule,
+  shownQuestion,
+} from '../../../../core/election/rules/index.ts'
 import { companionOf, isRoster, shownDraft, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
@@ -58,7 +64,8 @@ export function viewBallots(ballots: readonly ShownBallot[], series?: PaperSerie
     const papers = ballots.map((ballot, i) => {
       const { election, paper = i, voters } = ballot
       const audience = audienceOf(series, paper)
-      const who = audience ? locale.name(audienceText(audience)) : t.allVoters
+      const listed = audience ? locale.name(audienceText(audience)) : t.allVoters
+      const who = choicesIn(series).includes(paper) ? t.choosers : listed
       return {
         ...(isHeadShared ? { name: election.draft.name } : headOf(ballot)),
         audience: `${t.audience}: ${who}${voters === undefined ? '' : ` · ${t.voters}: ${voters}`}`,
@@ -100,14 +107,12 @@ export function wordQuestions(
     const rule = rules?.questions[i]
     const { grades = [], isBlankAllowed } = (isNumbers(question) && statedMethod(question)) || {}
     const { document, randomOrder } = appearance.questions?.[i] ?? {}
-    const answers = question.answers
-      .flat()
-      .map((text, k) => ({
-        text,
-        cost: costText(k, rule, locale),
-        ...present({ category: categoryText(k, rule, locale) }),
-        ...booklet?.profiles[i]?.[k],
-      }))
+    const answers = question.answers.flat().map((text, k) => ({
+      text,
+      cost: costText(k, rule, locale),
+      ...present({ category: categoryText(k, rule, locale) }),
+      ...booklet?.profiles[i]?.[k],
+    }))
     const lists = isLists(question) && question.answers.map(({ length }) => answers.splice(0, length))
 
     return {
@@ -131,7 +136,11 @@ export function wordQuestions(
   return { questions, quorum: joinSentences(quorumLines(rules, locale)) }
 }
 
-function categoryText(project: number, rule: QuestionRule | undefined, locale: ViewLocale): string | undefined {
+function categoryText(
+  project: number,
+  rule: QuestionRule | undefined,
+  locale: ViewLocale,
+): string | undefined {
   const names = categoriesOf(project, rule).map(locale.name)
   return names.length > 0 ? locale.office.terms.category({ names: locale.format.names(names) }) : undefined
 }

@@ -3,6 +3,7 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { collect, compact, unique } from '../../../../core/base/index.ts'
 import { decodePicture, findFile } from '../../../../core/election/files/index.ts'
+import { choicesIn } from '../../../../core/election/rules/index.ts'
 import { companionOf, countsEveryBallot } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { bookletIn } from '../../importing/drafts/appearance/text.ts'
@@ -42,7 +43,7 @@ function viewPublication(plan: PublicationPlan): View {
 }
 
 /** Returns the terms of each draft, with the look that the very bytes of the plan give it. */
-function listTerms({ content, custodies, documentAt, allotted }: PublicationPlan): readonly Terms[] {
+function listTerms({ content, custodies, documentAt, allotted, papers }: PublicationPlan): readonly Terms[] {
   return content.drafts.map((draft, i, drafts) => {
     const election = asElection(draft)
     const bytes = findFile(draft.files ?? [], companionOf(election).appearance?.organiser?.logo)
@@ -54,7 +55,7 @@ function listTerms({ content, custodies, documentAt, allotted }: PublicationPlan
       logo: logo?.ok ? logo.value : undefined,
       booklet: bookletIn(draft),
       documentAt: documentAt && ((question) => documentAt(before + question)),
-      voters: allotted?.[i],
+      voters: choicesIn(papers?.series).includes(i) ? undefined : allotted?.[i],
     }
   })
 }

@@ -74,6 +74,7 @@ import type { ActPlan, ApprovedPlan } from '../plan.ts'
 import { toProblems } from '../plan.ts'
 import { saveNote } from '../release/carried-notes.ts'
 import { acceptsDisclosure, peopleOn, planRollSecrecy, type WeighedRoll } from './disclosure.ts'
+import { requireUnchosen } from './enrolled-papers.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
 import {
   awaitsReturnKey,
@@ -152,6 +153,7 @@ export async function planRolls(
       'add-voters',
     )
   const around = papers ?? (await fetchPapersAround(client, group.members[0]!.read.record))
+  if (registrar && around && !papers) requireUnchosen(around, group.members[0]!.read.record)
 
   const plan = await withProblems(reporter, async (collector) => {
     const check = async (uuid: string, files: RollPaths, listInput: ListInput): Promise<CheckedRoll> => {

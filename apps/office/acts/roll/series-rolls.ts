@@ -1,6 +1,7 @@
 /** Compares the rolls of several ballot papers with each other, and with the list of voters. */
 
-import { itemsAt, toHex } from '../../../../core/base/index.ts'
+import { itemsAt, present, toHex } from '../../../../core/base/index.ts'
+import { choicesIn } from '../../../../core/election/rules/index.ts'
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -15,6 +16,7 @@ import type { ProblemCollector } from '../../register/rolls/problem-collector.ts
 import { requireAllotment } from '../../register/rolls/series/allot.ts'
 import { type RollPaths, withRegisters } from '../../register/rolls/series/registers.ts'
 import type { PublishedTerms } from '../draft/terms.ts'
+import { findPaperVoters, mayEnrol } from './enrolled-papers.ts'
 import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
 
 type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: PublishedTerms }
@@ -23,25 +25,44 @@ type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly te
 export async function comparePapers<Roll extends PaperRoll>(
   group: PaperGroup,
   file: string,
-  { list, register, missing }: ListInput,
+  { list, register, missing, registrar }: ListInput & { readonly registrar?: Uint8Array | undefined },
   check: (uuid: string, files: RollPaths, input: ListInput) => Promise<Roll>,
   collector: ProblemCollector,
 ): Promise<{ readonly all: RollComparison; readonly rolls: readonly Roll[] }> {
   const { id, series, members } = group
-  if (register !== undefined || missing !== undefined)
+  const isEnrolled = choicesIn(series).length > 0 || (missing !== undefined && mayEnrol(group))
+  if (register !== undefined || (missing !== undefined && !isEnrolled))
     throw new Refusal('usage', `${file} has the registers of all voters`, 'omit-register')
+  if (isEnrolled && list === undefined)
+    throw new Refusal('usage', 'only your own list of voters shows who has which ballot paper', 'add-voters')
   requireSameTerms(group)
 
   const indexes = list && requireAllotment(series, list)
   const inputOf = (files: RollPaths, voters: ListInput['list']): ListInput => ({
     list: voters,
     register: voters ? [files.register] : [],
-    unproven: 'refuse',
+    // Each registrar makes the registers of log-ins from the evidence, so they have no seal.
+    unproven: isEnrolled ? 'trust' : 'refuse',
   })
 
   return withRegisters(file, group, async (files) => {
     const roll = { ...(await readRoll(files.get(id)!.roll)), file }
-    const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), collector)
+    const all = await compareWithList(
+      roll,
+      undefined,
+      { ...inputOf(files.get(id)!, list), ...present({ missing }) },
+      collector,
+    )
+    if (isEnrolled) collector.add('unsealed', say.unsealed({ file }))
+    const voters =
+      list && isEnrolled
+        ? await findPaperVoters(
+            group,
+            files,
+            { list: list.voters, allotted: indexes!, enrolled: all.people },
+            registrar,
+          )
+        : indexes?.map((places) => itemsAt(list!.voters, places))
     const lines = mapLines(all)
 
     const rolls: Roll[] = []
@@ -49,7 +70,7 @@ export async function comparePapers<Roll extends PaperRoll>(
       const { record } = read
       const paths = files.get(record.draft.uuid)
       if (paths === undefined || hasEndedWithoutResult(record)) continue
-      const part = list && { ...list, voters: itemsAt(list.voters, indexes![number]!) }
+      const part = list && { ...list, voters: voters![number]! }
       const paper = await check(record.draft.uuid, paths, inputOf(paths, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)

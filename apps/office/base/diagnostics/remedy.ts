@@ -121,6 +121,7 @@ export type Remedy =
   | 'add-lists'
   | 'compare-original'
   | 'omit-register'
+  | 'retract-roll'
   | 'omit-old-register'
   | 'publish-roll'
   | 'make-own-codes'

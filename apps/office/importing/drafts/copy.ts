@@ -17,6 +17,7 @@ import {
   shownAnswers,
   type TurnoutQuorum,
 } from '../../../../core/election/rules/index.ts'
+import { choicesIn } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   buildDraftWithCurrentOfficers,
@@ -30,6 +31,7 @@ import {
   hasFinalTally,
   haveSameTexts,
   madeChanges,
+  membershipOf,
   NEWEST_VERSION,
   type Party,
   provisionsOf,
@@ -116,6 +118,9 @@ export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boo
 export function whyUncorrectable(record: ElectionRecord): string | undefined {
   if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
   if (companionOf(record).series?.kind === 'meeting') return 'belongs to a meeting; word a new motion instead'
+  const member = membershipOf(record)
+  if (member && choicesIn(member.series).includes(member.number))
+    return 'is a ballot paper that voters choose, so a copy could give them two; draft new ballot papers instead'
   if (hasFinalTally(record) && !canElectionBeCopied(record))
     return 'has reached its count; draft a new election instead'
   const command = record.roll === undefined ? 'psephos election withdraw' : 'psephos change cancel'

@@ -6,18 +6,27 @@
 import * as z from 'zod'
 import { bigEndian, type CodedError, isObject, type Result, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
-import { base58Digits } from '../../../../core/election/index.ts'
-import type { PaperSeries } from '../../../../core/election/rules/index.ts'
-import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../../../core/ledger/index.ts'
+import { base58Digits, MAX_TICKETS } from '../../../../core/election/index.ts'
+import { CHOOSERS, choicesIn, type PaperSeries } from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  companionOf,
+  enrolledUuids,
+  memberUuid,
+  seriesId,
+} from '../../../../core/ledger/index.ts'
 import { catchRejection } from '../../base/diagnostics/rejection.ts'
 import { bookletIn } from './appearance/text.ts'
+import { hasCodes } from './default-terms.ts'
 import { rejectDraft, requireDraftFile, requirePart } from './draft-field.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
+import { checkEligible } from './eligible.ts'
+import { checkSpares, isNo } from './provisions.ts'
 import { PAPERS } from './schema.ts'
 import { selectTranslations, shortTexts } from './translations.ts'
 
 const NONCE_LENGTH = 22
-const NEEDS_CODES = 'several ballot papers need voting codes from a registrar; leave it out'
+const NO_EXCHANGE = 'several ballot papers need voting codes or a plain log-in; leave it out'
 
 const absent = (error: string): z.ZodType<undefined> => z.undefined({ error }).optional()
 const FILE = z.looseObject({
@@ -27,8 +36,8 @@ const FILE = z.looseObject({
   eligible: absent('move it into the papers, because each has its own voters'),
   electorates: absent('leave them out, and say with "for" who gets each paper'),
   corrects: absent('a copy corrects a single paper'),
-  exchange: absent(NEEDS_CODES),
-  logIn: absent(NEEDS_CODES),
+  // A desk writes `false` for log-ins.
+  exchange: z.unknown().refine(isNo, NO_EXCHANGE).optional(),
 })
 
 type PapersFile = z.infer<typeof FILE>
@@ -101,11 +110,45 @@ function draftPapers(
   const drafts = files.map((file, i) =>
     readPaper(file, { ...context, series, newUuid: () => memberUuid(id, i) }),
   )
+  if (!hasCodes(parsed)) checkLogIns(id, series, drafts)
+  else if (choicesIn(series).length > 0)
+    rejectDraft('"for": voters choose a paper when they log in; add logIn: true')
   return { id, series, drafts, files }
 }
 
-function splitPapers({ papers, translations: _translations, nonce: _nonce, ...common }: PapersFile) {
-  return papers.map(({ for: _, ...paper }) => ({ ...common, ...paper }))
+function checkLogIns(id: string, series: PaperSeries, drafts: readonly AccompaniedDraft[]): void {
+  const choices = choicesIn(series)
+  if (choices.length === 1) rejectDraft('"for": write choice in at least two papers, or in none')
+  if (enrolledUuids(id, series, choices[0]).length > MAX_TICKETS)
+    rejectDraft(
+      `"papers": a log-in covers at most ${MAX_TICKETS - 1} papers; all choices together count as one`,
+    )
+
+  for (const draft of drafts) {
+    const { rules, provisions } = companionOf({ ...draft, draft })
+    if (choices.length > 0 && provisions?.paper)
+      rejectDraft(
+        '"paper": voters who choose a ballot paper cannot vote on paper yet; let a column of the list decide',
+      )
+    requirePart(`paper "${draft.name}"`, checkSpares(draft, true))
+    requirePart(`paper "${draft.name}"`, checkEligible(rules, [{}]))
+    // The network would refuse more paper ballots than there are people who have logged in.
+    if (provisions?.paper && rules && !rules.eligible)
+      rejectDraft(
+        `paper "${draft.name}": people who do not log in can vote on paper, so state its eligible voters`,
+      )
+  }
+}
+
+function splitPapers({
+  papers,
+  translations: _translations,
+  nonce: _nonce,
+  exchange: _exchange,
+  ...common
+}: PapersFile) {
+  const hasChoice = papers.some((paper) => paper.for?.[0]?.column === CHOOSERS.column)
+  return papers.map(({ for: _, ...paper }) => ({ ...(hasChoice && { paper: false }), ...common, ...paper }))
 }
 
 function deriveNonce(file: PapersFile, first: AccompaniedDraft, context: DraftFileContext): string {

@@ -10,7 +10,7 @@
 import * as z from 'zod'
 import { objectFrom } from '../../../../core/base/index.ts'
 import { METHODS, MISTAKES } from '../../../../core/election/counting/index.ts'
-import { APPORTIONMENTS, MAX_SERIES } from '../../../../core/election/rules/index.ts'
+import { APPORTIONMENTS, CHOOSERS, MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 
 /** Returns a schema that parses as `read` does, and that editors and the reference describe as `written`. */
@@ -547,9 +547,15 @@ const PAPER = named(
   z.strictObject({
     name: z.string().describe('The name of the paper.'),
     for: optional(
-      readAs(AUDIENCE, z.record(z.string(), z.union([TEXT, z.array(TEXT)]))),
+      readAs(
+        z.preprocess(
+          (written) => (written === 'choice' ? { [CHOOSERS.column]: CHOOSERS.values } : written),
+          AUDIENCE,
+        ),
+        z.union([z.record(z.string(), z.union([TEXT, z.array(TEXT)])), z.literal('choice')]),
+      ),
       'One column of the list of voters, and the values that get this paper: `{ Ward: [3, 4] }`. ' +
-        'Default: all voters.',
+        'With `logIn`, each voter can instead choose one of the papers that have `choice`. Default: all voters.',
     ),
     description: DESCRIPTION,
     ...electionFields(['questions', 'quorum', 'eligible']),
@@ -558,7 +564,7 @@ const PAPER = named(
 )
 const COUNT_ADVICE = `write from 2 to ${MAX_SERIES} ballot papers`
 
-export const PAPERS = ANY_ID.omit({ questions: true, eligible: true, exchange: true, logIn: true }).extend({
+export const PAPERS = ANY_ID.omit({ questions: true, eligible: true, exchange: true }).extend({
   papers: z
     .array(PAPER)
     .min(2, COUNT_ADVICE)

@@ -19,6 +19,7 @@ import { openKeys, type VoterKey, type VoterKeyStore } from './keys.ts'
 import { fetchKeyStatus, refreshLetters } from './letters.ts'
 import { handIn, listSentKeys, queryServers, readArrival } from './log-in.ts'
 import type { EnrolmentModule, EnrolmentView } from './part.ts'
+import { drawChoice } from './screens/choice.ts'
 import { drawCopyCheck, drawSaveStep } from './screens/copy.ts'
 import { drawKey } from './screens/key.ts'
 import { drawLetterForm } from './screens/letter.ts'
@@ -85,6 +86,7 @@ export async function openEnrolment(
     end: () => drawEnrolmentEnd(state),
     voting: () => drawVotingStart(state),
     has: (view) => {
+      if (view === 'choice') return state.desks.kind === 'there'
       if (view === 'letter') return state.letters?.kind === 'open'
       return state.arrival !== undefined || (view !== 'log-in' && isEnrolled(keyOf(state)))
     },
@@ -94,6 +96,7 @@ export async function openEnrolment(
     draw: (view) => {
       const key = keyOf(state)
       if (state.arrival !== undefined) return drawLogInResult(state, state.arrival)
+      if (view === 'choice') return drawChoice(state)
       if (view === 'letter') return drawLetterForm(state)
       if (view === 'log-in' || !isEnrolled(key)) return undefined
       if (view === 'paper') return drawStationForm(state, key)
@@ -122,7 +125,8 @@ async function findStatus(state: EnrolmentState): Promise<void> {
 
   const key = keyOf(state)
   if (isEarly && state.hasExchange) void refreshLetters(state)
-  if (isEnrolled(key) && isEarly) state.isVoid = await isEntryVoid(state, key.entry).catch(() => false)
+  if (isEnrolled(key) && isEarly && election.seriesId === undefined)
+    state.isVoid = await isEntryVoid(state, key.entry).catch(() => false)
   if (isEnrolled(key) && !isEarly) return lookUp(state, key)
 
   const canEnrol = !isEnrolled(key) || state.isVoid === true

@@ -36,6 +36,8 @@ export interface VoterKey {
   /** The data that the page sends to the enrolment servers after the log-in. It contains no secret. */
   readonly entry: string
   readonly hidesWhoVotes: boolean
+  /** The name of the ballot paper that the voter has chosen. */
+  readonly paper?: string | undefined
   /** The web addresses of the enrolment servers that get the entry. */
   readonly desks: readonly string[]
   /** The enrolment server through which the voter most recently logged in. */
@@ -142,7 +144,7 @@ function isKey(value: unknown): value is VoterKey {
   return (
     texts.every((text) => typeof text === 'string') &&
     typeof key.hidesWhoVotes === 'boolean' &&
-    [key.contact, key.desk].every((text) => text === undefined || typeof text === 'string') &&
+    [key.contact, key.desk, key.paper].every((text) => text === undefined || typeof text === 'string') &&
     [key.desks, key.receipts].every(Array.isArray) &&
     [key.unconfirmed, key.tried].every((list) => list === undefined || Array.isArray(list)) &&
     (key.contested === undefined || Array.isArray((key.contested as VoterKey['contested'] | null)?.hosts)) &&

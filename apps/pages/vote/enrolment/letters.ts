@@ -3,12 +3,19 @@
  * vote. Instead, the page makes and stores a key, and uses the letter's code to submit that key to the
  * exchange. As a result, even the office that printed the letter cannot learn who votes.
  */
-import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
+import type { Election, PreparedExchange } from '../../../../client/pages.ts'
 import { sortBy, sortDescending, without } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/errors.ts'
 import { requestPersistence, type VoterKey } from './keys.ts'
-import { type EnrolmentState, keyOf, type LettersState, loadClient, redrawStart } from './state.ts'
+import {
+  type EnrolmentState,
+  type KeyStatus,
+  keyOf,
+  type LettersState,
+  loadClient,
+  redrawStart,
+} from './state.ts'
 
 /** Asks the network whether letters can be exchanged now, and redraws the start screen. */
 export async function refreshLetters(state: EnrolmentState): Promise<void> {
@@ -142,6 +149,15 @@ export async function exchangeLetter(
 export async function fetchKeyStatus(
   { session, election }: Pick<EnrolmentState, 'session' | 'election'>,
   { code }: VoterKey,
-): Promise<VoterStatus> {
-  return (await session.voter()).ballotOf({ election: election.uuid, credential: code })
+): Promise<KeyStatus | undefined> {
+  const client = await loadClient(session)
+  if (election.seriesId === undefined) return client.ballotOf({ election: election.uuid, credential: code })
+
+  const { papers, unready } = await client.papers({ series: election.uuid, credential: code })
+  const statuses = papers.map(({ status }) => status).filter(({ isOnRoll }) => isOnRoll)
+  // The registrars sign the rolls of ballot papers one by one.
+  if (statuses.length === 0 && unready > 0 && isUpcoming(election)) return undefined
+  return (
+    statuses.find(({ isStruckOff }) => !isStruckOff) ?? statuses[0] ?? { isOnRoll: false, isStruckOff: false }
+  )
 }

@@ -14,6 +14,7 @@
 import { TOKEN_SECOND_MS, warningsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn } from '../../../../client/pages.ts'
 import { ignoreError, mapAsync, reasonOf, sortBy, unique, without } from '../../../../core/base/index.ts'
+import { choicesIn } from '../../../../core/election/rules/index.ts'
 import { pageAddress } from '../screens/parts.ts'
 import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {
@@ -52,7 +53,9 @@ export async function queryServers(state: EnrolmentState): Promise<void> {
   // election.
   else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
 
-  if (chosen !== undefined && isOpen(chosen.notice) && state.prepared === undefined)
+  // If voters choose a ballot paper, the key is made after that choice.
+  const hasChoice = choicesIn(election.series).length > 0
+  if (chosen !== undefined && isOpen(chosen.notice) && state.prepared === undefined && !hasChoice)
     try {
       state.prepared = await client.prepareLogIn({
         election: election.uuid,
@@ -132,7 +135,8 @@ export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   const { address: desk, notice, all } = desks
   const before = keyOf(state)
   // The voter might have enrolled in another tab since this page was drawn.
-  const isDone = isEnrolled(before) && state.isVoid !== true
+  const isDone = isEnrolled(before) && state.isVoid !== true && state.isChanging !== true
+  if (isDone && prepared?.paper !== undefined) return session.begin(election.uuid).then(() => true)
   if (prepared === undefined || isDone) return queryServers(state).then(() => true)
 
   const { credential: code, ...logIn } = prepared

@@ -36,11 +36,11 @@ export function needsEnrolment(
  * election. The result is therefore true only if `fetchExchanges` finds an exchange.
  */
 export async function hasExchange(
-  election: Pick<Election, 'phase' | 'uuid'>,
+  election: Pick<Election, 'phase' | 'uuid' | 'seriesId'>,
   fetchExchanges: (uuid: string) => Promise<readonly Election[]>,
   hasHint = false,
 ): Promise<boolean> {
-  if (!hasHint && !isUpcoming(election)) return false
+  if (election.seriesId !== undefined || (!hasHint && !isUpcoming(election))) return false
   return (await fetchExchanges(election.uuid)).length > 0
 }
 

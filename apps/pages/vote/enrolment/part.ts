@@ -4,10 +4,11 @@ import type { ElementChild } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 
 /**
- * The screens of the enrolment module: the result of a log-in, the form for a letter's code, saving a copy
+ * The screens of the enrolment module: the choice of a ballot paper, the result of a log-in,
+ * the form for a letter's code, saving a copy
  * of the key, checking that copy, the key, and the code to show at a polling station.
  */
-export type EnrolmentView = 'log-in' | 'letter' | 'save' | 'check' | 'key' | 'paper'
+export type EnrolmentView = 'choice' | 'log-in' | 'letter' | 'save' | 'check' | 'key' | 'paper'
 
 /** The content that the enrolment module adds to the start screen of an open election. */
 export interface EnrolledStart {

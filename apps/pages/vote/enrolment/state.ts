@@ -9,7 +9,7 @@ import type {
 } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-enrolment.ts'
 import type { NetworkClient } from '../network.ts'
-import type { VoterSession } from '../session.ts'
+import { shownId, type VoterSession } from '../session.ts'
 import type { VoterKey, VoterKeyStore } from './keys.ts'
 
 /**
@@ -56,6 +56,9 @@ export type LogInReturn =
       readonly token?: string | undefined
     }
 
+/** What the roll says about a key. For ballot papers, it speaks for all of them. */
+export type KeyStatus = Pick<VoterStatus, 'isOnRoll' | 'isStruckOff'>
+
 /** The state of one election's enrolment. */
 export interface EnrolmentState {
   readonly session: VoterSession
@@ -66,7 +69,11 @@ export interface EnrolmentState {
   readonly addresses: readonly string[]
   desks: ServersState
   /** A newly made key. It is stored only when the voter leaves the page to log in. */
-  prepared?: PreparedLogIn | undefined
+  prepared?: (PreparedLogIn & Pick<VoterKey, 'paper'>) | undefined
+  /** The name of the ballot paper that the voter has ticked. */
+  paper?: string
+  /** Whether an enrolled voter wants to log in again for another ballot paper. */
+  isChanging?: boolean
   /** The error from making a key, or from looking the key up on the roll. */
   failure?: unknown
   arrival?: LogInReturn | undefined
@@ -75,7 +82,7 @@ export interface EnrolmentState {
   /** Waits for `ms` milliseconds. */
   readonly pause: (ms: number) => Promise<void>
   /** The network's answer about the key on this device. */
-  status?: VoterStatus | undefined
+  status?: KeyStatus | undefined
   /**
    * A key that this browser sent earlier and that is on the roll. Set only if the latest key is not on the
    * roll.
@@ -135,6 +142,6 @@ export async function loadClient(session: VoterSession): Promise<NetworkClient> 
 
 /** Redraws the election's start screen if the voter is still on it. */
 export function redrawStart({ session, election }: EnrolmentState): void {
-  if (session.isBegun && session.step.name === 'start' && session.election?.uuid === election.uuid)
+  if (session.isBegun && session.step.name === 'start' && shownId(session) === election.uuid)
     session.frame.redraw()
 }

@@ -9,6 +9,7 @@ import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
 import { findUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
+import { admit } from '../screens/code.ts'
 import { fetchCustody } from '../screens/custody.ts'
 import { admittedMemory, type SeriesGuide, type VoterSession, type VoteStep } from '../session.ts'
 import { translateAs } from './parts.ts'
@@ -25,7 +26,10 @@ export async function fillIn(
   const { code, papers = [] } = progress
   if (code === undefined) {
     progress.wanted = wanted
-    return session.go({ name: 'code' })
+    const key = session.enrolment?.voting().code
+    return key && context.voter.ownerOf(key) === session.owner
+      ? admit(session, key)
+      : session.go({ name: 'code' })
   }
 
   const forms = await Promise.all(

@@ -58,6 +58,10 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
     id,
     name,
     leading,
+    openEnrolment: async () => {
+      if (isMeeting || first.provisions?.spares) return undefined
+      return session.enrolments?.open({ ...leading, uuid: id, seriesId: id, name, series: first.series! })
+    },
     drawMeeting: () => (isMeeting ? drawMeeting(context, !isBeforeClosing(member)) : undefined),
     drawPanels: () => drawPanels(context),
     forms: () => listForms(context),
@@ -100,7 +104,7 @@ function draw(context: SeriesContext, step: VoteStep, ordinary: () => PageScreen
   if (!context.isMeeting && progress !== undefined)
     translateAs([...elections, context.leading, context.first])
 
-  if (step.name === 'code' || step.name === 'receipt') return ordinary()
+  if (['code', 'receipt', 'enrolment'].includes(step.name)) return ordinary()
   if (step.name === 'start' || progress === undefined) return drawStart(session)
   if (step.name === 'done') return session.digits?.screen(elections) ?? drawOverview(context, progress)
   if (context.isMeeting) return drawOnMotion(context, progress, ordinary())
@@ -151,7 +155,9 @@ async function admit(
   const progress: VoterProgress = { ...createProgress(code), ...lookedUp, forms }
   context.progress = progress
   const hasNews = papers.some((paper) => isNews(context, paper, wanted !== undefined))
-  if (session.step.name === 'code' && !hasNews && papers.some(wanted ?? isDue)) {
+  // A voter with a key on this device skips the screen for the code.
+  const isStarting = ['code', 'start'].includes(session.step.name) || wanted !== undefined
+  if (isStarting && !hasNews && papers.some(wanted ?? isDue)) {
     await fillIn(context, progress, wanted ?? isDue)
     return undefined
   }

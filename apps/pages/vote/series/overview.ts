@@ -283,6 +283,7 @@ function drawSharedDevice(
 
   return folded(
     shared,
+    session.enrolment?.voting().keyWarning,
     paragraph(linkStays),
     hasReceipts && paragraph(sharedHelp),
     hasReceipts && paragraph(button(context.texts().remove, remove, SECONDARY)),

@@ -11,7 +11,7 @@ import { readVoterList } from '../../../../apps/office/importing/voters/voter-li
 import { allot } from '../../../../apps/office/register/rolls/series/allot.ts'
 import { withRegisters } from '../../../../apps/office/register/rolls/series/registers.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
-import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
+import { choicesIn, MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, aTrustee, keyOf, QUESTIONS as questions } from '../../../support/ledger/ledger-builders.ts'
@@ -75,6 +75,24 @@ describe('the draft of several ballot papers', () => {
     assert.match(faultOf({ papers: [MAYOR, { ...NORTH, for: { Ward: 1, Age: 2 } }] }), /one column/)
     assert.match(faultOf({ papers: [MAYOR, { ...NORTH, questions: [] }] }), /^paper "North"/)
     assert.match(faultOf({ exchange: true }), /need voting codes/)
+  })
+
+  it('lets voters log in, and refuses what a log-in cannot make safe', () => {
+    const papers = [MAYOR, { ...NORTH, for: 'choice' }, { ...SOUTH, for: 'choice' }]
+    const { series, drafts } = unwrap(plan({ papers, logIn: true }))
+    assert.deepEqual(choicesIn(series), [1, 2])
+    assert.equal(companionOf({ ...drafts[0]!, draft: drafts[0]! }).provisions?.paper, false)
+    assert.equal(faultOf({ papers, exchange: false }), '', 'as a desk writes it')
+
+    const many = (length: number): object[] =>
+      Array.from({ length }, (_, i) => ({ ...NORTH, name: `Ward ${i}` }))
+    assert.equal(faultOf({ logIn: true, papers: many(63) }), '')
+    assert.match(faultOf({ logIn: true, papers: many(64) }), /at most 63/)
+    assert.match(faultOf({ papers }), /add logIn/)
+    assert.match(faultOf({ logIn: true, papers: papers.slice(0, 2) }), /at least two/)
+    assert.match(faultOf({ logIn: true, papers, paper: true }), /cannot vote on paper/)
+    assert.match(faultOf({ logIn: true, spares: 5 }), /^paper "Mayor".*spare/i)
+    assert.match(faultOf({ logIn: true, quorum: 'at least 1/4 of eligible voters' }), /say how many may vote/)
   })
 
   it('has a limited number of papers', () => {

@@ -110,7 +110,7 @@ describe('letters of an exchange on the page', () => {
     }
     const key = keys.of('the election')!
     assert.equal(key.letter?.receipt, undefined)
-    assert.equal((await fetchKeyStatus(state, key)).isOnRoll, false)
+    assert.equal((await fetchKeyStatus(state, key))?.isOnRoll, false)
     await findUnconfirmed(state)
     assert.deepEqual([keys.of('the election')?.code, state.earlierKey?.code], ['third', 'second'])
     await exchangeLetter(

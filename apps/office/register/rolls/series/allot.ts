@@ -5,7 +5,12 @@
  */
 
 import { collect, compact, setOf, sortBy, sortNumbers, unique } from '../../../../../core/base/index.ts'
-import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
+import {
+  CHOOSERS,
+  choicesIn,
+  type PaperAudience,
+  type PaperSeries,
+} from '../../../../../core/election/rules/index.ts'
 import { say, someOf, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { Refusal } from '../../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../../base/format/text.ts'
@@ -37,11 +42,16 @@ export function limitedPaperName(series: PaperSeries, paper: number): string | u
 
 /** Returns the headings of the columns that decide who gets which paper. */
 export function audienceColumns(series: PaperSeries | undefined): readonly string[] {
-  return series?.audiences?.flatMap((audience) => audience?.column ?? []) ?? []
+  return (
+    series?.audiences
+      ?.flatMap((audience) => audience?.column ?? [])
+      .filter((column) => column !== CHOOSERS.column) ?? []
+  )
 }
 
 /** Writes an audience as `Ward = 3 | 4`. */
 export function audienceText(audience: PaperAudience | undefined): string {
+  if (audience?.column === CHOOSERS.column) return 'the voters who choose it'
   return audience ? oneLine(`${audience.column} = ${audience.values.join(' | ')}`) : 'all voters'
 }
 
@@ -60,9 +70,13 @@ export function exclusivePapers(series: PaperSeries, papers: readonly number[]):
   })
 }
 
-/** Gives each voter the papers that name the voter's value. Ignores case, spaces and leading zeros. */
+/**
+ * Gives each voter the papers that name the voter's value, and all that the voter could choose. Ignores case, spaces
+ * and leading zeros.
+ */
 export function allot(series: PaperSeries, { voters, otherColumns, paperColumns = [] }: List): Allotment {
-  const audiences = series.papers.map((_, i) => audienceOf(series, i))
+  const choices = choicesIn(series)
+  const audiences = series.papers.map((_, i) => (choices.includes(i) ? undefined : audienceOf(series, i)))
   const limited = compact(audiences)
 
   // If the mapping has one column that the draft does not name, it stands for the draft's remaining one.

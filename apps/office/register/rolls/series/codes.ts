@@ -6,6 +6,7 @@
 
 import { join } from 'node:path'
 import { itemsAt, sumBigInts } from '../../../../../core/base/index.ts'
+import { choicesIn } from '../../../../../core/election/rules/index.ts'
 import { memberUuids } from '../../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../base/diagnostics/reporter.ts'
 import { OfficeError } from '../../../base/error.ts'
@@ -44,6 +45,11 @@ export async function generatePapers(
   options: CredentialsOptions,
   reporter: Reporter,
 ): Promise<PapersCodes> {
+  if (choicesIn(series).length > 0)
+    throw new OfficeError(
+      'draft-invalid',
+      'voters choose a ballot paper when they log in, so none can get a letter',
+    )
   const { out } = options
   const writing = { ...options, returnCodes, linkOf: linksFor(options) }
   const indexes = requireAllotment(series, table)

@@ -10,9 +10,9 @@ import { unzipSync } from 'fflate'
 import { memberUuids } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../base/error.ts'
 import { encryptLike, storedChunks } from '../../../base/files/encryption.ts'
-import { readInput, unwritable, writeNewFileOf } from '../../../base/files/read-write.ts'
+import { readInput, readText, unwritable, writeNewFileOf } from '../../../base/files/read-write.ts'
 import { streamZip } from '../../../base/files/zip.ts'
-import { REGISTERS_BYTES_MAX } from '../../../base/limits.ts'
+import { REGISTERS_BYTES_MAX, ROLL_BYTES_MAX } from '../../../base/limits.ts'
 import type { PapersPlan } from '../../../network/queries/papers.ts'
 
 export const REGISTERS_FILE = 'registers.zip'
@@ -25,6 +25,11 @@ export interface RollPaths {
 
 /** The files of a series and of its papers, by uuid. */
 export type SeriesFiles = ReadonlyMap<string, RollPaths>
+
+/** Whether a roll has an entry. The roll of a paper for which nobody has logged in has none, and is never signed. */
+export async function hasPeople({ roll }: Pick<RollPaths, 'roll'>): Promise<boolean> {
+  return !(await readText(roll, ROLL_BYTES_MAX)).startsWith('[]')
+}
 
 export async function packRegisters(path: string, files: SeriesFiles): Promise<void> {
   function* parts(): Parameters<typeof streamZip>[0] {

@@ -73,7 +73,11 @@ export function drawKey(state: EnrolmentState, key: VoterKey): PageScreen {
 }
 
 /** Says in whose name the key was enrolled. Shows nothing unless the voter has just logged in. */
-export function drawEnrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameLabel: string): ElementChild {
+export function drawEnrolledAs(
+  state: EnrolmentState,
+  { nonce, paper }: VoterKey,
+  nameLabel: string,
+): ElementChild {
   const { named, hasJustEnrolled } = state
   if (hasJustEnrolled !== true || named?.nonce !== nonce || named.person === undefined) return false
 
@@ -88,6 +92,7 @@ export function drawEnrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameL
           element('p', AS_WRITTEN, state.election.name),
           fact(nameLabel, person.name),
           fact(texts.votes, person.votes),
+          paper !== undefined && fact(texts.choice.chosen, paper),
           paragraph(texts.otherName),
         ]
 

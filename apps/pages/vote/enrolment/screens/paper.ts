@@ -24,7 +24,9 @@ import { type EnrolmentState, loadClient } from '../state.ts'
 const FIELD = 'station'
 
 /** Returns the button that opens the screen for voting on paper. */
-export function drawPaperButton({ session, texts }: EnrolmentState): HTMLElement {
+export function drawPaperButton({ session, election, texts }: EnrolmentState): HTMLElement | undefined {
+  // A paper code gives up the credential of one election, but not those of several ballot papers.
+  if (election.seriesId !== undefined) return undefined
   const go = (): void => session.go({ name: 'enrolment', view: 'paper' })
   return paragraph(button(texts().paper, go, PLAIN))
 }

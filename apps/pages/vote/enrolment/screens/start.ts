@@ -39,6 +39,7 @@ import { promptOtherCode } from '../../session.ts'
 import type { VoterKey } from '../keys.ts'
 import { isOpen, leaveForLogIn, opensLater, queryServers } from '../log-in.ts'
 import { type EnrolmentState, findUsableKey, isEnrolled, keyOf, type ServersState } from '../state.ts'
+import { choicesOf, drawChangeButton, drawChosen } from './choice.ts'
 import { drawContact, drawCopyReminder, drawLetterNotices, drawRemoveButton, drawShowKey } from './key.ts'
 import { drawLetterOffer } from './letter.ts'
 import { drawPaperButton } from './paper.ts'
@@ -58,7 +59,7 @@ export function drawEnrolmentStart(state: EnrolmentState): readonly ElementChild
 
   switch (statusOf(election)) {
     case 'draft':
-      if (isEnrolled(key)) return drawEnrolled(state, key)
+      if (isEnrolled(key) && state.isChanging !== true) return drawEnrolled(state, key)
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
         return withLinkNote(state, drawWaysToEnrol(state))
       // Offer the log-in too. Otherwise, a forged link that looks like one from a letter could hide the
@@ -184,7 +185,8 @@ function drawLogIn(
 ): readonly ElementChild[] {
   const { session, prepared, failure } = state
   const texts = state.texts()
-  if (prepared === undefined)
+  const hasChoice = choicesOf(state).length > 0
+  if (prepared === undefined && !hasChoice)
     return failure === undefined ? [waitingLine(texts.asking)] : drawError(failure, drawAskAgain(state))
 
   const go = async (): Promise<void> => {
@@ -192,9 +194,11 @@ function drawLogIn(
     document.getElementById('not-stored')?.removeAttribute('hidden')
     session.frame.say(texts.notStored)
   }
-  const hides = prepared.hidesWhoVotes
+  const choose = (): void => session.go({ name: 'enrolment', view: 'choice' })
+  const hides = prepared?.hidesWhoVotes === true
   return [
-    (findUsableKey(state) !== undefined || keyOf(state)?.isUnanswered === true) &&
+    state.isChanging !== true &&
+      (findUsableKey(state) !== undefined || keyOf(state)?.isUnanswered === true) &&
       drawWarning('know', texts.unfinished),
     lead(texts.until({ time: until })),
     paragraph(joinSentences([texts.why, texts.usualBrowser])),
@@ -202,7 +206,7 @@ function drawLogIn(
     drawCustodyWarning([session]),
     paragraph(texts.provider, ': ', userText(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
-    actions(button(texts.logIn, go, { id: 'log-in' })),
+    actions(button(hasChoice ? texts.choice.title : texts.logIn, hasChoice ? choose : go, { id: 'log-in' })),
     drawContact(state, contact),
     folded(texts.lostDevice, paragraph(texts.lostDeviceHelp)),
     drawPrivacyNotes(state, { hides }),
@@ -267,6 +271,8 @@ function drawEnrolled(state: EnrolmentState, key: VoterKey): readonly ElementChi
     drawCopyReminder(state, key),
     paragraph(texts.ifYou({ time: session.time(election.opensAt) })),
     paragraph(texts.lookLater),
+    drawChosen(state, key),
+    drawChangeButton(state, key),
     drawPrivacyNotes(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
     drawLetterNotices(state, key),
     drawShowKey(state),

@@ -1,0 +1,314 @@
+/** One log-in for several ballot papers: three real servers, a provider, the commands and a desk. */
+import { strict as assert } from 'node:assert'
+import { randomUUID } from 'node:crypto'
+import { readFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { unzipSync, zipSync } from 'fflate'
+import { Voter } from '../../../client/pages.ts'
+import { fromHex, toHex } from '../../../core/base/index.ts'
+import { createEnrolment, logInNonce } from '../../../core/election/index.ts'
+import type { PaperSeries } from '../../../core/election/rules/index.ts'
+import { companionOf, memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { systemRandom } from '../../../node/system/random.ts'
+import { openPapers, type PapersScene, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
+import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { anEnrolmentServer, exportEvidenceOf } from '../../support/enrolment/enrolment-server.ts'
+import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
+import { privateKeyOf, QUESTIONS as questions } from '../../support/ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+
+const LIST =
+  'name,email,Ward\nAda,ada@x.example,1\nBen,ben@x.example,1\nCy,cy@x.example,2\nDi,di@x.example,2\n'
+const CHOICE = {
+  papers: [
+    { name: 'City', questions },
+    { name: 'North', for: 'choice', questions },
+    { name: 'South', for: 'choice', questions },
+  ],
+}
+
+interface Town extends PapersScene {
+  readonly voter: Voter
+  /** Sends an entry with a new log-in. The servers 2 and 3 are two faces of the third registrar. */
+  send(name: string, entry: string, nonce: string, servers?: readonly number[]): Promise<readonly number[]>
+  /** Enrols a person, and returns the credential. */
+  enrol(name: string, paper?: string, servers?: readonly number[]): Promise<string>
+  evidence(servers?: readonly number[], exportedAt?: number): Promise<readonly string[]>
+  /** Returns the output of `enrolment roll`, and the path of the registers. */
+  rolls(files: readonly string[], list?: string): Promise<{ text: string; zip: string }>
+  roll(act: 'publish' | 'sign', zip: string, list?: string): Promise<CommandRun>
+  papersOf(credential: string): Promise<readonly string[]>
+}
+
+function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void> {
+  const run = async (scene: PapersScene): Promise<void> => {
+    const { id, chain, folder, as, save } = scene
+    const provider = await anIdentityProvider({})
+    const voter = await Voter.open({
+      genesis: await readFile(join(folder, 'genesis.json')),
+      peers: [scene.peer],
+    })
+    let now = Date.now() - 7_200_000
+    const keys = [1, 2, 3, 3].map((number) => privateKeyOf(`registrar ${number}`))
+    const servers = await Promise.all(
+      keys.map((registrarKey) =>
+        anEnrolmentServer({
+          provider,
+          registrarKey,
+          voters: LIST,
+          network: toHex(chain.networkId),
+          series: companionOf(scene.records()[0]!).series as PaperSeries,
+          others: [1, 2],
+          settings: { election: id },
+          dependencies: { now: () => now },
+        }),
+      ),
+    )
+    const newPath = (): string => join(folder, '..', randomUUID())
+
+    const send: Town['send'] = async (name, entry, nonce, numbers = [0, 1, 2, 3]) => {
+      now += 5000
+      const at = Math.floor(now / 1000)
+      const claims = { sub: name, email: `${name}@x.example`, aud: 'desk-1', nonce, auth_time: at, iat: at }
+      const body = JSON.stringify({ ...JSON.parse(entry), token: await provider.token(claims) })
+      const post = (number: number) => fetch(`${servers[number]!.address}entries`, { method: 'POST', body })
+      return (await Promise.all(numbers.map(post))).map(({ status }) => status)
+    }
+    const town: Town = {
+      ...scene,
+      voter,
+      send,
+      enrol: async (name, paper, numbers) => {
+        const { entry, nonce, credential } = await voter.prepareLogIn({ election: id, paper })
+        for (const status of await send(name, entry, nonce, numbers)) assert.ok(status < 300, `${status}`)
+        return credential
+      },
+      evidence: (numbers = [0, 1, 2], exportedAt = Date.now()) =>
+        Promise.all(numbers.map((i) => exportEvidenceOf(servers[i]!, keys[i]!, newPath(), exportedAt))),
+      rolls: async (files, list = LIST) => {
+        const out = newPath()
+        const voters = await save('list.csv', list)
+        const { stdout, stderr } = await runCommand([
+          'enrolment',
+          'roll',
+          ...files,
+          '--voters',
+          voters,
+          '--out',
+          out,
+        ])
+        return { text: (stdout + stderr).replace(/\s+/g, ' '), zip: join(out, 'registers.zip') }
+      },
+      roll: async (act, zip, list = LIST) => {
+        const options = ['--voters', await save('own.csv', list), '--missing', 'omit', '--yes', '--json']
+        return as(act === 'publish' ? 'registrar 1' : 'registrar 2', 'roll', act, id, zip, ...options)
+      },
+      papersOf: async (credential) =>
+        (await voter.papers({ series: id, credential })).papers.map(({ election }) => election.name),
+    }
+    try {
+      await use(town)
+    } finally {
+      await Promise.all([voter.close(), provider.stop(), ...servers.map((server) => server.stop())])
+    }
+  }
+  return withPapers(run, { logIn: true, registrarThreshold: 2, ...file }, { registrars: 3 })
+}
+
+async function accept({ rolls, evidence, roll }: Town, list?: string): Promise<string> {
+  const { zip } = await rolls(await evidence(), list)
+  for (const act of ['publish', 'sign'] as const) succeeded(await roll(act, zip, list))
+  return zip
+}
+
+describe('a log-in for several ballot papers', () => {
+  it('gives the papers of the ward on the newest list, and one strike takes all of them', () =>
+    inTown({}, async (town) => {
+      const { id, as, save, enrol, papersOf, records } = town
+      const [lost, ada, cy] = [await enrol('ada'), await enrol('ada'), await enrol('cy')]
+      const swapped = LIST.replace('ada@x.example,1', 'ada@x.example,2').replace(
+        'cy@x.example,2',
+        'cy@x.example,1',
+      )
+      const { zip: other } = await town.rolls(await town.evidence())
+      assert.match((await town.roll('publish', other, swapped)).stdout, /people-differ/)
+
+      const zip = await accept(town, swapped)
+      const papers = await Promise.all([lost, ada, cy].map(papersOf))
+      assert.deepEqual(papers, [[], ['Mayor', 'South'], ['Mayor', '<North>']])
+      const check = await as('', 'credentials', 'check', id, '--credential', await save('ada.txt', ada))
+      assert.match(succeeded(check), /rolls of: Mayor, South/)
+
+      openPapers(town)
+      const files = [
+        await save('paper.csv', 'name\nAda\n'),
+        '--register',
+        zip,
+        '--voters',
+        await save('all.csv', swapped),
+      ]
+      for (const number of [1, 2])
+        succeeded(await as(`registrar ${number}`, 'roll', 'strike', id, ...files, '--yes'))
+      const struck = (await town.voter.papers({ series: id, credential: ada })).papers
+      assert.deepEqual(
+        struck.map(({ status }) => status.isStruckOff),
+        [true, true],
+      )
+      assert.deepEqual(
+        records().map(({ roll }) => roll?.voters),
+        [2, 1, 1],
+      )
+    }))
+
+  it('adds letters for the people who did not log in', () =>
+    inTown({}, async ({ id, as, save, folder, enrol, evidence, rolls, roll, records }) => {
+      await enrol('ada')
+      const files = await evidence()
+      const missing = join((await rolls(files)).zip, '../missing.csv')
+      const shown = await save('papers.json', succeeded(await as('', 'election', 'show', id, '--json')))
+      const out = join(folder, '../letters')
+      const options = ['--voters', missing, '--election', id, '--draft', shown, '--out', out, '--json']
+      succeeded(await runCommand(['credentials', 'generate', ...options]))
+      const { zip } = await rolls([...files, '--letters', out])
+      for (const act of ['publish', 'sign'] as const) succeeded(await roll(act, zip))
+      assert.deepEqual(
+        records().map((record) => record.roll?.voters),
+        [4, 2, 2],
+      )
+    }))
+
+  it('gives only the paper of the last choice', () =>
+    inTown(CHOICE, async (town) => {
+      const { id, voter, enrol, papersOf } = town
+      await assert.rejects(voter.prepareLogIn({ election: id }), /choose one of .*"North", "South"/)
+      await assert.rejects(voter.prepareLogIn({ election: id, paper: 'City' }), { code: 'answers-invalid' })
+      const keys = [await enrol('ada', 'North'), await enrol('ada', 'South'), await enrol('cy', 'North')]
+      assert.match((await town.rolls(await town.evidence([0, 1, 2], 1))).text, /need the final files/)
+      await accept(town)
+      assert.deepEqual(await Promise.all(keys.map(papersOf)), [[], ['City', 'South'], ['City', 'North']])
+    }))
+
+  it('is refused with two choices, with none, or with two keys for a paper', () =>
+    inTown(CHOICE, async ({ id, chain, voter, send }) => {
+      const { credential: code, entry } = await voter.prepareLogIn({ election: id, paper: 'North' })
+      const { network, salt } = JSON.parse(entry)
+      const statuses = []
+      for (const numbers of [[0, 1, 2], [0], [0, 1, 1], [0, 0, 1], [0, 2]]) {
+        const uuids = [id, ...numbers.map((number) => memberUuid(id, number))]
+        const prove = (nonce: string) =>
+          uuids.map((election) => ({ election, ...createEnrolment(election, nonce, code, systemRandom) }))
+        const nonce = logInNonce(chain.networkId, prove(''), fromHex(salt)!)
+        const tickets = prove(nonce).map((one) => ({
+          ...one,
+          credential: toHex(one.credential),
+          proof: toHex(one.proof),
+        }))
+        statuses.push(...(await send('ada', JSON.stringify({ network, salt, tickets }), nonce, [0])))
+      }
+      assert.deepEqual(
+        statuses.map((status) => status < 300),
+        [false, false, false, false, true],
+      )
+    }))
+
+  it('never counts two choices of a person, even if a server gives the registrars different files', () =>
+    inTown(CHOICE, async ({ enrol, evidence, rolls }) => {
+      await enrol('cy', 'North')
+      await enrol('ada', 'North', [0, 2])
+      await enrol('ada', 'South', [1, 3])
+      await enrol('ben', 'North', [2])
+      await enrol('ben', 'South', [3])
+      assert.match(
+        (await rolls(await evidence([0, 1, 2]))).text,
+        /on no roll[^!]*: Ada, Ben .*North 1 South 0/,
+      )
+      assert.match((await rolls(await evidence([0, 1, 3]))).text, /on no roll[^!]*: Ben .*North 1 South 1/)
+    }))
+
+  it('signs no mixture of two sets of rolls, and no chosen paper alone', () =>
+    inTown(CHOICE, async ({ id, as, save, enrol, evidence, rolls, roll, records }) => {
+      for (const [name, paper] of Object.entries({ ada: 'North', ben: 'North', cy: 'South' }))
+        await enrol(name, paper)
+      const { zip: before } = await rolls(await evidence())
+      await enrol('ada', 'South')
+      const { zip: after } = await rolls(await evidence())
+
+      const north = memberUuid(id, 1)
+      const old = Object.entries(unzipSync(await readFile(before))).filter(([name]) => name.startsWith(north))
+      const mixed = zipSync({ ...unzipSync(await readFile(after)), ...Object.fromEntries(old) }, { level: 0 })
+      assert.match(
+        (await roll('publish', await save('mixed.zip', mixed))).stdout,
+        /not have exactly one.*Ada/,
+      )
+      const alone = await as('registrar 1', 'roll', 'publish', north, join(before, '..', north, 'roll.json'))
+      assert.match(alone.stderr, /sign the rolls of all papers together/)
+
+      succeeded(await roll('publish', before))
+      assert.match((await roll('publish', after)).stdout, /Take back that signature first/)
+      succeeded(await as('registrar 1', 'change', 'retract', id, 'roll', '--yes'))
+      succeeded(await roll('publish', after))
+      succeeded(await roll('sign', after))
+      assert.match((await roll('sign', before)).stdout, /has accepted a roll from other files/)
+      assert.deepEqual(
+        records().map((record) => record.roll?.voters),
+        [3, 1, 2],
+      )
+    }))
+
+  it('signs the others once a paper that nobody has chosen is withdrawn, and makes no copy of it', () =>
+    inTown(CHOICE, async (town) => {
+      const { id, as, folder } = town
+      await town.enrol('ada', 'North')
+      const { zip } = await town.rolls(await town.evidence())
+      assert.match((await town.roll('publish', zip)).stdout, /Too few people have enrolled for “South”: 0/)
+      const south = memberUuid(id, 2)
+      succeeded(await as('administrator 1', 'election', 'withdraw', south, '--reason', 'Empty', '--yes'))
+      await accept(town)
+      const copy = await as('', 'election', 'copy', south, '--out', join(folder, '../copy.yaml'))
+      assert.match(copy.stderr, /a copy could give them two/)
+    }))
+
+  it('is signed at a desk, which first takes back its signatures under older rolls', () =>
+    inTown(CHOICE, async (town) => {
+      const { id: election, browser, enrol, evidence, records } = town
+      for (const [name, paper] of Object.entries({ ada: 'North', ben: 'North', cy: 'South' }))
+        await enrol(name, paper)
+      succeeded(await town.roll('publish', (await town.rolls(await evidence())).zip))
+      await enrol('ada', 'South')
+
+      await bringList(browser, election, LIST)
+      const files = await evidence()
+      for (const file of files)
+        await browser.send('enrolment', { election, does: 'bring', evidence: await readFile(file) })
+      await browser.send('enrolment', { election, does: 'sign', passphrase })
+      succeeded(await town.roll('sign', (await town.rolls(files)).zip))
+      assert.deepEqual(
+        records().map((record) => record.roll?.voters),
+        [3, 1, 2],
+      )
+      const { text } = await browser.open(`enrolment?election=${election}`)
+      assert.match(text, /3 of 4/)
+      assert.doesNotMatch(text, /value="sign"/)
+    }))
+
+  it("lets a desk find a paper voter's ballot papers, although others have signed the rolls", () =>
+    inTown({}, async (town) => {
+      const { id: election, browser, enrol } = town
+      for (const name of ['ada', 'cy']) await enrol(name)
+      await accept(town)
+      await bringList(browser, election, LIST)
+      assert.match((await browser.open(`enrolment?election=${election}`)).text, /name="evidence"/)
+      for (const file of await town.evidence())
+        await browser.send('enrolment', { election, does: 'bring', evidence: await readFile(file) })
+      openPapers(town)
+      const desk = await town.restart()
+      const found = await desk.send('paper', { election, does: 'find', name: 'Cy' })
+      const voter = /name="voter" value="(\w+)"/.exec(found.text)![1]!
+      await desk.send('paper', { election, voter })
+      const review = await desk.open(`strike?election=${election}`)
+      await desk.send('strike', { ...formFields(review.text), passphrase })
+      assert.deepEqual(town.records().map(undecidedStrikes), [1, 0, 1])
+    }))
+})

@@ -37,8 +37,8 @@ export interface BudgetWords {
 export function createBudgetWords(budget: ShownBudget, texts: Texts, language: string): BudgetWords {
   const { rule, question, kind } = budget
   const format = createFormat(language)
-  const money = (amount: number): string =>
-    isolated(amountText(amount, rule, { format }).replace(' ', '\u00a0'))
+  const write = (amount: number): string => amountText(amount, rule, { format }).replace(' ', '\u00a0')
+  const money = (amount: number): string => isolated(write(amount))
   const cents = (amount: bigint): string => money(Number(amount) / 100)
   const categoryOf = ({ category }: ProjectLimit): string | undefined =>
     category === undefined ? undefined : isolated(spoken(rule.categories![category]!.name))
@@ -73,7 +73,7 @@ export function createBudgetWords(budget: ShownBudget, texts: Texts, language: s
       limits.filter(({ category }) => category !== undefined).map((limit) => limitText(limit)),
     cost: (project) =>
       !rule.cannotWin?.includes(project) &&
-      element('span', { class: 'cost' }, ' ', money(rule.costs[project]!)),
+      element('span', { class: 'cost' }, ' ', element('bdi', {}, write(rule.costs[project]!))),
     fault: (fault) => {
       switch (fault.code) {
         case 'malformed':

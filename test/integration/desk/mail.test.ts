@@ -83,6 +83,16 @@ describe('e-mails at the desk', () => {
       assert.deepEqual(told, [true, true])
     }))
 
+  it('come in a language that the desk itself does not have', () =>
+    withList({}, async ({ browser, server }) => {
+      await browser.send('mail-server', settingsOf(server))
+      const { text } = await browser.open(`${pageOf('notice')}&language=nl`)
+      assert.match(
+        text,
+        /<html lang="en".*value="nl" lang="nl" selected.*uw brief komt eraan.*Hebt u vragen/s,
+      )
+    }))
+
   it('go to a list of nothing but addresses', () =>
     withMail('email\npia@club.example\nquin@club.example\n', {}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))

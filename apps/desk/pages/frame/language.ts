@@ -27,7 +27,7 @@ export function languageForm(texts: Texts, place: string): Html {
     [
       hidden('place', place),
       html`<label for="desk-language" class="heard">${texts.language}</label>`,
-      html`${languageList('desk-language', texts.tag, DESK_LANGUAGES)} ${button(texts.choose, undefined, 'plain')}`,
+      html`${languageList('desk-language', texts.tag)} ${button(texts.choose, undefined, 'plain')}`,
     ],
     { class: 'language' },
   )
@@ -61,7 +61,7 @@ export function textLanguageForm(
   return html`<form action="${linkTo(page)}#${id}" class="language">${content}</form>`
 }
 
-function languageList(id: string, chosen: Language, offered: readonly Language[]): Html {
+function languageList(id: string, chosen: Language, offered: readonly Language[] = DESK_LANGUAGES): Html {
   const options = offered.map((tag) => ({ value: tag, lang: tag, text: LANGUAGES[tag].name }))
   return select({ id, name: 'language', chosen, options })
 }

@@ -167,11 +167,13 @@ export interface BulkArithmetic {
   /**
    * Multiplies pairs of points by each list of scalars in 0..q-1, and adds up the products. A list has one
    * scalar for each pair, or one for each point. Returns undefined unless all points are `within` that set.
+   * `eighths` are untrusted, as in {@link WeightedPoints}.
    */
   sumsOfPairs(
     pairs: Uint8Array,
     lists: readonly (readonly bigint[])[],
     within: 'curve' | 'subgroup',
+    eighths?: Uint8Array,
   ): readonly PairSums[] | undefined
   areOnCurve(points: Uint8Array): readonly boolean[]
   /** Computes sum i from point i of each weighted row. There is a row, and all points are on the curve. */

@@ -1,4 +1,5 @@
 /** Implements the `BulkArithmetic` operations on the kernel. */
+
 import { assert, sha256Hex, writeSha256 } from '../../base/index.ts'
 import type { BulkArithmetic, PairSums, WeightedPoints } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
@@ -6,6 +7,7 @@ import { ORDER, POINT_BYTES, pointFromCoordinates, SCALAR_BYTES } from '../group
 import { MAX_BULK_PAIRS } from '../limits.ts'
 import { MIN_SUBSET_PAIRS } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
+import { computeFromEighths } from './sums.ts'
 
 const HASH_BYTES = 32
 const SUBSETS = 128
@@ -15,9 +17,9 @@ const BOTH_INSIDE = 3
 export function createKernelBulk(memory: KernelMemory): BulkArithmetic {
   const { functions, sizes } = memory
   return {
-    sumsOfPairs: (encoded, lists, within) => {
+    sumsOfPairs: (encoded, lists, within, eighths) => {
       memory.release()
-      const { pairs, count, flags } = decodePairs(memory, encoded)
+      const { pairs, count, flags } = guessPairs(memory, encoded, eighths) ?? decodePairs(memory, encoded)
       if (flags.some((flag) => flag !== 0)) return undefined
 
       const addends = memory.reserve(count * sizes.affineAddend)
@@ -66,6 +68,19 @@ function decodePairs(
   const flags = memory.reserve(2 * count)
   memory.functions.decode(pairs, flags, memory.put(encoded), points)
   return { pairs, count, flags: memory.read(flags, points) }
+}
+
+/** Like {@link decodePairs}, but faster. Undefined unless `eighths` belong to exactly these points. */
+function guessPairs(
+  memory: KernelMemory,
+  points: Uint8Array,
+  eighths: Uint8Array | undefined,
+): ReturnType<typeof decodePairs> | undefined {
+  const count = points.length / (2 * POINT_BYTES)
+  if (!Number.isInteger(count) || eighths?.length !== 2 * count * COORDINATES_BYTES) return undefined
+  const { pairs, encodings } = computeFromEighths(memory, 2 * count, [{ points, weight: 1n, eighths }])
+  const isSame = memory.functions.isSameText(memory.put(points), encodings, points.length) !== 0
+  return isSame ? { pairs, count, flags: new Uint8Array() } : undefined
 }
 
 function areInSubgroup(memory: KernelMemory, pairs: number, count: number): boolean {

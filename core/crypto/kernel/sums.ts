@@ -89,7 +89,7 @@ function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
  * is always on the curve. So if its encoding equals the encoding in the row, it is the row's point. This
  * method needs only a sixth as many multiplications as decoding.
  */
-function computeFromEighths(
+export function computeFromEighths(
   memory: KernelMemory,
   width: number,
   candidates: readonly WeightedPoints[],

@@ -5,6 +5,7 @@
  * The equations of all given proofs are added up with weights of 128 bits, which a hash of all proofs chooses. If the
  * sum fails, each proof is checked alone. So a proof's verdict does not depend on its neighbours.
  */
+
 import {
   bigEndian,
   concatAll,
@@ -19,6 +20,7 @@ import {
 import {
   arithmetic,
   bulkFor,
+  COORDINATES_BYTES,
   deriveShortWeights,
   encodePoints,
   GENERATOR,
@@ -32,8 +34,9 @@ import {
   sha256Hex,
 } from '../../crypto/index.ts'
 import { refuseBallot } from '../ballots/rejection.ts'
-import { type AnyBallot, ciphertextsOf } from '../question-types.ts'
-import type { BallotRefusal, Election } from '../types.ts'
+import { layOutAccelerator } from '../batch-verification/accelerator.ts'
+import { type AnyBallot, type AnyElection, ciphertextsOf, isHomomorphic } from '../question-types.ts'
+import type { BallotRefusal } from '../types.ts'
 import {
   computeChallenge,
   countDigits,
@@ -49,9 +52,9 @@ export interface LimitClaim extends LimitedBallot {
   /** Returns alpha and beta of each ciphertext of a question, concatenated. */
   readonly ciphertextsAt: (question: number) => Uint8Array
   readonly proof: Uint8Array
+  /** The ballot's accelerator. A right one saves the decoding of the ciphertexts, and a wrong one is ignored. */
+  readonly accelerator?: Uint8Array | undefined
 }
-
-type KeyedElection = Pick<Election, 'fingerprint' | 'publicKey'>
 
 interface ReadProof {
   readonly x: bigint
@@ -88,7 +91,7 @@ export function toArchivedClaim(json: Uint8Array, proof: Uint8Array): LimitClaim
 
 /** Verifies each claim. A ballot keeps the limits if its own proofs are valid, too. Never throws. */
 export function verifyLimitProofs(
-  election: KeyedElection,
+  election: AnyElection,
   limits: readonly ProvedLimit[],
   claims: readonly LimitClaim[],
 ): readonly Result<void, BallotRefusal>[] {
@@ -103,7 +106,7 @@ export function verifyLimitProofs(
 }
 
 function readProof(
-  { fingerprint }: KeyedElection,
+  election: AnyElection,
   limits: readonly ProvedLimit[],
   claim: LimitClaim,
 ): ReadProof | undefined {
@@ -129,14 +132,24 @@ function readProof(
   for (const [question, lists] of groupWeights(limits)) {
     const pairs = claim.ciphertextsAt(question)
     if (pairs.length !== 2 * POINT_BYTES * lists[0]!.length) return undefined
-    const sums = bulkFor(Number.POSITIVE_INFINITY).sumsOfPairs(pairs, lists, 'curve')
+    const eighths = claim.accelerator
+      ?.subarray(locateEighths(election)[question])
+      .subarray(0, 2 * pairs.length)
+    const sums = bulkFor(Number.POSITIVE_INFINITY).sumsOfPairs(pairs, lists, 'curve', eighths)
     if (sums === undefined) return undefined
     products.push(...sums.flat())
   }
 
-  const x = computeChallenge(fingerprint, limits, claim, points)
+  const x = computeChallenge(election.fingerprint, limits, claim, points)
   return { x, points: concatAll([points, encodePoints(products)]), responses }
 }
+
+/** Lists where the entries of each question's ciphertexts begin in an accelerator. */
+const locateEighths = /* @__PURE__ */ memoize((election: AnyElection) =>
+  isHomomorphic(election)
+    ? layOutAccelerator(election.questions).answers.map(({ choices }) => choices * COORDINATES_BYTES)
+    : [],
+)
 
 /** Groups the limits' weights by question, so that its ciphertexts are decoded once. The order stays. */
 const groupWeights = /* @__PURE__ */ memoize((limits: readonly ProvedLimit[]) =>
@@ -156,7 +169,7 @@ const encodeGenerators = /* @__PURE__ */ memoize((limits: readonly ProvedLimit[]
  *     D C^x = g^zC prod h_j^(f_j (x - f_j))      F beta^x = y^z g^(x min + sum digit_j f_j)
  */
 function checkEquations(
-  { publicKey }: KeyedElection,
+  { publicKey }: AnyElection,
   limits: readonly ProvedLimit[],
   proofs: readonly ReadProof[],
 ): boolean {

@@ -100,9 +100,10 @@ function verifyBallotBatch(batch: VerifierBatch): BatchResults {
 
   const limited = [...batch.limited].filter(([index]) => outcomes[index]!.verdict.ok)
   for (const [limits, group] of Map.groupBy(limited, ([, job]) => job.limits)) {
-    const claims = group.map(([index, { ballotId, proof }]) =>
-      toLimitClaim(unwrap(decodeAnyBallot(ballots[index]!.encoded)), ballotId, proof),
-    )
+    const claims = group.map(([index, { ballotId, proof }]) => {
+      const { encoded, accelerator } = ballots[index]!
+      return { ...toLimitClaim(unwrap(decodeAnyBallot(encoded)), ballotId, proof), accelerator }
+    })
     const verdicts = verifyLimitProofs(ballots[group[0]![0]]!.election, limits, claims)
     for (const [i, [index]] of group.entries())
       outcomes[index] = { ...outcomes[index]!, verdict: verdicts[i]! }

@@ -1,7 +1,8 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { bigEndian, concat, toBigEndian } from '../../../../core/base/index.ts'
+import { bigEndian, concat, toBigEndian, unwrap } from '../../../../core/base/index.ts'
 import { ORDER } from '../../../../core/crypto/index.ts'
+import { accelerateBallot } from '../../../../core/election/batch-verification/accelerator.ts'
 import {
   type BudgetQuestion,
   encodeMarks,
@@ -13,7 +14,7 @@ import {
   toLimitClaim,
   verifyLimitProofs,
 } from '../../../../core/election/budgets/index.ts'
-import { ballotId, type Question } from '../../../../core/election/index.ts'
+import { type Ballot, ballotId, type Question } from '../../../../core/election/index.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 import { anElection, seeded, TORSION_POINTS, withTorsion } from '../../../support/election/builders.ts'
 import {
@@ -54,7 +55,8 @@ describe('a limit proof', () => {
     const budgets = fc.oneof(
       fc.tuple(three(fc.constantFrom(0, 2, 3, 4, 4.01)), range).map(([costs, spending]) => {
         const categories = [{ name: 'Parks', projects: [0, 1], choices: { max: 1 } }]
-        return aBudget({ costs, spending, categories })
+        const { rule, question } = aBudget({ costs, categories })
+        return { rule: { ...rule, spending }, question }
       }),
       range.map(({ min, max }) =>
         aBudget({ costs: [1, 1, 1] }, { kind: 'points', min, max, most: max, blank: true }),
@@ -124,6 +126,32 @@ describe('a limit proof', () => {
       changed.filter((one) => holds(honest, one)),
       [],
     )
+  })
+
+  it('has the same verdict with any accelerator', () => {
+    const over = vote([1, 1, 0, 0, 0])
+    const [right, other] = [honest, over].map(({ ballot }) =>
+      unwrap(accelerateBallot(election, ballot as Ballot)),
+    )
+    // This forgery is for the ciphertexts of the accelerator, and for the id of the other ballot.
+    const forged = prove({ ...honest, ballot: over.ballot })
+
+    for (const accelerator of [
+      right!,
+      other!,
+      right!.subarray(1),
+      right!.subarray(0, 300),
+      right!.map(() => 0),
+    ]) {
+      const claims = [claimOf(honest, proof), claimOf(over, forged)].map((claim) => ({
+        ...claim,
+        accelerator,
+      }))
+      assert.deepEqual(
+        verifyLimitProofs(election, limits, claims).map(({ ok }) => ok),
+        [true, false],
+      )
+    }
   })
 
   it('gets its own verdict among others, even if their errors cancel out', () => {

@@ -21,10 +21,10 @@ import { hasResult, statusOf } from '../../../core/ledger/index.ts'
 import {
   auditFailure,
   describeFailure,
+  loadRecordProofs,
   type NamedArchive,
   type OpenDossier,
   openInput,
-  readRecordProofs,
   requireKind,
   requireSound,
   runTimedAudit,
@@ -398,7 +398,7 @@ async function auditArchives(
   const boards = new Map<string, ReportContent['board']>()
   for (const { name, archive, record, ...own } of archives) {
     const {
-      proofs = record && (await readRecordProofs(name, record)),
+      proofs = record && (await loadRecordProofs(name, record)),
       companion = record && companionFileOf(record),
     } = own
     const workers = startAuditThreads(archive.length, threads)

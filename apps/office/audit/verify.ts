@@ -91,7 +91,7 @@ export function describeFailure(
 }
 
 /** Returns the file of proofs of a certified record. The record has no limit proofs, so these come from beside the archive. */
-export async function readRecordProofs(
+export async function loadRecordProofs(
   archive: string,
   record: ElectionRecord,
 ): Promise<Uint8Array | undefined> {

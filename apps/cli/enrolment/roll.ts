@@ -43,7 +43,8 @@ export async function runRoll(
     ...(made.papers ? papersText(made, made.papers, context) : rollsText(made, context)),
     missing !== undefined && missingText(missing, made, context),
     made.papers
-      ? shell`  psephos roll publish ${made.election} ${made.papers.registers} --voters ${options.voters!} --missing omit ${context.given.registrar}`
+      ? shell`  psephos roll publish ${made.election} ${made.papers.registers} --voters ${options.voters!} ` +
+          shell`--missing omit ${context.given.registrar}`
       : atTerminal(...publishingText(made, context)),
   )
   context.end(made)

@@ -163,7 +163,8 @@ export class EntryCheck {
 
   /**
    * Verifies and returns the tickets that go on a roll for this person. If the election has no exchange, that
-   * is the one ticket for the election itself, or those of the person's ballot papers. Otherwise it is one ticket for the exchange that matches the
+   * is the one ticket for the election itself, or those of the person's ballot papers.
+   * Otherwise it is one ticket for the exchange that matches the
    * person's weight, and one ticket for the reserve exchange.
    *
    * A ticket for an exchange may lack a valid proof: older devices made no proofs, an enrolment server can

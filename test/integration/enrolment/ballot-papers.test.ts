@@ -4,8 +4,9 @@ import { randomUUID } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
+import { readHead } from '../../../apps/enrolment/evidence/file.ts'
 import { Voter } from '../../../client/pages.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
+import { fromHex, isoTime, toHex } from '../../../core/base/index.ts'
 import { createEnrolment, logInNonce } from '../../../core/election/index.ts'
 import type { PaperSeries } from '../../../core/election/rules/index.ts'
 import { companionOf, memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
@@ -16,8 +17,10 @@ import { formFields } from '../../support/desk/desk-drafts.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { anEnrolmentServer, exportEvidenceOf } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
+import { untilOpen } from '../../support/enrolment/log-in-town.ts'
 import { privateKeyOf, QUESTIONS as questions } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+import { reservePorts } from '../../support/processes/ports.ts'
 
 const LIST =
   'name,email,Ward\nAda,ada@x.example,1\nBen,ben@x.example,1\nCy,cy@x.example,2\nDi,di@x.example,2\n'
@@ -161,6 +164,42 @@ describe('a log-in for several ballot papers', () => {
         [2, 1, 1],
       )
     }))
+
+  it("has servers that take the series' id, and export its papers", () =>
+    withPapers(
+      async ({ id, as, save, peer, folder, records }) => {
+        const path = (name: string): string => join(folder, '..', name)
+        succeeded(await as('registrar 1', 'enrolment', 'key', id, '--out', path('desk.key')))
+        const listen = `127.0.0.1:${await reservePorts(1)}`
+        const provider = await anIdentityProvider({})
+        const settings = {
+          election: id,
+          genesis: join(folder, 'genesis.json'),
+          peers: [peer],
+          opens: isoTime(Date.now() - 60_000),
+          closes: isoTime(records()[0]!.draft.opensAt - 1000),
+          listen,
+          address: `http://${listen}/`,
+          key: 'desk.key',
+          data: 'data',
+          provider: { issuer: provider.issuer, name: 'Town account', clientId: 'desk-1' },
+          voters: { file: await save('list.csv', LIST) },
+          person: { email: 'email' },
+          confirmation: 'post',
+        }
+        const config = ['--config', await save('enrolment.yaml', JSON.stringify(settings))]
+        const stop = new AbortController()
+        const running = runCommand(['enrolment', 'run', ...config], '', undefined, stop.signal)
+        await Promise.race([untilOpen(settings.address), running])
+        stop.abort()
+        succeeded(await running.finally(provider.stop))
+
+        succeeded(await runCommand(['enrolment', 'export', ...config, '--out', path('own.evidence')]))
+        const { terms, electionName } = await readHead(path('own.evidence'))
+        assert.deepEqual([electionName, terms.series], ['Town day', companionOf(records()[0]!).series])
+      },
+      { logIn: true },
+    ))
 
   it('adds letters for the people who did not log in', () =>
     inTown({}, async ({ id, as, save, folder, enrol, evidence, rolls, roll, records }) => {

@@ -1,6 +1,14 @@
 /** Reads the figures of an election from its record, and adds up the figures of a poll's electorates. */
 
-import { collect, countDistinct, countWhere, present, sumBigInts, sumOf } from '../../core/base/index.ts'
+import {
+  collect,
+  countDistinct,
+  countWhere,
+  memoize,
+  present,
+  sumBigInts,
+  sumOf,
+} from '../../core/base/index.ts'
 import { addCounts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
@@ -46,8 +54,11 @@ import type { RecordWithRevoked } from './revoked-codes.ts'
 import { haveSameQuestions } from './same-questions.ts'
 import { readDescription } from './translations.ts'
 
-/** Returns the figures that the validators certified. */
-export function recordFigures(record: RecordWithRevoked): ElectionFigures {
+/** Returns the figures that the validators certified. A record has one such object, so that it is decided once. */
+export const recordFigures: (record: RecordWithRevoked) => ElectionFigures =
+  /* @__PURE__ */ memoize(readFigures)
+
+function readFigures(record: RecordWithRevoked): ElectionFigures {
   const { draft, ballots, voted, votedWeight } = record
   const withdrawn = [...withdrawalsOf(record)].sort(byPlaceOnBallot)
   const { uuid, name, description, questions } = draft

@@ -3,7 +3,7 @@
  * verdict is missing, or uncertain (uncertain.ts).
  */
 
-import { present } from '../../core/base/index.ts'
+import { memoize, present } from '../../core/base/index.ts'
 import { testMargin } from '../../core/election/counting/index.ts'
 import {
   abstentionsOf,
@@ -70,8 +70,10 @@ interface Setting {
   readonly doubt: UncertaintyBounds | undefined
 }
 
-/** Decides an election or a poll. */
-export function decide(figures: ElectionFigures): DecidedElection {
+/** Decides an election or a poll. It remembers the decision, because a count of many ballots takes seconds. */
+export const decide: (figures: ElectionFigures) => DecidedElection = /* @__PURE__ */ memoize(applyRules)
+
+function applyRules(figures: ElectionFigures): DecidedElection {
   const result = resultModel(figures)
   const { rules, paper } = figures
   const bounds = boundsOf(figures)

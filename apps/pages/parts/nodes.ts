@@ -35,5 +35,15 @@ export function createNodes(drawing: Drawing, outer: string = HTML): DomNodes {
   for (const [name, value] of Object.entries(attributes)) created.setAttribute(name, value)
 
   created.append(...createNodes(children, namespace))
+  if (tag === 'details') keepUnfolded(created as HTMLDetailsElement)
   return [created]
+}
+
+/** The texts of the folds that the visitor has opened. */
+const unfolded = new Set<string | null>()
+
+/** Keeps a fold open when its screen is drawn again. */
+function keepUnfolded(fold: HTMLDetailsElement): void {
+  fold.open = unfolded.has(fold.textContent)
+  fold.ontoggle = () => (fold.open ? unfolded.add(fold.textContent) : unfolded.delete(fold.textContent))
 }

@@ -2,7 +2,7 @@
 
 import type { CertifiedGenesis, GroupResult } from '../../../client/index.ts'
 import { readLink, writeLink } from '../../../client/links.ts'
-import { decide, type VerdictLocale } from '../../../client/verdict/index.ts'
+import type { VerdictLocale } from '../../../client/verdict/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import type { Language } from '../../locales/index.ts'
 import { div, type ElementChild, element, panel, paragraph, paragraphs } from '../parts/element.ts'
@@ -64,9 +64,7 @@ function drawGroup(
   const view = createView(locale, group)
   const warnings = [genesis.next.practice && texts.widget.practice, loneWarning(locale, genesis, reads)]
   const hasPaper = view.isCounted && group.members.some(({ paper }) => paper !== undefined)
-  const figure = view.isCounted
-    ? drawPapers(listPapers(view), decide, locale.verdict, texts)
-    : drawProgress(view)
+  const figure = view.isCounted ? drawPapers(listPapers(view), locale.verdict, texts) : drawProgress(view)
   return [
     warnings.map((text) => text && panel(text)),
     element('p', { class: 'name' }, drawName(group)),

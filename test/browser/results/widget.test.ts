@@ -19,6 +19,8 @@ import {
   openWithCodes,
 } from '../../support/client/voters-with-codes.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
+import { aBudget } from '../../support/election/budgets.ts'
+import { aCountedBudget } from '../../support/ledger/counted-budgets.ts'
 import { aChain, keyOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 import { aClosedCount, workInTurn } from '../../support/ledger/review-builders.ts'
@@ -99,6 +101,34 @@ describe('<psephos-result>', () => {
       await stopPeers()
       await untilShown(page, /may be out of date.*0 of 2 have voted/s)
     })
+  })
+
+  it('says why each project of a budget lost, and keeps a fold open when it draws again', () => {
+    const chain = aChain()
+    const budget = aBudget({ equalShares: { completion: 'none' } }, { kind: 'approvals', min: 1, max: 5 })
+    const ballots = [
+      [1, 1, 0, 0, 0],
+      [1, 1, 0, 0, 0],
+      [1, 0, 0, 0, 0],
+      [0, 0, 0, 1, 0],
+    ]
+    return showing(
+      chain,
+      [
+        aCountedBudget(
+          chain,
+          [budget],
+          ballots.map((marks) => [marks]),
+        ),
+      ],
+      async (page) => {
+        await untilShown(page, /2 of 5 projects are funded.*Project 2.*It lacked 300\.01 EUR.*Project 5/s)
+        await page.getByText('Where its supporters’ money went').click()
+        await assertFits(page)
+        await setAttribute(page, 'organiser', toHex(keyOf('administrator 1')))
+        await untilShown(page, /money went\s+.?Project 1.?\s+400\.00 EUR/)
+      },
+    )
   })
 
   it('marks a vote that can still change, if the newest block that the nodes show is old', () => {

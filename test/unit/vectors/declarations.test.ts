@@ -10,6 +10,7 @@ import { describeDifference } from '../../../apps/office/documents/report/declar
 import { layoutLocale } from '../../../apps/office/documents/report/layout-1/locale.ts'
 import { LABELS } from '../../../apps/office/documents/report/layout-2/labels.ts'
 import { MESSAGES } from '../../../apps/office/documents/report/layout-2/messages.ts'
+import { BUDGET_MESSAGES } from '../../../apps/office/documents/report/layout-5/messages.ts'
 import { trustOf } from '../../../apps/office/network/connection.ts'
 import type { TrustRoot } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -103,6 +104,15 @@ describe('layout 2', () => {
       typeof value === 'function' ? value('…') : value,
     )
     assert.equal(toHex(sha256(all)), '6e9cce2dd7bc280fd815934ccba7c38447d7e46319dbedd251e33ff7f71b93f5')
+  })
+})
+
+describe('layout 5', () => {
+  it('keeps every message', () => {
+    assert.equal(
+      toHex(sha256(JSON.stringify(BUDGET_MESSAGES))),
+      '3b5503ead7ed35ea3b6f62e01428d825a7fa70e705b5b90f71d357d48ab715f1',
+    )
   })
 })
 

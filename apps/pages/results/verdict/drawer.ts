@@ -12,7 +12,6 @@ import { type ElectionFigures, rowName, type VotesResult, voteRows } from '../..
 import { localeForRules, quorumLines, ruleLines, weightText } from '../../../../client/rules/index.ts'
 import {
   countLocaleOf,
-  type DecidedElection,
   decide,
   finalityLines,
   type OverviewPaper,
@@ -20,7 +19,7 @@ import {
   resultView,
   type VerdictLocale,
 } from '../../../../client/verdict/index.ts'
-import { collect, memoize, setOf } from '../../../../core/base/index.ts'
+import { collect, setOf } from '../../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
@@ -76,20 +75,17 @@ export async function loadDrawer({
     name: (name) => translateName(name),
   }
 
-  // Counting rankings can take seconds, so all parts of a screen share one decision.
-  const decideOnce = memoize(decide)
-
   return {
-    overview: (papers) => drawPapers(papers, decideOnce, locale, texts),
+    overview: (papers) => drawPapers(papers, locale, texts),
     result: (figures) => {
-      const view = resultView(decideOnce(figures), locale)
+      const view = resultView(decide(figures), locale)
       const questions = view.questions.flatMap((question) =>
         drawWithHeading(question.question, drawQuestion(question)),
       )
       const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
       return [...questions, ...finality]
     },
-    turnout: (figures) => createNodes(paragraphs(resultView(decideOnce(figures), locale).turnout)),
+    turnout: (figures) => createNodes(paragraphs(resultView(decide(figures), locale).turnout)),
     rule: (question, rules, index = 0) =>
       createNodes(
         paragraphs([
@@ -106,7 +102,6 @@ export async function loadDrawer({
 /** Draws the table of a vote. The page states the finality, so rows have it only if they differ in it. */
 export function drawPapers(
   papers: readonly ObservedPaper[],
-  decideOnce: (figures: ElectionFigures) => DecidedElection,
   locale: VerdictLocale,
   texts: ObserverLocale['texts'],
 ): DomNodes {
@@ -118,7 +113,7 @@ export function drawPapers(
   const rows = papers
     .flatMap(({ figures, translations, ...paper }) =>
       overviewRows(
-        { ...paper, decision: figures && decideOnce(figures) },
+        { ...paper, decision: figures && decide(figures) },
         { ...locale, name: (name) => translateName(name, translations) },
         { maxBars: papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone, texts: texts.chart },
       ),

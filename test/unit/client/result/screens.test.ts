@@ -16,6 +16,7 @@ import { readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
 import { figuresOf, type ReportContent } from '../../../../apps/office/documents/report/figures.ts'
 import { ENGLISH } from '../../../../apps/office/documents/report/locale.ts'
 import { resultSections } from '../../../../apps/office/documents/report/result.ts'
+import { compareResults } from '../../../../apps/office/documents/report/result-facts.ts'
 import { readList } from '../../../../apps/office/importing/tables/read.ts'
 import type { ElectionFigures } from '../../../../client/index.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'
@@ -143,6 +144,21 @@ describe('the screens of a result', () => {
     assert.doesNotMatch(text, /are funded, for|No project/)
     const { result: __, roll: ___, ...draft } = SAMPLES.quorum
     assert.match(resultSections(draft).turnout.text, /301/)
+  })
+})
+
+describe('a report of release 0.10', () => {
+  it('keeps its budget, whose verdict named the winners and whose rows had no money left', async () => {
+    const cells = ['200', '10', '210', '61.8%', '1,200,000 EUR'].map(
+      (cell) => `<td class="number">${cell}</td>`,
+    )
+    const verdict = 'Funded: <bdi>Park</bdi> and <bdi>Library</bdi>.'
+    const page = `<div class="call">${verdict}</div><div class="is-ahead"><span translate="no"><bdi>Park</bdi></span><b>210</b>
+<h3><bdi>Projects</bdi></h3><div class="headline">${verdict}</div>
+<tr class="is-answer is-winner"><th><bdi>Park</bdi></th>${cells.join('')}</tr>`
+    assert.equal(await compareResults(page, [SAMPLES.budget]), undefined)
+    for (const forged of [page.replace('Library', 'Pool'), page.replace('200,000', '300,000')])
+      assert.match((await compareResults(forged, [SAMPLES.budget]))!, /^it says/)
   })
 })
 

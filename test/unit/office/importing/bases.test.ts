@@ -94,7 +94,10 @@ describe('a rule that says what it counts', () => {
 
   it('spends a budget to the cent', () => {
     const rule = { ...BUDGET, budget: '3.30', costs: { Ada: '1.10', Bo: '2,2' }, cannotWin: 'Cy' }
-    assert.match(resultOf(rule, [0, 2, 1, 100]), /^Funded: Ada and Bo.*Left: 0.00 EUR. Cy 100 cannot win/)
+    assert.match(
+      resultOf(rule, [0, 2, 1, 100]),
+      /^2 of 2 projects are funded.*Left: 0.00 EUR.*Cy 100 cannot win/,
+    )
     assert.match(termsOf(rule), /2\.20 EUR: Bo/)
     assert.equal(faultOf({ ...rule, budget: MAX_BUDGET_WITH_CENTS }), 'accepted')
     assert.match(faultOf({ ...rule, budget: MAX_BUDGET_WITH_CENTS + 1 }), /must be whole numbers/)

@@ -192,7 +192,6 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
     ...result,
     rule,
     withdrawn,
-    ...(setting.lot && { lot: setting.lot }),
     ...chooseShownBase(rule, totals),
     invalid: totals.invalid ?? 0n,
   }
@@ -204,7 +203,9 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
     ...(rule.kind === 'budget' && rule.equalShares ? { ballots: result.marks! } : { votes: totals.votes }),
     withdrawn: withdrawnAnswers(withdrawn),
   }
-  const decided = { ...shown, verdict: applyRule(votes, cast, hurdles, setting) }
+  const verdict = applyRule(votes, cast, hurdles, setting)
+  const lot = verdict.kind === 'budget' && verdict.ties.some(({ isByLot }) => isByLot) && setting.lot
+  const decided = { ...shown, verdict, ...(lot && { lot }) }
 
   if (doubt === undefined) return decided
   const surpluses = doubt.surpluses.map((part) => ({

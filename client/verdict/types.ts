@@ -54,7 +54,7 @@ export interface DecidedVotes extends VotesResult {
   /** Whether it is uncertain only because psephos could not tell what these ballots change. */
   readonly isInconclusive?: boolean
   readonly verdict: NoDecision | NoVerdict | MotionVerdict | SeatsVerdict | ListsVerdict | BudgetVerdict
-  /** The tied answers, in the order in which the declaration lets them win. */
+  /** The order of the lot, if it has decided a tie in a budget. */
   readonly lot?: readonly number[]
   /** The votes of which the answers' percentages are shares. Missing if their number is unknown. */
   readonly base?: NamedBase & { readonly votes: bigint }

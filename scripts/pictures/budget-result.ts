@@ -54,7 +54,7 @@ async function openResult(studio: Studio, more: Partial<BudgetRule>): Promise<Pa
 }
 
 await runScene(async (studio) => {
-  const byVotes = await openResult(studio, { amount: 100_000 })
+  const byVotes = await openResult(studio, { amount: 120_000 })
   const byShares = await openResult(studio, { equalShares: { completion: 'add1' } })
   await byShares.locator('.reason summary').first().click()
   await byShares

@@ -31,5 +31,6 @@ progress { display: block; inline-size: 100%; block-size: .6em; margin-block-sta
 ::-moz-progress-bar { background: var(--accent) }
 table { inline-size: 100%; border-collapse: collapse }
 th, td { border-block-end: 1px solid var(--line); font-weight: inherit; text-align: start; vertical-align: top }
+.is-winner .outcome { border-color: var(--accent); color: inherit }
 .is-final .badge { border: 2px solid var(--accent); color: inherit; background: none }
 `

@@ -1,13 +1,15 @@
 /** Every door gives the same verdict on budgets with points, ranks and Equal Shares, and names only their projects. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync } from 'node:fs'
+import { compareResults } from '../../../apps/office/documents/report/result-facts.ts'
 import type { ElectionDecision } from '../../../client/api/decision.ts'
+import { recordFigures } from '../../../client/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aVoterOn } from '../../support/client/voters-with-codes.ts'
 import { soon } from '../../support/desk/ending.ts'
 import { aBudget } from '../../support/election/budgets.ts'
 import { aCountedBudget } from '../../support/ledger/counted-budgets.ts'
-import { aChain } from '../../support/ledger/ledger-builders.ts'
+import { aChain, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 /** The projects cost 600, 400.01, 300, 200 and 700 of 1,000 EUR. */
@@ -92,7 +94,7 @@ describe('the result of a budget with encoded projects', () => {
       const { decision, result } = await json(run('election', 'result', uuid, '--json'))
       assert.deepEqual([winnersIn(decision), result], [WINNERS, VOTES])
       assert.match(await output(run('records', uuid)), /Project 5.* before .*Project 1/)
-      await output(run('election', 'show', uuid))
+      for (const options of [[], ['--json']]) await output(run('election', 'show', uuid, ...options))
 
       await using voter = await aVoterOn(chain)
       assert.deepEqual([await voter.result(uuid), (await voter.election(uuid)).result], [VOTES, VOTES])
@@ -116,6 +118,7 @@ describe('the result of a budget with encoded projects', () => {
         read('declaration.html').replace(/<\/?bdi>/g, ''),
         /this order: Project 5, Project 1.*Method of Equal Shares/s,
       )
+      assert.equal(await compareResults(read('html.html'), [recordFigures(recordOf(chain, uuid))]), undefined)
       const older = write('older.html', read('declaration.html').replace('"version":5', '"version":4'))
       assert.match((await verify(older)).stderr, /layout 4 would misstate/)
 

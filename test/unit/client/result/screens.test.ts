@@ -89,7 +89,7 @@ describe('the screens of a result', () => {
   for (const [kind, pattern] of reasons)
     it(`all say why a project lost, and a recount of their file funds the same: ${kind}`, async () => {
       const figures = BUDGETS[kind]
-      const opening = (await summaryHtml(TEXTS, figures)).text.split('<details')[0]!
+      const opening = (await summaryHtml(TEXTS, figures)).text.split(TEXTS.ending.figures)[0]!
       const others = [opening, resultText(decide(figures))].map(textOf)
       for (const text of [...(await screensOf(figures)), ...others]) assert.match(text, pattern)
 

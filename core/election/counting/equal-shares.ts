@@ -36,7 +36,7 @@ interface Spending {
   readonly prices: readonly number[]
   /** Each voter's share. Missing if there was nothing to decide. */
   readonly share?: Fraction
-  /** The ties for a turn. */
+  /** The ties for a turn in which the order could matter. */
   readonly turns: readonly { readonly answers: readonly number[]; readonly chosen: readonly number[] }[]
 }
 
@@ -189,8 +189,9 @@ function spendShares(
     const bids = findBestBids(wallets, rates)
     if (bids.length === 0) return { funded, prices, share, turns }
     const answers = bids.map(({ project }) => project.number)
-    const first = answers.length > 1 ? chooseFirst(answers) : answers[0]!
-    if (answers.length > 1) turns.push({ answers, chosen: [first] })
+    const harmless = findHarmlessBid(wallets, bids)?.project.number
+    const first = harmless ?? chooseFirst(answers)
+    if (harmless === undefined) turns.push({ answers, chosen: [first] })
 
     const { project, price } = bids[answers.indexOf(first)]!
     wallets.unit *= price.denominator
@@ -226,6 +227,21 @@ function findBestBids(wallets: Wallets, rates: Map<SharesProject, Fraction>): re
   }
 
   return best.sort((a, b) => a.project.number - b.project.number)
+}
+
+/** Finds a tied bid that can go first in any case, because it takes no money that the other ones need. */
+function findHarmlessBid({ money }: Wallets, bids: readonly Bid[]): Bid | undefined {
+  if (bids.length === 1) return bids[0]
+  const claims = money.map(() => 0n)
+  for (const { project } of bids) for (const group of project.supporters) claims[group]!++
+  return bids.find(({ project, price }) =>
+    project.supporters.every(
+      (group) =>
+        claims[group] === 1n ||
+        money[group] === 0n ||
+        money[group]! * price.denominator >= claims[group]! * price.numerator,
+    ),
+  )
 }
 
 /** Divides a project's cost among its supporters. Undefined if they cannot afford it. */

@@ -9,6 +9,7 @@ import { groupBy, present, sumBigInts, unique } from '../../base/index.ts'
 import { toCents } from '../budgets/index.ts'
 import {
   type ApprovalBallot,
+  areSharesFirm,
   countEqualShares,
   countPreferring,
   groupApprovals,
@@ -128,6 +129,14 @@ function tryTies(
   /** Each way to try, as the pairs "winner loser" that it assumes. */
   const waiting = [new Set<string>()]
 
+  // Often the order is not needed at all, or the bounds show that it does not matter.
+  let isOrdered = false
+  const plain = countEqualShares(election, (tied) => {
+    isOrdered = true
+    return winningOrder(tied, rule)?.[0] ?? tied[0]!
+  })
+  const isSettled = !isOrdered || areSharesFirm(election, plain.funded, { added: 0, removed: 0 })
+
   for (let work = 0; waiting.length > 0 && (ways.length < MIN_TIE_WAYS || work < MAX_TIE_WORK);) {
     let assumed = waiting.pop()!
     const chooseFirst = (tied: readonly number[]): number => {
@@ -145,26 +154,32 @@ function tryTies(
       return first
     }
 
-    const way = countOneWay(rule, cast, election, chooseFirst)
+    const way = compareOneWay(
+      rule,
+      cast,
+      isSettled ? plain : countEqualShares(election, chooseFirst),
+      chooseFirst,
+    )
     ways.push(way)
-    work += way.outcome.work + waiting.length * assumed.size
+    work +=
+      (isSettled ? 0 : way.outcome.work) + cast.approvals.length + rule.costs.length * (1 + assumed.size)
   }
   return { ways, isComplete: waiting.length === 0, open, decided }
 }
 
-function countOneWay(
+function compareOneWay(
   rule: Rule,
   { votes, approvals, withdrawn }: Cast,
-  election: SharesElection,
+  outcome: SharesOutcome,
   chooseFirst: (tied: readonly number[]) => number,
 ): Way {
-  const outcome = countEqualShares(election, chooseFirst)
   if (!rule.equalShares?.comparison) return { funded: outcome.funded, outcome }
 
   const { tieOrder: _, ...unordered } = rule
+  const terms = prepareTerms(rule)
   const lot: number[] = []
   for (;;) {
-    const funding = runFunding({ ...unordered, lot }, prepareTerms(rule), dropVotes(rule, votes, withdrawn))
+    const funding = runFunding({ ...unordered, lot }, terms, dropVotes(rule, votes, withdrawn))
     if (funding.isOpen) {
       let tied = funding.ties.at(-1)!.answers
       for (; tied.length > 1; tied = tied.filter((project) => project !== lot.at(-1)))

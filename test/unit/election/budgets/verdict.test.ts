@@ -1,6 +1,10 @@
 import { strict as assert } from 'node:assert'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
-import { decideBudget, type ProjectOutcome } from '../../../../core/election/verdict/index.ts'
+import {
+  type BudgetVerdict,
+  decideBudget,
+  type ProjectOutcome,
+} from '../../../../core/election/verdict/index.ts'
 import { aBudget } from '../../../support/election/budgets.ts'
 
 type More = Partial<Omit<BudgetRule, 'ballot'>>
@@ -63,6 +67,22 @@ describe('why a project is not funded', () => {
       lacksMoney: 300,
       supporters,
     })
+  })
+})
+
+describe('a tie of Equal Shares', () => {
+  const decide = (cost: number, lot?: readonly number[]): BudgetVerdict => {
+    const { rule } = aBudget({ costs: Array(12).fill(cost), equalShares }, { ...APPROVALS, max: 12 })
+    return decideBudget(rule, { ballots: [Array(12).fill(1)], lot })
+  }
+
+  it('needs no lot if all its projects are funded, however many orders they have', () =>
+    assert.deepEqual([decide(80).status, decide(80).funded.length], ['funded', 12]))
+
+  it('is decided by one lot for all rounds', () => {
+    const [open] = decide(400).ties
+    const answers = open!.answers.toReversed()
+    assert.deepEqual(decide(400, answers).ties, [{ answers: open!.answers, chosen: [10, 11], isByLot: true }])
   })
 })
 

@@ -121,7 +121,10 @@ export function buildProjectsTable(
     columns: compact([...(votes?.headings ?? [votesHeading(rule, locale)]), t.columns.cost, turn]),
     rows,
     lines: [],
-    notes: compact([shares && t.projects.share({ amount: amountText(shares.share, rule, locale) })]),
+    notes: compact([
+      shares && t.projects.share({ amount: amountText(shares.share, rule, locale) }),
+      shares?.isBisected && t.projects.bisected,
+    ]),
   }
 }
 

@@ -2,7 +2,7 @@
  * Converts results to the rows of CSV files and spreadsheets. Programs rely on these columns and their order.
  */
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
-import { type ElectionRecord, lacksRequiredPaperTotals } from '../../core/ledger/index.ts'
+import { type ElectionRecord, lacksRequiredPaperTotals, shownDraft } from '../../core/ledger/index.ts'
 import { votesText } from '../format/index.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../queries/record-figures.ts'
 import type { CountedMember, GroupResult } from '../queries/results.ts'
@@ -39,7 +39,7 @@ export function resultHeading(
 
 /** Returns the table of a group's result, with its heading. The first column of a series has the member's uuid. */
 export function groupTable(group: GroupResult): readonly (readonly string[])[] {
-  const questions = group.members.flatMap(({ read }) => read.record.draft.questions)
+  const questions = group.members.flatMap(({ read }) => shownDraft(read.record).questions)
   if (group.kind === 'poll') return [resultHeading(questions, POLL_HEADING), ...pollRows(group)]
 
   const rows = group.members.flatMap(({ read: { record }, result }) =>

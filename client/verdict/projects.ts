@@ -103,7 +103,7 @@ export function buildProjectsTable(
     const bar = barPercent(outcome.votes, most)
     const payments = listPayments(outcome, budget, locale)
     return present({
-      kind: 'answer',
+      kind: 'answer' as const,
       name: names[project]!,
       isWinner,
       cells,

@@ -295,7 +295,7 @@ export interface ElectionDetails extends Named, Certified {
   readonly waiting?: string
   /** The names of the trustees for which it waits. */
   readonly missing: readonly string[]
-  /** The questions, in the order of the draft. */
+  /** The questions, in the order of the draft. The answers of a budget are its projects. */
   readonly questions: readonly AnyQuestion[]
   /** The rules that turn the votes into a verdict. */
   readonly rules?: ElectionRules

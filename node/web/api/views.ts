@@ -27,6 +27,7 @@ import {
   eligibleOf,
   pollIdIn,
   seriesIdIn,
+  shownDraft,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
@@ -129,7 +130,7 @@ export function buildElectionListCsv(elections: readonly ElectionSummary[]): Csv
 /** Describes one election, without its result. */
 export function buildElectionDetailsJson(proven: ProvenValue<CertifiedElection>): ElectionDetails {
   const { record, height, time } = proven.value
-  const { uuid, name, description, questions } = record.draft
+  const { uuid, name, description, questions } = shownDraft(record)
   const { rules, timeZone } = companionOf(record)
   return {
     uuid,

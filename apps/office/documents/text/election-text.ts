@@ -51,6 +51,7 @@ import {
   openingOf,
   provisionsOf,
   registrarsOf,
+  shownDraft,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { electionCard } from '../../acts/draft/card.ts'
@@ -155,7 +156,7 @@ export function electionJson(
     ...changedFields(record),
     ...(countsEveryBallot(record) && !exchange && { countsEveryBallot: true }),
     ...(isDistrict(record) && { isDistrict: true }),
-    questions: draft.questions,
+    questions: shownDraft(record).questions,
     rules,
     ...present({ timeZone }),
     ...(appearance && { appearance, missingPieces: missingPieces(record) }),

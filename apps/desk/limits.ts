@@ -79,3 +79,5 @@ export const COPY_LEAD_MS: number = 30 * 60_000
 
 /** Maximum number of unclear names about which one page asks. Each question lists all missing voters. */
 export const MAX_NAME_QUESTIONS = 20
+/** Maximum number of a budget's projects whose fields the form shows unfolded. */
+export const UNFOLDED_PROJECTS_MAX = 12

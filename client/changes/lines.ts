@@ -14,6 +14,7 @@ import {
   isCancelledAfterCount,
   type MadeChange,
   madeChanges,
+  shownDraft,
   type Withdrawal,
 } from '../../core/ledger/index.ts'
 import { waitLines } from './count.ts'
@@ -33,7 +34,7 @@ export function withdrawnName({ question, answer, candidate }: Withdrawal, { que
 
 /** Names an act of the registrars, without saying whether it is made or only requested. */
 export function changeText(change: Act, record: Changed, locale: ChangeLocale): string {
-  return actText(meaningOf(change, isMeetingRoll(record)), record.draft, locale)
+  return actText(meaningOf(change, isMeetingRoll(record)), shownDraft(record), locale)
 }
 
 /** An act as people know it. */

@@ -6,7 +6,12 @@
 
 import { countDistinct, indexBy, unique } from '../../core/base/index.ts'
 import { anyQuestionsJson } from '../../core/election/index.ts'
-import { companionOf, type ElectionRecord, isCorrectedElectionCopy } from '../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isCorrectedElectionCopy,
+  shownDraft,
+} from '../../core/ledger/index.ts'
 import type { ElectionFigures } from '../result/figures.ts'
 
 type Asking = ElectionRecord | Pick<ElectionFigures, 'questions' | 'rules'>
@@ -37,7 +42,7 @@ function isReorderedInTranslation(records: readonly ElectionRecord[]): boolean {
   if (distinct.length < 2) return false
 
   return unique(distinct.flatMap(Object.keys)).some((language) =>
-    records[0]!.draft.questions.some(({ answers }) => {
+    shownDraft(records[0]!).questions.some(({ answers }) => {
       const positions = new Map<string, number>()
       for (const translations of distinct) {
         const shown = answers.flat().map((answer) => translations[language]?.[answer] ?? answer)

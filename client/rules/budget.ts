@@ -6,7 +6,10 @@ import { amountText } from './money.ts'
 import { type RuleLocale, weightText } from './texts.ts'
 
 /** Says how voters mark the projects; undefined if they tick the answers of a plain question. */
-export function markingText({ ballot }: BudgetRule, { rules: { budgets: t } }: RuleLocale): string | undefined {
+export function markingText(
+  { ballot }: BudgetRule,
+  { rules: { budgets: t } }: RuleLocale,
+): string | undefined {
   if (ballot === undefined) return undefined
   const { kind, min, max, most = max } = ballot
   const task = t.marking[kind]({ isExact: min === max, min, max })
@@ -21,7 +24,11 @@ export function categoriesOf(project: number, rule: QuestionRule | undefined): r
 
 /** Whether the projects that a voter chooses may cost more than the budget. Clerks often assume otherwise. */
 export function mayExceedBudget(rule: QuestionRule | undefined): boolean {
-  return rule?.kind === 'budget' && rule.ballot?.kind !== 'points' && (rule.spending?.max ?? Infinity) > rule.amount
+  return (
+    rule?.kind === 'budget' &&
+    rule.ballot?.kind !== 'points' &&
+    (rule.spending?.max ?? Infinity) > rule.amount
+  )
 }
 
 /** Says what the projects on one ballot may cost, and how many of a category it may have. */
@@ -53,22 +60,31 @@ export function fundingLines(
   const t = rules.budgets
   const { ballot, equalShares, minimumVotes, partFunding, categories = [], exclusive = [] } = rule
   const amount = amountText(rule.amount, rule, locale)
+  const percent = (numerator: number) => ({ share: format.fraction({ numerator, denominator: 100 }) })
   const method = equalShares
-    ? [t.equalShares({ amount }), t.completion[equalShares.completion], equalShares.comparison && t.comparison]
+    ? [
+        t.equalShares({ amount }),
+        t.completion[equalShares.completion],
+        equalShares.comparison && t.comparison,
+      ]
     : [rules.budget({ amount }), rules.tooCostly[rule.tooCostly]]
 
   return compact([
     ...method,
     ballot?.kind === 'points' && t.pointIsVote,
-    ballot?.values && t.placeValues({ values: format.all(ballot.values.map((value) => format.number(value))) }),
-    partFunding !== undefined &&
-      t.partFunding({ share: format.fraction({ numerator: partFunding, denominator: 100 }) }),
+    ballot?.values &&
+      t.placeValues({ values: format.all(ballot.values.map((value) => format.number(value))) }),
+    partFunding !== undefined && (partFunding === 0 ? t.anyRest : t.partFunding(percent(partFunding))),
+    rule.minimumPercent !== undefined && t.minimumPercent(percent(rule.minimumPercent)),
+    rule.minimumAfterSkip !== undefined && t.minimumAfterSkip(percent(rule.minimumAfterSkip)),
     minimumVotes !== undefined && rules.minimumVotes({ votes: weightText(minimumVotes, locale) }),
     ...categories.map(
       (category) =>
         category.amount !== undefined &&
         t.categoryBudget({ name: name(category.name), amount: amountText(category.amount, rule, locale) }),
     ),
+    rule.tooCostly === 'stop' && categories.some((category) => 'amount' in category) && t.stopsEach,
+    rule.poolLeftover && t.poolLeftover,
     ...exclusive.map((group) => t.exclusive({ names: format.all(itemsAt(names, group).map(name)) })),
   ])
 }

@@ -20,7 +20,7 @@ import {
 } from '../../core/election/rules/index.ts'
 import { votesText } from '../format/index.ts'
 import { fundingLines, limitLines } from './budget.ts'
-import { type RuleLocale, type RuleTexts } from './texts.ts'
+import type { RuleLocale, RuleTexts } from './texts.ts'
 
 /** Maximum number of projects that a sentence names if it need not. */
 const MAX_NAMED_PROJECTS = 10

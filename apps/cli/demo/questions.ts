@@ -89,6 +89,16 @@ export function readDemoElection(json: unknown): Result<DemoElection, CodedError
       'with rankings or grades, every voter has one vote: leave out the weights',
     )
 
+  if (
+    ruled.value.rules?.questions.some(
+      (rule) => 'ballot' in rule || 'spending' in rule || 'categories' in rule,
+    )
+  )
+    return refuse(
+      'election-invalid',
+      "the demo's voters only tick projects: leave out ballot, spending and categories",
+    )
+
   const list = weights === true ? WEIGHTS_IN_TURN : weights === false ? undefined : weights.map(BigInt)
   return ok({ name, description, ...ruled.value, weights: list })
 }

@@ -312,7 +312,8 @@ threshold: "at least 5%". With "lists", add candidates: "personal-votes" or "lis
 unfilled: "pass-on"
   budget: 90000, currency: "EUR", costs: {Park: 40000, Pool: 75000}, tooCostly: "skip"
                            projects are funded by their votes; "stop" ends at the first that does not fit. \
-Optionally minimumVotes. The cost of one ballot is not limited
+Optionally minimumVotes, spending: {max: 90000} to limit one ballot, or projects: FILE to import a table or a \
+.pb file. The reference of drafts also has categories, points, ranks and Equal Shares
   mistakes: "count-until"  for instant-runoff and STV; also "invalid", "skip-empty" and "skip-all"
 Seats, lists and budgets leave ties open, unless they have a tieOrder, ties: "answer-order", or for a budget
 ties: "cheaper-first".

@@ -10,6 +10,7 @@ import {
   type ElectionRecord,
   isRoster,
   provisionsOf,
+  shownDraft,
   votersOnPaper,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
@@ -221,7 +222,7 @@ function listCopyWarnings(
     hasExchange && '"exchange" lacks its times and sizes; copy them from your first draft file',
     ...(isElectorate ? [] : withdrawalsOf(record)).map(
       (withdrawal) =>
-        `"${oneLine(withdrawnName(withdrawal, draft))}" has withdrawn; remove this name from the file`,
+        `"${oneLine(withdrawnName(withdrawal, shownDraft(record)))}" has withdrawn; remove this name from the file`,
     ),
   ])
 }

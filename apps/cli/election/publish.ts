@@ -6,6 +6,7 @@ import {
   englishLines,
   fetchPlanContext,
   fetchPublishedRecords,
+  importProjects,
   PUBLICATION,
   type PublicationPlan,
   planDraftOnce,
@@ -37,7 +38,7 @@ export async function publishFile(
 ): Promise<
   { plan: PublicationPlan; election: CertifiedElection; weights: WeightReport | undefined } | undefined
 > {
-  const json = await loadStructured(file, context)
+  const json = await importProjects(await loadStructured(file, context), dirname(file), context)
   const files = await loadDraftFiles(json, dirname(file), context)
   const list =
     options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)

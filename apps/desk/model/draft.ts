@@ -38,10 +38,12 @@ import {
   fieldsIn,
   finishedQuestions,
   groupNames,
+  listIn,
   paperSetting,
   paperStarts,
   profileOf,
   profilesOf,
+  textIn,
   withoutLook,
 } from '../store/draft.ts'
 import { listNames } from '../store/lists.ts'
@@ -169,6 +171,7 @@ export function translatableTexts(draft: DraftContent): readonly string[] {
   const ofQuestions = draft.questions.flatMap((question) => [
     question.question,
     ...profilesOf(question).flatMap(({ name, statement }) => [name, statement]),
+    ...listIn(fieldsIn(question).categories).map((category) => textIn(fieldsIn(category).name)),
     question.document?.name,
   ])
   const names = listNames([draft, ...(draft.paperHeads ?? [])])

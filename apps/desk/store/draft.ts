@@ -310,6 +310,11 @@ export function fieldsIn(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' ? { ...value } : {}
 }
 
+/** Returns the items of a value of the draft; none if it is no list. */
+export function listIn(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : []
+}
+
 /** Returns a typed whole number as a number. Any other text stays, so that the clerk can correct it. */
 export function storedNumber(text: string): TypedNumber {
   return wholeIn(text) ?? text
@@ -339,6 +344,15 @@ export function beginsPaper({ name, column, values, isUnnamed }: PaperHead, inde
 /** Returns the index of each ballot paper's first question. */
 export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'paperHeads'>): readonly number[] {
   return indexesWhere(paperHeads, (head, i) => beginsPaper(head, i))
+}
+
+/** Returns the questions on the ballot paper of question `i`. */
+export function listPaperQuestions(draft: DraftContent, i: number): readonly DraftQuestion[] {
+  const starts = paperStarts(draft)
+  return draft.questions.slice(
+    starts.findLast((start) => start <= i),
+    starts.find((start) => start > i),
+  )
 }
 
 /** Returns the draft as `psephos election draft` reads it. */

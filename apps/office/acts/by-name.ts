@@ -11,6 +11,7 @@ import {
   type ElectionRecord,
   isBeforeClosing,
   isRoster,
+  shownDraft,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { problemLine } from '../base/diagnostics/problem.ts'
@@ -206,7 +207,8 @@ function findCandidate(
     const { record, change } = candidate.wishes[0]!
     const isAsked = question === undefined || question === change.question + 1
     return (
-      isAsked && [candidate.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
+      isAsked &&
+      [candidate.name, withdrawnName(change, shownDraft(record))].map(nameKey).includes(nameKey(name))
     )
   })
   if (matches.length === 1) return matches[0]!
@@ -218,10 +220,10 @@ function findCandidate(
 
   const choices = matches
     .flatMap(({ wishes }) => wishes)
-    .map(({ record: { draft }, change }) => ({
-      id: group.series ? draft.uuid : id,
+    .map(({ record, change }) => ({
+      id: group.series ? record.draft.uuid : id,
       question: change.question + 1,
-      name: withdrawnName(change, draft),
+      name: withdrawnName(change, shownDraft(record)),
     }))
   const message =
     choices.length > 0 ? 'Several have this name.' : `No candidate or list is called "${oneLine(name)}".`

@@ -59,7 +59,13 @@ function questionLines(
 }
 
 /** The cost comes first, so that no name can pose as it. */
-function linesOfAnswer({ text, cost, category, candidates = [], ...profile }: WordedAnswer): readonly string[] {
+function linesOfAnswer({
+  text,
+  cost,
+  category,
+  candidates = [],
+  ...profile
+}: WordedAnswer): readonly string[] {
   return [
     `   - ${oneLine(cost ? `${cost}: ${text}` : text)}`,
     ...(category ? [`       ${oneLine(category)}`] : []),

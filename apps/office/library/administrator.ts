@@ -6,6 +6,7 @@ import { ok, utf8 } from '../../../core/base/index.ts'
 import { seriesIdIn } from '../../../core/ledger/index.ts'
 import { fetchPublishedRecords, planDraftOnce } from '../acts/draft/earlier-run.ts'
 import type { PlanContext, PublicationPlan } from '../acts/draft/plan.ts'
+import { importProjects } from '../acts/draft/projects.ts'
 import { fetchPlanContext, requireUnusedUuid, storeTranslations } from '../acts/draft/publish.ts'
 import { PUBLICATION } from '../acts/draft/view.ts'
 import { planWording } from '../acts/meeting/acts.ts'
@@ -48,7 +49,8 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
     (planFile: typeof planDraftOnce): Administrator['planDraft'] =>
     async (draft, drafting = {}) => {
       const { voters, directory } = checkOptions(DRAFTING, drafting)
-      const json = normaliseDraft(draft)
+      const written = normaliseDraft(draft)
+      const json = await officer.run(({ reporter }) => importProjects(written, directory, reporter))
       const list = voters === undefined ? undefined : buildVoterList(voters)
       const files = await officer.run(() => loadDraftFiles(json, directory))
 

@@ -2,6 +2,7 @@
 
 import { parsePageAddress } from '../../../client/index.ts'
 import { writeLink } from '../../../client/links.ts'
+import { compact } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   applies,
@@ -44,6 +45,8 @@ export interface MailContent {
   readonly record: ElectionRecord | undefined
   /** Undefined for a plain election. */
   readonly papers: readonly NamedPaper[] | undefined
+  /** Whether the ballots of a budget become public, on any ballot paper. */
+  readonly hasPublicBallots?: boolean
   /** The directory of the voting codes. */
   readonly directory: string
   readonly timeZone: string
@@ -61,13 +64,17 @@ export type MailWriter = (recipient: MailRecipient) => Promise<MailText>
 
 const lastNeed = createReadCache<boolean>()
 
-/** Returns the text of a mailing. An invitation has the letters' notice about secrecy, also in a clerk's own text. */
+/** Returns the text of a mailing. An invitation has the letters' notices about secrecy, also in a clerk's own text. */
 export async function loadMailText(content: MailContent): Promise<MailText> {
   const { subject, text } = { ...writeDefaultText(content), ...content.own }
-  const notice = phrasesIn(content.language).everyBallot
-  const isDue =
-    isInvitation(content.mailing) && !text.includes(notice) && (await isEveryBallotCounted(content))
-  return { subject, text: isDue ? `${text}\n\n${notice}` : text }
+  if (!isInvitation(content.mailing)) return { subject, text }
+
+  const { everyBallot, publicBallots } = phrasesIn(content.language)
+  const notices = compact([
+    !text.includes(everyBallot) && (await isEveryBallotCounted(content)) && everyBallot,
+    !text.includes(publicBallots) && content.hasPublicBallots && publicBallots,
+  ])
+  return { subject, text: [text, ...notices].join('\n\n') }
 }
 
 async function isEveryBallotCounted({ record, directory, papers = [] }: MailContent): Promise<boolean> {

@@ -9,7 +9,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { currentRecords, type ElectionGroup, splitTelephone } from '../../../client/index.ts'
 import { compact, present, setOf } from '../../../core/base/index.ts'
-import { companionOf, isUpcoming, statusOf } from '../../../core/ledger/index.ts'
+import { companionOf, isUpcoming, publishesBallots, statusOf } from '../../../core/ledger/index.ts'
 import { electionName } from '../acts/requests/requests.ts'
 import { type WordedView, wordView } from '../acts/view.ts'
 import { ENGLISH_VIEWS } from '../acts/view-lines.ts'
@@ -323,6 +323,7 @@ function readContent({ group, record }: Audience, input: MailingInput): Omit<Mai
     status: statusOf(one),
   }))
   return {
+    hasPublicBallots: currentRecords(group).some(publishesBallots),
     mailing,
     id: group.id,
     name,

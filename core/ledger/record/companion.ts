@@ -6,6 +6,7 @@ import { assert, memoize, present } from '../../base/index.ts'
 import {
   type Companion,
   decodeCompanion,
+  hasPublicBallots,
   MAX_COMPANION_BYTES,
   shownQuestion,
   splitDescription,
@@ -67,6 +68,11 @@ export function shownDraft(election: WithCompanion): ElectionDraft {
     ...draft,
     questions: draft.questions.map((question, i) => shownQuestion(question, rules?.questions[i])),
   }
+}
+
+/** Whether the ballots of one of an election's budgets become public, without names. */
+export function publishesBallots(election: WithCompanion): boolean {
+  return companionOf(election).rules?.questions.some(hasPublicBallots) === true
 }
 
 /** Describes why a companion, or the lack of one, does not fit a draft; undefined if it fits. */

@@ -179,6 +179,10 @@ function drawDrafts(album: Album): Promise<void> {
       await album.open(browser, `publish?election=${election}`)
     }
 
+    const budget = await anEditor(scene, 'budget')
+    await budget.press('save', { 'answer-1-1': 'Park', 'category-1-1': 'Green' })
+    await album.open(browser, `draft?election=${budget.election}&step=ballot`)
+
     const { election, press } = await anEditor(scene)
     const ballot = `draft?election=${election}&step=ballot`
     await album.open(browser, `draft?election=${election}&into=de`)

@@ -9,13 +9,25 @@ import { type CodedError, ok, type Result, refuse } from '../../../../core/base/
 import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/base/index.ts'
-import { type DraftFiles, type FileRole, prepareFile } from '../../../office/importing/index.ts'
-import { type DraftAnswer, type DraftContent, type DraftPresentation, profileOf } from '../../store/draft.ts'
+import {
+  type DraftFiles,
+  type FileRole,
+  findProjectFrame,
+  type PictureFrame,
+  prepareFile,
+} from '../../../office/importing/index.ts'
+import {
+  type DraftAnswer,
+  type DraftContent,
+  type DraftPresentation,
+  listPaperQuestions,
+  profileOf,
+} from '../../store/draft.ts'
 import { storeFile } from '../../store/draft-files.ts'
 import { type FieldPosition, shownNumber } from '../draft/field-errors.ts'
 import type { AmendedForm } from '../draft/paste.ts'
 import { type SubmittedForm, type UploadedFile, withFields } from '../forms.ts'
-import { actions, link, quiet, stack } from '../frame/components.ts'
+import { actions, link, type PageContent, quiet, stack } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
 import { button, checkbox, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
@@ -34,6 +46,7 @@ export function profileFields(
   position: FieldPosition,
   answer: DraftAnswer,
   { errors, files }: FilesView,
+  ofProject?: PageContent,
 ): Html {
   const t = texts.look
   const { statement = '', picture = '' } = profileOf(answer)
@@ -44,7 +57,7 @@ export function profileFields(
   const [excerpt] = plainProse(statement).split('\n')
 
   const summary = [
-    t.profile,
+    ofProject ? texts.budgets.profile : t.profile,
     pictureHtml(pictureIn(files?.get(`picture ${picture}`)), label),
     statement && html`<span class="quiet excerpt" dir="auto" aria-hidden="true">${excerpt}</span>`,
   ]
@@ -56,6 +69,7 @@ export function profileFields(
     hidden(stored, picture),
     field({ name: `${stored}-file`, label, hint: t.pictureHint, ...PICTURE_FILE }, errors),
     picture !== '' && button(`${label}: ${texts.draft.remove}`, `drop-${stored}`, 'plain'),
+    ofProject,
   ]
 
   return foldedFields(summary, content)
@@ -142,6 +156,7 @@ export async function storeUploads(
   form: SubmittedForm,
   texts: Texts,
   directory: string,
+  draft: DraftContent,
 ): Promise<AmendedForm> {
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
@@ -152,7 +167,13 @@ export async function storeUploads(
 
     const stored = name.replace(/-file$/, '')
     const role = name.startsWith('document') ? 'document' : 'picture'
-    const path = await storeUpload(texts, directory, role, upload)
+    const path = await storeUpload(
+      texts,
+      directory,
+      role,
+      upload,
+      frameIn(draft, Number(name.split('-')[1]) - 1),
+    )
     if (path.ok) fields[stored] = path.value
     else errors[name] = path.error.detail
     if (path.ok && role === 'document') fields[`${stored}-name`] = parse(upload.name).name
@@ -162,16 +183,23 @@ export async function storeUploads(
   return { form: withFields(form, fields), errors }
 }
 
+/** Returns the frame of the pictures of question `i`, if it is a budget. */
+export function frameIn(draft: DraftContent, i: number): PictureFrame | undefined {
+  const isBudget = 'budget' in (draft.questions[i] ?? {})
+  return isBudget ? findProjectFrame(listPaperQuestions(draft, i), draft.translations) : undefined
+}
+
 /** Prepares and stores an upload. Returns its path from `directory`, or a message that names the file. */
 export async function storeUpload(
   texts: Texts,
   directory: string,
   role: FileRole,
   { name, bytes }: UploadedFile,
+  frame?: PictureFrame,
 ): Promise<Result<string, CodedError>> {
   const refused = (reason: string): Result<never, CodedError> => refuse('file-refused', `${name}: ${reason}`)
   try {
-    const file = await prepareFile(role, bytes)
+    const file = await prepareFile(role, bytes, frame)
     if (file.ok) return ok(await storeFile(directory, file.value.bytes, `.${file.value.extension}`))
     const { code } = file.error
     return refused(

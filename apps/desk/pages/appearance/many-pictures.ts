@@ -21,10 +21,14 @@ import { listNames } from '../../store/lists.ts'
 import { numbersIn } from '../draft/order.ts'
 import type { SubmittedForm, UploadedFile } from '../forms.ts'
 import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
-import { storeUpload } from './fields.ts'
+import { frameIn, storeUpload } from './fields.ts'
 
 /** A file for one of the answers of a question, which counts from 0. */
-export type LoosePicture = UploadedFile & { readonly question: number }
+export type LoosePicture = UploadedFile & {
+  readonly question: number
+  /** The answer's name, if a list of projects states it. */
+  readonly answer?: string
+}
 
 /** The refusals of each draft's last pictures, by the draft's path. They stay until the next button. */
 export const refusedPictures: Map<string, FieldErrors> = new Map()
@@ -58,11 +62,15 @@ export function addPictures(
     const errors: Record<string, string> = {}
     refusedPictures.set(folder.path, errors)
 
-    for (const [i, question] of (await folder.draft.read()).questions.entries()) {
+    const before = await folder.draft.read()
+    for (const [i, question] of before.questions.entries()) {
       const answers = namesOf(profilesOf(question))
       const ofQuestion = pictures.filter((picture) => picture.question === i)
       const names = listNames(ofQuestion)
-      const owners = matchPictures(names, answers)
+      const owners = matchPictures(names, answers).map(
+        (owner, n) =>
+          answers.find((name) => name && nameKey(name) === nameKey(ofQuestion[n]!.answer ?? '')) ?? owner,
+      )
       const files = names.filter((_, n) => owners[n] === undefined).join(', ')
       if (files !== '') errors[`pictures-${i + 1}`] = texts.look.unmatched({ files })
 
@@ -70,7 +78,7 @@ export function addPictures(
         const answer = owners[n]
         if (answer === undefined || reporter.signal().aborted) continue
         reporter.progress(picture.name, pictures.indexOf(picture) / pictures.length)
-        const path = await storeUpload(texts, folder.path, 'picture', picture)
+        const path = await storeUpload(texts, folder.path, 'picture', picture, frameIn(before, i))
         if (path.ok) await folder.draft.change((draft) => withPicture(draft, i, answer, path.value))
         else
           errors[`picture-${i + 1}-${numberRows(question)[answers.indexOf(answer)]}-file`] = path.error.detail

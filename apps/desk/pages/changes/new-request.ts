@@ -1,7 +1,7 @@
 /** The page on which a clerk asks for a change: a form, then a preview with the signature. */
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
-import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, shownDraft } from '../../../../core/ledger/index.ts'
 import {
   type AnyPlan,
   announcing,
@@ -127,7 +127,7 @@ function drawFields(asking: Asking, errors: FieldErrors, form?: SubmittedForm): 
     const { record, change } = wishes[0]!
     const { question } = record.draft.questions[change.question]!
     const hint = wishes.length < records.length ? `${record.draft.name}: ${question}` : question
-    return { value: id, text: userText(withdrawnName(change, record.draft)), hint: userText(hint) }
+    return { value: id, text: userText(withdrawnName(change, shownDraft(record))), hint: userText(hint) }
   })
   const value = form?.text('candidate') ?? ''
 

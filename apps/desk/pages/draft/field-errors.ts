@@ -2,7 +2,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Problem } from '../../../office/base/index.ts'
-import { bareOf, type DraftContent, isCounted, textIn } from '../../store/draft.ts'
+import { bareOf, type DraftContent, fieldsIn, isCounted, textIn } from '../../store/draft.ts'
 import { translate } from '../frame/message.ts'
 import { partsOf } from '../frame/time-fields.ts'
 import type { FieldErrors } from '../page.ts'
@@ -76,12 +76,31 @@ function findFieldName(problem: Problem, draft: Partial<DraftContent>): string {
 
   if (key === 'questions' && number === 0) return ''
   if (problem.code === 'amount-unclear') return `amounts-${number}`
+  const ofBudget = findBudgetField(problem, draft)
+  if (ofBudget) return ofBudget
   if (key === 'document') return `document-${number}-name`
   if (key === 'majority' && numbers.length === 1) return `needs-${number}`
   const question = draft.questions?.[number - 1]
   if (key === 'seats' && question && isCounted(bareOf(question))) return `seats-${number}`
   if (key !== 'tieOrder') return [NAMES[key] ?? key, ...numbers].join('-')
   return `${'budget' in (question ?? {}) ? 'budgetTies' : 'ties'}-${number}-order`
+}
+
+/** Finds the field of a budget's points, limits or categories. */
+function findBudgetField(problem: Problem, draft: Partial<DraftContent>): string | undefined {
+  const [root, key, ...inner] = (problem.field ?? []).filter((part) => typeof part === 'string')
+  const numbers = listNumbers(problem)
+  const [number = 0] = numbers
+  if (root !== 'questions') return undefined
+
+  const camel = (...parts: readonly unknown[]): string =>
+    parts.join(' ').replace(/ ./g, (next) => next.trim().toUpperCase())
+  const { budget, ballot, min } = fieldsIn(draft.questions?.[number - 1])
+  if (ballot === 'points' && (key === 'min' || key === 'max')) return `${camel('points', key)}-${number}`
+  if (key === 'min' && budget !== undefined && (min === 0 || min === 1)) return `leastProjects-${number}`
+  if (key === 'equalShares') return `ballot-${number}`
+  if (key !== 'spending' && key !== 'categories' && key !== 'exclusive') return undefined
+  return inner.length === 0 ? `${key}-${number}` : [camel(key, ...inner), ...numbers].join('-')
 }
 
 /** Names a problem's field for the list of errors, unless its message does. */
@@ -94,9 +113,9 @@ function findLabel({ draft: t, decision }: Texts, problem: Problem): string | un
   if (code.startsWith('time-') && (key === 'opensAt' || key === 'closesAt'))
     return key === 'opensAt' ? t.opens : t.closes
   if (key !== 'questions' || numbers[0] === undefined || NUMBERED.includes(code)) return undefined
-  if (code.startsWith('amount-'))
+  if (code.startsWith('amount-') && ['budget', 'costs'].includes(`${problem.field![2]}`))
     return numbers[1] === undefined ? decision.budget : decision.cost({ number: numbers[1] })
-  return isText && numbers.length > 1
+  return isText && numbers.length > 1 && problem.field![2] !== 'categories'
     ? t.answer({ number: shownNumber(numbers) })
     : t.questionOf({ number: numbers[0] })
 }

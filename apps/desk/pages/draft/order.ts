@@ -15,7 +15,7 @@ export function numbersIn({ names }: SubmittedForm, prefix: string): readonly nu
 
 /** Whether the clerk has entered anything for an answer, such as `1-3`, or for one of its candidates. */
 export function isRowUsed(form: SubmittedForm, position: string): boolean {
-  const pattern = new RegExp(`^(?:answer|statement|picture|cost)-${position}(?:-\\d+)?$`)
+  const pattern = new RegExp(`^(?:answer|statement|picture|cost|category)-${position}(?:-\\d+)?$`)
   return form.names.some((name) => pattern.test(name) && form.text(name) !== '')
 }
 

@@ -42,6 +42,7 @@ import { stepOf, toFieldErrors } from './field-errors.ts'
 import { applyDraftForm, type DraftView, drawDraftForm, formLocationOf } from './form.ts'
 import { chooseFocus } from './order.ts'
 import { type AmendedForm, addPastedAnswers } from './paste.ts'
+import { readProjectUploads, withProjects } from './project-file.ts'
 import { loadPrinters } from './provision-fields.ts'
 import { loadRemoved, noteRemoval, restoreItem } from './removed.ts'
 import { type DraftStep, drawSteps, type FormStep, STEPS, stepLink } from './steps.ts'
@@ -141,18 +142,20 @@ async function submit(
   const before = await file.read()
   if (isSent(election, before, now)) return isQuiet ? autosaveResponse() : { goTo: address }
 
-  const { form: filled, errors } = isQuiet
+  const { form: filled, errors: refused } = isQuiet
     ? { form: posted, errors: {} }
-    : await amendForm(request, election.folder, posted)
-  const pictures = await collectPictures(posted)
+    : await amendForm(request, election.folder, posted, before)
+  const uploads = await readProjectUploads(posted, texts)
+  const errors = { ...refused, ...uploads.errors }
+  const pictures = [...(await collectPictures(posted)), ...uploads.pictures]
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
-  const isHeldUp = hasErrors(errors) || pictures.length > 0
+  const isHeldUp = hasErrors(errors) || pictures.length > 0 || uploads.lists.size > 0
   const removed = posted.does === 'restore' ? await loadRemoved(election.folder) : undefined
   const pressed = removed ? restoreItem(filled, removed) : filled
   const form = isHeldUp ? withFields(filled, { does: 'save' }) : pressed
 
   const edit = (draft: DraftContent): DraftContent =>
-    markedDraft(request, applyDraftForm(form, draft, request))
+    markedDraft(request, withProjects(applyDraftForm(form, draft, request), uploads))
   const open = Number(form.text('open')) || undefined
   const showAgain = (
     draft: DraftContent,
@@ -224,9 +227,10 @@ async function amendForm(
   { texts }: DeskPageRequest,
   { path }: ElectionFolder,
   posted: SubmittedForm,
+  draft: DraftContent,
 ): Promise<AmendedForm> {
   refusedPictures.delete(path)
-  const uploaded = await storeUploads(posted, texts, path)
+  const uploaded = await storeUploads(posted, texts, path, draft)
   const { form, errors } = addPastedAnswers(uploaded.form, texts)
   return { form, errors: { ...uploaded.errors, ...errors } }
 }

@@ -3,7 +3,8 @@
 import { present, unicodeJson, unique, utf8 } from '../../../../core/base/index.ts'
 import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, typed } from '../../../office/base/index.ts'
+import { type Html, html, typed, userText } from '../../../office/base/index.ts'
+import { UNFOLDED_PROJECTS_MAX } from '../../limits.ts'
 import {
   answersOf,
   type BareQuestion,
@@ -15,9 +16,11 @@ import {
   fieldsIn,
   isCounted,
   linesOf,
+  listIn,
   methodFor,
   profileOf,
   storedNumber,
+  textIn,
 } from '../../store/draft.ts'
 import { oneOf } from '../../store/lists.ts'
 import {
@@ -34,6 +37,7 @@ import {
   block,
   heading,
   type PageContent,
+  quiet,
   remark,
   stack,
 } from '../frame/components.ts'
@@ -51,9 +55,11 @@ import { translate } from '../frame/message.ts'
 import { submitRow } from '../frame/patterns.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
+import { drawProjectFields, listCategories } from './budget-fields.ts'
 import { type FieldPosition, shownNumber } from './field-errors.ts'
 import { orderAnswers } from './order.ts'
 import { drawPasteFields } from './paste.ts'
+import { drawProjectFile } from './project-file.ts'
 import {
   drawAbstainButton,
   drawAmountsQuestion,
@@ -62,10 +68,10 @@ import {
   drawCountingRules,
   drawDecisionFields,
   drawRareDecisionFields,
-  type QuestionFormView,
   takeCountedTies,
   takeDecision,
 } from './rule-fields.ts'
+import { onlyFor, type QuestionFormView } from './rule-parts.ts'
 
 export interface QuestionsView extends FilesView, Pick<PaperFieldsView, 'wards'> {
   /** The number of the question whose fields are shown. */
@@ -115,7 +121,7 @@ function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageC
   const isYesOrNo = 'motion' in asked && asked.answers.length === 2
   const answers = [
     drawAnswers(texts, i, view, ruled),
-    !hasLists && drawRuleField(texts, asked, number, errors),
+    !hasLists && block({ class: 'choice-count' }, drawRuleField(texts, asked, number, errors)),
   ]
 
   return [
@@ -156,15 +162,19 @@ function drawAnswers(
   const add = hasLists ? texts.editor.parties.addList : texts.draft.addAnswer
   const isEmpty = answers.every((answer) => answer === '')
 
+  const budget = ruled && 'budget' in question && ruled
+  const rows = answers.map((answer, k) =>
+    block({ class: 'answer' }, [
+      drawAnswerRow(texts, [number, k + 1], answer, answers.length, view.errors),
+      ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
+      profileFields(texts, [number, k + 1], answer, view, budget && drawProjectFields(budget, k)),
+      drawCandidates(texts, [number, k + 1], answer, view),
+    ]),
+  )
+
   return [
-    answers.map((answer, k) =>
-      block({ class: 'answer' }, [
-        drawAnswerRow(texts, [number, k + 1], answer, answers.length, view.errors),
-        ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
-        profileFields(texts, [number, k + 1], answer, view),
-        drawCandidates(texts, [number, k + 1], answer, view),
-      ]),
-    ),
+    budget && onlyFor(['budget'], drawProjectFile(budget)),
+    budget && rows.length > UNFOLDED_PROJECTS_MAX ? foldProjects(budget, rows) : rows,
     actions(
       button(add, `add-answer-${number}`, 'secondary'),
       ruled && drawAbstainButton(ruled),
@@ -174,6 +184,16 @@ function drawAnswers(
       ? hidden(`parties-${number}`, 'yes')
       : drawPasteFields(texts, `${number}`, ['answer', 'statement', 'cost'], view, isEmpty),
   ]
+}
+
+/** Folds many projects to one line each, and all to one, so that the rules below stay within reach. */
+function foldProjects({ texts, question }: QuestionFormView, rows: readonly Html[]): Html {
+  const folds = question.answers.map((name, k) => {
+    const facts = [textIn(listIn(question.costs)[k]), ...listCategories(question, k)].filter(Boolean)
+    const summary = html`${k + 1}. ${userText(name)} ${quiet(userText(facts.join(' · ')))}`
+    return foldedFields(summary, rows[k], name === '')
+  })
+  return foldedFields(texts.budgets.all({ count: rows.length }), folds, question.answers.includes(''))
 }
 
 /** Draws the row of an answer, a list or a candidate. `count` includes its neighbours. */

@@ -54,7 +54,7 @@ function findRemoved(form: SubmittedForm): RemovedItem | undefined {
   const item = { position, text: form.text(`${kind}-${numbers}`), question: form.text(`question-${number}`) }
 
   if (kind === 'answer') {
-    const fields = pick('answer|statement|picture|cost|cannotWin', numbers)
+    const fields = pick('answer|statement|picture|cost|cannotWin|category|excludes', numbers)
     const side = ['for', 'against'].find((name) => form.text(`${name}-${number}`) === `${row}`)
     return Object.values(fields).some(Boolean) ? { ...item, fields, side } : undefined
   }

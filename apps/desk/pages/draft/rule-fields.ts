@@ -22,26 +22,22 @@ import { type SubmittedForm, withFields } from '../forms.ts'
 import { block, type PageContent, remark } from '../frame/components.ts'
 import { button, checkbox, choices, errorAt, field, selectField } from '../frame/fields.ts'
 import { toOptions } from '../frame/patterns.ts'
-import type { FieldErrors } from '../page.ts'
+import {
+  BY_VOTES,
+  drawBallotKind,
+  drawRareBudgetFields,
+  listLimitAmounts,
+  takeBudgetFields,
+} from './budget-fields.ts'
 import { numbersIn } from './order.ts'
+import { MONEY, onlyFor, type QuestionFormView, takeAmount } from './rule-parts.ts'
 import { drawShareFields, type ShareField, takeShare } from './share-fields.ts'
 
 const DECISIONS = ['none', 'motion', 'seats', 'lists', 'budget'] as const
 type Decision = (typeof DECISIONS)[number]
 const AMOUNT = { class: 'amount', inputmode: 'numeric' }
-const MONEY = { class: 'amount', inputmode: 'decimal' }
 /** The rules under which answers compete. */
 const CONTESTS: readonly Decision[] = ['seats', 'lists', 'budget']
-
-/** A question in the form. `number` counts from 1, and is part of its fields' names. */
-export interface QuestionFormView {
-  readonly texts: Texts
-  readonly question: PlainQuestion
-  readonly number: number
-  readonly errors: FieldErrors
-  /** Whether the answers are party lists with candidates. */
-  readonly hasLists: boolean
-}
 
 /** Returns the kind of a question's rule. */
 function findDecision(question: PlainQuestion): Decision {
@@ -55,10 +51,6 @@ function findSides({ answers, motion }: PlainQuestion): readonly [number, number
   const sides = fieldsIn(motion)
   const indexOf = (side: unknown): number => answers.findIndex((answer, k) => side === answer || side === k)
   return [indexOf(sides.for), indexOf(sides.against)]
-}
-
-function onlyFor(kinds: readonly Decision[], content: PageContent): Html {
-  return block({ 'data-for': kinds.join(' ') }, content)
 }
 
 /** Draws the field for the cost of answer `k`. */
@@ -111,14 +103,21 @@ export function drawDecisionFields(view: QuestionFormView): PageContent {
     onlyFor(['motion'], drawMajorities(view)[0]),
     onlyFor(['seats', 'lists'], field({ ...seats, value: textIn(question.seats ?? question.max) }, errors)),
     onlyFor(['lists'], drawChoice(view, 'method', t.method, APPORTIONMENTS, t.methods)),
-    onlyFor(['budget'], [drawBudgetField(view, 'budget'), drawBudgetField(view, 'currency')]),
+    onlyFor(
+      ['budget'],
+      [
+        drawBudgetField(view, 'budget'),
+        drawBudgetField(view, 'currency'),
+        'budget' in question && drawBallotKind(view),
+      ],
+    ),
   ]
 }
 
 /** Asks once what the amounts with two meanings, such as 12.500, are. No answer is chosen at first. */
 export function drawAmountsQuestion({ texts, question, number, errors }: QuestionFormView): PageContent {
   const { budget, costs, currency } = question
-  const text = [...Object.values(fieldsIn(costs)), budget]
+  const text = [...Object.values(fieldsIn(costs)), budget, ...listLimitAmounts(question)]
     .map(textIn)
     .find((amount) => listAmounts(amount, textIn(currency)).length > 1)
   if (text === undefined) return undefined
@@ -131,16 +130,6 @@ export function drawAmountsQuestion({ texts, question, number, errors }: Questio
   ]
   const name = `amounts-${number}`
   return onlyFor(['budget'], choices({ name, legend: t.question({ text }), hint: t.hint, options }, errors))
-}
-
-/** Reads an amount as it is typed. If it has two meanings, writes the one that the clerk has chosen. */
-function takeAmount(form: SubmittedForm, name: string, number: number): number | string {
-  const text = form.text(name)
-  const [large = '', small] = listAmounts(text, form.text(`currency-${number}`))
-  const chosen = form.text(`amounts-${number}`)
-  if (small === undefined || chosen === '') return storedNumber(text)
-  // Three decimals would have two meanings again.
-  return storedNumber(chosen === 'thousands' ? large : small.replace(/\.\d{3}$/, '$&0'))
 }
 
 /** Draws the choice of another rule, and the fields that most clerks leave unchanged. */
@@ -165,10 +154,11 @@ export function drawRareDecisionFields(view: QuestionFormView): PageContent {
       drawChoice(view, 'unfilled', parties.rest, RULE.unfilled.unwrap().options, parties.unfilled),
     ],
   ]
+  const tooCostly = drawChoice(view, 'tooCostly', t.tooCostly, RULE.tooCostly.unwrap().options, t.fundings)
   const ofBudget = [
-    remark(t.unlimited),
-    drawChoice(view, 'tooCostly', t.tooCostly, RULE.tooCostly.unwrap().options, t.fundings),
+    'budget' in question ? onlyFor(BY_VOTES, tooCostly) : tooCostly,
     drawBudgetField(view, 'minimumVotes'),
+    'budget' in question && drawRareBudgetFields(view),
     drawTies('budgetTies', ['cheaper-first']),
   ]
   return [
@@ -353,7 +343,13 @@ function readRule(form: SubmittedForm, number: number, rows: readonly number[]):
         cannotWin,
         tooCostly: text('tooCostly'),
         minimumVotes: storedNumber(text('minimumVotes')) || undefined,
+        ...(text('ballot') === 'shares' && text('budgetTies') === 'open' && { ties: 'open' }),
         ...readTies(form, `budgetTies-${number}`, number),
+        ...takeBudgetFields(
+          form,
+          number,
+          rows.map((row) => [row, answerAt(row)]),
+        ),
       }
     default:
       return {}

@@ -7,6 +7,7 @@ import { methodText, tieRules } from '../../../../client/counting/index.ts'
 import { type CustodySubject, custodyOf } from '../../../../client/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
+import { shownDraft } from '../../../../core/ledger/index.ts'
 import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'
 import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { type Html, printable, userText } from '../../../office/base/index.ts'
@@ -28,7 +29,7 @@ export async function custodySection(request: DeskPageRequest, election: Custody
   return stack([
     heading(texts.title),
     custodyHtml(custodyOf(election, offices), custodyLocale(tag, texts)),
-    await countingHtml(request, election.record.draft.questions),
+    await countingHtml(request, shownDraft(election.record).questions),
   ])
 }
 

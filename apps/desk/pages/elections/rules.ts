@@ -2,8 +2,15 @@
 
 import { originLines, provisionLines } from '../../../../client/changes/index.ts'
 import type { CustodySubject } from '../../../../client/index.ts'
+import { mayExceedBudget } from '../../../../client/rules/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
-import { companionOf, provisionsOf, type WithCompanion } from '../../../../core/ledger/index.ts'
+import {
+  companionOf,
+  provisionsOf,
+  publishesBallots,
+  shownDraft,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/base/index.ts'
 import { plannedRecords } from '../../model/draft-context.ts'
@@ -46,12 +53,12 @@ async function rulesHtml(
   const sections = new Map<string, Html>()
   for (const election of elections) {
     const { record } = election
-    const hasBudget = companionOf(record).rules?.questions.some(({ kind }) => kind === 'budget')
     const parts = [
       await provisionsHtml(texts, record),
       await custodySection(request, election),
-      record.draft.questions.some(isNumbers) && paragraph(texts.draft.counted.published),
-      hasBudget && paragraph(texts.decision.unlimited),
+      shownDraft(record).questions.some(isNumbers) && paragraph(texts.draft.counted.published),
+      publishesBallots(record) && paragraph(texts.budgets.publicHint),
+      companionOf(record).rules?.questions.some(mayExceedBudget) && paragraph(texts.decision.unlimited),
     ]
     for (const section of parts.map(stack)) sections.set(section.text, section)
   }

@@ -10,6 +10,7 @@ import {
   list,
   type PageContent,
   paragraph,
+  quiet,
   remark,
   section,
   strong,
@@ -70,8 +71,9 @@ function drawSentences(sentences: string): Html {
 }
 
 function drawAnswers(answers: readonly WordedAnswer[]): Html {
-  const items = answers.map(({ text, cost, statement, picture, candidates }) => {
-    const line = cost === undefined ? userText(text) : html`${userText(text)} ${strong(userText(cost))}`
+  const items = answers.map(({ text, cost, category, statement, picture, candidates }) => {
+    const named = cost === undefined ? userText(text) : html`${userText(text)} ${strong(userText(cost))}`
+    const line = category ? html`${named} ${quiet(category)}` : named
     const profile = [pictureHtml(picture), block({}, [line, statement && proseHtml(statement)])]
     return [
       (statement ?? picture) ? block({ class: 'presented' }, profile) : line,

@@ -1,4 +1,5 @@
 /** Says what holds up a mailing, and collects what its e-mails say. */
+import { publishesBallots } from '../../../../core/ledger/index.ts'
 import type { MailContent, Mailing } from '../../../office/mail/index.ts'
 import { votersLanguage } from '../../languages.ts'
 import { listPapers } from '../../model/letters.ts'
@@ -30,6 +31,7 @@ export function contentOf(request: DeskPageRequest, mails: ElectionMail, mailing
     name: election.name,
     record: election.slowest?.record,
     papers: election.papers && listPapers(election),
+    hasPublicBallots: election.members.some(({ record }) => publishesBallots(record)),
     directory: election.folder.credentials,
     timeZone: election.timeZone,
     language: votersLanguage(request, election.progress.letters),

@@ -80,7 +80,9 @@ function readUnfinished(written: DraftQuestion, i: number, { draft: t }: Texts):
   )
 
   const filled = withAnswers({ ...written, ...fitted, question }, named(answersOf(written)))
-  const read = finishedQuestions({ questions: [filled] })
+  // Points can outnumber the answers.
+  const points = typed.ballot === 'points' && { min: typed.min, max: typed.max }
+  const read = finishedQuestions({ questions: [{ ...filled, ...points } as DraftQuestion] })
   return read.questions.length > 0
     ? read
     : finishedQuestions({ questions: [splitRule(filled).question as DraftQuestion] })

@@ -36,11 +36,16 @@ export function budgetWarnings(draft: AccompaniedDraft): Problem[] {
     const rule = rulesIn(draft)?.questions[i]
     if (rule?.kind !== 'budget') return []
 
-    const limitsOf = (project: number) => [rule, ...(rule.categories ?? []).filter((c) => c.projects.includes(project))]
+    const limitsOf = (project: number) => [
+      rule,
+      ...(rule.categories ?? []).filter((c) => c.projects.includes(project)),
+    ]
     const names = shownAnswers(asked, rule)
       .flat()
       .filter((_, k) => limitsOf(k).some(({ spending }) => rule.costs[k]! > (spending?.max ?? Infinity)))
     if (names.length === 0) return []
-    return [{ code: 'out-of-reach', message: (t) => t.draft['out-of-reach']({ names: someOf(t, names, String) }) }]
+    return [
+      { code: 'out-of-reach', message: (t) => t.draft['out-of-reach']({ names: someOf(t, names, String) }) },
+    ]
   })
 }

@@ -7,6 +7,7 @@ import {
   type ElectionDraft,
   type ElectionRecord,
   openingOf,
+  shownDraft,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -44,7 +45,7 @@ export function viewCorrection(
   const t = say.correction
   const original = originals[0]!
   const copies = publication.content.drafts.map(asElection)
-  const copy = copies[0]!.draft
+  const copy = shownDraft(copies[0]!)
   const whole = viewDrafts(publication)
   const background = viewDraftsBackground(publication)
   const isPlain = hasLetters(publication) && areDifferencesPlain(originals, copies)
@@ -76,17 +77,17 @@ export function viewCorrection(
 }
 
 /** Names the withdrawn candidates whom a copy still has. The copy of an electorate keeps its poll's withdrawals. */
-export function viewWithdrawn(record: ElectionRecord, copy: ElectionDraft = record.draft): Part {
+export function viewWithdrawn(record: ElectionRecord, copy: ElectionDraft = shownDraft(record)): Part {
   const answers = copy.questions.flatMap((question) => question.answers.flat())
   const back = withdrawalsOf(record).filter(({ question, answer, candidate = -1 }) =>
-    answers.includes([record.draft.questions[question]!.answers[answer]!].flat()[candidate + 1]!),
+    answers.includes([shownDraft(record).questions[question]!.answers[answer]!].flat()[candidate + 1]!),
   )
   return (
     !record.ending?.electorates &&
     back.map(
       (withdrawal): Part =>
         (t, { name }) =>
-          t.correction.withdrawn({ name: name(withdrawnName(withdrawal, record.draft)) }),
+          t.correction.withdrawn({ name: name(withdrawnName(withdrawal, shownDraft(record))) }),
     )
   )
 }

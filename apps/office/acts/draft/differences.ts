@@ -152,7 +152,10 @@ function findTopic(path: Path, locale: ViewLocale): readonly [label: string, des
   if (field === 'questions' && typeof index === 'number') {
     const describe: Describe = (election) => {
       const question = election.draft.questions[index]
-      return question ? [describeRule(question, locale), ...describeDecision(election, index, locale)] : []
+      const rule = companionOf(election).rules?.questions[index]
+      return question
+        ? [describeRule(question, locale, rule), ...describeDecision(election, index, locale)]
+        : []
     }
     return [t.rule({ number: index + 1 }), describe]
   }

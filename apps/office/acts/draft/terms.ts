@@ -11,7 +11,7 @@ import { mayExceedBudget } from '../../../../client/rules/index.ts'
 import { compact } from '../../../../core/base/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { hasPublicBallots, MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import {
   closingOf,
   companionOf,
@@ -22,6 +22,7 @@ import {
   lacksCompanion,
   maxWaitBeforeCountMsOf,
   provisionsOf,
+  publishesBallots,
   shownDraft,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
@@ -91,7 +92,7 @@ export function viewPowers(
       const isAccepted = countsEveryBallot(election) || original?.secrecy?.isAcceptedWithRoll
       const countsAll = isAccepted && !exchangeIn(election.draft.questions)
       return [
-        companionOf(election).rules?.questions.some(hasPublicBallots) && locale.rules.budgets.publicBallots,
+        publishesBallots(election) && locale.rules.budgets.publicBallots,
         countsAll && locale.changes.provisions.everyBallot,
         withdrawals && t.withdrawals,
         oneBallot && t.oneBallot,

@@ -14,6 +14,7 @@ import {
   isBeforeCount,
   isRoster,
   type PlanChange,
+  shownDraft,
   type Withdrawal,
 } from '../../../../core/ledger/index.ts'
 import { namesOn } from '../../importing/drafts/labels.ts'
@@ -89,7 +90,7 @@ export function candidatesOf(
   const candidates = new Map<string, WithdrawableCandidate & { wishes: Wish[] }>()
   const isOneBallot = kind === 'poll' && haveSameQuestions(records)
   for (const record of records)
-    for (const [question, { answers }] of record.draft.questions.entries())
+    for (const [question, { answers }] of shownDraft(record).questions.entries())
       for (const [answer, row] of answers.entries())
         for (const [i, name] of namesOn([row].flat()).entries()) {
           const change: Withdrawal = {

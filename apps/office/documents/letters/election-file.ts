@@ -59,6 +59,7 @@ export async function loadElection(
     readonly isExchange: boolean
     readonly isOneBallot: boolean
     readonly countsEveryBallot: boolean
+    readonly hasPublicBallots: boolean
     readonly isDistrict: boolean
     readonly canMove: boolean
     readonly paperPlace: string | undefined
@@ -99,6 +100,7 @@ export async function loadElection(
     isOneBallot: isYes(file.provisions?.oneBallot ?? file.oneBallot),
     countsEveryBallot:
       isYes(file.countsEveryBallot) || wholeIn((file.provisions ?? file).leastBallots ?? 1) === 1,
+    hasPublicBallots: [file, ...(file.questions ?? [])].some(({ publicBallots }) => isYes(publicBallots)),
     isDistrict: isYes(file.isDistrict),
     canMove:
       !file.provisions?.opensByHand &&

@@ -293,6 +293,7 @@ async function readContent(
     spares: _,
     isDistrict,
     countsEveryBallot,
+    hasPublicBallots,
     ...election
   } = more
 
@@ -319,7 +320,8 @@ async function readContent(
   if (options.text === undefined) requireFields(options, template, back !== undefined)
 
   const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
-  const printed = dropEmptyLines(template, { ...election, papers })
+  const filled = dropEmptyLines(template, { ...election, papers })
+  const printed = hasPublicBallots ? addLineAtTimes(filled, phrasesIn(language.tag).publicBallots) : filled
   return {
     language,
     secrecy: isExchange

@@ -13,6 +13,7 @@ import {
   companionOf,
   type ElectionRecord,
   provisionsOf,
+  shownDraft,
   type WithCompanion,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
@@ -40,7 +41,7 @@ export function compareWithOriginal(
   const areKept = original.ending?.electorates !== undefined || original.ending?.withdrawals !== undefined
   const withdrawn = areKept
     ? []
-    : withdrawalsOf(original).map((withdrawal) => withdrawnName(withdrawal, original.draft))
+    : withdrawalsOf(original).map((withdrawal) => withdrawnName(withdrawal, shownDraft(original)))
   const before = { ...signedFields(original), closesAt: closingOf(original), withdrawn }
 
   // A limit that equals the planned closing gives no power, and only repeats a difference of the closing.
@@ -61,9 +62,21 @@ export function compareWithOriginal(
 }
 
 function signedFields(election: WithCompanion): object {
-  const { uuid: _uuid, companion: _companion, files: _files, ...draft }: AccompaniedDraft = election.draft
+  const {
+    uuid: _uuid,
+    companion: _companion,
+    files: _files,
+    ...draft
+  }: AccompaniedDraft = shownDraft(election)
   const { corrects: _, ...companion } = companionOf(election)
-  return { ...draft, description: splitDescription(draft.description).text, ...companion }
+  // A budget's projects are compared as the answers of its question, which follows from them.
+  const rules = companion.rules && {
+    ...companion.rules,
+    questions: companion.rules.questions.map((rule) =>
+      'ballot' in rule ? { ...rule, ballot: { ...rule.ballot, projects: undefined } } : rule,
+    ),
+  }
+  return { ...draft, description: splitDescription(draft.description).text, ...companion, rules }
 }
 
 function compare(path: Path, before: unknown, after: unknown): readonly DraftDifference[] {

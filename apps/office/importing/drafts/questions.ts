@@ -48,6 +48,7 @@ function numberOf({ path }: DraftField): number {
 /** Converts a question to Belenios' format. Returns an error message if its short form is invalid. */
 function toBeleniosForm(question: unknown, field: DraftField): object | string | undefined {
   if (!isObject(question)) return question as undefined
+  if ('projects' in question) return '"projects" cannot be imported here; write "answers" and "costs"'
   if ('method' in question) {
     if (/^equal.?shares/i.test(`${question.method}`))
       return 'Equal Shares is a rule of a budget; replace "method" by equalShares: {completion: add1}'

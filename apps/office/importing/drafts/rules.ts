@@ -7,13 +7,14 @@
 import type { Result } from '../../../../core/base/index.ts'
 import { hasFields, isObject, setOf, without } from '../../../../core/base/index.ts'
 import { object, oneOf, throwJsonError } from '../../../../core/base/json/index.ts'
+import { findLimitsError, listProvedLimits } from '../../../../core/election/budgets/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type Question } from '../../../../core/election/index.ts'
 import {
   APPORTIONMENTS,
   BASE_ERRORS,
+  type BudgetBallot,
   baseError,
   baseOf,
-  type BudgetBallot,
   buildBudgetQuestion,
   type ElectionRules,
   MAX_SEATS,
@@ -125,6 +126,8 @@ export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestion
     return ballot ? buildBudgetQuestion(asked.question, ballot) : asked
   })
   const rules = field.take(parseRules(json, encoded))
+  const detail = rules && findLimitsError(listProvedLimits(encoded, rules))
+  if (detail) return field.refuse('limits-many', detail)
   return rules && { questions: encoded, rules }
 }
 
@@ -193,7 +196,11 @@ function parseRule(
       return { kind, ...parseLists(fields, field, asked), ...parseContest(fields, field, asked) }
     case 'budget': {
       const { min, max } = written.question as Fields
-      const rule = parseBudget({ ...fields, min, max }, field, { ...asked, question: question as Question, scale })
+      const rule = parseBudget({ ...fields, min, max }, field, {
+        ...asked,
+        question: question as Question,
+        scale,
+      })
       return { ...rule, ...parseContest(fields, field, asked, rule.costs) }
     }
     case 'ranked':

@@ -131,6 +131,26 @@ export const CATEGORY = z.strictObject({
   choices: optional(RANGE, 'How many of them one ballot may have.'),
 })
 
+const HEADING = z.string().optional()
+export const PROJECT_COLUMNS = z.strictObject({
+  name: HEADING,
+  cost: HEADING,
+  category: HEADING,
+  statement: HEADING,
+  picture: HEADING,
+})
+
+export const PROJECT_FILE = z.strictObject({
+  file: z.string().describe('The path of a workbook, a CSV file or a `.pb` file.'),
+  sheet: optional(z.string(), 'The sheet, if several have projects.'),
+  encoding: optional(z.string(), 'The encoding of a text file, such as `windows-1250`.'),
+  thousands: optional(typed(FLAG), 'The sign in a cost such as `12.500` separates thousands.'),
+  columns: optional(
+    PROJECT_COLUMNS,
+    'Unusual headings of `name`, `cost`, `category`, `statement` and `picture`: `{ cost: Sum }`.',
+  ),
+})
+
 export const EQUAL_SHARES = z.strictObject({
   completion: z.enum(['add1', 'none']).describe("`add1` raises the voters' shares while the result fits."),
   comparison: optional(FLAG, 'Funding by votes applies instead if more voters prefer its result.'),
@@ -152,9 +172,13 @@ export const CITY_BUDGET = z.strictObject({
   spending: optional(RANGE, 'What the projects on one ballot may cost together. Default: no limit.'),
   categories: optional(z.array(named('ProjectCategory', CATEGORY)), 'The categories of the projects.'),
   exclusive: optional(z.array(z.array(TEXT)), 'Groups of projects of which at most one is funded.'),
+  minimumPercent: optional(NUMERAL, "The share of all projects' votes that a project needs, such as `1.5%`."),
+  minimumAfterSkip: optional(NUMERAL, 'The same, but only for projects after a skipped one.'),
+  poolLeftover: optional(FLAG, 'The money that categories leave goes to the other projects by their votes.'),
   partFunding: optional(
     NUMERAL,
-    'The first project that does not fit is funded if this much of its cost is left, such as `80%`.',
+    'With `tooCostly: stop`, the first project that does not fit gets the rest if that is this share of its ' +
+      'cost, such as `80%`.',
   ),
   equalShares: optional(
     named('EqualShares', EQUAL_SHARES),
@@ -257,6 +281,16 @@ const QUESTION = z.union([
     'ChoiceQuestion',
     CHOICE.extend({ ...MOTION_OR_BUDGET, ...SEATS, ...PRESENTATION }),
     'Voters choose some of the answers. With `seats`, `motion` or `budget`, the result has a verdict.',
+  ),
+  named(
+    'ImportedBudget',
+    z.looseObject({
+      projects: z
+        .union([z.string(), named('ProjectFile', PROJECT_FILE)])
+        .describe('The file with the projects, in place of `answers` and `costs`.'),
+    }),
+    'A `ChoiceQuestion` with a budget whose projects come from a file. A `.pb` file also proposes the other ' +
+      'fields. A written field replaces a proposal, and an empty one removes it.',
   ),
   named(
     'RankedQuestion',

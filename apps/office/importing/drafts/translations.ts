@@ -188,12 +188,7 @@ export function shortTexts(
   { appearance = {}, rules }: DraftAttachments,
 ): readonly string[] {
   const named = [appearance.organiser, ...(appearance.questions ?? []).map(({ document }) => document)]
-  return [
-    name,
-    description,
-    ...listQuestionTexts(questions, rules),
-    ...collect(named, (part) => part?.name),
-  ]
+  return [name, description, ...listQuestionTexts(questions, rules), ...collect(named, (part) => part?.name)]
 }
 
 /** Returns the translations of these texts; undefined if there are none. */

@@ -33,6 +33,7 @@ import {
   memberUuid,
   openingOf,
   provisionsOf,
+  publishesBallots,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { say } from '../../base/diagnostics/message.ts'
@@ -182,6 +183,7 @@ export function papersJson(group: PaperGroup): object {
     // The letters say so if any paper has it. A corrected copy can differ from the others.
     ...(live.some((record) => provisionsOf(record).oneBallot) && { oneBallot: true }),
     ...(live.some(countsEveryBallot) && { countsEveryBallot: true }),
+    ...(live.some(publishesBallots) && { publicBallots: true }),
     ...(returnCodes && { returnCodes: true }),
     papers: records.map((record) => ({
       election: record.draft.uuid,

@@ -8,15 +8,19 @@ import {
   rulesIn,
   ruleText,
 } from '../../../../apps/office/acts/draft/preview.ts'
+import { candidatesOf } from '../../../../apps/office/acts/requests/subjects.ts'
 import { contentFields } from '../../../../apps/office/importing/drafts/copy.ts'
+import { compareWithOriginal } from '../../../../apps/office/importing/drafts/differences.ts'
 import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
 import { tabulate, unwrap, utf8 } from '../../../../core/base/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
-import type { AccompaniedDraft, ElectionRecord } from '../../../../core/ledger/index.ts'
-import { aChain, aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'
+import { type AccompaniedDraft, type ElectionRecord, faultOfChange } from '../../../../core/ledger/index.ts'
+import { draftBy } from '../../../support/ledger/companions.ts'
+import { aChain, aGenesis, aTrustee, extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
 import { aPlanContext } from '../../../support/office/publication.ts'
 
-const chain = aChain(aGenesis({ trustees: [1, 2, 3].map((i) => aTrustee(`trustee ${i}`)) }))
+const GENESIS = aGenesis({ trustees: [1, 2, 3].map((i) => aTrustee(`trustee ${i}`)) })
+const chain = aChain(GENESIS)
 const NOW = Date.parse('2027-03-01T12:00Z')
 const TIMES = { timeZone: 'UTC', opensAt: '2027-03-09 08:00', closesAt: '2027-03-12 18:00' }
 const BUDGET = {
@@ -35,11 +39,17 @@ const KINDS = {
     spending: { min: 400, max: '1000.00' },
     categories: [{ ...GREEN, budget: 450, spending: 500, choices: { min: 1 } }],
     exclusive: [['Lido', 'Pool']],
-    partFunding: '80%',
+    minimumPercent: '1,5 %',
+    poolLeftover: true,
   },
+  rest: { tooCostly: 'stop', partFunding: '0%' },
   points: { ballot: 'points', min: 0, max: 10, maxPerProject: 3, categories: [GREEN] },
   ranks: { ballot: 'ranks', placeValues: [3, 2, 1], publicBallots: true, blank: true },
-  shares: { equalShares: { completion: 'add1', comparison: true }, ties: 'cheaper-first', publicBallots: true },
+  shares: {
+    equalShares: { completion: 'add1', comparison: true },
+    ties: 'cheaper-first',
+    publicBallots: true,
+  },
 }
 
 function planFile(file: object, around: object = {}) {
@@ -60,14 +70,16 @@ const ruleOf = (draft: AccompaniedDraft) => rulesIn(draft)!.questions[0] as Budg
 
 describe("the draft of a city's budget", () => {
   it('names projects by name in its limits and rules of funding', async () => {
-    const { spending, categories, exclusive, partFunding, ballot } = ruleOf(await draftOf(KINDS.limits))
+    const { spending, categories, exclusive, minimumPercent, ballot } = ruleOf(await draftOf(KINDS.limits))
     assert.deepEqual(
-      { spending, categories, exclusive, partFunding, ballot },
+      { spending, categories, exclusive, minimumPercent, ballot },
       {
         spending: { min: 400, max: 1000 },
-        categories: [{ name: 'Green', projects: [0, 3], amount: 450, spending: { max: 500 }, choices: { min: 1 } }],
+        categories: [
+          { name: 'Green', projects: [0, 3], amount: 450, spending: { max: 500 }, choices: { min: 1 } },
+        ],
         exclusive: [[1, 2]],
-        partFunding: 80,
+        minimumPercent: 1.5,
         ballot: undefined,
       },
     )
@@ -91,7 +103,11 @@ describe("the draft of a city's budget", () => {
     it(`with ${kind} shows projects, and says whether ballots become public`, async () => {
       const draft = await draftOf(fields)
       const [asked, rule] = [draft.questions[0]!, ruleOf(draft)]
-      const text = [ruleText(asked, rule), ...answerLines(asked, rule), ...rulePreview(asked, rulesIn(draft), 0)]
+      const text = [
+        ruleText(asked, rule),
+        ...answerLines(asked, rule),
+        ...rulePreview(asked, rulesIn(draft), 0),
+      ]
       assert.match(`${text}`, /99\.50 EUR: Trees/)
       assert.doesNotMatch(`${text}`, /project \d:|byte \d|place \d/)
       assert.equal(/becomes public.*buyer/.test(`${text}`), 'publicBallots' in fields)
@@ -102,7 +118,10 @@ describe("the draft of a city's budget", () => {
     })
   }
 
-  const many = (count: number) => ({ answers: tabulate(count, (i) => `P${i}`), costs: tabulate(count, () => 10) })
+  const many = (count: number) => ({
+    answers: tabulate(count, (i) => `P${i}`),
+    costs: tabulate(count, () => 10),
+  })
   const halves = [0, 1].map((half) => ({
     name: `Half ${half}`,
     projects: many(100).answers.filter((_, i) => i % 2 === half),
@@ -111,10 +130,19 @@ describe("the draft of a city's budget", () => {
   const REFUSALS: readonly (readonly [string, object, RegExp, object?, object?])[] = [
     ['unasked public ballots', { ...KINDS.ranks, publicBallots: undefined }, /publicBallots: .*buyer/],
     ['Equal Shares without ties', { ...KINDS.shares, ties: undefined }, /needs a rule for ties/],
-    ['Equal Shares without a completion', { ...KINDS.shares, equalShares: true }, /equalShares: .*completion/],
-    ['Equal Shares with points', { ...KINDS.shares, ballot: 'points' }, /equalShares: needs ballot: approvals/],
+    [
+      'Equal Shares without a completion',
+      { ...KINDS.shares, equalShares: true },
+      /equalShares: .*completion/,
+    ],
+    [
+      'Equal Shares with points',
+      { ...KINDS.shares, ballot: 'points' },
+      /equalShares: needs ballot: approvals/,
+    ],
     ['rising place values', { ...KINDS.ranks, placeValues: [1, 2, 3] }, /placeValues: .*highest first/],
     ['a spending limit with points', { ...KINDS.points, spending: 900 }, /spending: a ballot with points/],
+    ['part funding that skips', { partFunding: 80 }, /partFunding: needs tooCostly: stop/],
     ['an unknown project', { exclusive: [['Pool', 'Zoo']] }, /exclusive 1: .*no answer "Zoo"/],
     ['a least above the most', { spending: { min: 900, max: 800 } }, /spending, min: The minimum is above/],
     ['a range that no sum meets', { spending: { min: 510, max: 590 } }, /spending: No ballot can keep/],
@@ -132,6 +160,29 @@ describe("the draft of a city's budget", () => {
     assert.equal(await refusalOf({ ...many(240), ...KINDS.shares }), 'accepted')
     assert.equal(await refusalOf({ ...many(64), ballot: 'points', max: 10 }), 'accepted')
     assert.equal(await refusalOf({}, {}, { lacksSecrecy: true }), 'accepted')
+  })
+
+  it('shows a renamed project as a plain difference of a copy', async () => {
+    const original = asElection(await draftOf(KINDS.points)) as unknown as ElectionRecord
+    const copy = await draftOf({ ...KINDS.points, answers: BUDGET.answers.with(1, 'Bath') })
+    assert.deepEqual(compareWithOriginal(original, asElection(copy)), [
+      { path: ['questions', 0, 'answers', 1], before: 'Pool', after: 'Bath' },
+    ])
+  })
+
+  it('lets each project of a packed ballot withdraw, by its name', async () => {
+    const draft = await draftOf(KINDS.shares, { withdrawals: true })
+    const own = aChain(GENESIS)
+    extend(own, [draftBy(own, draft)])
+    const record = recordOf(own, draft.uuid)
+    const candidates = candidatesOf([record], 'election')
+    assert.deepEqual(
+      candidates.map(({ name }) => name),
+      BUDGET.answers,
+    )
+    const { change } = candidates[3]!.wishes[0]!
+    assert.equal(faultOfChange(record, change, 0), undefined)
+    assert.match(`${faultOfChange(record, { ...change, answer: 4 }, 0)}`, /no such answer/)
   })
 
   it('warns of a project that no ballot can afford', async () => {

@@ -6,7 +6,7 @@ import { decodePicture, isPdf, type Picture } from '../../../../../core/election
 import { MAX_DOCUMENT_BYTES } from '../../../../../core/election/rules/index.ts'
 import { startThread } from '../../../../../node/system/index.ts'
 import type { PictureConversion } from './convert.ts'
-import { CONVERSION_MS, FRAMES, PICTURE_FILE_BYTES_MAX, PIXELS_MAX } from './limits.ts'
+import { CONVERSION_MS, FRAMES, PICTURE_FILE_BYTES_MAX, PIXELS_MAX, type PictureFrame } from './limits.ts'
 import { framesFit } from './webp.ts'
 
 export type FileRole = 'picture' | 'logo' | 'document'
@@ -45,10 +45,11 @@ const OTHERS: readonly (readonly [RegExp, string, DraftFileRejection['code']?])[
   [/<svg/i, 'an SVG drawing, which can contain programs', 'picture-svg'],
 ]
 
-/** Checks a document, or decodes a picture and encodes it anew. */
+/** Checks a document, or decodes a picture and encodes it anew. A project's picture has its own `frame`. */
 export async function prepareFile(
   role: FileRole,
   bytes: Uint8Array,
+  frame?: PictureFrame,
 ): Promise<Result<PreparedFile, DraftFileRejection>> {
   const max = role === 'document' ? MAX_DOCUMENT_BYTES : PICTURE_FILE_BYTES_MAX
   if (bytes.length > max)
@@ -61,7 +62,12 @@ export async function prepareFile(
   const header = readHeader(bytes)
   if (!header.ok) return header
   const { orientation = 1 } = header.value
-  const conversion = { role, bytes, orientation: orientation <= 8 ? orientation : 1 }
+  const conversion = {
+    role,
+    frame,
+    bytes,
+    orientation: orientation <= 8 ? orientation : 1,
+  }
   const converted = (await convertHere(conversion)) ?? (await convertOnThread(conversion))
   const picture = converted && decodePicture(converted)
   return picture?.ok ? ok(asFile(picture.value)) : DAMAGED
@@ -72,11 +78,11 @@ export function asFile({ type, bytes }: Picture): PreparedFile {
 }
 
 /** Whether a file is a picture with the format and size that `prepareFile` gives it. */
-export function fitsFrame(role: FileRole, bytes: Uint8Array): boolean {
+export function fitsFrame(role: FileRole, bytes: Uint8Array, own?: PictureFrame): boolean {
   const picture = decodePicture(bytes)
   if (role === 'document' || !picture.ok) return false
   const { width, height } = picture.value
-  const frame = FRAMES[role]
+  const frame = own ?? FRAMES[role]
   return width <= frame.width && height <= frame.height && bytes.length <= frame.bytes
 }
 
@@ -103,7 +109,7 @@ function readHeader(bytes: Uint8Array): Result<ImageMeta, DraftFileRejection> {
 
 /** Converts a small, plain picture, which takes less time than starting a thread; undefined for any other. */
 async function convertHere(conversion: PictureConversion): Promise<Uint8Array | undefined> {
-  if (!fitsFrame(conversion.role, conversion.bytes)) return undefined
+  if (!fitsFrame(conversion.role, conversion.bytes, conversion.frame)) return undefined
   const { convert } = await import('./convert.ts')
   try {
     return convert(conversion)

@@ -10,6 +10,7 @@ import {
   type BallotRange,
   type BudgetBallot,
   type BudgetRule,
+  findFundingConflict,
   isPlainLine,
   MAX_BALLOT_POINTS,
   MAX_CURRENCY_LENGTH,
@@ -17,6 +18,7 @@ import {
   MAX_PROJECT_GROUPS,
   MAX_PROJECT_NAME_LENGTH,
   MAX_SERIES_NAME_LENGTH,
+  MAX_SUPPORT_PERCENT,
   type ProjectCategory,
   requireCurrency,
   splitIntoDigits,
@@ -73,12 +75,20 @@ export function parseBudget(fields: Fields, field: DraftField, asked: AskedBudge
     spending: parseRange(spending, field.at('spending'), money),
     categories: ifSet(categories, () => parseCategories(categories, field.at('categories'), names, money)),
     exclusive: ifSet(exclusive, () => parseExclusive(exclusive, field.at('exclusive'), names)),
+    minimumPercent: parsePercent(fields.minimumPercent, field.at('minimumPercent')),
+    minimumAfterSkip: parsePercent(fields.minimumAfterSkip, field.at('minimumAfterSkip')),
+    poolLeftover: parseFlag(fields.poolLeftover, field.at('poolLeftover').where),
     partFunding: ifSet(partFunding, () =>
-      parseWhole(`${partFunding}`.replace(/\s*%$/, ''), field.at('partFunding'), 1, 99),
+      parseWhole(stripPercent(partFunding), field.at('partFunding'), 0, 99),
     ),
     equalShares: ifSet(equalShares, () => parseEqualShares(fields, field)),
   }) as BudgetRule
 
+  const conflict = field.isValid && findFundingConflict(rule)
+  if (conflict)
+    field
+      .at(conflict.field)
+      .refuse('funding-unfit', conflict.fault.replace(/\ban amount|amounts/, 'a budget'))
   if (rule.ballot?.kind === 'points') refuseLimits(rule, field)
   else if (field.isValid && !mayKeepLimits(rule, min, max))
     field.at(rule.spending ? 'spending' : 'categories').note('limits-unmet')
@@ -95,13 +105,31 @@ function parseWhole(written: unknown, field: DraftField, min: number, max: numbe
   return field.read(whole(written, min, max), 'number-range', { min, max })
 }
 
+function parseFlag(written: unknown, where: string): true | undefined {
+  return isYes(written) || (isNo(written ?? false) ? undefined : throwJsonError(where, 'write true or false'))
+}
+
+function stripPercent(written: unknown): string {
+  return `${written}`.replace(/\s*[%％٪]$/, '')
+}
+
+function parsePercent(written: unknown, field: DraftField): number | undefined {
+  if (written === undefined) return undefined
+  const percent = amountIn(stripPercent(written)) ?? 0
+  return percent > 0 && percent <= MAX_SUPPORT_PERCENT
+    ? percent
+    : field.note('percent-invalid', { max: MAX_SUPPORT_PERCENT })
+}
+
 /** Reads an amount of at least `min`. It refuses leading zeros, because YAML splits [1,000] into 1 and 000. */
 function parseAmount(written: unknown, field: DraftField, currency: string, min: number): number | undefined {
   const text = typeof written === 'string' || typeof written === 'number' ? `${written}` : ''
   const [large = '', small] = listAmounts(text, currency)
   const advice = 'like 1500 or 99.50'
   if (small !== undefined)
-    return field.refuse('amount-unclear', `${text} can mean ${large} or ${small}; write it ${advice}`, { text })
+    return field.refuse('amount-unclear', `${text} can mean ${large} or ${small}; write it ${advice}`, {
+      text,
+    })
 
   const amount = /^0\d/.test(text) ? undefined : amountIn(text, currency)
   if (amount !== undefined && amount >= min) return amount
@@ -181,12 +209,18 @@ function parsePoints(
   return { min, max, most }
 }
 
-function parsePlaceValues(written: unknown, question: DraftField, count: number): readonly number[] | undefined {
+function parsePlaceValues(
+  written: unknown,
+  question: DraftField,
+  count: number,
+): readonly number[] | undefined {
   if (count > MAX_NUMBERS) return question.at('max').note('number-range', { min: 1, max: MAX_NUMBERS })
 
   const read = (where: string): readonly number[] => {
     const values = [written ?? []].flat().map((value) => whole(value, 0, MAX_BALLOT_POINTS)(where))
-    return values.length === count && values[0]! > 0 && values.every((value, i) => value >= (values[i + 1] ?? 0))
+    return values.length === count &&
+      values[0]! > 0 &&
+      values.every((value, i) => value >= (values[i + 1] ?? 0))
       ? values
       : throwJsonError(where, `write the votes for each of the ${count} places, highest first: [3, 2, 1]`)
   }
@@ -234,7 +268,9 @@ function parseCategories(
       projects: parseProjects(fields.projects, at.at('projects').where, names),
       amount: ifSet(fields.budget, () => money(fields.budget, at.at('budget'))),
       spending: parseRange(fields.spending, at.at('spending'), money),
-      choices: parseRange(fields.choices, at.at('choices'), (end, of) => parseWhole(end, of, 1, names.length)),
+      choices: parseRange(fields.choices, at.at('choices'), (end, of) =>
+        parseWhole(end, of, 1, names.length),
+      ),
     }) as ProjectCategory
   })
 }
@@ -248,16 +284,15 @@ function parseExclusive(written: unknown, field: DraftField, names: readonly str
   })
 }
 
-function parseEqualShares({ equalShares, ties, tieOrder }: Fields, field: DraftField): Fields {
+function parseEqualShares({ equalShares, ties, tieOrder }: Fields, field: DraftField): object {
   const { where } = field.at('equalShares')
   if (Object(equalShares).completion === undefined)
     throwJsonError(where, 'say how the rest of the money is spent: {completion: add1} or {completion: none}')
   if ((ties ?? tieOrder) === undefined)
     throwJsonError(field.where, 'Equal Shares needs a rule for ties; add ties: cheaper-first, or ties: open')
 
-  const { comparison = false, ...stated } = object(equalShares, where, [], Object.keys(EQUAL_SHARES.shape))
-  if (!isYes(comparison) && !isNo(comparison)) throwJsonError(`${where}, comparison`, 'write true or false')
-  return { ...stated, ...(isYes(comparison) && { comparison: true }) }
+  const { completion, comparison } = object(equalShares, where, [], Object.keys(EQUAL_SHARES.shape))
+  return present({ completion, comparison: parseFlag(comparison, `${where}, comparison`) })
 }
 
 /** Refuses the limits that a ballot with points cannot prove. */

@@ -12,6 +12,7 @@ export function writeBudget(
 ): Readonly<Record<string, unknown>> {
   const { amount, currency, costs, tooCostly, tieOrder, ballot, spending, partFunding, equalShares } = rule
   const named = (projects: readonly number[]): readonly string[] => itemsAt(names, projects)
+  const percent = (share?: number): string | undefined => (share === undefined ? undefined : `${share}%`)
   const isCheaperFirst = names.length > 1 && `${tieOrder}` === `${sortByCost(rule)}`
 
   return present({
@@ -38,7 +39,10 @@ export function writeBudget(
       present({ ...others, projects: named(projects), budget }),
     ),
     exclusive: rule.exclusive?.map(named),
-    partFunding: partFunding && `${partFunding}%`,
+    minimumPercent: percent(rule.minimumPercent),
+    minimumAfterSkip: percent(rule.minimumAfterSkip),
+    poolLeftover: rule.poolLeftover,
+    partFunding: percent(partFunding),
     equalShares,
   })
 }

@@ -1,0 +1,198 @@
+/** Imports the projects of a budget from a workbook, a CSV file or a Pabulib file, which also proposes rules. */
+
+import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { type CodedError, compact, mapAsync, ok, present, type Result } from '../../../../core/base/index.ts'
+import { describeIssue } from '../../base/diagnostics/issue.ts'
+import { say, someOf, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
+import type { Reporter } from '../../base/diagnostics/reporter.ts'
+import { OfficeError } from '../../base/error.ts'
+import { describeEncoding, readTextBytes } from '../../base/files/decode-text.ts'
+import { readBytesAs } from '../../base/files/read-write.ts'
+import { oneLine } from '../../base/format/text.ts'
+import { readPabulib } from '../../counting/budgets/read.ts'
+import { deriveVote } from '../../counting/budgets/vote.ts'
+import { PROJECTS_BYTES_MAX } from '../../importing/drafts/budgets/limits.ts'
+import {
+  groupByLabel,
+  type ListedProject,
+  tidyProjects,
+  toAnswer,
+} from '../../importing/drafts/budgets/projects.ts'
+import { type ProjectTableOptions, readProjectTable } from '../../importing/drafts/budgets/table.ts'
+import { writeBudget } from '../../importing/drafts/budgets/write.ts'
+import { isYes } from '../../importing/drafts/provisions.ts'
+import { isFields } from '../../importing/drafts/rules.ts'
+import { PROJECT_FILE } from '../../importing/drafts/schema.ts'
+import { amountIn, listAmounts } from '../../importing/tables/amounts.ts'
+import { nameKey } from '../../importing/voters/names.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+
+export interface ImportedProjects {
+  readonly projects: readonly ListedProject[]
+  /** The other fields of the question that a Pabulib file states. */
+  readonly proposed: Fields
+  /** What the clerk must know, because the election will differ from the file. */
+  readonly doubts: readonly TranslatableMessage[]
+  /** How the file was read, in English. */
+  readonly account: readonly string[]
+}
+
+/** Reads a file of projects. A Pabulib file loses the projects that neither its own nor this `budget` can fund. */
+export function readProjects(
+  bytes: Uint8Array,
+  options: ProjectTableOptions & { readonly budget?: number | undefined } = {},
+): Result<ImportedProjects, CodedError> {
+  if (/^\W*META\W*\n/i.test(new TextDecoder().decode(bytes.subarray(0, 64)))) {
+    const decoded = readTextBytes(bytes, options.encoding)
+    return decoded.ok ? readPabulibProjects(decoded.value.text, options.budget) : decoded
+  }
+
+  const table = readProjectTable(bytes, options)
+  if (!table.ok) return table
+  const { projects, unused, encoding } = table.value
+  const names = projects.map(({ name }) => name)
+  const account = compact([
+    encoding && describeEncoding(encoding, names, '"encoding"'),
+    unused.length > 0 && `these columns are not read: ${unused.join(', ')}`,
+  ])
+  return ok({ projects, proposed: {}, doubts: [], account })
+}
+
+function readPabulibProjects(text: string, budget = 0): Result<ImportedProjects, CodedError> {
+  const file = readPabulib(text)
+  if (!file.ok) return file
+  const { rule, title, choices, withdrawn, unclear, unsupported, ...vote } = deriveVote(file.value)
+  const all = tidyProjects(
+    vote.projects.map(({ id, description = '' }, k) => ({
+      id,
+      name: file.value.names[k]!,
+      cost: `${rule.costs[k]}`,
+      categories: (rule.categories ?? []).flatMap(({ name, projects }) => (projects.includes(k) ? name : [])),
+      statement: description,
+      picture: '',
+    })),
+  )
+
+  const names = all.map(({ name }) => name)
+  const gone = names.filter((_, k) => withdrawn.includes(k) || rule.costs[k]! > Math.max(rule.amount, budget))
+  const keep = (named: unknown): readonly string[] =>
+    (named as string[]).filter((name) => !gone.includes(name))
+  const { answers: _answers, costs: _costs, publicBallots: _public, ...written } = writeBudget(rule, names)
+  const groups = ((written.exclusive ?? []) as unknown[]).map(keep).filter(({ length }) => length > 1)
+  const max = Math.min(choices.max, keep(names).length)
+  const proposed = present({
+    question: title || undefined,
+    ...choices,
+    ...written,
+    ...(rule.ballot?.kind !== 'points' && { max, placeValues: rule.ballot?.values?.slice(0, max) }),
+    currency: rule.currency || undefined,
+    tooCostly: unclear ? undefined : rule.tooCostly,
+    ties: written.ties === 'open' ? undefined : written.ties,
+    tieOrder: written.tieOrder && keep(written.tieOrder),
+    exclusive: groups.length > 0 ? groups : undefined,
+  })
+
+  const doubts = compact<TranslatableMessage>([
+    gone.length > 0 && ((t) => t.projects.leftOut({ names: someOf(t, gone, String) })),
+    unclear !== undefined && say.projects.unclearRule,
+    unsupported.length > 0 && say.projects.unsupported({ limits: unsupported.join(', ') }),
+  ])
+  return ok({ projects: all.filter(({ name }) => !gone.includes(name)), proposed, doubts, account: [] })
+}
+
+/** Gives each imported category the settings that `sources` have for its name. A later source wins. */
+export function joinCategories(
+  projects: readonly Pick<ListedProject, 'name' | 'categories'>[],
+  ...sources: readonly unknown[]
+): readonly Fields[] {
+  const [first = [], ...others] = sources.map((source) => [source ?? []].flat().filter(isFields))
+  const named = groupByLabel(projects.map(({ name, categories }) => [name, categories] as const))
+  return named.map((category) => {
+    const own = [first, ...others].flat().filter(({ name }) => nameKey(`${name}`) === nameKey(category.name))
+    return Object.assign({}, ...own, category)
+  })
+}
+
+/** Replaces `projects` in each question of a draft file by what that file lists. Paths count from `directory`. */
+export async function importProjects(
+  json: unknown,
+  directory: string,
+  reporter: Pick<Reporter, 'warn'>,
+): Promise<unknown> {
+  if (!isFields(json)) return json
+  const { papers, questions } = json
+  if (Array.isArray(papers))
+    return { ...json, papers: await mapAsync(papers, (paper) => importProjects(paper, directory, reporter)) }
+  if (!Array.isArray(questions)) return json
+
+  const imported = await mapAsync(questions, async (question) =>
+    isFields(question) && 'projects' in question ? importQuestion(question, directory, reporter) : question,
+  )
+  return { ...json, questions: imported }
+}
+
+/** The proposals that belong to a file's own kind of ballot. */
+const OF_BALLOT = ['ballot', 'maxPerProject', 'placeValues', 'equalShares']
+
+async function importQuestion(
+  { projects: source, ...stated }: Fields,
+  directory: string,
+  { warn }: Pick<Reporter, 'warn'>,
+): Promise<Fields> {
+  const parsed = PROJECT_FILE.safeParse(isFields(source) ? source : { file: source })
+  if (!parsed.success) throw new OfficeError('draft-invalid', `"projects": ${describeIssue(parsed.error)}`)
+  const { file, thousands, ...options } = parsed.data
+  const wrong = (detail: string): OfficeError =>
+    new OfficeError('draft-invalid', oneLine(`${file}: ${detail}`))
+  if ('answers' in stated || 'costs' in stated)
+    throw wrong('the question takes its projects from this file; leave out "answers" and "costs"')
+
+  const budget = amountIn(`${stated.budget}`)
+  const { projects, proposed, doubts, account } = await readBytesAs(
+    resolve(directory, file),
+    PROJECTS_BYTES_MAX,
+    (bytes) => readProjects(bytes, { ...options, budget }),
+  )
+  for (const line of [...doubts.map(textOf), ...account]) warn(oneLine(`${file}: ${line}`))
+
+  const costs = projects.map(({ name, cost }) => {
+    const [large, small] = listAmounts(cost)
+    if (small !== undefined && !isYes(thousands))
+      throw wrong(
+        `${cost} can mean ${large} or ${small}; for ${large}, write projects: {file: ${file}, thousands: true}`,
+      )
+    if (Number(large) > (budget ?? Infinity))
+      throw wrong(
+        `"${name}" costs ${large}, which is more than the budget; correct one of them, or remove the project`,
+      )
+    return small === undefined ? cost : large
+  })
+  const locate = (picture: string): string =>
+    picture === '' || isAbsolute(picture) ? picture : join(dirname(file), picture)
+  const answers = projects.map((project) => toAnswer({ ...project, picture: locate(project.picture) }))
+
+  const isOwn = (category: unknown): boolean => !isFields(category) || 'projects' in category
+  const written = [stated.categories ?? []].flat()
+  const listed = joinCategories(projects, proposed.categories, written)
+  const has = (categories: readonly unknown[], other: unknown): boolean =>
+    categories.some((one) => nameKey(`${Object(one).name}`) === nameKey(`${Object(other).name}`))
+  const unknown = written.find((category) => !isOwn(category) && !has(listed, category))
+  if (unknown)
+    throw wrong(`no project has the category "${Object(unknown).name}"; correct it, or list its "projects"`)
+  const categories = [...listed.filter((one) => !has(written.filter(isOwn), one)), ...written.filter(isOwn)]
+
+  const replaced = [
+    ...('ballot' in stated && stated.ballot !== proposed.ballot ? OF_BALLOT : []),
+    ...('ties' in stated || 'tieOrder' in stated ? ['ties', 'tieOrder'] : []),
+  ]
+  const fields = {
+    ...Object.fromEntries(Object.entries(proposed).filter(([key]) => !replaced.includes(key))),
+    ...stated,
+    answers,
+    costs,
+    categories: stated.categories === null || categories.length === 0 ? null : categories,
+  }
+  // An empty field removes a proposal.
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== null))
+}

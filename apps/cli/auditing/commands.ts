@@ -21,7 +21,8 @@ export function defineAuditing(program: Command): void {
     .option('--hints', 'also write hints beside the archive (election.hints), with which an audit is faster')
     .explain(`
 When trustees have decrypted, the command also writes the proofs of their decryptions beside the archive
-(election.proofs). Keep the two files together. Networks before protocol version 4 have no such proofs.`)
+(election.proofs). That file also proves that each ballot keeps a budget's limits. Keep the two files together.
+Networks before protocol version 4 have no such proofs.`)
     .examples('psephos export UUID --out election.bel --home ./town/node-1', 'psephos audit election.bel')
     .runs(async () => (await import('./records.ts')).runExport)
 
@@ -55,7 +56,10 @@ election, which a quorum certified, shows that none is missing. Ballots are only
     )
     .argument('<file>', 'an archive (.bel), or a dossier (.zip) for each archive in it')
     .number('--threads <n>', 'number of cores that verify (default: all)', { max: THREADS_MAX })
-    .option('--proofs <file>', 'proofs of the decryptions (default: the .proofs file beside the archive)')
+    .option(
+      '--proofs <file>',
+      'proofs of decryptions and limits (default: the .proofs file beside the archive)',
+    )
     .option('--hints <file>', 'hints of psephos export, for speed; wrong ones cannot make a check pass')
     .option('--html <file>', REPORT)
     .choice(...LANGUAGE)

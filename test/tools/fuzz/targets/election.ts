@@ -11,6 +11,8 @@ import {
 } from '../../../../core/election/archive/events.ts'
 import { decodeProofsFile } from '../../../../core/election/audit/proofs-file.ts'
 import {
+  decodeMarks,
+  encodeMarks,
   listProvedLimits,
   toArchivedClaim,
   verifyLimitProofs,
@@ -27,6 +29,7 @@ import {
 } from '../../../../core/election/tally/encrypted-tally.ts'
 import { parsePartialDecryption } from '../../../../core/election/tally/partial-decryption.ts'
 import { parseResult, resultJson } from '../../../../core/election/tally/result.ts'
+import { aBudget } from '../../../support/election/budgets.ts'
 import { SIX_CIPHERTEXTS } from '../../../support/election/builders.ts'
 import LIMITED from '../../../vectors/limit-proof.json' with { type: 'json' }
 import { hexBytes, recordings, vectors } from '../recordings.ts'
@@ -51,6 +54,26 @@ function limitProofs(): FuzzTarget {
   )
 }
 
+/** A decrypted ballot always has as many bytes as its question has answers. */
+function packedBallots(kind: 'ranks' | 'approvals'): FuzzTarget {
+  const budget = aBudget(
+    { spending: { max: 1000 } },
+    { kind, min: 1, max: 3, ...(kind === 'ranks' && { values: [3, 2, 1] }) },
+  )
+  const encode = (marks: readonly number[]): Uint8Array => Uint8Array.from(encodeMarks(budget, marks))
+  return ofBytes(
+    {
+      name: `packed ${kind}`,
+      covers: 'core/election/budgets/marks.ts decodeMarks',
+      form: 'bytes',
+      samples: [encode([0, 0, 1, 0, 0])],
+    },
+    (bytes) =>
+      bytes.length === budget.question.answers.length ? decodeMarks(budget, [...bytes]) : undefined,
+    encode,
+  )
+}
+
 /** The files of a board. */
 export function boardFiles(): readonly FuzzTarget[] {
   const { whole, weighted, textsOf } = recordings()
@@ -70,6 +93,8 @@ export function boardFiles(): readonly FuzzTarget[] {
       decodeProofsFile,
     ),
     limitProofs(),
+    packedBallots('ranks'),
+    packedBallots('approvals'),
     ofText(
       {
         name: 'event of the board',

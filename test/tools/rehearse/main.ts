@@ -7,6 +7,7 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { MAX_VOTERS } from '../../../core/ledger/limits.ts'
 import { away } from './away.ts'
+import { budget } from './budget.ts'
 import { type CityOptions, city } from './city/city.ts'
 import { KILLS } from './city/count.ts'
 import { hosts, WAYS } from './hosts/hosts.ts'
@@ -24,6 +25,7 @@ interface Options extends CityOptions {
   readonly scale: number
   readonly minutes: number
   readonly way?: string | undefined
+  readonly file: string
 }
 
 interface Scenario {
@@ -95,6 +97,11 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     ],
     hold: city,
   },
+  budget: {
+    what: "a city's participatory budget with its real ballots; the winners are compared with the published ones",
+    options: ['file', 'validators', 'out'],
+    hold: budget,
+  },
   russia: {
     what: '1,700 elections at once, 500 ballots a second over ten minutes',
     options: ['scale'],
@@ -109,6 +116,7 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
 }
 
 const OPTIONS: Readonly<Record<keyof Options, string>> = {
+  file: 'FILE.pb          a file in the format of Pabulib, with ballots and the column selected',
   scale: '--scale N        a part of the voters, such as 0.1. Default: 1',
   minutes: '--minutes N      how long the network is away (default: 3) or people vote (60); at most 600',
   validators: '--validators N   daemons of the network. Default: 4',
@@ -156,7 +164,9 @@ function read(): { readonly scenario: Scenario; readonly options: Options } {
     ]),
   )
   try {
-    const { values } = parseArgs({ args: rest, options: known })
+    const allowPositionals = scenario.options.includes('file')
+    const { values, positionals } = parseArgs({ args: rest, options: known, allowPositionals })
+    if (allowPositionals && positionals.length !== 1) return fail('name one file')
     const numberOf = (option: keyof Options, usual: number, most: number): number => {
       const number = Number(values[option] ?? usual)
       return number > 0 && number <= most ? number : fail(`--${option} takes a number up to ${most}`)
@@ -180,6 +190,7 @@ function read(): { readonly scenario: Scenario; readonly options: Options } {
         validators: numberOf('validators', 4, 32),
         out,
         way,
+        file: resolve(process.env.INIT_CWD ?? '', positionals[0] ?? ''),
         rankings: values.rankings?.toString(),
         ballots: countOf('ballots'),
         roll: countOf('roll'),

@@ -54,6 +54,7 @@ async function hold(
     question: title,
     projects: 'projects.pb',
     ...(hasPublicBallots(rule) && { publicBallots: true }),
+    ...(rule.equalShares && { ties: 'cheaper-first' }),
   }
   copyFileSync(file, join(town.directory, question.projects))
   const election = await anElectionOpenAtOnce(town, ballots.length, skipTo, {

@@ -14,10 +14,10 @@ import { dropVotes, runFunding } from './funding.ts'
 import {
   copyPurse,
   countMinimum,
+  createPurse,
   type FundingTerms,
   getsMoney,
   judgeProject,
-  openPurse,
   type Purse,
   poolTerms,
   prepareTerms,
@@ -76,7 +76,7 @@ function findFirmFunding(
 
   const prospects = boundProspects(rule, votes, withdrawn, doubt)
   const funded = [...purse.funded]
-  const start = openPurse(rule)
+  const start = createPurse(rule)
   for (const round of rule.poolLeftover ? [terms, poolTerms(terms)] : [terms]) {
     const winners = funded.filter(
       (project) => (turns.get(project)!.isLeftover === true) === (round !== terms),

@@ -10,12 +10,12 @@ import type { BudgetVerdict, ProjectOutcome } from './budget-types.ts'
 import {
   copyPurse,
   countMinimum,
+  createPurse,
   doesNotFit,
   type FundingTerms,
   fromCents,
   getsMoney,
   judgeProject,
-  openPurse,
   type Purse,
   poolTerms,
   prepareTerms,
@@ -114,7 +114,7 @@ export function buildVerdict(
 
 /** Counts, without explaining the result. `votes` are those that count. */
 export function runFunding(rule: Rule, terms: FundingTerms, votes: readonly bigint[]): Funding {
-  const funding: Funding = { purse: openPurse(rule), turns: new Map(), ties: [], isOpen: false }
+  const funding: Funding = { purse: createPurse(rule), turns: new Map(), ties: [], isOpen: false }
   const { purse, turns } = funding
   const total = sumBigInts(votes)
   const groups = groupByVotes(votes, countMinimum(rule, total, false))

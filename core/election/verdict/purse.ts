@@ -57,7 +57,7 @@ export function poolTerms(terms: FundingTerms): FundingTerms {
   return { ...terms, isStopping: false, capped: terms.capped.map(() => []) }
 }
 
-export function openPurse({ amount, categories = [] }: BudgetRule): Purse {
+export function createPurse({ amount, categories = [] }: BudgetRule): Purse {
   const amounts = categories.map((one) => toCents(one.amount ?? 0))
   return { left: toCents(amount), categories: amounts, funded: new Set(), stops: new Map() }
 }

@@ -298,6 +298,13 @@ describe('psephos count with several files and options', () => {
     assert.match((await count(files, 'a.csv b.csv')).error.detail, /different orders for ties/)
   })
 
+  it("takes a city's rules for a budget as options", async () => {
+    const options = '--funding greedy-no-skip --part-funding 30 --minimum-percent 5'
+    const { funded, projects } = await count(FILES, `town.pb ${options}`)
+    assert.deepEqual([funded, projects[1].reason, projects[1].lacksMoney], [['2', '1'], 'part-funded', 5])
+    assert.equal((await count(FILES, `town.pb ${options} --exclusive 1,2`)).projects[1].rival, '2')
+  })
+
   it('repeats the count of a budget from the file that it wrote', async () => {
     const files = { 'town.pb': `${FILES['town.pb']}3;1\n` }
     for (const [option, funded] of [

@@ -143,9 +143,14 @@ describe('a budget with cents', () => {
           tooCostly: 'skip',
         }
         const whole = fundProjects(rule, votes)
+        const projects = whole.projects.map((one) => ({
+          ...one,
+          ...(one.left && { left: one.left / 100 }),
+          ...(one.lacksMoney && { lacksMoney: one.lacksMoney / 100 }),
+        }))
         assert.deepEqual(
           fundProjects({ ...rule, amount: rule.amount / 100, costs: costs.map((cost) => cost / 100) }, votes),
-          { ...whole, spent: whole.spent / 100, left: whole.left / 100 },
+          { ...whole, projects, spent: whole.spent / 100, left: whole.left / 100 },
         )
       }),
       { numRuns: 500 },

@@ -55,7 +55,7 @@ function drawRule(draw: Draw): BudgetRule {
 
 function drawSharesRule(draw: Draw): BudgetRule {
   const completion = draw(3) ? 'add1' : 'none'
-  const equalShares = { completion, ...(draw(3) === 0 && { comparison: true }) } as const
+  const equalShares = { completion, ...(draw(3) === 0 && { comparison: true as const }) } as const
   const costs = PROJECTS.map(() => (draw(2) ? 20 * draw(5) : draw(100)))
   return {
     kind: 'budget',

@@ -55,6 +55,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'core/election/return-codes/key.ts openReturnShare': 'decodeTransaction',
   'core/election/return-codes/envelopes.ts openEnvelopes': 'verifyEnvelopes, parseOpeningText',
   'apps/office/base/files/decode-text.ts readUnicode': 'readTextBytes',
+  'apps/office/counting/budgets/count-budget.ts readBudgetFile': 'readPabulib',
   'apps/office/audit/companion.ts readCompanion': 'decodeCompanion',
   'apps/office/audit/file-source.ts openArchives': 'readDossier',
   'apps/office/audit/file-source.ts openInput': 'nothing: it only opens a file',

@@ -18,7 +18,7 @@ export interface PabulibCategories {
 }
 
 /** Reads the column `category`, and `neighborhood` if META has numbers for it. A key that does not fit them stays unused. */
-export function readCategories(
+export function extractCategories(
   meta: ReadonlyMap<string, PabulibCell>,
   section: PabulibSection,
 ): PabulibCategories {

@@ -24,7 +24,7 @@ import {
   LIMIT_KEYS,
   VOTE_TYPES,
 } from './ballots.ts'
-import { readCategories } from './categories.ts'
+import { extractCategories } from './categories.ts'
 import { GREEDY_CUSTOM } from './fundings.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
 import {
@@ -163,7 +163,7 @@ function parseForm({ META, PROJECTS }: PabulibSections): BallotForm {
   if (divided !== undefined) rejectBudget(`remove the comma from project_id "${divided.text}"`, divided.line)
   checkStated(meta.get('num_projects'), ids.length, 'PROJECTS')
   const costs = columnOf(PROJECTS, 'cost')!.map((cell) => toCents(cell, meta.get('currency')?.text))
-  return { meta, type, ids: ids.map((id) => id.text), costs, ...readCategories(meta, PROJECTS) }
+  return { meta, type, ids: ids.map((id) => id.text), costs, ...extractCategories(meta, PROJECTS) }
 }
 
 /** Adds up the ballots, and compares the sums with all that the file states about them. */

@@ -108,6 +108,8 @@ export function peoplesLists(): readonly FuzzTarget[] {
         samples: [
           'META\nkey;value\nbudget;9.5\nvote_type;cumulative\nmax_length;2\n' +
             'PROJECTS\nproject_id;cost;score\na;4;3\nb;7;1\nVOTES\nvoter_id;vote;points\n1;a,b;3,1\n',
+          'META\nkey;value\nbudget;9\nvote_type;approval\ncategories;x,y\nbudget_per_category;4,5\n' +
+            'max_sum_cost_per_category;3,7\nPROJECTS\nproject_id;cost;category\na;4;x\nb;7;y\nVOTES\nvoter_id;vote\n1;a,b\n',
         ],
       },
       (text) => said(readPabulib(text)),

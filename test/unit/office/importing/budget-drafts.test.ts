@@ -113,6 +113,17 @@ describe("the draft of a city's budget", () => {
       assert.equal(/becomes public.*buyer/.test(`${text}`), 'publicBallots' in fields)
     })
 
+    it(`with ${kind} can be a poll, and a ballot paper`, async () => {
+      const questions = [{ ...BUDGET, ...fields }]
+      const translations = { de: { Trees: 'Bäume' } }
+      const papers = ['City', 'East'].map((name) => ({ name, questions }))
+      for (const file of [{ questions, electorates: ['East', 'West'] }, { papers }]) {
+        const { drafts } = unwrap(await planFile({ ...file, translations })).content
+        assert.deepEqual(drafts.map(ruleOf), Array(2).fill(ruleOf(await draftOf(fields))))
+        assert.ok(drafts.every(({ companion }) => companion!.includes('Bäume')))
+      }
+    })
+
     it(`with ${kind} is refused on a network of version 6`, async () => {
       assert.match(await refusalOf(fields, {}, { lacksSecrecy: true }), /^wrong-version: .*needs version 7/)
     })

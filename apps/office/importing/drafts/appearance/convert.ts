@@ -14,7 +14,7 @@ export interface PictureConversion {
 
 const QUALITIES = [80, 70, 60, 50]
 /** A project's picture is shown large, so it keeps its pixels for longer. */
-const PROJECT_QUALITIES = [70, 50, 35]
+const PROJECT_QUALITIES = [70, 50, 35, 22]
 
 /** Returns a small, upright picture without metadata. Throws if the file is damaged. */
 export function convert({ role, frame = FRAMES[role], bytes, orientation }: PictureConversion): Uint8Array {

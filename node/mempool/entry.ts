@@ -127,6 +127,9 @@ export function copyMempoolEntry(
   // that it was decoded from. Other transactions keep no such references.
   const transaction =
     entry.transaction.kind === 'ballot' ? unwrap(decodeLazily(bytes, findElection)) : entry.transaction
+  // A wrapped ballot's id is not `hash`, and costs as much as verifying its limit proof.
+  if (transaction.kind === 'ballot' && transaction.ballot instanceof EncodedBallot)
+    transaction.ballot.adoptId((entry.transaction as typeof transaction).ballot)
 
   const copy = {
     transaction,

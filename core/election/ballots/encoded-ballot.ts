@@ -10,7 +10,7 @@ import { concatAll, equalBytes, fromUtf8, unwrap } from '../../base/index.ts'
 import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../../crypto/index.ts'
 import { type BallotPlan, ballotPlan, isRecord } from '../batch-verification/batch-plan.ts'
 import { CREDENTIAL_AT, decodeBallot, uuidBytesOf } from '../formats/ballot-ssz.ts'
-import { type AnyElection, isHomomorphic } from '../question-types.ts'
+import { type AnyBallot, type AnyElection, isHomomorphic } from '../question-types.ts'
 import type { Ballot, Election } from '../types.ts'
 
 /**
@@ -86,6 +86,11 @@ export class EncodedBallot implements Ballot {
   id(): Uint8Array {
     this.#id ??= arithmetic().hashText(ballotPlan(this.#election), this.#bytes.subarray(this.#at))
     return this.#id
+  }
+
+  /** Takes over the id of a ballot with the same bytes, if that has been computed. */
+  adoptId(same: AnyBallot): void {
+    if (#id in same) this.#id = same.#id
   }
 
   /**

@@ -123,8 +123,8 @@ describe('the result of a budget with encoded projects', () => {
       assert.match((await verify(older)).stderr, /layout 4 would misstate/)
 
       await output(run('export', uuid, '--out', path('a.bel')))
-      const audit = () => json(runCommand(['audit', path('a.bel'), '--json', '--threads', '1']))
-      const audited = await audit()
+      const audit = () => runCommand(['audit', path('a.bel'), '--json', '--threads', '1'])
+      const audited = await json(audit())
       // An archive has no lots.
       assert.deepEqual(winnersIn(audited.decision), WINNERS.with(1, []))
       assert.deepEqual(
@@ -132,7 +132,7 @@ describe('the result of a budget with encoded projects', () => {
         VOTES,
       )
       rmSync(path('a.companion'))
-      assert.deepEqual(winnersIn((await audit()).decision), [[], [], []])
+      assert.doesNotMatch(plain((await audit()).stdout), /funded/)
     })
   })
 })

@@ -4,7 +4,7 @@
  */
 
 import { encodeCertificate, quorum } from '../../../consensus/index.ts'
-import { equalBytes, fromHex, memoize, toHex, unwrap } from '../../../core/base/index.ts'
+import { concat, equalBytes, fromHex, memoize, toHex, unwrap } from '../../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
 import {
   archiveTimestamp,
@@ -51,10 +51,12 @@ import {
   validatorsAt,
 } from '../../../core/ledger/index.ts'
 import {
+  ARCHIVE_TAGS,
   type BallotRequest,
   type CertifiedBlock,
   type CertifiedHead,
   decodeActsRequest,
+  decodeArchiveRequest,
   decodeBallotRequest,
   decodeBlocksRequest,
   decodeCastRequest,
@@ -294,12 +296,13 @@ export async function startPeer(
     yield sent(lies.ballot?.(answer, request) ?? answer, encodeBallotProof)
   })
   transport.handle('archive', async function* (_from, request) {
-    const uuid = unwrap(decodeUuid(request))
+    const { uuid, hasLimitProofs } = unwrap(decodeArchiveRequest(request))
     const now = view()
     const honest = [electionResponse(now, uuid), await archiveOf(now, uuid)] as const
     const [answer, archive] = lies.archive?.(...honest) ?? honest
     yield sent(answer, encodeElectionProof)
-    if (lies.pieces !== undefined) yield* lies.pieces(archive)
+    if (hasLimitProofs) yield* withLimitProofs(now, archive)
+    else if (lies.pieces !== undefined) yield* lies.pieces(archive)
     else if (archive.length > 0) yield archive
   })
   transport.handle('envelopes', async function* (_from, request) {
@@ -480,6 +483,16 @@ export async function archiveOf({ state, ballots, blocks }: PeerView, uuid: stri
   const record = electionRecord(state, uuid)
   if (record?.board === undefined) return new Uint8Array(0)
   return writeArchive(archiveTimestamp(record), await entriesOf(state, uuid, ballots, blocks))
+}
+
+/** Sends all limit proofs of the chain before the archive. So it must have one election, whose board has all ballots. */
+function* withLimitProofs({ blocks = [] }: PeerView, archive: Uint8Array): Iterable<Uint8Array> {
+  for (const encoded of blocks.flatMap(({ transactions }) => transactions)) {
+    const transaction = unwrap(decodeTransaction(encoded))
+    if (transaction.kind === 'ballot' && transaction.limitProof)
+      yield concat(Uint8Array.of(ARCHIVE_TAGS.limitProof), transaction.limitProof)
+  }
+  yield concat(Uint8Array.of(ARCHIVE_TAGS.piece), archive)
 }
 
 async function entriesOf(

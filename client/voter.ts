@@ -31,7 +31,7 @@ import {
   listedElections,
   loadProjectFields,
   paperOf,
-  readApiElection,
+  fetchApiElection,
   recordBehind,
   toApiElection,
   votesOf,
@@ -186,7 +186,7 @@ export function voterOf(session: Session): Voter {
       // Load the WebAssembly kernels now, because a voter who views a running election usually types a credential
       // next.
       if (!hasEnded(read.record)) void loadKernels()
-      return readApiElection(reader(), read)
+      return fetchApiElection(reader(), read)
     },
     booklet: async (election) => (await loadFiles()).fetchBooklet(reader(), await recordOf(election)),
     logo: async (election) => (await loadFiles()).fetchLogo(reader(), await recordOf(election)),

@@ -88,7 +88,7 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
 }
 
 /** Converts an election, with the fields that need a further read or further code. */
-export async function readApiElection(reader: ChainReader, read: CertifiedElection): Promise<Election> {
+export async function fetchApiElection(reader: ChainReader, read: CertifiedElection): Promise<Election> {
   const { record } = read
   return Object.assign(
     toApiElection(read),

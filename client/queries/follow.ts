@@ -12,7 +12,7 @@ import type { DecisionProgress, Election, ElectionDecision } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { FOLLOW_PAUSE_MS } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'
-import { readApiElection } from './api-election.ts'
+import { fetchApiElection } from './api-election.ts'
 import { type ChainReader, readElection, retryWhileBusy } from './certified-reads.ts'
 import { type OpenReader, startFollowing } from './following.ts'
 import {
@@ -128,7 +128,7 @@ async function describeGroup(
   const hasResult = counted.members.some(({ result }) => result !== undefined)
 
   const elections: Election[] = []
-  for (const { read } of votesIn(group)) elections.push(await readApiElection(reader, read))
+  for (const { read } of votesIn(group)) elections.push(await fetchApiElection(reader, read))
 
   const { name, kind } = group
   return { name, kind, elections, ...(hasResult && groupDecision(counted)), isFinal: isFinal(group) }

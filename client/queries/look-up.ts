@@ -30,7 +30,7 @@ import {
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
 import type { ChangeHint } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead } from '../types.ts'
-import { readApiElection } from './api-election.ts'
+import { fetchApiElection } from './api-election.ts'
 import { certifiedVoterIn, statusFrom } from './ballots.ts'
 import {
   ballotCheck,
@@ -112,7 +112,7 @@ export async function lookUpPaper(
 ): Promise<OwnPaper> {
   const { read: bare, voter } = await lookUp(reader, uuid, credential, { ...news, wantsOffices: true })
   const read = await withVotes(reader, bare)
-  const election = await readApiElection(reader, read)
+  const election = await fetchApiElection(reader, read)
   return { election, status: await statusFrom(reader, certifiedVoterIn(uuid, voter), credential, read) }
 }
 

@@ -5,7 +5,9 @@
 export type { MistakeRule } from '../core/election/counting/index.ts'
 export type {
   Appearance,
+  BallotRange,
   BasePart,
+  BudgetBallot,
   BudgetRule,
   ClosingRange,
   Companion,
@@ -13,6 +15,7 @@ export type {
   ElectionOrganiser,
   ElectionRules,
   ElectionSeries,
+  EqualSharesRule,
   FileReference,
   ListsRule,
   Majority,
@@ -22,6 +25,7 @@ export type {
   NoRule,
   PaperAudience,
   PaperSeries,
+  ProjectCategory,
   Provisions,
   QuestionAppearance,
   QuestionRule,
@@ -44,6 +48,7 @@ export type {
   Choice,
   Custody,
   DecidedList,
+  DecidedProject,
   DecidedTie,
   DecisionProgress,
   DeskFailure,

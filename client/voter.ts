@@ -28,10 +28,10 @@ import { awaitModule, orThrow, PsephosError } from './error.ts'
 import { parseAndVerifyCheckpoint } from './light/checkpoint-file.ts'
 import type { TrustedHead } from './light/light-block.ts'
 import {
+  fetchApiElection,
   listedElections,
   loadProjectFields,
   paperOf,
-  fetchApiElection,
   recordBehind,
   toApiElection,
   votesOf,

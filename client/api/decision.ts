@@ -159,6 +159,8 @@ export interface QuestionDecision {
   }
   /** Each project of a budget, in the order of the count. */
   readonly projects?: readonly DecidedProject[]
+  /** Set if Add1 took too many counts, and searched for its share by halving. */
+  readonly isBisected?: true
   /** How many ballots get more of their projects by Equal Shares, and how many by votes. */
   readonly comparison?: { readonly forShares: number; readonly forVotes: number }
   /** The number of invalid ballots, in a budget whose ballots are public. */

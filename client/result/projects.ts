@@ -9,9 +9,9 @@ import {
   type ProjectMarks,
   sumProjectVotes,
 } from '../../core/election/budgets/index.ts'
+import type { Counts, Question } from '../../core/election/index.ts'
 import { type AnyQuestion, isNumbers } from '../../core/election/internal.ts'
 import { type BudgetBallot, shownQuestion } from '../../core/election/rules/index.ts'
-import type { Counts, Question } from '../../core/election/index.ts'
 import type { ElectionFigures } from './figures.ts'
 import { amountsOf, inChoiceOrder, type ResultRow, type VoteAmounts, voteRows } from './rows.ts'
 

@@ -154,6 +154,7 @@ function verdictFields(decided: DecidedQuestion): Fields {
           projects: verdict.projects.map((outcome) => describeProject(outcome, rule, names)),
         }),
         undecided: nameAnswers(undecided, names),
+        ...(verdict.shares?.isBisected && { isBisected: true }),
         ...(verdict.comparison && { comparison: verdict.comparison }),
       }
     }

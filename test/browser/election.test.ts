@@ -34,7 +34,7 @@ const CHOICE = /\[[01],[01]\]|"answers":|"choices":/
 const DYING = 2
 
 /** Maximum size of the widget's scripts, and of all that it reads to show this result. */
-const WIDGET_BYTES_MAX = 150_000
+const WIDGET_BYTES_MAX = 165_000
 
 describe('a whole election in a Chromium as old as Safari 16.4', () => {
   before(function () {

@@ -9,8 +9,8 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   ledger: [],
   consensus: [],
   office: [],
-  client: [],
-  'client (browser)': [],
+  client: ['BallotRange', 'BudgetBallot', 'DecidedProject', 'EqualSharesRule', 'ProjectCategory'],
+  'client (browser)': ['BallotRange', 'BudgetBallot', 'DecidedProject', 'EqualSharesRule', 'ProjectCategory'],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -15,8 +15,17 @@ describe("a city's budget at the desk", () => {
     atADesk(async (scene) => {
       const { election, press, stored, publish } = await anEditor(scene, 'budget')
       await press('', { ...MONEY, 'projects-1': LIST })
-      const limits = { 'spendingMax-1': '1000', 'categoriesChoicesMax-1-2': '1', 'categoriesBudget-1-1': '450' }
-      await press('up-answer-1-2', { ...limits, 'excludes-1-2': 'a', 'excludes-1-3': 'A', 'answer-1-3': 'Lake' })
+      const limits = {
+        'spendingMax-1': '1000',
+        'categoriesChoicesMax-1-2': '1',
+        'categoriesBudget-1-1': '450',
+      }
+      await press('up-answer-1-2', {
+        ...limits,
+        'excludes-1-2': 'a',
+        'excludes-1-3': 'A',
+        'answer-1-3': 'Lake',
+      })
       await press('', { 'projects-1': utf8('Name,Cost\nPark,350\nTrees,50\n') })
 
       const { costs, spending, categories, exclusive } = ruleOf(stored())
@@ -25,7 +34,10 @@ describe("a city's budget at the desk", () => {
         { name: 'Sport', projects: [0, 2], choices: { max: 1 } },
         { name: 'Green', projects: [1], amount: 450 },
       ])
-      assert.match((await scene.browser.open(`publish?election=${election}`)).text, /may cost at most 1,000 EUR/)
+      assert.match(
+        (await scene.browser.open(`publish?election=${election}`)).text,
+        /may cost at most 1,000 EUR/,
+      )
       assert.match((await publish()).text, /Upcoming/)
       const copy = await aCopyOf(scene, election)
       await copy.press('save')
@@ -67,7 +79,9 @@ describe("a city's budget at the desk", () => {
       const { press, stored, publish } = await anEditor(scene, 'budget')
       const meta = 'META\nkey;value\nbudget;5000\ncurrency;PLN\nvote_type;approval\nrule;equalshares'
       const rows = tabulate(240, (i) => `${i};${100 + i};Project ${i}`).join('\n')
-      await press('', { 'projects-1': utf8(`${meta}\nPROJECTS\nproject_id;cost;name\n${rows}\nVOTES\nvoter_id;vote\n1;0\n`) })
+      await press('', {
+        'projects-1': utf8(`${meta}\nPROJECTS\nproject_id;cost;name\n${rows}\nVOTES\nvoter_id;vote\n1;0\n`),
+      })
       assert.deepEqual(wrongFields(stored()), ['publicBallots-1'])
 
       await press('save', { 'public-1': 'yes' })

@@ -41,6 +41,7 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
   'core/election/voters/roll.ts parseRoll': 'does the same as parsePublicCredentials, by the same code',
   'core/election/setup/questions.ts readQuestions': 'inside parseElection, for archives',
   'core/election/formats/questions-json.ts readAnyQuestions': 'inside parseAnyElection',
+  'apps/office/importing/drafts/budgets/read.ts parseBudget': 'inside readDraft',
   'apps/office/importing/drafts/rules.ts readRuled': 'inside readDraft',
   'core/election/setup/election.ts parseElectionWith': 'inside parseElection and parseAnyElection',
 }
@@ -82,6 +83,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'node/system/process/usable-cores.ts readCpuQuota': 'nothing foreign: numbers from the kernel',
   'node/system/process/usable-cores.ts readUsableCores': 'nothing foreign: numbers from the kernel',
   'apps/office/acts/requests/subjects.ts readGroupForActs': 'decodeElectionProof',
+  'apps/desk/pages/draft/project-file.ts readProjectUploads': 'readProjects',
   'apps/desk/model/listing.ts readOutline': 'decodeElectionProof',
   'apps/desk/model/listing.ts readListedGroups': 'decodeElectionProof',
   'apps/desk/model/meeting.ts readMeetingId': 'decodeElectionProof',

@@ -190,7 +190,8 @@ function drawAnswers(
 function foldProjects({ texts, question }: QuestionFormView, rows: readonly Html[]): Html {
   const folds = question.answers.map((name, k) => {
     const facts = [textIn(listIn(question.costs)[k]), ...listCategories(question, k)].filter(Boolean)
-    const summary = html`${k + 1}. ${userText(name)} ${quiet(userText(facts.map((fact) => `· ${fact}`).join(' ')))}`
+    const more = quiet(userText(facts.map((fact) => `· ${fact}`).join(' ')))
+    const summary = html`${k + 1}. ${userText(name)} ${more}`
     return foldedFields(summary, rows[k], name === '')
   })
   return foldedFields(texts.budgets.all({ count: rows.length }), folds, question.answers.includes(''))

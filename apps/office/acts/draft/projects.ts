@@ -1,7 +1,15 @@
 /** Imports the projects of a budget from a workbook, a CSV file or a Pabulib file, which also proposes rules. */
 
 import { dirname, isAbsolute, join, resolve } from 'node:path'
-import { type CodedError, compact, mapAsync, ok, present, type Result } from '../../../../core/base/index.ts'
+import {
+  type CodedError,
+  compact,
+  mapAsync,
+  ok,
+  present,
+  type Result,
+  refuse,
+} from '../../../../core/base/index.ts'
 import { describeIssue } from '../../base/diagnostics/issue.ts'
 import { say, someOf, type TranslatableMessage, textOf } from '../../base/diagnostics/message.ts'
 import type { Reporter } from '../../base/diagnostics/reporter.ts'
@@ -45,7 +53,13 @@ export function readProjects(
 ): Result<ImportedProjects, CodedError> {
   if (/^\W*META\W*\n/i.test(new TextDecoder().decode(bytes.subarray(0, 64)))) {
     const decoded = readTextBytes(bytes, options.encoding)
-    return decoded.ok ? readPabulibProjects(decoded.value.text, options.budget) : decoded
+    try {
+      return decoded.ok ? readPabulibProjects(decoded.value.text, options.budget) : decoded
+    } catch (error) {
+      // The file's comments can name projects that it lacks.
+      if (error instanceof OfficeError) return refuse('file-malformed', error.message)
+      throw error
+    }
   }
 
   const table = readProjectTable(bytes, options)

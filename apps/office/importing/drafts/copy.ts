@@ -11,13 +11,13 @@ import { equalBytes, isoTime, objectFrom, present, toHex } from '../../../../cor
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
 import {
+  choicesIn,
   type Majority,
   type QuestionRule,
   type RequiredShare,
   shownAnswers,
   type TurnoutQuorum,
 } from '../../../../core/election/rules/index.ts'
-import { choicesIn } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   buildDraftWithCurrentOfficers,

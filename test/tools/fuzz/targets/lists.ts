@@ -7,6 +7,7 @@ import {
   readPoints,
   readRanking,
 } from '../../../../apps/cli/voting/typed-answers.ts'
+import { readProjects } from '../../../../apps/office/acts/draft/projects.ts'
 import { readKnownBallots } from '../../../../apps/office/counting/ballots/known.ts'
 import { readRankings } from '../../../../apps/office/counting/ballots/read.ts'
 import { readPabulib } from '../../../../apps/office/counting/budgets/read.ts'
@@ -61,6 +62,20 @@ export function peoplesLists(): readonly FuzzTarget[] {
       form: 'bytes',
       samples: [anXlsx([{ name: 'A', rows }]), anOds(rows)],
       take: (input) => said(readVoterList(input)),
+    },
+    {
+      name: 'list of projects',
+      covers: [
+        'apps/office/acts/draft/projects.ts readProjects',
+        'apps/office/importing/drafts/budgets/table.ts readProjectTable',
+      ],
+      form: 'text',
+      samples: [
+        'Name;Cost;Category\nPark;1.500,50;Green\nPark;7;\nTotal;1507,50\n',
+        'META\nkey;value\nbudget;9\nvote_type;approval\nrule;greedy\n' +
+          'PROJECTS\nproject_id;cost;category\na;4;x\nb;17;y\nVOTES\nvoter_id;vote\n1;a,b\n',
+      ].map((sample) => Buffer.from(sample)),
+      take: (input) => said(readProjects(input)),
     },
     {
       name: 'list of ballots',

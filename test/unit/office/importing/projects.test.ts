@@ -101,7 +101,10 @@ describe('the import of projects', () => {
     const { ballot, spending, categories, equalShares } = rules!.questions[0] as BudgetRule
     assert.deepEqual(ballot, { kind: 'approvals', projects: ['Park (7)', 'Park (9)'], min: 1, max: 2 })
     assert.deepEqual([spending, equalShares], [{ max: 900 }, { completion: 'add1' }])
-    assert.deepEqual(categories?.map(({ projects }) => projects), [[0, 1], [0]])
+    assert.deepEqual(
+      categories?.map(({ projects }) => projects),
+      [[0, 1], [0]],
+    )
   })
 
   it('lets the draft replace and remove proposals', async () => {

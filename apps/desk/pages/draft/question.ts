@@ -167,7 +167,13 @@ function drawAnswers(
     block({ class: 'answer' }, [
       drawAnswerRow(texts, [number, k + 1], answer, answers.length, view.errors),
       ruled && [!hasLists && drawCostField(ruled, k), drawCannotWin(ruled, k)],
-      profileFields(texts, [number, k + 1], answer, view, budget && drawProjectFields(budget, k)),
+      profileFields(
+        texts,
+        [number, k + 1],
+        answer,
+        view,
+        budget && onlyFor(['budget'], drawProjectFields(budget, k)),
+      ),
       drawCandidates(texts, [number, k + 1], answer, view),
     ]),
   )

@@ -2,7 +2,8 @@
  * Exports the archive of an election. The client recomputes the archive's events one by one. The last event
  * must be the one that a quorum certified, and the archive must contain exactly the data files that the
  * events refer to (T25). The export does not verify the ballots and proofs in those files. That is the job of
- * an audit. It verifies only the limit proofs, which are not in the archive (`limit-proofs.ts`).
+ * an audit. It verifies only the limit proofs, which are not in the archive (`limit-proofs.ts`). If no peer has
+ * valid ones, it keeps the false ones as evidence, and the audit fails.
  *
  * The archive is checked and written to a sink as it arrives, so the client never holds all of it in memory.
  */
@@ -40,7 +41,7 @@ import {
 import type { PeerResponses, StreamingQuery } from '../rpc/peer-set.ts'
 import { createBoardCheck } from './board-check.ts'
 import { receiveParts } from './download-limits.ts'
-import { startLimitProofCheck } from './limit-proofs.ts'
+import { FALSE_LIMIT_PROOF, startLimitProofCheck } from './limit-proofs.ts'
 
 /**
  * The certified election record that belongs to an exported archive, with the height and time at which the
@@ -138,7 +139,9 @@ export async function exportArchiveTo(
     onSlow: () => void slowPeers++,
   }
 
-  const query = buildArchiveQuery(reader, uuid, { ...known, board }, sink, { ...options, ...speed }, stop)
+  let keepsFalseProofs = false
+  const terms = { ...options, ...speed, keepsFalseProofs: () => keepsFalseProofs }
+  const query = buildArchiveQuery(reader, uuid, { ...known, board }, sink, terms, stop)
   const until = reader.now() + ARCHIVE_BUSY_TIMEOUT_MS
   for (;;) {
     const responses = await reader.peers.query(query, 1)
@@ -152,6 +155,10 @@ export async function exportArchiveTo(
     }
 
     if (!hasFailed || !hasFailedWith(responses, BUSY) || reader.now() > until) {
+      if (hasFailed && !keepsFalseProofs && hasFailedWith(responses, new RegExp(FALSE_LIMIT_PROOF))) {
+        keepsFalseProofs = true
+        continue
+      }
       if (hasFailed && hasFailedWith(responses, OLDER))
         throw new PsephosError(
           'untrusted-answer',
@@ -210,7 +217,12 @@ function buildArchiveQuery(
   uuid: string,
   known: { readonly height: number; readonly board: BoardHead; readonly record: ElectionRecord },
   sink: ArchiveSink,
-  { onProgress, least, onSlow }: ExportArchiveOptions & Speed,
+  {
+    onProgress,
+    least,
+    onSlow,
+    keepsFalseProofs,
+  }: ExportArchiveOptions & Speed & { keepsFalseProofs(): boolean },
   stop: AbortController,
 ): StreamingQuery<ProvedValue<Pick<CertifiedExport, 'record' | 'bytes' | 'limitProofs'>>> {
   const hasLimitProofs = provedLimitsOf(known.record).length > 0
@@ -249,7 +261,9 @@ function buildArchiveQuery(
       const check = createBoardCheck(board, archiveTimestamp(value.record))
       let bytes = 0
       const pace = { record: value.record, bytesPerMs: least(), now: reader.now, onSlow }
-      const limited = hasLimitProofs ? await startLimitProofCheck(value.record, chunks) : undefined
+      const limited = hasLimitProofs
+        ? await startLimitProofCheck(value.record, chunks, keepsFalseProofs())
+        : undefined
       const parts = receiveParts(limited?.chunks ?? chunks, pace, async (chunk) => {
         await toSink(() => sink.write(chunk))
         bytes += chunk.length
@@ -258,15 +272,12 @@ function buildArchiveQuery(
       for await (const part of parts) {
         const taken = part.ok ? check.take(part.value) : part
         if (!taken.ok) return taken
-        const proved = part.ok && limited?.take(part.value)
-        if (proved && !proved.ok) return proved
+        if (part.ok) limited?.take(part.value)
       }
 
       const end = check.end()
       if (!end.ok) return end
-      const lines = limited?.end() ?? ok(undefined)
-      if (!lines.ok) return lines
-      return ok({ head, value: { record: value.record, bytes, ...present({ limitProofs: lines.value }) } })
+      return ok({ head, value: { record: value.record, bytes, ...present({ limitProofs: limited?.end() }) } })
     },
   }
 }

@@ -2,7 +2,7 @@
  * Takes the limit proofs out of an archive's download, and verifies them. No certified hash covers these proofs, so
  * without this check one peer could make an audit blame the validators.
  */
-import { type CodedError, concatAll, ok, type Result, refuse, toBase64 } from '../../core/base/index.ts'
+import { concatAll } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import {
   type LimitClaim,
@@ -15,23 +15,25 @@ import { type ElectionRecord, electionOf, provedLimitsOf } from '../../core/ledg
 import { ARCHIVE_TAGS } from '../../network/index.ts'
 import { LIMIT_PROOFS_AT_ONCE, WAITING_LIMIT_PROOFS_MAX } from '../limits.ts'
 
-type Checked<T> = Result<T, CodedError<'bad-proof'>>
+/** The peer is not banned for this, because the validators may have accepted the false proof. */
+export const FALSE_LIMIT_PROOF = 'sends a missing or false limit proof'
 
 export interface LimitProofCheck {
   /** The download without the proofs. */
   readonly chunks: AsyncIterator<Uint8Array>
   /** Takes the archive's next file, after the board's check has accepted it. */
-  take(part: ArchivePart): Checked<void>
+  take(part: ArchivePart): void
   /** Returns the proofs as lines of the file of proofs. */
-  end(): Checked<Uint8Array>
+  end(): Uint8Array
 }
 
 const BALLOT_START = '{"election_uuid":'
 
-/** Begins the check of a download in which each ballot's proof comes before the ballot. */
+/** Begins the check of a download in which each ballot's proof comes before the ballot. It throws unless it `keepsFalse` proofs. */
 export async function startLimitProofCheck(
   record: ElectionRecord,
   tagged: AsyncIterator<Uint8Array>,
+  keepsFalse: boolean,
 ): Promise<LimitProofCheck> {
   await loadArithmetic()
   const waiting: Uint8Array[] = []
@@ -51,13 +53,14 @@ export async function startLimitProofCheck(
     }
   }
 
-  const verify = (): Checked<void> => {
+  const verify = (): void => {
     const claims = unverified.splice(0)
-    const verdicts = verifyLimitProofs(electionOf(record)!, provedLimitsOf(record), claims)
-    const bad = claims.find((_, i) => !verdicts[i]!.ok)
-    if (bad) return refuse('bad-proof', `the limit proof of ballot ${toBase64(bad.id)} is missing or false`)
+    if (
+      !keepsFalse &&
+      !verifyLimitProofs(electionOf(record)!, provedLimitsOf(record), claims).every(({ ok }) => ok)
+    )
+      throw new Error(FALSE_LIMIT_PROOF)
     lines.push(...claims.map(({ id, proof }) => encodeLimitLine(id, proof)))
-    return ok(undefined)
   }
 
   return {
@@ -67,13 +70,13 @@ export async function startLimitProofCheck(
         part.kind !== 'data' ||
         String.fromCharCode(...part.content.subarray(0, BALLOT_START.length)) !== BALLOT_START
       )
-        return ok(undefined)
+        return
       unverified.push(toArchivedClaim(part.content, waiting.shift() ?? new Uint8Array()))
-      return unverified.length < LIMIT_PROOFS_AT_ONCE ? ok(undefined) : verify()
+      if (unverified.length >= LIMIT_PROOFS_AT_ONCE) verify()
     },
     end: () => {
-      const verified = verify()
-      return verified.ok ? ok(concatAll(lines)) : verified
+      verify()
+      return concatAll(lines)
     },
   }
 }

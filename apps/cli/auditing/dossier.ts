@@ -136,7 +136,7 @@ export async function checkFiles(
     const base = baseOf(file)
     if (base === 'genesis.json') return equalBytes(sha256(file.content), vote.trust.networkId)
     if (base === 'README.txt') return isReadMe(textOf(file), release === undefined)
-    if (!WORDED.test(base)) return records.some((record) => isFileOf(file, record, isCurrent))
+    if (!WORDED.test(base)) return records.some((record) => isFileOf(file, record, isCurrent, vote.archives))
     // Without the main report, nothing tells which release has written a table.
     if (base !== 'report.html')
       return (
@@ -188,16 +188,36 @@ async function checkReport(
   )
 }
 
+export function limitLinesOf(proofs: Uint8Array = new Uint8Array()): Uint8Array {
+  return splitProofsFile(proofs).lines
+}
+
+/** Whether a file has the proofs of a record. Only an audit can check its limit proofs. */
+export function isProofsFileOf(file: DossierFile, record: ElectionRecord): boolean {
+  const right = baseOf(file) === 'election.proofs' && proofsFileOf(record, limitLinesOf(file.content))
+  return !!right && equalBytes(right, file.content)
+}
+
 /** Whether a file is the roll, the status, the proofs or the companion of an election. */
-function isFileOf(file: DossierFile, record: ElectionRecord, isCurrent: boolean): boolean {
+function isFileOf(
+  file: DossierFile,
+  record: ElectionRecord,
+  isCurrent: boolean,
+  audited: readonly MatchedArchive[],
+): boolean {
   const base = baseOf(file)
   if (base === 'roll.json') return isRollFileOf(textOf(file), record)
+  if (base === 'election.proofs')
+    return (
+      isProofsFileOf(file, record) &&
+      audited
+        .filter((archive) => archive.record?.draft.uuid === record.draft.uuid)
+        .every(({ proofs }) => equalBytes(limitLinesOf(proofs), limitLinesOf(file.content)))
+    )
 
-  const write = { 'election.status': statusFileOf, 'election.proofs': proofsFileOf }[base] ?? companionFileOf
+  const write = base === 'election.status' ? statusFileOf : companionFileOf
   const right = write(record)
-  // The audit has verified any limit proofs.
-  const content = write === proofsFileOf ? splitProofsFile(file.content).json : file.content
-  if (right !== undefined && equalBytes(right, content)) return true
+  if (right !== undefined && equalBytes(right, file.content)) return true
   if (isCurrent || write !== statusFileOf) return false
   // An earlier status may lack the later fields.
   const { electorates: _, ...status } = archiveStatusOf(record)

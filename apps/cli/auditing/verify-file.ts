@@ -60,7 +60,14 @@ import {
 import { trustOf } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import type { OutputPassage } from '../layout/layout.ts'
-import { type CertifiedVote, checkFiles, listResults, proveReport } from './dossier.ts'
+import {
+  type CertifiedVote,
+  checkFiles,
+  isProofsFileOf,
+  limitLinesOf,
+  listResults,
+  proveReport,
+} from './dossier.ts'
 import { describeSigners, requireKnownValidators, withKnownValidators } from './known-validators.ts'
 
 export interface FileOptions extends VerifyOptions {
@@ -308,13 +315,24 @@ async function checkVote(
   const stranger = vote.archives.find(({ record }) => record === undefined)
   if (stranger)
     throw new OfficeError('other-board', `${stranger.name} is the archive of no election of this vote`)
-  const boards = await auditArchives(vote.archives, options, context)
-  const partly = await checkFiles(others, report, { ...vote, trust, boards })
+  // A large dossier has the proofs, although its archive comes separately.
+  const archives = await mapAsync(vote.archives, async (archive) => {
+    const { name, record, proofs = others.find((file) => isProofsFileOf(file, record!))?.content } = archive
+    return { ...archive, proofs: proofs ?? (await loadRecordProofs(name, record!)) }
+  })
+  const boards = await auditArchives(archives, options, context)
+  const partly = await checkFiles(others, report, { ...vote, archives, trust, boards })
 
-  const whole = others.map(({ name }) => name).filter((name) => !partly.includes(name))
+  const unaudited = others
+    .filter(({ name, content }) => name.endsWith('.proofs') && limitLinesOf(content).length > 0)
+    .filter((file) => !archives.some(({ record }) => isProofsFileOf(file, record!)))
+    .map(({ name }) => name)
+  const whole = others.map(({ name }) => name).filter((name) => ![...partly, ...unaudited].includes(name))
   const list = (names: readonly string[]): string => unique(names.map((name) => basename(name))).join(', ')
   const notes = [
     whole.length > 0 && `Checked against the certified record: ${list(whole)}.`,
+    unaudited.length > 0 &&
+      `The limit proofs in ${unaudited.join(', ')} were not checked; name the archive with --archive.`,
     partly.length > 0 &&
       `An earlier release wrote ${list(partly)}. Their names and votes are the certified ones, but their words were not compared.`,
     report &&
@@ -389,7 +407,7 @@ async function verifyUndeclared(
   context.end({ results, archives: archivesJson(matched), ...(partly.length > 0 && { onlyFigures: partly }) })
 }
 
-/** Audits each archive, with the files that came with it or else those of its record. */
+/** Audits each archive, with the companion that came with it or else that of its record. */
 async function auditArchives(
   archives: readonly MatchedArchive[],
   { threads }: FileOptions,
@@ -397,10 +415,7 @@ async function auditArchives(
 ): Promise<CertifiedVote['boards']> {
   const boards = new Map<string, ReportContent['board']>()
   for (const { name, archive, record, ...own } of archives) {
-    const {
-      proofs = record && (await loadRecordProofs(name, record)),
-      companion = record && companionFileOf(record),
-    } = own
+    const { proofs, companion = record && companionFileOf(record) } = own
     const workers = startAuditThreads(archive.length, threads)
     const audit = await runTimedAudit(archive, context, workers, context.signal(), {
       proofs,

@@ -7,6 +7,7 @@ import {
   type AuditProgress,
   type AuditReport,
   auditArchive,
+  isIncomplete,
   isNotYet,
   isPending,
 } from '../../../core/election/audit/index.ts'
@@ -109,7 +110,7 @@ export function auditText(
 ): string {
   const { ok, result } = report
   const note = companionNote(companion.status)
-  const verdict = ok ? 'All checks passed' : wording.stress('Not sound')
+  const verdict = ok ? 'All checks passed' : wording.stress(isIncomplete(report) ? 'Incomplete' : 'Not sound')
   const pending = result === undefined ? ', no result yet' : ''
   const outcome = counted === 'void' ? 'none counted' : `${counted} counted${pending}`
 

@@ -86,8 +86,10 @@ export function describeFailure(
   { report }: Pick<TimedAudit, 'report'>,
 ): string | undefined {
   const failed = report.checks.find(({ ok }) => !ok)
-  if (failed !== undefined) return `${failed.id} ${failed.name}: ${oneLine(failed.detail ?? '')}`
-  return differenceOf(record, report)
+  if (failed === undefined) return differenceOf(record, report)
+  const doubt =
+    failed.id === 'A21' ? ' (a peer can change these proofs, so repeat this with other peers first)' : ''
+  return `${failed.id} ${failed.name}: ${oneLine(failed.detail ?? '')}${doubt}`
 }
 
 /** Returns the file of proofs of a certified record. The record has no limit proofs, so these come from beside the archive. */

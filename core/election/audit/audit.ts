@@ -102,7 +102,9 @@ export function openAudit(
   }
 
   const setup = auditSetup(board, checklist)
-  const limited = setup.election && findLimitWork(setup.election, board.ballotCount, files, checklist)
+  const { work: limited, ...needs } = setup.election
+    ? findLimitWork(setup.election, board.ballotCount, files, checklist)
+    : {}
   const ballots = openBallots(board, setup, checklist, limited)
   onWork?.(ballots.work)
 
@@ -156,6 +158,7 @@ export function openAudit(
         }),
         ...splitOutcomes(questions, result),
         ...outcome,
+        ...needs,
       })
     },
   }

@@ -10,6 +10,13 @@ export { createExaminer, type ExaminedBallots } from './examine.ts'
 export { type FileLocation, type FileTable, loadFile, readFiles } from './files.ts'
 export { createHintMaker, type HintMaker } from './hints.ts'
 export type { AuditFiles } from './limits.ts'
-export { type AuditCheck, type AuditReport, isNotYet, isPending, type QuestionOutcome } from './report.ts'
+export {
+  type AuditCheck,
+  type AuditReport,
+  isIncomplete,
+  isNotYet,
+  isPending,
+  type QuestionOutcome,
+} from './report.ts'
 export { type BadCredential, findBadCredential, findRoll, rollAt } from './roll.ts'
 export { BALLOTS_AT_ONCE, BALLOTS_WITH_HINTS, type BallotWork, ballotCount } from './work.ts'

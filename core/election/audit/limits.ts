@@ -1,7 +1,7 @@
 /**
  * Runs the audit's check A21: every ballot keeps the limits of a budget. The limits are in the companion, and their
  * proofs in the file of proofs. If the audit has only one of the two, the check fails. If it has neither, the archive
- * looks like any other, and the report has no A21.
+ * looks like any other, and the report has no A21. In both cases, its `limitsNeed` names a missing file.
  */
 import { equalBytes, fromBase64, fromUtf8, toBase64 } from '../../base/index.ts'
 import {
@@ -13,9 +13,10 @@ import {
   verifyLimitProofs,
 } from '../budgets/index.ts'
 import type { AnyElection } from '../question-types.ts'
-import { decodeCompanion } from '../rules/index.ts'
+import { decodeCompanion, splitDescription } from '../rules/index.ts'
 import type { AuditChecklist } from './checklist.ts'
 import { encodeLimitLine, splitProofsFile } from './proofs-file.ts'
+import type { AuditReport } from './report.ts'
 
 /** The contents of the files beside an archive. */
 export interface AuditFiles {
@@ -30,28 +31,37 @@ export interface LimitWork {
   readonly lines: Uint8Array
 }
 
-/** Finds the limits and their proofs; undefined if there is nothing to verify. */
+/** Finds the limits and their proofs. `work` is absent if there is nothing to verify. */
 export function findLimitWork(
   election: AnyElection,
   ballots: number,
   { proofs, companion }: AuditFiles,
   checklist: AuditChecklist,
-): LimitWork | undefined {
+): { readonly work?: LimitWork } & Pick<AuditReport, 'limitsNeed'> {
   const decoded = companion && decodeCompanion(fromUtf8(companion) ?? '', election)
   const limits = decoded?.ok ? listProvedLimits(election.questions, decoded.value.rules) : []
   const { lines } = splitProofsFile(proofs ?? new Uint8Array())
-  if (limits.length === 0 && lines.length === 0) return undefined
+  if (limits.length > 0 || lines.length > 0) checklist.withLimits()
 
-  checklist.withLimits()
-  const isMissing = lines.length === 0 && ballots > 0
-  const why =
-    limits.length === 0
-      ? 'the file of proofs has limit proofs, but no companion (.companion) states the limits'
-      : (findLimitsError(limits) ??
-        (isMissing && 'the limit proofs are missing; psephos export writes them (.proofs)'))
-  if (!why) return { limits, lines }
-  checklist.unchecked('A21', why)
-  return undefined
+  if (!decoded?.ok && splitDescription(election.description).hash !== undefined) {
+    if (lines.length > 0)
+      checklist.unchecked(
+        'A21',
+        'the file of proofs has limit proofs, but no companion (.companion) states the limits',
+      )
+    return { limitsNeed: 'companion' }
+  }
+  if (limits.length === 0) {
+    if (lines.length > 0)
+      checklist.fail('A21', 'the file of proofs has limit proofs, but the election has no limits')
+    return {}
+  }
+
+  const error = findLimitsError(limits)
+  if (error) checklist.fail('A21', error)
+  else if (lines.length > 0 || ballots === 0) return { work: { limits, lines } }
+  else checklist.unchecked('A21', 'the limit proofs are missing; psephos export writes them (.proofs)')
+  return error ? {} : { limitsNeed: 'proofs' }
 }
 
 /** Counts the ballots for which the file has a line, or a part of one. */

@@ -35,6 +35,11 @@ export function isPending({ id, ok, detail }: AuditCheck): boolean {
   return ok && id !== 'A05' && detail !== undefined && isNotYet(detail)
 }
 
+/** Whether an audit fails only because it lacks a file for the limits (A21). That says nothing against the election. */
+export function isIncomplete({ ok, limitsNeed, checks }: AuditReport): boolean {
+  return !ok && limitsNeed !== undefined && checks.every((check) => check.ok || check.id === 'A21')
+}
+
 /** A question with the votes that the archive claims, if the archive has a result. */
 export type QuestionOutcome =
   /** The votes for each answer. If blank votes are allowed, the first number counts the blank votes. */
@@ -89,6 +94,8 @@ export interface AuditReport {
    * only if a decryption lacks its factor proof. A16 fails if they could change the winners.
    */
   readonly irregular?: number
+  /** The file for lack of which any limits of a budget were not checked. `ok` can be true if both are missing. */
+  readonly limitsNeed?: 'companion' | 'proofs'
   /**
    * Every check in order. A failing check appears once for each location where it fails, up to
    * MAX_AUDIT_FAILURES times. One more entry then counts the remaining failures.

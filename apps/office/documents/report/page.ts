@@ -8,7 +8,7 @@ import { accentsOf } from '../../../../client/drawing/index.ts'
 import type { ElectionFigures } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { compact } from '../../../../core/base/index.ts'
-import type { AuditReport } from '../../../../core/election/audit/index.ts'
+import { type AuditReport, isIncomplete } from '../../../../core/election/audit/index.ts'
 import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import { type ByteSource, isUuid } from '../../../../core/election/index.ts'
 import type { Companion, ElectionOrganiser } from '../../../../core/election/rules/index.ts'
@@ -42,9 +42,10 @@ export function reportPage(content: ReportContent, locale: ReportLocale = ENGLIS
   const figures = figuresOf(content, locale)
   const { questions, turnout } = resultSections(figures, locale, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
+  const lacksFile = board !== undefined && isIncomplete(board.audit)
 
   const body = compact([
-    isReadable && section(questionTitle(figures, locale), questions),
+    isReadable && !lacksFile && section(questionTitle(figures, locale), questions),
     isReadable && section(locale.results.turnout, turnout),
     callsSection(content.calls, locale),
     board && section(texts.checks.title, checksSection(board.audit, locale)),

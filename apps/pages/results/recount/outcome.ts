@@ -7,8 +7,13 @@ import { failureLines } from '../../../../client/changes/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import { differenceOf, needsUrn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { type AuditReport, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
-import { type ElectionRecord, isOpenOrAwaitingCount, statusOf } from '../../../../core/ledger/index.ts'
+import { type AuditReport, isIncomplete, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
+import {
+  type ElectionRecord,
+  isOpenOrAwaitingCount,
+  provedLimitsOf,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
 import {
   actionsLine,
   bold,
@@ -73,7 +78,7 @@ export function drawOutcome(locale: ObserverLocale, outcome: RecountOutcome, aga
       record && statusOf(record) === 'cancelled' && paragraph(recount.cancelled),
       record && paragraphs(failureLines(record, locale.plans)),
       drawLimits(locale, report),
-      drawRecountedVotes(locale, outcome, isCertified(outcome)),
+      !lacksFile(outcome) && drawRecountedVotes(locale, outcome, isCertified(outcome)),
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],
@@ -112,10 +117,16 @@ function drawLeftOut(
 }
 
 /** Whether the archive is sound, and is exactly the one that the network has certified. */
-function isCertified({ report, record, head }: RecountOutcome): boolean {
-  return (
-    report.ok && record !== undefined && differenceOf(record, report) === undefined && isLast(record, head)
-  )
+function isCertified(outcome: RecountOutcome): boolean {
+  const { report, record, head } = outcome
+  if (!report.ok || lacksFile(outcome)) return false
+  return record !== undefined && differenceOf(record, report) === undefined && isLast(record, head)
+}
+
+/** Whether the election is known to have limits, and only a missing file kept the recount from checking them. */
+function lacksFile({ report, record }: RecountOutcome): boolean {
+  if (!report.ok) return isIncomplete(report)
+  return report.limitsNeed !== undefined && record !== undefined && provedLimitsOf(record).length > 0
 }
 
 function drawVerdict({ texts: { recount } }: ObserverLocale, outcome: RecountOutcome): HTMLElement {
@@ -126,12 +137,24 @@ function drawVerdict({ texts: { recount } }: ObserverLocale, outcome: RecountOut
 
   if (report.outcomes.length === 0 && !report.ok)
     return drawPanel(false, recount.notARecord, paragraph(recount.notARecordAdvice), drawFailures(report))
+  if (lacksFile(outcome))
+    return drawPanel(
+      false,
+      recount.incomplete,
+      paragraph(recount.limitsUnchecked),
+      paragraph(recount.proofsStory),
+    )
   if (!report.ok)
     return drawPanel(false, recount.unsound, drawFailures(report), paragraph(recount.unsoundAdvice))
 
   const sound = report.unproven === undefined ? recount.sound : recount.soundUnproven
   if (record === undefined)
-    return drawPanel(true, isOver ? sound : recount.soundSoFar, paragraph(recount.alone))
+    return drawPanel(
+      true,
+      isOver ? sound : recount.soundSoFar,
+      report.limitsNeed && paragraph(recount.limitsUnchecked),
+      paragraph(recount.alone),
+    )
   if (isCertified(outcome)) return drawPanel(true, isOver ? recount.agrees : recount.agreesSoFar)
 
   const difference = differenceOf(record, report)
@@ -168,11 +191,12 @@ function drawFailures({ checks }: AuditReport): HTMLElement {
   return div(failed.map(({ id, detail = '' }) => englishLine(`${id}: ${detail}`)))
 }
 
-function drawChecks({ texts: { recount } }: ObserverLocale, { checks }: AuditReport): HTMLElement {
-  const rows = checks.map((check) => {
+function drawChecks({ texts: { recount } }: ObserverLocale, report: AuditReport): HTMLElement {
+  const failed = isIncomplete(report) ? recount.notYet : recount.failed
+  const rows = report.checks.map((check) => {
     const { id, ok, detail } = check
     const passed = isPending(check) ? recount.notYet : recount.passed
-    const outcome = ok ? passed : recount.failed
+    const outcome = ok ? passed : failed
     const description = `${id}: ${checkText(recount, id)}`
     const isNote = ok && detail !== undefined && !isNotYet(detail)
     return [isNote ? div(description, englishLine(detail)) : description, ok ? outcome : bold(outcome)]

@@ -28,19 +28,26 @@ import { drawBelow, randomChoice } from './random-choice.ts'
 /** Maximum number of random marks that are tried for one budget. Limits can leave very few valid ballots. */
 const MARKS_TRIES_MAX = 2000
 
-/** Makes a ballot's transaction. It has an accelerator if all questions are plain. The election must have its key. */
-export function makeRandomBallot(
-  record: ElectionRecord,
-  secret: bigint,
-  random: Random,
-): TransactionOf<'ballot'> & { readonly accelerator?: Uint8Array } {
-  const election = electionOf(record)!
-  const answers = election.questions.map((question, index) => {
+type BallotTransaction = TransactionOf<'ballot'> & { readonly accelerator?: Uint8Array }
+
+/** Makes a ballot with random choices. The election must have its key. */
+export function makeRandomBallot(record: ElectionRecord, secret: bigint, random: Random): BallotTransaction {
+  const answers = record.draft.questions.map((question, index) => {
     const rule = companionOf(record).rules?.questions[index]
     const isLimited = rule?.kind === 'budget' && (rule.ballot ?? rule.spending ?? rule.categories)
     return isLimited ? drawBudgetAnswer({ rule, question }, random) : randomChoice([question], random)[0]!
   })
+  return makeBallot(record, secret, answers, random)
+}
 
+/** Makes the transaction for these encoded answers. It has an accelerator if all questions are plain. */
+export function makeBallot(
+  record: ElectionRecord,
+  secret: bigint,
+  answers: readonly (readonly number[])[],
+  random: Random,
+): BallotTransaction {
+  const election = electionOf(record)!
   const credential = publicCredential(secret)
   const recorder = recorded(random)
   const signed = isHomomorphic(election)

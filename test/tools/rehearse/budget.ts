@@ -1,29 +1,37 @@
 /** Holds the vote of a Pabulib file with its ballots, and compares the winners with those that the file names. */
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { setImmediate } from 'node:timers/promises'
+import { makeBallot } from '../../../apps/office/base/random-ballot.ts'
 import { deriveVote, marksOf, readBudgetFile } from '../../../apps/office/counting/index.ts'
 import type { QuestionDecision } from '../../../client/api/decision.ts'
+import { createReader } from '../../../client/connection/connect.ts'
 import { PsephosError } from '../../../client/index.ts'
 import { Voter } from '../../../client/programs.ts'
-import { sumOf } from '../../../core/base/index.ts'
-import type { ProjectMarks } from '../../../core/election/budgets/index.ts'
-import { hasPublicBallots } from '../../../core/election/rules/index.ts'
+import { isTaken, submit } from '../../../client/voting/submit.ts'
+import { present, sumOf, without } from '../../../core/base/index.ts'
+import { encodeMarks, type ProjectMarks } from '../../../core/election/budgets/index.ts'
+import { credentialSecret } from '../../../core/election/index.ts'
+import { type BudgetRule, hasPublicBallots } from '../../../core/election/rules/index.ts'
+import { companionOf, encodeTransaction } from '../../../core/ledger/index.ts'
+import type { OfferedTransaction } from '../../../network/index.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import { psephosJson } from '../../support/processes/processes.ts'
+import { psephosJson, until } from '../../support/processes/processes.ts'
 import {
   anElectionOpenAtOnce,
   aTown,
   DRAFT,
-  type PreparedTownElection,
   type RunningTown,
   skipToResult,
 } from '../../support/processes/town.ts'
 import { NewspaperChecks } from './newspaper.ts'
 import { say } from './steps.ts'
-import { together } from './voters.ts'
+import { random, together } from './voters.ts'
 
-/** Voters who wait for their receipts at the same time. */
-const AT_ONCE = 64
+/** Voters who cast through the library, besides those with faulty ballots. All others cast in batches. */
+const SINGLE_VOTERS = 8
+const BATCH = 200
 /** Ballots that the official tool verifies alone, besides the whole archive. */
 const OFFICIAL_BALLOTS = 2
 
@@ -31,6 +39,12 @@ export interface BudgetOptions {
   readonly file: string
   readonly validators: number
   readonly out?: string | undefined
+}
+
+interface BudgetVoter {
+  readonly credential: string
+  readonly marks: ProjectMarks
+  readonly isFaulty: boolean
 }
 
 export function budget(options: BudgetOptions): Promise<void> {
@@ -65,17 +79,22 @@ async function hold(
   const { uuid } = election
   say(`${ballots.length} voters can choose among ${rule.costs.length} projects`)
 
-  const hasBlank = choices.blank && rule.ballot === undefined
-  const answers = ballots.map((marks) => (hasBlank ? [Number(!marks.includes(1)), ...marks] : marks))
-  const areTaken = await castAll(town, election, answers)
-  const cast = ballots.filter((_, i) => areTaken[i])
-  say(`${cast.length} ballots are final, and ${ballots.length - cast.length} were refused`)
-  const isFaulty = (i: number): boolean => source.faulty.some(({ index }) => index === i)
+  const faulty = new Set(source.faulty.map(({ index }) => index))
+  const voters = ballots.map((marks, i) => ({
+    marks,
+    credential: election.credentials[i]!,
+    isFaulty: faulty.has(i),
+  }))
+  const single = voters.filter(({ isFaulty }, i) => isFaulty || i < SINGLE_VOTERS)
+  const refused = await castSingly(town, uuid, single, choices.blank && rule.ballot === undefined)
   checks.equal(
     'only faulty ballots are refused',
-    [...ballots.keys()].filter((i) => !areTaken[i] && !isFaulty(i)),
+    refused.filter(({ isFaulty }) => !isFaulty),
     [],
   )
+  await castInBatches(town, uuid, without(voters, single))
+  const cast = without(voters, refused).map(({ marks }) => marks)
+  say(`ballots that are final: ${cast.length}; refused: ${refused.length}`)
 
   await skipToResult(town, uuid, skipTo)
   say('the trustees have counted')
@@ -113,18 +132,61 @@ async function hold(
   ])
 }
 
-/** Casts a ballot for each voter through the library. Says for each whether its answers were allowed. */
-async function castAll(
+/** Casts through the library, and returns the voters whose answers are not allowed. */
+async function castSingly(
   { genesis }: RunningTown,
-  { uuid, credentials }: PreparedTownElection,
-  answers: readonly ProjectMarks[],
-): Promise<readonly boolean[]> {
-  await using voter = await Voter.open({ genesis: readFileSync(genesis) })
-  return await together(answers.length, AT_ONCE, (i) =>
-    voter.cast({ election: uuid, credential: credentials[i]!, answers: [answers[i]!] }).then(
-      () => true,
-      (error: unknown) =>
-        error instanceof PsephosError && error.code === 'answers-invalid' ? false : Promise.reject(error),
-    ),
-  )
+  election: string,
+  voters: readonly BudgetVoter[],
+  hasBlank: boolean,
+): Promise<readonly BudgetVoter[]> {
+  await using library = await Voter.open({ genesis: readFileSync(genesis) })
+  const refused: BudgetVoter[] = []
+  await together(voters.length, SINGLE_VOTERS, async (i) => {
+    const { credential, marks } = voters[i]!
+    const answers = [hasBlank ? [Number(!marks.includes(1)), ...marks] : marks]
+    await library.cast({ election, credential, answers }).catch((error: unknown) => {
+      if (!(error instanceof PsephosError && error.code === 'answers-invalid')) throw error
+      refused.push(voters[i]!)
+    })
+  })
+  return refused
+}
+
+/** Makes each batch while the validators finalise the last one. */
+async function castInBatches(
+  { client, trust, addresses, transport }: RunningTown,
+  uuid: string,
+  voters: readonly BudgetVoter[],
+): Promise<void> {
+  const reader = createReader({ trust, peers: addresses }, { transport, random, now: Date.now })
+  const { record } = await client.election(uuid)
+  const budget = {
+    question: record.draft.questions[0]!,
+    rule: companionOf(record).rules!.questions[0] as BudgetRule,
+  }
+  const untilFinal = (count: number) =>
+    client.waitFor(uuid, ({ voted }) => voted >= record.voted + count, MAX_WAIT_MS)
+
+  for (let from = 0; from < voters.length; from += BATCH) {
+    let waiting: OfferedTransaction[] = []
+    for (const { credential, marks } of voters.slice(from, from + BATCH)) {
+      const made = makeBallot(
+        record,
+        credentialSecret(uuid, credential),
+        [encodeMarks(budget, marks)],
+        random,
+      )
+      waiting.push(present({ bytes: encodeTransaction(made), accelerator: made.accelerator }))
+      // The connections to the daemons must stay alive meanwhile.
+      await setImmediate()
+    }
+
+    await untilFinal(from)
+    await until('the nodes take a batch', async () => {
+      const responses = await submit(reader, waiting)
+      waiting = waiting.filter((_, i) => !responses.some(({ outcomes }) => isTaken(outcomes[i]!)))
+      return waiting.length === 0 || undefined
+    })
+  }
+  await untilFinal(voters.length)
 }

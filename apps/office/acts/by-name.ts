@@ -126,6 +126,7 @@ export async function planNamedDeclaration(
   requireCurrent(selectedRecords(group))
   const plan = planDeclaration(group, key, {
     lots: lotsFrom(group, lot),
+    lotNames: lot,
     leavesTies,
     acceptsDifference,
     reason,

@@ -1,11 +1,22 @@
 import { strict as assert } from 'node:assert'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { soon } from '../../support/desk/ending.ts'
+import { aBudget } from '../../support/election/budgets.ts'
 import { frozenPoll } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
+import { aCountedBudget } from '../../support/ledger/counted-budgets.ts'
 import { decryptBy } from '../../support/ledger/endings.ts'
-import { aBallot, beleniosOf, cast, extend, QUESTIONS } from '../../support/ledger/ledger-builders.ts'
+import {
+  aBallot,
+  aChain,
+  beleniosOf,
+  cast,
+  extend,
+  QUESTIONS,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 
 describe('the declaration of an election with two questions', () => {
   it('shows a lot in the row of its own question', () =>
@@ -49,4 +60,34 @@ describe('the declaration of an election with two questions', () => {
         ],
       )
     }))
+})
+
+describe('two ties of a budget, of which a lot brings about the second', () => {
+  const budget = aBudget({ costs: [600, 700, 300, 300] }, { kind: 'ranks', min: 1, max: 2, values: [2, 1] })
+  const count = (chain: TestChain): string =>
+    aCountedBudget(chain, [budget], [[[1, 0, 2, 0]], [[0, 1, 0, 2]]], soon(chain))
+
+  it('are asked one after the other at the desk', () =>
+    atADesk(async ({ browser, chain }) => {
+      let { text } = await browser.open(`declare?election=${count(chain)}`)
+      for (const first of ['1', '3'])
+        ({ text } = await browser.post('declare', { ...formFields(text), 'place-1': first }))
+      assert.match(text, /Order by lot:.*Project 2.*Project 1.*Project 4.*Project 3/)
+    }))
+
+  it('make the command suggest the whole lot', () => {
+    const chain = aChain()
+    const uuid = count(chain)
+    return withChainCommands(chain, async ({ run, key }) => {
+      const signer = ['--key', await key('registrar 1'), '--yes']
+      const declare = (...projects: readonly number[]) =>
+        run('election', 'declare', uuid, ...signer, '--lot', ...projects.map((k) => `Project ${k}`))
+      const whole = /--lot "Project 2" "Project 1" "Project 3" "Project 4"/
+      const { stderr } = await declare(2, 1)
+      assert.match(stderr, /your lot fits/)
+      assert.match(stderr, whole)
+      assert.match((await declare(2, 1, 3)).stderr, whole)
+      assert.equal((await declare(2, 1, 4, 3)).exitCode, 0)
+    })
+  })
 })

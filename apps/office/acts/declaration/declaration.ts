@@ -33,6 +33,8 @@ import { viewDeclaration } from './view.ts'
 
 export interface DeclarationInput {
   readonly lots?: DrawnLots
+  /** The names from which `lots` were read. The advice for a further tie repeats them. */
+  readonly lotNames?: readonly string[]
   /** Whether the ties without a lot are to stay open for ever. */
   readonly leavesTies?: boolean | undefined
   /** Whether verdicts are to stand although uncertain ballots could change them. It needs a reason. */
@@ -80,7 +82,7 @@ export function planDeclaration(
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
   if (uncertain && !acceptsDifference) throw differenceError(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
-  if (tied && !leavesTies) throw tieError(tied)
+  if (tied && !leavesTies) throw tieError(tied, input.lotNames)
 
   const wishes = contests.flatMap(({ records, lots: drawn, isUncertain }) =>
     records.map((record) => ({ record, change: buildDeclaration(record, drawn, isUncertain) })),
@@ -165,9 +167,14 @@ function differenceError(contest: DeclaredContest, group: ElectionGroup): Refusa
   return new Refusal('difference-open', sentences.join(' '), 'accept-difference', values)
 }
 
-function tieError({ records, ties: [tie] }: DeclaredContest): Refusal {
-  const message = `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie.`
-  return new Refusal('tie-open', message, 'give-lot', { ties: [tie!.names] })
+function tieError({ records, ties: [tie] }: DeclaredContest, drawn: readonly string[] = []): Refusal {
+  const question = `question ${tie!.question + 1}`
+  const fault =
+    drawn.length === 0
+      ? `${question} has a tie.`
+      : `your lot fits, but ${question} has a further tie: ${oneLine(tie!.names.join(', '))}. Keep your lot, and add these names after it.`
+  const ties = [[...drawn, ...tie!.names]]
+  return new Refusal('tie-open', `${electionName(records[0]!)}: ${fault}`, 'give-lot', { ties })
 }
 
 /** Lists what a declaration would fix for ever, although it is unfinished. */

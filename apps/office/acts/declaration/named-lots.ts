@@ -11,8 +11,13 @@ import { nameKey } from '../../importing/voters/names.ts'
 import { namesInLot } from '../requests/outcome.ts'
 import { contestsOf, type DrawnLots } from './contests.ts'
 
-/** Reads the names of a lot. They order one tie after the other. */
-export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
+/** Reads the names of a lot. They order one tie after the other. `used` are the names that gave `lots`. */
+export function lotsFrom(
+  group: ElectionGroup,
+  names: readonly string[],
+  lots: DrawnLots = {},
+  used: readonly string[] = [],
+): DrawnLots {
   if (names.length === 0) return lots
   const contests = contestsOf(group, lots, currentRecords(group))
   // A repeated command finds the result declared.
@@ -23,10 +28,11 @@ export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: D
       const order = findOrder(tie, names)
       if (order === undefined) continue
       const drawn = withLot(lots[election] ?? [], { question: tie.question, order })
-      return lotsFrom(group, names.slice(order.length), { ...lots, [election]: drawn })
+      const read = [...used, ...names.slice(0, order.length)]
+      return lotsFrom(group, names.slice(order.length), { ...lots, [election]: drawn }, read)
     }
 
-  const ties = contests.flatMap((contest) => contest.ties.map((tie) => tie.names))
+  const ties = contests.flatMap((contest) => contest.ties.map((tie) => [...used, ...tie.names]))
   if (ties.length === 0) throw new OfficeError('lot-unfit', 'no tie is open; leave the lot out')
   throw new Refusal('lot-unfit', 'The names of the lot fit no tie.', 'give-lot', { ties })
 }

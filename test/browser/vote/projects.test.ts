@@ -58,6 +58,14 @@ describe('a ballot with 100 projects', () => {
     }
   }
 
+  it('says at a project which others exclude it', () =>
+    visiting(serveCity({ exclusive: [[0, 1]] }), async (page) => {
+      await start(page)
+      const other = await textOf(cardOf(page, 1).locator('b'))
+      assert.ok((await textOf(cardOf(page, 0))).includes(`Cannot be funded together with: ${other}`))
+      assert.equal(await page.locator('.rivals').count(), 2)
+    }))
+
   it('is cast with three named projects within 15 touches, and without scrolling', () =>
     visiting(serveCity({ spending: { max: 250_000 } }), async (page) => {
       let touches = 0

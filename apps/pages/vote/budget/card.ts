@@ -41,7 +41,15 @@ export function drawCard(view: BudgetView, project: number): LivePart<HTMLElemen
   const tags = budget.rule.categories
     ?.filter(({ projects }) => projects.includes(project))
     .map((category) => [' ', element('span', { class: 'tag' }, userText(category.name))])
-  const label = element('span', { id: labelId }, element('b', {}, userText(name)), words.cost(project), tags)
+  const rivals = words.rivals(project)
+  const label = element(
+    'span',
+    { id: labelId },
+    element('b', {}, userText(name)),
+    words.cost(project),
+    tags,
+    rivals !== undefined && element('span', { class: 'rivals' }, ' ', rivals),
+  )
   const named = { id, 'aria-labelledby': labelId, 'aria-describedby': whyId }
   const wrap = (row: HTMLElement): HTMLElement =>
     element('div', { class: 'project' }, context.withProfile(project, row))

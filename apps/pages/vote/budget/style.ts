@@ -44,7 +44,7 @@ form:has(.basket) > fieldset > .panel { font-size: 0.875rem }
 .project b .cost { color: var(--wrong) }
 .tag { display: inline-block; margin-block-start: 0.375rem; padding: 0.0625rem 0.5rem; border: 1px solid var(--line);
   border-radius: 0.875rem; font-size: 0.8125rem; color: var(--quiet) }
-.why { display: block; font-size: 0.875rem; color: var(--quiet) }
+.why, .rivals { display: block; font-size: 0.875rem; color: var(--quiet) }
 .why:not(:empty) { margin-block-start: 0.5rem; padding-inline-start: 0.5rem; border-inline-start: 3px solid }
 .why.mistake { color: var(--wrong) }
 .is-barred :is(.portrait, .rank, [name=answer]:not(.ranked *), .arrow) { opacity: 0.55 }

@@ -27,6 +27,8 @@ export interface BudgetWords {
   categoryLimits(): readonly string[]
   /** Draws a project's cost. An answer that cannot win has none. */
   cost(project: number): ElementChild
+  /** Names the projects that cannot be funded together with this one, if there are any. */
+  rivals(project: number): string | undefined
   /** Says why a project cannot be added, or what a choice still lacks. */
   fault(fault: MarksFault): string
   balance(choice: VoterChoice): Balance
@@ -74,6 +76,12 @@ export function createBudgetWords(budget: ShownBudget, texts: Texts, language: s
     cost: (project) =>
       !rule.cannotWin?.includes(project) &&
       element('span', { class: 'cost' }, ' ', element('bdi', {}, write(rule.costs[project]!))),
+    rivals: (project) => {
+      const groups = rule.exclusive?.filter((group) => group.includes(project)).flat() ?? []
+      const names = question.answers.filter((_, other) => other !== project && groups.includes(other))
+      if (names.length === 0) return undefined
+      return texts.rivals({ names: format.all(names.map((name) => isolated(spoken(name)))) })
+    },
     fault: (fault) => {
       switch (fault.code) {
         case 'malformed':

@@ -29,6 +29,8 @@ export function tidyProjects(projects: readonly ListedProject[]): readonly Liste
       ...project,
       name: countWhere(keys, (key) => key === keys[i]) > 1 ? `${names[i]} (${project.id})` : names[i]!,
       categories: project.categories.map(toLine).filter(Boolean),
+      // Tables from Windows have its paths.
+      picture: project.picture.replaceAll('\\', '/'),
       statement: shorten(statement, MAX_STATEMENT_LENGTH),
     }
   })

@@ -68,7 +68,9 @@ function describeFault({ rule }: BudgetQuestion, fault: MarksFault): string {
 
   const { limit, reached } = fault
   const format = (sum: bigint): string =>
-    limit.kind === 'spending' ? `${Number(sum) / 100} ${rule.currency}` : `${sum} projects`
+    limit.kind === 'spending'
+      ? `${(Number(sum) / 100).toFixed(sum % 100n === 0n ? 0 : 2)} ${rule.currency}`
+      : `${sum} projects`
   const where = limit.category === undefined ? '' : ` in "${rule.categories![limit.category]!.name}"`
   const bound = fault.code === 'under-limit' ? limit.min : limit.max
   return `${format(reached)} chosen${where}, allowed are ${side} ${format(bound)}`

@@ -50,7 +50,7 @@ export function limitLines(rule: BudgetRule, locale: RuleLocale): readonly strin
   return [...spendingLines(rule.spending), ...ofCategories]
 }
 
-/** Says how the count funds the projects, which have these names. It leaves out the ties. */
+/** Says how the count funds the projects, which have these names. It leaves out what decides a tie. */
 export function fundingLines(
   names: readonly string[],
   rule: BudgetRule,
@@ -85,6 +85,7 @@ export function fundingLines(
     ),
     rule.tooCostly === 'stop' && categories.some((category) => 'amount' in category) && t.stopsEach,
     rule.poolLeftover && t.poolLeftover,
+    equalShares && t.equalClaims,
     ...exclusive.map((group) => t.exclusive({ names: format.all(itemsAt(names, group).map(name)) })),
   ])
 }

@@ -57,6 +57,7 @@ export function budgetSentences(
       reasons.push((isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
     else if (rule.tooCostly === 'stop')
       reasons.push(...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
+    else if (isByLot) reasons.push(t.projects.lotOrdered)
   }
   if (comparison !== undefined) {
     const { forShares, forVotes } = comparison

@@ -82,8 +82,9 @@ export interface ProjectOutcome {
   /** Its cost minus `left`, if that is positive. */
   readonly lacksMoney?: number
   /**
-   * The further votes with which it would be funded in full, if all others kept theirs. Missing if the first place
-   * is not enough, or if its result is open. Equal Shares has no such number.
+   * Further votes with which it would be funded in full, if all others kept theirs. One fewer is not enough, but in
+   * rare cases a still smaller number is. Missing if the first place is not enough,
+   * or if its result is open. Equal Shares has no such number.
    */
   readonly lacksVotes?: bigint
   /** Set if the rule's order or a lot put another project of its tie first, and it is not funded. */

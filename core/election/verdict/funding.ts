@@ -206,7 +206,9 @@ function countLackingVotes(
   // These votes put it first, and reach any minimum, which asks for at most half of all votes.
   let enough = most + 1n + 2n * countMinimum(rule, sumBigInts(votes), false)
   if (!isEnough(enough)) return undefined
-  for (let tooFew = 0n; enough - tooFew > 1n;) {
+  // More votes can also harm, by an open tie or a higher minimum. So halving could miss that one vote is enough.
+  if (isEnough(1n)) return 1n
+  for (let tooFew = 1n; enough - tooFew > 1n;) {
     const middle = (tooFew + enough) / 2n
     if (isEnough(middle)) enough = middle
     else tooFew = middle

@@ -4,10 +4,19 @@ import { type DraftContent, finishedQuestions } from '../../../apps/desk/store/d
 import { tabulate, utf8 } from '../../../core/base/index.ts'
 import type { BudgetRule } from '../../../core/election/rules/index.ts'
 import { atADesk } from '../../support/desk/desk.ts'
-import { aCopyOf, anEditor, wrongFields } from '../../support/desk/draft-editor.ts'
+import { wholeForm } from '../../support/desk/desk-drafts.ts'
+import { aCopyOf, allFields, anEditor, wrongFields } from '../../support/desk/draft-editor.ts'
+import { aPortrait } from '../../support/ledger/appearance.ts'
 
 const MONEY = { 'budget-1': '1000', 'currency-1': 'EUR' }
 const LIST = utf8('Name,Cost,Category\nPark,400,Green\nPool,700,Sport\nLido,600,Sport\n')
+const PABULIB = utf8(
+  'META\nkey;value\nbudget;900\ncurrency;PLN\nvote_type;approval\nrule;greedy\nmax_sum_cost;800\n' +
+    'categories;"green; blue,sport"\nbudget_per_category;400,500\nPROJECTS\nproject_id;cost;name;category\n' +
+    '1;400;Park;"green; blue"\n2;500;Pool;sport\nVOTES\nvoter_id;vote\n1;1\n',
+)
+const noteIn = ({ text }: { readonly text: string }) =>
+  /id="projects-1-mistake">([^<]*)/.exec(text)?.[1] ?? ''
 const ruleOf = (draft: DraftContent) => finishedQuestions(draft).rules?.questions[0] as BudgetRule
 
 describe("a city's budget at the desk", () => {
@@ -87,6 +96,71 @@ describe("a city's budget at the desk", () => {
       await press('save', { 'public-1': 'yes' })
       assert.deepEqual([ruleOf(stored()).amount, ruleOf(stored()).ballot?.projects.length], [5000, 240])
       assert.match((await publish()).text, /Upcoming/)
+    }))
+
+  it("applies a file's rules beside a typed amount, and says if it does not, or replaces typed ones", () =>
+    atADesk(async (scene) => {
+      const { press, stored } = await anEditor(scene, 'budget')
+      assert.equal(noteIn(await press('', { ...MONEY, 'projects-1': PABULIB })), '')
+      const { amount, currency, spending } = ruleOf(stored())
+      assert.deepEqual([amount, currency, spending], [1000, 'EUR', { max: 800 }])
+      assert.match(noteIn(await press('', { 'spendingMax-1': '700', 'projects-1': PABULIB })), /not applied/)
+      assert.deepEqual(ruleOf(stored()).spending, { max: 700 })
+
+      const other = await anEditor(scene, 'budget')
+      assert.match(noteIn(await other.press('', { 'ballot-1': 'points', 'projects-1': PABULIB })), /replaced/)
+      assert.equal(ruleOf(other.stored()).ballot, undefined)
+    }))
+
+  it("keeps a category's limits if its name has a semicolon, changes, or loses its projects", () =>
+    atADesk(async (scene) => {
+      const { election, press, stored } = await anEditor(scene, 'budget')
+      await press('', { 'projects-1': PABULIB })
+      await press('save', { 'category-1-2': 'Sports' })
+      assert.deepEqual(ruleOf(stored()).categories, [
+        { name: 'green; blue', projects: [0], amount: 400 },
+        { name: 'Sports', projects: [1], amount: 500 },
+      ])
+
+      await press('', { 'projects-1': utf8('Name,Cost,Category\nPool,500,Water\n') })
+      await press('save')
+      const { text } = await scene.browser.open(`draft?election=${election}&check=yes`)
+      assert.match(text, /id="categories-1-mistake">[^<]*“Sports” has no projects/)
+      await press('save', { 'categoriesBudget-1-3': '' })
+      assert.deepEqual(wrongFields(stored()), [])
+    }))
+
+  it('recognises projects of one name in a second import, or refuses it', () =>
+    atADesk(async (scene) => {
+      const { press, stored } = await anEditor(scene, 'budget')
+      const send = (rows: string) => press('', { ...MONEY, 'projects-1': utf8(`Name,Cost\n${rows}`) })
+      await send('Bench,100\nBench,200\nPark,300\n')
+      await send('Pool,50\nBench,100\nBench,200\nPark,300\n')
+      assert.match(
+        noteIn(await send('Bench,70\nBench,100\nBench,200\n')),
+        /Nothing.*Bench \(2\), Bench \(3\)/,
+      )
+      assert.deepEqual(ruleOf(stored()).costs, [100, 200, 300, 50])
+    }))
+
+  it('gives no project a picture whose name two folders have, and adds the others in spite of that note', () =>
+    atADesk(async (scene) => {
+      const { election, stored } = await anEditor(scene, 'budget')
+      const list = 'Name,Cost,Picture\nPark,1,park/a.jpg\nPool,2,pool/a.jpg\nLido,4,b.jpg\n'
+      const files = [
+        new File([list], 'list.csv'),
+        ...['a.jpg', 'b.jpg'].map((name) => new File([Buffer.from(aPortrait(0))], name)),
+      ]
+      const fields = allFields(await wholeForm(scene.browser, election))
+      await scene.browser.send('draft', { ...fields, 'projects-1': files })
+      assert.match(
+        noteIn(await scene.browser.open(`draft?election=${election}&step=ballot`)),
+        /park\/a.jpg, pool\/a.jpg/,
+      )
+      assert.deepEqual(
+        stored().questions[0]!.answers!.map((answer) => typeof answer),
+        ['string', 'string', 'object'],
+      )
     }))
 
   it('keeps the form, and names the row, if a list is refused', () =>

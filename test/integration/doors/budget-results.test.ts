@@ -69,6 +69,31 @@ function winnersIn({ questions }: ElectionDecision): readonly (readonly number[]
 }
 
 describe('the result of a budget with encoded projects', () => {
+  it('states the ties of Equal Shares as they are decided, also a lot without a winner', () => {
+    const chain = aChain()
+    const rule = { amount: 20, costs: [6, 12, 12, 4], equalShares: { completion: 'add1' } } as const
+    const ballots = ['1011', '1110', '1100'].map((marks) => [[...marks].map(Number)])
+    const uuid = aCountedBudget(
+      chain,
+      [aBudget(rule, { kind: 'approvals', min: 1, max: 4 })],
+      ballots,
+      soon(chain),
+    )
+    return withChainCommands(chain, async ({ run, path, key }) => {
+      const lot = ['--yes', '--lot', 'Project 2', 'Project 3']
+      for (const name of ['registrar 1', 'registrar 2'] as const)
+        await output(run('election', 'declare', uuid, '--key', await key(name), ...lot))
+      await output(run('records', uuid, '--declaration', path('d.html')))
+      for (const text of [
+        readFileSync(path('d.html'), 'utf8'),
+        await output(run('election', 'result', uuid)),
+      ]) {
+        assert.match(text.replace(/\s+/g, ' '), /The lot decides their order.*the cheaper one goes first/)
+        assert.doesNotMatch(text, /than is left/)
+      }
+    })
+  })
+
   it('is the same at every door, from the lot to the audit', () => {
     const chain = aChain()
     const uuid = aCountedBudget(chain, BUDGETS, BALLOTS, soon(chain))

@@ -71,7 +71,7 @@ export interface DeskBrowser {
    * Sends a form, and follows to the next page. A field can be a file. If the form has a passphrase and leads
    * to a signing page, also signs there.
    */
-  send(page: string, fields: Readonly<Record<string, string | Uint8Array>>): Promise<DeskReply>
+  send(page: string, fields: Readonly<Record<string, string | Uint8Array | File[]>>): Promise<DeskReply>
 }
 
 /** Sends a request with exactly these headers. */
@@ -137,6 +137,7 @@ export async function aBrowser(
     const data = new FormData()
     for (const [name, value] of Object.entries(fields))
       if (typeof value === 'string') data.set(name, value)
+      else if (Array.isArray(value)) for (const file of value) data.append(name, file)
       else data.set(name, new Blob([Buffer.from(value)]), 'file')
     const encoded = new Response(data)
     const headers = { cookie, origin, 'content-type': encoded.headers.get('content-type') ?? '' }

@@ -111,7 +111,7 @@ describe('layout 5', () => {
   it('keeps every message', () => {
     assert.equal(
       toHex(sha256(JSON.stringify(BUDGET_MESSAGES))),
-      '3b5503ead7ed35ea3b6f62e01428d825a7fa70e705b5b90f71d357d48ab715f1',
+      '382c7b3b37051779ca80409798d2b348649dba5817042841243d51c0996a71ad',
     )
   })
 })

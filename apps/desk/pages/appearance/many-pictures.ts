@@ -52,14 +52,15 @@ export function matchPictures(
   })
 }
 
-/** Starts the work. Each picture is saved in the draft as soon as it is ready. */
+/** Starts the work. Each picture is saved in the draft as soon as it is ready. `notes` show with the refusals. */
 export function addPictures(
   { texts, work }: DeskPageRequest,
   folder: ElectionFolder,
   pictures: readonly LoosePicture[],
+  notes: FieldErrors = {},
 ): Promise<void> {
   return work.begin(linkTo('draft', folder.uuid), async (reporter) => {
-    const errors: Record<string, string> = {}
+    const errors: Record<string, string> = { ...notes }
     refusedPictures.set(folder.path, errors)
 
     const before = await folder.draft.read()

@@ -3,6 +3,7 @@
  * funding. The style sheet shows those that fit the chosen kind, and the draft keeps only these.
  */
 
+import { isDeepStrictEqual } from 'node:util'
 import { present } from '../../../../core/base/index.ts'
 import type { Html } from '../../../office/base/index.ts'
 import { groupByLabel, isYes, nameKey } from '../../../office/importing/index.ts'
@@ -29,6 +30,7 @@ const LIMITED: readonly Kind[] = ['ticks', 'ranks', 'shares', 'approvals']
 export const BY_VOTES: readonly Kind[] = ['ticks', 'points', 'ranks', 'approvals']
 const PUBLIC: readonly Kind[] = ['ranks', 'shares', 'approvals']
 const PERCENTS = ['minimumPercent', 'minimumAfterSkip', 'partFunding'] as const
+const SEPARATORS = /[;；؛]/g
 
 type Label = Exclude<keyof QuestionFormView['texts']['budgets']['labels'], 'publicBallots'>
 
@@ -118,7 +120,8 @@ function drawCategories(view: QuestionFormView): PageContent {
   const { texts, question, number, errors } = view
   const t = texts.budgets
   const folds = listIn(question.categories).map((category, i) => {
-    const { name, budget, spending, choices } = fieldsIn(category)
+    const { name, projects, budget, spending, choices } = fieldsIn(category)
+    const rows = question.answers.flatMap((_, k) => (hasProject(question, projects, k) ? k + 1 : []))
     const values = {
       Budget: budget,
       SpendingMax: endsOf(spending).max,
@@ -135,6 +138,7 @@ function drawCategories(view: QuestionFormView): PageContent {
     })
     const content = [
       hidden(`categoryName-${number}-${i + 1}`, textIn(name)),
+      hidden(`categoryRows-${number}-${i + 1}`, `${rows}`),
       amount,
       onlyFor(LIMITED, limits),
     ]
@@ -153,12 +157,17 @@ export function listCategories(question: PlainQuestion, k: number): readonly str
   return own.map((category) => textIn(fieldsIn(category).name))
 }
 
+/** Returns a category's name as a project's field has it, where a semicolon would divide it. */
+function toLabel(name: string): string {
+  return name.replace(SEPARATORS, ',')
+}
+
 /** Draws the categories of project `k`, and the numbers of the groups whose projects exclude each other. */
 export function drawProjectFields({ texts, question, number }: QuestionFormView, k: number): PageContent {
   const groups = listIn(question.exclusive).flatMap((group, i) =>
     hasProject(question, group, k) ? i + 1 : [],
   )
-  const values = { category: listCategories(question, k), excludes: groups }
+  const values = { category: listCategories(question, k).map(toLabel), excludes: groups }
   return (['category', 'excludes'] as const).map((key) => {
     const { label, hint } = texts.budgets.project[key]
     const value = values[key].join('; ')
@@ -196,19 +205,32 @@ export function takeBudgetFields(
       }),
     )
 
-  const known = numbersIn(form, `categoryName-${number}`).map((i) => `${number}-${i}`)
-  const categories = group('category', /[;；؛]/).map((category) => {
-    const at = known.find((i) => nameKey(form.text(`categoryName-${i}`)) === nameKey(category.name)) ?? ''
-    const limits = { spending: range('categoriesSpending', at), choices: range('categoriesChoices', at) }
+  const named = group('category', SEPARATORS)
+  const known = numbersIn(form, `categoryName-${number}`).map((i) => {
+    const name = form.text(`categoryName-${number}-${i}`)
     return {
-      place: known.indexOf(at),
-      written: present({ ...category, budget: typed(`categoriesBudget-${at}`), ...limits }),
+      at: `${number}-${i}`,
+      name,
+      same: named.find((one) => nameKey(one.name) === nameKey(toLabel(name))),
     }
   })
-  // New categories follow the known ones, which keep their order.
-  const ordered = categories
-    .toSorted((a, b) => (a.place >>> 0) - (b.place >>> 0))
-    .map(({ written }) => written)
+  const added = new Set(named.filter((one) => !known.some(({ same }) => same === one)))
+  const kept = known.flatMap(({ at, name, same }) => {
+    const limits = present({
+      budget: typed(`categoriesBudget-${at}`),
+      spending: range('categoriesSpending', at),
+      choices: range('categoriesChoices', at),
+    })
+    if (same) return { ...same, ...(name !== toLabel(name) && { name }), ...limits }
+
+    // A new name for the same projects renames the category. Limits without projects stay, and show as a mistake.
+    const rows = form.text(`categoryRows-${at}`).split(',')
+    const had = projects.flatMap(([row, project]) => (rows.includes(`${row}`) ? [project] : []))
+    const renamed = added.values().find((one) => isDeepStrictEqual(one.projects, had))
+    if (renamed) added.delete(renamed)
+    return renamed || Object.keys(limits).length > 0 ? { name, projects: [], ...renamed, ...limits } : []
+  })
+  const ordered = [...kept, ...added]
   const exclusive = group('excludes', /[;；؛,\s]/)
     .toSorted((a, b) => Number(a.name) - Number(b.name) || 0)
     .map((one) => one.projects)

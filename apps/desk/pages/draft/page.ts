@@ -145,7 +145,9 @@ async function submit(
   const { form: filled, errors: refused } = isQuiet
     ? { form: posted, errors: {} }
     : await amendForm(request, election.folder, posted, before)
-  const uploads = await readProjectUploads(posted, texts)
+  const uploads = await readProjectUploads(posted, texts, () =>
+    applyDraftForm(withFields(filled, { does: 'save' }), before, request),
+  )
   const errors = { ...refused, ...uploads.errors }
   const pictures = [...(await collectPictures(posted)), ...uploads.pictures]
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
@@ -178,10 +180,11 @@ async function submit(
     const current = await file.read()
     return showAgain(edit(current), { '': texts.changedElsewhere }, versionOf(current))
   }
-  if (hasErrors(errors)) return showAgain(saved, errors)
+  // A note on a list must not cost its pictures. It appears once they are ready.
+  if (hasErrors(pictures.length > 0 ? refused : errors)) return showAgain(saved, errors)
 
   await noteRemoval(election.folder, form)
-  if (pictures.length > 0) await addPictures(request, election.folder, pictures)
+  if (pictures.length > 0) await addPictures(request, election.folder, pictures, errors)
   const focus = chooseFocus(form, saved)
   // The first number in an element's id is that of its question.
   const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)

@@ -1,22 +1,31 @@
 /** Imports the projects of a budget from a file that the clerk has chosen, together with their pictures. */
 
 import { win32 } from 'node:path'
-import { present } from '../../../../core/base/index.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { compact, groupBy, objectFrom, present, unique } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type ImportedProjects, joinCategories, readProjects } from '../../../office/acts/index.ts'
-import { nameKey, toAnswer } from '../../../office/importing/index.ts'
+import { type ImportedProjects, joinCategories, OF_BALLOT, readProjects } from '../../../office/acts/index.ts'
+import {
+  amountIn,
+  type ListedProject,
+  listAmounts,
+  nameKey,
+  toAnswer,
+} from '../../../office/importing/index.ts'
 import {
   bareOf,
+  createQuestion,
   type DraftContent,
   type DraftQuestion,
   draftContent,
+  fieldsIn,
   listIn,
   type PlainQuestion,
   profileOf,
   storedNumber,
 } from '../../store/draft.ts'
 import type { LoosePicture } from '../appearance/many-pictures.ts'
-import type { SubmittedForm } from '../forms.ts'
+import type { SubmittedForm, UploadedFile } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'
 import { errorText } from '../frame/errors.ts'
 import { field } from '../frame/fields.ts'
@@ -27,6 +36,8 @@ import { numbersIn } from './order.ts'
 import type { QuestionFormView } from './rule-parts.ts'
 
 const PICTURE = /\.(?:jpe?g|png|webp)$/i
+/** The fields that a file fills only if they are empty. */
+const TYPED_FIRST = ['question', 'budget', 'currency']
 
 export interface ProjectUploads {
   /** The files that could be read, by the index of their question. */
@@ -40,8 +51,16 @@ export function drawProjectFile({ texts, number, errors }: QuestionFormView): Pa
   return field({ name: `projects-${number}`, label, hint, type: 'file', more: { multiple: true } }, errors)
 }
 
-/** Reads the chosen files. A picture belongs to the projects whose rows name it, or else to the one with its name. */
-export async function readProjectUploads(form: SubmittedForm, texts: Texts): Promise<ProjectUploads> {
+/**
+ * Reads the chosen files for the draft that `typed` returns. A picture belongs to the projects whose rows name it, or
+ * else to the one with its name.
+ */
+export async function readProjectUploads(
+  form: SubmittedForm,
+  texts: Texts,
+  typed: () => DraftContent,
+): Promise<ProjectUploads> {
+  const t = texts.budgets.file
   const lists = new Map<number, ImportedProjects>()
   const pictures: LoosePicture[] = []
   const errors: Record<string, string> = {}
@@ -50,25 +69,90 @@ export async function readProjectUploads(form: SubmittedForm, texts: Texts): Pro
     const name = `projects-${number}`
     const files = await form.files(name)
     const [list, other] = files.filter((file) => !PICTURE.test(file.name))
-    const read = list && !other ? readProjects(list.bytes) : undefined
-    if (other) errors[name] = texts.budgets.file.several
-    else if (read?.ok === false)
-      errors[name] =
-        `${list!.name}: ${'words' in read.error ? errorText(texts, read.error) : read.error.detail}`
-    if (errors[name]) continue
-
-    const { projects = [], doubts = [] } = read?.ok ? read.value : {}
-    if (read?.ok) lists.set(number - 1, read.value)
-    if (doubts.length > 0) errors[name] = doubts.map((doubt) => translate(doubt, texts.tag)).join(' ')
-    for (const file of files.filter((one) => one !== list)) {
-      const owners = projects.filter(({ picture }) => nameKey(win32.basename(picture)) === nameKey(file.name))
-      const loose = { ...file, question: number - 1 }
-      pictures.push(
-        ...(owners.length > 0 ? owners.map((owner) => ({ ...loose, answer: owner.name })) : [loose]),
-      )
+    const question = list && typed().questions[number - 1]
+    const read = question && !other ? readList(list, question, texts) : undefined
+    if (other || typeof read === 'string') {
+      errors[name] = other ? t.several : `${list!.name}: ${read}`
+      continue
     }
+
+    if (read) lists.set(number - 1, read.list)
+    const notes = [...(read?.notes ?? [])]
+    for (const file of files.filter((one) => one !== list)) {
+      const owners = (read?.list.projects ?? []).filter(
+        ({ picture }) => nameKey(win32.basename(picture)) === nameKey(file.name),
+      )
+      // A browser does not say from which folder a file comes.
+      const paths = unique(owners.map(({ picture }) => win32.normalize(picture).toLowerCase()))
+      const loose = { ...file, question: number - 1 }
+      if (paths.length > 1)
+        notes.push(t.samePictures({ paths: owners.map(({ picture }) => picture).join(', ') }))
+      else
+        pictures.push(
+          ...(owners.length > 0 ? owners.map((owner) => ({ ...loose, answer: owner.name })) : [loose]),
+        )
+    }
+    if (notes.length > 0) errors[name] = unique(notes).join(' ')
   }
   return { lists, pictures, errors }
+}
+
+/** Fits a list to its question, with notes on all that will differ from the file or the form. A text is a refusal. */
+function readList(
+  { bytes }: UploadedFile,
+  question: DraftQuestion,
+  texts: Texts,
+): { readonly list: ImportedProjects; readonly notes: readonly string[] } | string {
+  const t = texts.budgets.file
+  const bare = bareOf(question) as PlainQuestion
+  const read = readProjects(bytes, { budget: amountIn(`${bare.budget}`) })
+  if (!read.ok) return 'words' in read.error ? errorText(texts, read.error) : read.error.detail
+  const own = listProjects(question)
+  const projects = matchNamesakes(read.value.projects, own)
+  if (typeof projects === 'string') return t.namesakes({ names: projects })
+
+  const hasRules = Object.keys(read.value.proposed).length > 0
+  const isApplied = hasRules && own.length === 0
+  const stated = Object.entries({ ...objectFrom(OF_BALLOT, () => undefined), ...read.value.proposed })
+  const rules = isApplied ? stated.filter(([key]) => !(TYPED_FIRST.includes(key) && fieldsIn(bare)[key])) : []
+  const untouched = fieldsIn(createQuestion('budget', texts.draft))
+  const isReplaced = rules.some(
+    ([key, value]) => ![value, untouched[key]].some((one) => isDeepStrictEqual(one, fieldsIn(bare)[key])),
+  )
+  const notes = compact([
+    ...read.value.doubts.map((doubt) => translate(doubt, texts.tag)),
+    hasRules && !isApplied && t.rulesUnused,
+    isReplaced && t.rulesReplaced,
+  ])
+  return { list: { ...read.value, projects, proposed: Object.fromEntries(rules) }, notes }
+}
+
+/**
+ * Gives projects of one name the names that they have in the question, because their numbers change with their rows.
+ * If they are not the same projects in the same order, it returns the question's names for them as a text.
+ */
+function matchNamesakes(
+  projects: readonly ListedProject[],
+  own: readonly ListedProject[],
+): readonly ListedProject[] | string {
+  const matched = [...projects]
+  const stemOf = ({ name, id }: ListedProject): string =>
+    nameKey(name.endsWith(` (${id})`) ? name.slice(0, -id.length - 3) : name)
+  for (const [stem, listed] of groupBy(projects, stemOf)) {
+    const known = own.filter(({ name }) => nameKey(name.replace(/ \(\S*\d\S*\)$/, '')) === stem)
+    const isClear =
+      listed.length === 1 && (known.length === 1 || own.some(({ name }) => nameKey(name) === stem))
+    if (known.length === 0 || isClear) continue
+
+    const isSame = ({ cost, statement }: ListedProject, i: number): boolean =>
+      listAmounts(cost).some((amount) => listAmounts(known[i]!.cost).includes(amount)) &&
+      (!statement || !known[i]!.statement || nameKey(statement) === nameKey(known[i]!.statement))
+    if (listed.length !== known.length || !listed.every(isSame))
+      return known.map(({ name }) => name).join(', ')
+    for (const [i, project] of listed.entries())
+      matched[projects.indexOf(project)] = { ...project, name: known[i]!.name }
+  }
+  return matched
 }
 
 export function withProjects(draft: DraftContent, { lists }: ProjectUploads): DraftContent {
@@ -79,10 +163,9 @@ export function withProjects(draft: DraftContent, { lists }: ProjectUploads): Dr
   return lists.size === 0 ? draft : draftContent.parse({ ...draft, questions })
 }
 
-/** Updates the projects that the question has by name, and adds the others. Proposed rules only fill a new budget. */
-function addProjects(question: DraftQuestion, { projects, proposed }: ImportedProjects): DraftQuestion {
+function listProjects(question: DraftQuestion): readonly ListedProject[] {
   const bare = bareOf(question) as PlainQuestion
-  const typed = question.answers!.map((answer, k) => ({
+  const typed = (question.answers ?? []).map((answer, k) => ({
     statement: '',
     picture: '',
     ...profileOf(answer),
@@ -90,8 +173,16 @@ function addProjects(question: DraftQuestion, { projects, proposed }: ImportedPr
     cost: `${listIn(bare.costs)[k] ?? ''}`,
     categories: listCategories(bare, k),
   }))
+  return typed.filter(({ name, cost, statement, picture }) => name + cost + statement + picture !== '')
+}
 
-  const all = typed.filter(({ name, cost, statement, picture }) => name + cost + statement + picture !== '')
+/** Updates the projects that the question has by name, and adds the others. */
+function addProjects(
+  question: DraftQuestion,
+  { projects, proposed: rules }: ImportedProjects,
+): DraftQuestion {
+  const bare = bareOf(question) as PlainQuestion
+  const all = [...listProjects(question)]
   for (const project of projects) {
     const at = all.findIndex(({ name }) => nameKey(name) === nameKey(project.name))
     const { name = project.name, statement = '', picture = '', categories = [] } = all[at] ?? {}
@@ -100,13 +191,17 @@ function addProjects(question: DraftQuestion, { projects, proposed }: ImportedPr
     all[at < 0 ? all.length : at] = fresh
   }
 
-  const rules = bare.budget === '' ? proposed : {}
-  const categories = joinCategories(all, rules.categories, bare.categories)
+  const joined = joinCategories(all, rules.categories, bare.categories)
+  // Limits whose category has lost its projects stay, and show as a mistake.
+  const emptied = listIn(bare.categories)
+    .map(fieldsIn)
+    .filter((one) => (one.budget ?? one.spending ?? one.choices) !== undefined)
+    .filter((one) => !joined.some(({ name }) => nameKey(`${name}`) === nameKey(`${one.name}`)))
+  const categories = [...joined, ...emptied.map((one) => ({ ...one, projects: [] }))]
   return present({
     ...question,
     ...rules,
-    ...('equalShares' in rules && { ties: rules.ties ?? bare.ties ?? 'open' }),
-    question: question.question || (rules.question ?? ''),
+    ...(rules.equalShares !== undefined && { ties: rules.ties ?? bare.ties ?? 'open' }),
     answers: all.map(toAnswer),
     costs: all.map(({ cost }) => storedNumber(cost)),
     categories: categories.length > 0 ? categories : undefined,

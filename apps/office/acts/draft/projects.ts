@@ -17,7 +17,8 @@ import { OfficeError } from '../../base/error.ts'
 import { describeEncoding, readTextBytes } from '../../base/files/decode-text.ts'
 import { readBytesAs } from '../../base/files/read-write.ts'
 import { oneLine } from '../../base/format/text.ts'
-import { readPabulib } from '../../counting/budgets/read.ts'
+import { LIMIT_KEYS } from '../../counting/budgets/ballots.ts'
+import { MINIMUM_KEY, readPabulib } from '../../counting/budgets/read.ts'
 import { deriveVote } from '../../counting/budgets/vote.ts'
 import { PROJECTS_BYTES_MAX } from '../../importing/drafts/budgets/limits.ts'
 import {
@@ -64,13 +65,21 @@ export function readProjects(
 
   const table = readProjectTable(bytes, options)
   if (!table.ok) return table
-  const { projects, unused, encoding } = table.value
+  const { projects, totals, falseTotals, unused, encoding } = table.value
   const names = projects.map(({ name }) => name)
   const account = compact([
     encoding && describeEncoding(encoding, names, '"encoding"'),
     unused.length > 0 && `these columns are not read: ${unused.join(', ')}`,
   ])
-  return ok({ projects, proposed: {}, doubts: [], account })
+  const doubts = compact<TranslatableMessage>([
+    totals.length > 0 && say.projects.totals({ names: quoteRows(totals) }),
+    falseTotals.length > 0 && say.projects.noTotals({ names: quoteRows(falseTotals) }),
+  ])
+  return ok({ projects, proposed: {}, doubts, account })
+}
+
+function quoteRows(rows: readonly ListedProject[]): string {
+  return rows.map(({ name, cost }) => (name === cost ? cost : `"${name}" (${cost})`)).join(', ')
 }
 
 function readPabulibProjects(text: string, budget = 0): Result<ImportedProjects, CodedError> {
@@ -107,10 +116,19 @@ function readPabulibProjects(text: string, budget = 0): Result<ImportedProjects,
     exclusive: groups.length > 0 ? groups : undefined,
   })
 
+  const { meta, usedNames } = file.value
+  const used = [...usedNames, ...LIMIT_KEYS, MINIMUM_KEY]
+  const unapplied = compact([
+    ...[...meta].map(
+      ([key, { text }]) => /^(?:min|max|budget_per)_/.test(key) && !used.includes(key) && `"${key};${text}"`,
+    ),
+    vote.unappliedComments !== '' && `"comment;${vote.unappliedComments}"`,
+  ])
   const doubts = compact<TranslatableMessage>([
     gone.length > 0 && ((t) => t.projects.leftOut({ names: someOf(t, gone, String) })),
     unclear !== undefined && say.projects.unclearRule,
     unsupported.length > 0 && say.projects.unsupported({ limits: unsupported.join(', ') }),
+    unapplied.length > 0 && say.projects.unapplied({ lines: unapplied.join(', ') }),
   ])
   return ok({ projects: all.filter(({ name }) => !gone.includes(name)), proposed, doubts, account: [] })
 }
@@ -147,7 +165,7 @@ export async function importProjects(
 }
 
 /** The proposals that belong to a file's own kind of ballot. */
-const OF_BALLOT = ['ballot', 'maxPerProject', 'placeValues', 'equalShares']
+export const OF_BALLOT: readonly string[] = ['ballot', 'maxPerProject', 'placeValues', 'equalShares']
 
 async function importQuestion(
   { projects: source, ...stated }: Fields,

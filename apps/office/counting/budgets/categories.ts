@@ -3,6 +3,7 @@
 import { present, unique } from '../../../../core/base/index.ts'
 import type { ProjectCategory } from '../../../../core/election/rules/index.ts'
 import { amountIn } from '../../importing/tables/amounts.ts'
+import { nameKey } from '../../importing/voters/names.ts'
 import { columnOf, type PabulibCell, type PabulibSection, splitItems } from './sections.ts'
 
 /** The columns that divide projects, each with the key of META that lists its values. */
@@ -24,23 +25,26 @@ export function extractCategories(
 ): PabulibCategories {
   const usedNames: string[] = []
   const categories = Object.entries(DIVISIONS).flatMap(([column, listKey]) => {
-    const cells = columnOf(section, column)?.map((cell) => splitItems(cell).map(({ text }) => text))
-    if (cells === undefined) return []
     const listed = splitItems(meta.get(listKey)).map(({ text }) => text)
-    const isListed = cells.flat().every((name) => listed.includes(name))
+    const spell = ({ text }: PabulibCell): string =>
+      listed.includes(text) ? text : (listed.find((name) => nameKey(name) === nameKey(text)) ?? text)
+    const cells = columnOf(section, column)?.map((cell) => splitItems(cell).map(spell))
+    if (cells === undefined) return []
+    const names = unique([...listed, ...cells.flat()])
+    const isListed = names.every((name) => listed.includes(name))
 
     const [amounts, minCosts, maxCosts, minLengths, maxLengths] = PREFIXES.map((prefix) => {
       const key = `${prefix}_per_${column}`
       const numbers = splitItems(meta.get(key)).map(({ text }) => amountIn(text))
       const isForAll = numbers.length === 1 && prefix !== 'budget'
-      const fits = isListed && numbers.length > 0 && (isForAll || numbers.length === listed.length)
+      const fits = numbers.length === listed.length ? isListed && numbers.length > 0 : isForAll
       if (!fits || numbers.includes(undefined)) return undefined
       usedNames.push(key, listKey, column)
-      return isForAll ? listed.map(() => numbers[0]) : numbers
+      return isForAll ? names.map(() => numbers[0]) : numbers
     })
     if (column !== 'category' && !usedNames.includes(column)) return []
 
-    return unique([...listed, ...cells.flat()]).flatMap((name, i): ProjectCategory[] => {
+    return names.flatMap((name, i): ProjectCategory[] => {
       const projects = [...cells.keys()].filter((project) => cells[project]!.includes(name))
       const spending = toRange(minCosts?.[i], maxCosts?.[i])
       const choices = toRange(minLengths?.[i], maxLengths && Math.min(maxLengths[i]!, projects.length))

@@ -69,7 +69,33 @@ describe('the import of projects', () => {
         { name: 'Zieleń', budget: '5000', projects: ['Plac zabaw', 'Ławki (12)'] },
       ],
     })
-    assert.deepEqual(warnings, ['list: these columns are not read: Autor'])
+    assert.match(`${warnings}`, /totals: "Razem" \(41701,50\).*not read: Autor$/)
+  })
+
+  it('skips only rows that add up the rows above, and names all that look like totals', async () => {
+    const rows = 'Park;400\nRazem;700\nTotal Green;1100\nEnsemble 2030;100\nPool;100\n;200\nTotal cost;1300'
+    const { question, warnings } = await imported(`Name;Cost\n${rows}\n`)
+    assert.deepEqual(question.answers, ['Park', 'Razem', 'Ensemble 2030', 'Pool'])
+    assert.match(
+      `${warnings}`,
+      /totals: "Total Green".*200, "Total cost".*became projects.*"Razem".*"Ensemble 2030"/,
+    )
+  })
+
+  it('applies limits without a list of categories or in another spelling, and names the unapplied lines', async () => {
+    const withLines = (lines: string) => imported(PABULIB.replace('max_length;3', lines))
+    const limitsOf = ({ categories }: Fields) =>
+      (categories as Fields[]).map((one) => one.choices ?? one.spending)
+    assert.deepEqual(limitsOf((await withLines('max_length_per_category;1')).question), [
+      { max: 1 },
+      { max: 1 },
+    ])
+    const { question } = await withLines('categories;Green,Play\nmax_sum_cost_per_category;500,700')
+    assert.deepEqual(limitsOf(question), [{ max: 500 }, { max: 700 }])
+    const { warnings } = await withLines(
+      'max_length_per_category;1,2\ncomment;#1: 7 and 9 exclude each other.',
+    )
+    assert.match(`${warnings}`, /not applied: "max_length_per_category;1,2", "comment;#1: 7 and 9 exclude/)
   })
 
   it('takes stated headings, and a stated meaning of 12.500', async () => {

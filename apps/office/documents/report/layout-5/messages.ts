@@ -1,6 +1,9 @@
 /** The messages that layout 5 adds. `{0}` and `{1}` stand for values. Never change them, not even to correct a mistake. */
 export const BUDGET_MESSAGES = {
   ar: {
+    equalClaims:
+      'إذا تساوى استحقاق المشاريع للحصص، يتقدم الأقل تكلفة، ثم الأكثر أصواتًا. لا يقع التعادل إلا إذا تساوت في هذين أيضًا.',
+    lotOrdered: 'تحسم القرعة ترتيبها.',
     tie: 'تعادل: {0}.',
     inPart: 'يحصل {0} على المتبقي فقط: {1}.',
     share: 'حصة كل مصوّت: {0}.',
@@ -25,6 +28,10 @@ export const BUDGET_MESSAGES = {
     partFunding: 'يحصل أول مشروع لا يكفيه المتبقي على هذا المتبقي إذا بلغ {0}% من تكلفته على الأقل.',
   },
   de: {
+    equalClaims:
+      'Bei gleichem Anspruch auf die Anteile kommt das günstigere Projekt zuerst, danach das mit mehr Stimmen. ' +
+      'Gleichstand besteht nur, wenn auch beides gleich ist.',
+    lotOrdered: 'Das Los entscheidet über ihre Reihenfolge.',
     tie: 'Gleichstand: {0}.',
     inPart: '{0} erhält nur den Rest: {1}.',
     share: 'Anteil je Person: {0}.',
@@ -54,6 +61,10 @@ export const BUDGET_MESSAGES = {
       'Das erste Projekt, das nicht mehr passt, erhält den Rest, wenn dieser mindestens {0} % seiner Kosten deckt.',
   },
   en: {
+    equalClaims:
+      'If projects have equal claims under Equal Shares, the cheaper one goes first, and then the one with more votes. ' +
+      'Only projects that are equal in these too are tied.',
+    lotOrdered: 'The lot decides their order.',
     tie: 'Tie: {0}.',
     inPart: '{0} gets only the rest: {1}.',
     share: 'Each voter’s share: {0}.',
@@ -78,6 +89,10 @@ export const BUDGET_MESSAGES = {
     partFunding: 'The first project that does not fit gets the rest, if that is at least {0}% of its cost.',
   },
   es: {
+    equalClaims:
+      'Si varios proyectos tienen igual derecho a las partes, va primero el más barato y, después, el más votado. ' +
+      'Solo hay empate si también coinciden en ambas cosas.',
+    lotOrdered: 'El sorteo decide su orden.',
     tie: 'Empate: {0}.',
     inPart: '{0} recibe solo el saldo: {1}.',
     share: 'Parte de cada votante: {0}.',
@@ -103,6 +118,10 @@ export const BUDGET_MESSAGES = {
       'El primer proyecto que no cabe recibe el saldo si este cubre al menos el {0} % de su coste.',
   },
   fr: {
+    equalClaims:
+      'À droit égal sur les parts, le projet le moins cher passe d’abord, puis celui qui a le plus de voix. ' +
+      'Il n’y a égalité que si le coût et les voix sont aussi les mêmes.',
+    lotOrdered: 'Le tirage au sort fixe leur ordre.',
     tie: 'Égalité\u00a0: {0}.',
     inPart: '{0} ne reçoit que le solde\u00a0: {1}.',
     share: 'Part de chaque votant\u00a0: {0}.',
@@ -130,6 +149,9 @@ export const BUDGET_MESSAGES = {
       'Le premier projet qui dépasse le solde reçoit ce solde, s’il couvre au moins {0} % de son coût.',
   },
   ja: {
+    equalClaims:
+      '均等配分で優先度が等しいときは、費用の安い事業、次に得票の多い事業を先にします。どちらも同じ場合だけを同数とします。',
+    lotOrdered: 'くじでその順番を決めました。',
     tie: '同順位：{0}。',
     inPart: '{0}には残額のみを配分します：{1}。',
     share: '投票者1人あたりの割り当て：{0}。',
@@ -154,6 +176,10 @@ export const BUDGET_MESSAGES = {
     partFunding: '残額に収まらない最初の事業には、残額が費用の{0}%以上であれば、その残額を配分します。',
   },
   ru: {
+    equalClaims:
+      'При равных правах на доли первым идёт более дешёвый проект, затем тот, у которого больше голосов. ' +
+      'Равенство возникает, только если совпадает и то и другое.',
+    lotOrdered: 'Их очерёдность определяет жребий.',
     tie: 'Равенство: {0}.',
     inPart: '{0} получает только остаток: {1}.',
     share: 'Доля каждого голосующего: {0}.',

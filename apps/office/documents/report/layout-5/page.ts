@@ -24,7 +24,7 @@ export const LAYOUT_5: DeclarationLayout = createLayout({
   localeOf,
   sentencesOf: (decided, decision, locale) => {
     const { headline, reasons } = sentencesOf(decided, decision, locale)
-    return { headline, reasons: [...reasons, ...outcomeLines(decided, locale)] }
+    return { headline, reasons: [...reasons.filter(Boolean), ...outcomeLines(decided, locale)] }
   },
   figuresOf: (decided, locale) =>
     isCityBudget(decided.rule)
@@ -50,13 +50,15 @@ function localeOf({ rule }: DecidedQuestion, locale: Layout1Locale): Layout1Loca
   const votes = ballot?.kind === 'points' ? LABELS[locale.language].points : verdict.columns.votes
   const byShares = equalShares && {
     budget: ({ amount }: { readonly amount: string | number }) => fill(t.equalShares, `${amount}`),
-    tooCostly: { ...rules.tooCostly, skip: t[equalShares.completion] },
+    tooCostly: { skip: `${t[equalShares.completion]} ${t.equalClaims}`, stop: '' },
   }
   return {
     ...locale,
     rules: { ...rules, ...byShares },
     verdict: {
       ...verdict,
+      // Layout 1 assumes that a tie without a winner has stopped the funding.
+      ...(equalShares && { lotTooCostly: t.lotOrdered }),
       projectsTied: ({ names }) => fill(t.tie, `${names}`),
       columns: { ...verdict.columns, votes },
       marks: { ...verdict.marks, tooCostly: '' },

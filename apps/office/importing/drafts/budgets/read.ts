@@ -262,6 +262,8 @@ function parseCategories(
     checkName(name, at, MAX_SERIES_NAME_LENGTH)
     if (seen.has(nameKey(name))) at.note('groups-same', { name })
     seen.add(nameKey(name))
+    if ([fields.projects].flat().length === 0)
+      at.refuse('category-empty', 'list its projects, or leave it out', { name })
 
     return present({
       name,

@@ -1,6 +1,6 @@
 /** Reads the projects of a budget from a workbook or a CSV file. Its headings say what the columns mean. */
 
-import { type CodedError, indexesWhere, type Result } from '../../../../../core/base/index.ts'
+import { type CodedError, indexesWhere, type Result, sumOf } from '../../../../../core/base/index.ts'
 import { say, type TranslatableMessage } from '../../../base/diagnostics/message.ts'
 import { refusal } from '../../../base/diagnostics/refusal.ts'
 import { catchRejection, orReject, reject } from '../../../base/diagnostics/rejection.ts'
@@ -26,6 +26,10 @@ export interface ProjectTableOptions {
 
 export interface ProjectTable {
   readonly projects: readonly ListedProject[]
+  /** The rows that were skipped as totals. */
+  readonly totals: readonly ListedProject[]
+  /** The projects that are named like totals, but have another cost. */
+  readonly falseTotals: readonly ListedProject[]
   /** The headings of the columns that were not read. */
   readonly unused: readonly string[]
   /** The encoding of a text file that is not in UTF-8. */
@@ -101,6 +105,19 @@ function findLayout(sheet: TableSheet, { columns = {} }: ProjectTableOptions): L
   return undefined
 }
 
+function namesTotal(name: string): boolean {
+  return [name, ...name.split(/\s+/)].some(isTotal)
+}
+
+/** Whether a cost is the sum of these projects, with either meaning of amounts such as `12.500`. */
+function isSumOf(cost: string, projects: readonly ListedProject[]): boolean {
+  const sums = [0, -1].map((reading) => sumOf(projects, (one) => Number(listAmounts(one.cost).at(reading))))
+  return (
+    projects.length > 0 &&
+    listAmounts(cost).some((own) => sums.some((all) => Math.abs(Number(own) - all) < 0.005))
+  )
+}
+
 function parseTable({ sheet, heading, found }: Layout, { columns }: ProjectTableOptions): ProjectTable {
   for (const role of ROLES) {
     const [first, second] = found(role).map((column) => heading.cells[column]!)
@@ -117,17 +134,19 @@ function parseTable({ sheet, heading, found }: Layout, { columns }: ProjectTable
   if (formula) rejectTable(say.lists.noResults({ cell: cellName(formula) }))
 
   const idAt = heading.cells.findIndex((cell) => kindOf(cell) === 'id')
-  const isNote = ({ cells }: TableRow): boolean =>
-    `${cells}` === `${heading.cells}` || isTotal(cells[nameAt] || cells.find(Boolean) || '')
-  const rows = sheet.rows.filter((row) => row.number > heading.number && !isNote(row))
-  const projects = rows.map((row): ListedProject => {
+  const rows = sheet.rows.filter(
+    ({ number, cells }) => number > heading.number && `${cells}` !== `${heading.cells}`,
+  )
+  const projects: ListedProject[] = []
+  const totals: ListedProject[] = []
+  /** The projects at which a total can begin: the first one, and each one after a total. */
+  const starts = new Set([0])
+  for (const row of rows) {
     const { number: line, cells, stored } = row
     const cell = (role: Role): string => cells[found(role)[0] ?? -1] ?? ''
     if (row.isHidden) rejectTable(say.projects.hidden({ line }))
     if (countExtraCells(row, heading) > 0) rejectTable(say.projects.extraCells({ line }))
-    if (cell('name') === '' || listAmounts(stored?.[costAt] ?? cell('cost')).length === 0)
-      rejectTable(say.projects.incomplete({ line }))
-    return {
+    const listed = {
       id: cells[idAt] || `${line}`,
       name: cell('name'),
       cost: stored?.[costAt] ?? cell('cost'),
@@ -135,12 +154,23 @@ function parseTable({ sheet, heading, found }: Layout, { columns }: ProjectTable
       statement: cell('statement'),
       picture: cell('picture'),
     }
-  })
+    const { name, cost } = listed
+    if (
+      (name === '' || namesTotal(name)) &&
+      starts.values().some((start) => isSumOf(cost, projects.slice(start)))
+    ) {
+      totals.push({ ...listed, name: name || cost })
+      starts.add(projects.length)
+    } else if (name === '' || listAmounts(cost).length === 0) rejectTable(say.projects.incomplete({ line }))
+    else projects.push(listed)
+  }
   if (projects.length === 0) rejectTable(say.projects.noHeading)
 
   const used = [idAt, ...ROLES.flatMap(found)]
   return {
     projects: tidyProjects(projects),
+    totals,
+    falseTotals: projects.filter(({ name }) => namesTotal(name)),
     unused: heading.cells.filter((cell, i) => cell && !used.includes(i)),
   }
 }

@@ -20,6 +20,19 @@ function explain(project: number, more: More, withdrawn: readonly number[] = [])
 }
 
 describe('why a project is not funded', () => {
+  it('finds that one vote is enough, although three would make an open tie', () => {
+    const categories = [{ name: 'All', projects: [0, 1, 2], amount: 13 }]
+    const { rule } = aBudget({
+      amount: 20,
+      costs: [5, 13, 8],
+      categories,
+      exclusive: [[1, 2]],
+      poolLeftover: true,
+    })
+    const { projects } = decideBudget(rule, { votes: [0n, 3n, 3n], lot: [1, 2] })
+    assert.equal(projects.find(({ project }) => project === 0)!.lacksVotes, 1n)
+  })
+
   const parks = [{ name: 'Parks', projects: [0, 2], amount: 700 }]
   const cases: readonly (readonly [number, More, Partial<ProjectOutcome>])[] = [
     [1, {}, { reason: 'too-costly', left: 400, lacksMoney: 0.01, lacksVotes: 11n }],

@@ -150,13 +150,24 @@ function explainProject(
   budget: NamedBudget,
   locale: VerdictLocale,
 ): readonly string[] {
-  const { reason, left, category, rival, minimum = 1n, lacksMoney, lacksVotes } = outcome
+  const { project, reason, left, category, rival, minimum = 1n, lacksMoney, lacksVotes } = outcome
   const { rule } = budget
   const t = locale.verdict.projects
   const money = (amount: number): string => amountText(amount, rule, locale)
   const isPoints = rule.ballot?.kind === 'points'
   const other = rival === undefined ? '' : nameProjects([rival], budget, locale)
   const isOfMoney = ['too-costly', 'category-spent', 'supporters-spent'].includes(reason)
+  const own = category === undefined ? undefined : rule.categories![category]!
+  // The second round for leftovers has no category, and can fund a project of any cost.
+  const tooSmall = rule.categories?.find(
+    ({ projects, amount = Infinity }) => own && projects.includes(project) && rule.costs[project]! > amount,
+  )
+  const explainLack = (): string => {
+    if (tooSmall) return t.overCategory({ name: locale.name(tooSmall.name) })
+    if (lacksMoney === undefined) return t.tooLittle
+    const amount = money(lacksMoney)
+    return own ? t.categoryLacks({ name: locale.name(own.name), amount }) : t.lacksMoney({ amount })
+  }
 
   return compact([
     reason === 'part-funded' && t.rest({ amount: money(left!) }),
@@ -164,7 +175,7 @@ function explainProject(
     reason === 'stopped' && t.stopped({ name: other }),
     reason === 'too-few-votes' &&
       (outcome.votes === 0n ? t.noVotes : t.minimum({ minimum: weightText(minimum, locale) })),
-    isOfMoney && (lacksMoney === undefined ? t.tooLittle : t.lacksMoney({ amount: money(lacksMoney) })),
+    isOfMoney && explainLack(),
     outcome.hasLostTie && t.lostTie,
     lacksVotes !== undefined &&
       t.lacksVotes({
@@ -172,9 +183,7 @@ function explainProject(
         count: Number(lacksVotes) / (locale.weightScale ?? 1),
         votes: weightText(lacksVotes, locale),
       }),
-    category !== undefined &&
-      reason !== 'stopped' &&
-      t.ofCategory({ name: locale.name(rule.categories![category]!.name) }),
+    own && reason === 'funded' && t.ofCategory({ name: locale.name(own.name) }),
     outcome.isLeftover && reason === 'funded' && t.leftover,
   ])
 }

@@ -64,6 +64,13 @@ describe('the verdict on a budget', () => {
     }
   })
 
+  it("says whether a category's money ran out, or could never have been enough", () => {
+    const categories = [{ name: 'Green', projects: [0, 1, 2], amount: 500 }]
+    const budget = aBudget({ categories }, { kind: 'ranks', min: 1, max: 3, values: [3, 2, 1] })
+    const text = resultText(decide(aBudgetResult(budget, [[1, 2, 3, 0, 0]]))).replace(/\s+/g, ' ')
+    assert.match(text, /more than the whole budget for “Green”.*Paid from .*“Green” lacked 200.01 EUR/)
+  })
+
   it('tells programs what a project lacked, and which winners took the money of its supporters', () => {
     const { projects, money } = decisionJson(decide(shares)).questions[0]!
     const paid = [{ number: 0, name: 'Project 1', amount: 400 }]

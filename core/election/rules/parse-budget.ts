@@ -102,10 +102,10 @@ function checkCombination(rule: BudgetRule, where: string): void {
   if (conflict !== undefined) throwJsonError(`${where}, ${conflict.field}`, conflict.fault)
 }
 
-/** Finds a field of the funding rule that the count cannot apply together with the others. */
+/** Finds a field of the funding rule that the count cannot apply together with the others. `cause` is a key for texts. */
 export function findFundingConflict(
   rule: BudgetRule,
-): { readonly field: keyof BudgetRule; readonly fault: string } | undefined {
+): { readonly field: keyof BudgetRule; readonly cause: string; readonly fault: string } | undefined {
   const capped = (rule.categories ?? []).flatMap((one) => (one.amount === undefined ? [] : one.projects))
   const hasAmounts = capped.length > 0
   const isStopping = rule.tooCostly === 'stop'
@@ -113,23 +113,34 @@ export function findFundingConflict(
     (field) => rule[field] !== undefined,
   )
 
-  const conflicts: readonly (readonly [keyof BudgetRule, boolean, string])[] = [
-    ['equalShares', byVotes !== undefined, `cannot be combined with ${byVotes}`],
-    ['equalShares', hasAmounts, 'cannot be combined with amounts for categories'],
-    ['equalShares', isStopping, 'needs tooCostly: skip'],
-    ['partFunding', !isStopping, 'needs tooCostly: stop'],
-    ['partFunding', hasAmounts, 'cannot be combined with amounts for categories'],
-    ['minimumAfterSkip', isStopping, 'needs tooCostly: skip'],
-    ['poolLeftover', !hasAmounts, 'needs a category with an amount'],
-    ['poolLeftover', rule.minimumAfterSkip !== undefined, 'cannot be combined with minimumAfterSkip'],
+  const conflicts: readonly (readonly [
+    field: keyof BudgetRule,
+    applies: boolean,
+    cause: string,
+    fault: string,
+  ])[] = [
+    ['equalShares', byVotes !== undefined, `${byVotes}`, `cannot be combined with ${byVotes}`],
+    ['equalShares', hasAmounts, 'amounts', 'cannot be combined with amounts for categories'],
+    ['equalShares', isStopping, 'stop', 'needs tooCostly: skip'],
+    ['partFunding', !isStopping, 'skip', 'needs tooCostly: stop'],
+    ['partFunding', hasAmounts, 'amounts', 'cannot be combined with amounts for categories'],
+    ['minimumAfterSkip', isStopping, 'stop', 'needs tooCostly: skip'],
+    ['poolLeftover', !hasAmounts, 'noAmounts', 'needs a category with an amount'],
+    [
+      'poolLeftover',
+      rule.minimumAfterSkip !== undefined,
+      'minimumAfterSkip',
+      'cannot be combined with minimumAfterSkip',
+    ],
     [
       'categories',
       isStopping && new Set(capped).size < capped.length,
+      'shared',
       'with an amount must not share a project under tooCostly: stop',
     ],
   ]
   const found = conflicts.find(([field, applies]) => applies && rule[field] !== undefined)
-  return found && { field: found[0], fault: found[2] }
+  return found && { field: found[0], cause: found[2], fault: found[3] }
 }
 
 function requireBallot(json: unknown, where: string, question: AnyQuestion): BudgetBallot {

@@ -30,7 +30,7 @@ export function findBudgetFault(
     : undefined
 }
 
-/** Warns of projects that cost more than a ballot may spend on them. */
+/** Warns of projects that cost more than a ballot may spend on them, or than their category has. */
 export function budgetWarnings(draft: AccompaniedDraft): Problem[] {
   return draft.questions.flatMap((asked, i): Problem[] => {
     const rule = rulesIn(draft)?.questions[i]
@@ -40,12 +40,26 @@ export function budgetWarnings(draft: AccompaniedDraft): Problem[] {
       rule,
       ...(rule.categories ?? []).filter((c) => c.projects.includes(project)),
     ]
-    const names = shownAnswers(asked, rule)
-      .flat()
-      .filter((_, k) => limitsOf(k).some(({ spending }) => rule.costs[k]! > (spending?.max ?? Infinity)))
-    if (names.length === 0) return []
+    const warn = (
+      code: 'out-of-reach' | 'over-category',
+      isTooCostly: (cost: number, project: number) => boolean,
+      name = '',
+    ): Problem[] => {
+      const names = shownAnswers(asked, rule)
+        .flat()
+        .filter((_, k) => isTooCostly(rule.costs[k]!, k))
+      if (names.length === 0) return []
+      return [{ code, message: (t) => t.draft[code]({ name, names: someOf(t, names, String) }) }]
+    }
+    // The money that other categories leave can still fund such a project.
+    const capped = rule.poolLeftover ? [] : (rule.categories ?? [])
     return [
-      { code: 'out-of-reach', message: (t) => t.draft['out-of-reach']({ names: someOf(t, names, String) }) },
+      ...warn('out-of-reach', (cost, k) =>
+        limitsOf(k).some(({ spending }) => cost > (spending?.max ?? cost)),
+      ),
+      ...capped.flatMap(({ name, projects, amount = Infinity }) =>
+        warn('over-category', (cost, k) => projects.includes(k) && cost > amount, name),
+      ),
     ]
   })
 }

@@ -9,6 +9,7 @@ import {
   ruleText,
 } from '../../../../apps/office/acts/draft/preview.ts'
 import { candidatesOf } from '../../../../apps/office/acts/requests/subjects.ts'
+import { problemLine } from '../../../../apps/office/base/diagnostics/problem.ts'
 import { contentFields } from '../../../../apps/office/importing/drafts/copy.ts'
 import { compareWithOriginal } from '../../../../apps/office/importing/drafts/differences.ts'
 import { readStructured } from '../../../../apps/office/importing/tables/yaml-or-json.ts'
@@ -199,5 +200,15 @@ describe("the draft of a city's budget", () => {
   it('warns of a project that no ballot can afford', async () => {
     const { warnings = [] } = unwrap(await planFile({ questions: [{ ...BUDGET, spending: 650 }] }))
     assert.ok(warnings.some(({ code }) => code === 'out-of-reach'))
+  })
+
+  it('warns of a project that costs more than its category has, unless leftovers can fund it', async () => {
+    const warn = async (budget: number, poolLeftover = false) => {
+      const questions = [{ ...BUDGET, categories: [{ ...GREEN, budget }], poolLeftover }]
+      const { warnings = [] } = unwrap(await planFile({ questions }))
+      return warnings.filter(({ code }) => code === 'over-category').map(problemLine)
+    }
+    assert.match(`${await warn(399)}`, /“Green”: Park\.$/)
+    assert.deepEqual([await warn(400), await warn(399, true)], [[], []])
   })
 })

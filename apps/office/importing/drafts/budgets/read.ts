@@ -88,7 +88,9 @@ export function parseBudget(fields: Fields, field: DraftField, asked: AskedBudge
   if (conflict)
     field
       .at(conflict.field)
-      .refuse('funding-unfit', conflict.fault.replace(/\ban amount|amounts/, 'a budget'))
+      .refuse('funding-unfit', conflict.fault.replace(/\ban amount|amounts/, 'a budget'), {
+        cause: conflict.cause,
+      })
   if (rule.ballot?.kind === 'points') refuseLimits(rule, field)
   else if (field.isValid && !mayKeepLimits(rule, min, max))
     field.at(rule.spending ? 'spending' : 'categories').note('limits-unmet')

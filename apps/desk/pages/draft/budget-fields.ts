@@ -1,6 +1,6 @@
 /**
  * The form fields of a city's budget: its kind of ballot, the limits of a ballot, the categories and the rules of
- * funding. The style sheet shows those that fit the chosen kind, and the draft keeps only these.
+ * funding. The style sheet shows those that fit the chosen kind, and the draft keeps only these and the limits.
  */
 
 import { isDeepStrictEqual } from 'node:util'
@@ -41,6 +41,11 @@ function kindOf({ ballot, equalShares }: PlainQuestion): Kind {
 /** Returns both ends of a written range. A single value is its most. */
 function endsOf(range: unknown): Readonly<Record<string, unknown>> {
   return typeof range === 'object' ? fieldsIn(range) : { max: range }
+}
+
+/** Wraps the fields of limits. Those that have a value also show with points, so that the clerk can empty them. */
+function onlyForLimits(written: unknown, fields: PageContent): Html {
+  return onlyFor(written === undefined ? LIMITED : KINDS, fields)
 }
 
 function drawNumber({ texts, number, errors }: QuestionFormView, key: Label, value: unknown): Html {
@@ -92,7 +97,7 @@ export function drawBallotKind(view: QuestionFormView): PageContent {
       checkbox(`public-${number}`, t.labels.publicBallots, isYes(question.publicBallots)),
     ]),
     drawError(view, 'spending'),
-    onlyFor(LIMITED, drawNumber(view, 'spendingMax', endsOf(question.spending).max)),
+    onlyForLimits(question.spending, drawNumber(view, 'spendingMax', endsOf(question.spending).max)),
     drawCategories(view),
   ]
 }
@@ -102,11 +107,9 @@ export function drawRareBudgetFields(view: QuestionFormView): PageContent {
   const { texts, question, number } = view
   const isUsualMin = question.min === 0 || question.min === 1
   return [
-    onlyFor(LIMITED, [
-      // Any other minimum has its field beside the maximum.
-      isUsualMin && drawNumber(view, 'leastProjects', question.min),
-      drawNumber(view, 'spendingMin', endsOf(question.spending).min),
-    ]),
+    // Any other minimum has its field beside the maximum.
+    onlyFor(LIMITED, isUsualMin && drawNumber(view, 'leastProjects', question.min)),
+    onlyForLimits(question.spending, drawNumber(view, 'spendingMin', endsOf(question.spending).min)),
     onlyFor(BY_VOTES, [
       PERCENTS.map((key) => drawNumber(view, key, question[key])),
       drawError(view, 'poolLeftover'),
@@ -140,7 +143,7 @@ function drawCategories(view: QuestionFormView): PageContent {
       hidden(`categoryName-${number}-${i + 1}`, textIn(name)),
       hidden(`categoryRows-${number}-${i + 1}`, `${rows}`),
       amount,
-      onlyFor(LIMITED, limits),
+      onlyForLimits(spending ?? choices, limits),
     ]
     const isSet = Object.values(values).some((value) => value !== undefined)
     return foldedFields(t.category.title({ name: textIn(name) }), content, isSet)
@@ -195,7 +198,7 @@ export function takeBudgetFields(
     form.text(name) === '' ? undefined : takeAmount(form, name, number)
   const range = (key: string, at: string | number): object | undefined => {
     const [min, max] = ['Min', 'Max'].map((end) => typed(`${key}${end}-${at}`))
-    return LIMITED.includes(kind) && (min ?? max) !== undefined ? present({ min, max }) : undefined
+    return (min ?? max) !== undefined ? present({ min, max }) : undefined
   }
   const group = (key: string, separator: RegExp) =>
     groupByLabel(

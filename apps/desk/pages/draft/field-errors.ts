@@ -100,7 +100,9 @@ function findBudgetField(problem: Problem, draft: Partial<DraftContent>): string
   if (key === 'min' && budget !== undefined && (min === 0 || min === 1)) return `leastProjects-${number}`
   if (key === 'equalShares') return `ballot-${number}`
   if (key !== 'spending' && key !== 'categories' && key !== 'exclusive') return undefined
-  return inner.length === 0 ? `${key}-${number}` : [camel(key, ...inner), ...numbers].join('-')
+  return inner.length === 0 || problem.code === 'ballot-unfit'
+    ? `${key}-${number}`
+    : [camel(key, ...inner), ...numbers].join('-')
 }
 
 /** Names a problem's field for the list of errors, unless its message does. */

@@ -40,6 +40,7 @@ import { previewFrame } from '../trial/voters-page.ts'
 import { storeUploadedList } from '../voters/mapping/steps.ts'
 import { stepOf, toFieldErrors } from './field-errors.ts'
 import { applyDraftForm, type DraftView, drawDraftForm, formLocationOf } from './form.ts'
+import { joinImportNotes } from './import-notes.ts'
 import { chooseFocus } from './order.ts'
 import { type AmendedForm, addPastedAnswers } from './paste.ts'
 import { readProjectUploads, withProjects } from './project-file.ts'
@@ -180,11 +181,12 @@ async function submit(
     const current = await file.read()
     return showAgain(edit(current), { '': texts.changedElsewhere }, versionOf(current))
   }
+  const notes = joinImportNotes(errors, saved, uploads, texts)
   // A note on a list must not cost its pictures. It appears once they are ready.
-  if (hasErrors(pictures.length > 0 ? refused : errors)) return showAgain(saved, errors)
+  if (hasErrors(pictures.length > 0 ? refused : notes)) return showAgain(saved, notes)
 
   await noteRemoval(election.folder, form)
-  if (pictures.length > 0) await addPictures(request, election.folder, pictures, errors)
+  if (pictures.length > 0) await addPictures(request, election.folder, pictures, notes)
   const focus = chooseFocus(form, saved)
   // The first number in an element's id is that of its question.
   const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)

@@ -89,7 +89,7 @@ async function fetchTicketUuids(reader: ChainReader, id: string, paper?: string)
   const first = isSeriesId(id) ? (await electionWithoutVotes(reader, firstUuidOf(id))).record : undefined
   const series = first && companionOf(first).series
   if (series?.kind === 'meeting')
-    throw new PsephosError('not-enrolling', `${id} is a meeting, which needs voting codes`)
+    throw new PsephosError('unknown-election', `${id} is a meeting, which needs voting codes`)
   if (first?.roll !== undefined)
     throw new PsephosError(
       'not-enrolling',

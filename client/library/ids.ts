@@ -19,7 +19,7 @@ const KINDS = {
   },
   papers: {
     what: 'a series of ballot papers',
-    methods: ['papers', 'election', ...ANY_ID],
+    methods: ['papers', 'election', 'prepareLogIn', ...ANY_ID],
     member: 'a ballot paper, which `papers` and `followDecision` list',
   },
   meeting: {

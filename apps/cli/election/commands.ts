@@ -312,11 +312,25 @@ threshold: "at least 5%". With "lists", add candidates: "personal-votes" or "lis
 unfilled: "pass-on"
   budget: 90000, currency: "EUR", costs: {Park: 40000, Pool: 75000}, tooCostly: "skip"
                            projects are funded by their votes; "stop" ends at the first that does not fit. \
-Optionally minimumVotes, spending: {max: 90000} to limit one ballot, or projects: FILE to import a table or a \
-.pb file. The reference of drafts also has categories, points, ranks and Equal Shares
+Optionally minimumVotes
   mistakes: "count-until"  for instant-runoff and STV; also "invalid", "skip-empty" and "skip-all"
 Seats, lists and budgets leave ties open, unless they have a tieOrder, ties: "answer-order", or for a budget
 ties: "cheaper-first".
+
+A budget can also have:
+  projects: "list.xlsx"    imports answers and costs from a table or a .pb file; also {file, sheet, encoding, \
+thousands, columns: {name, cost, category, statement, picture}}
+  spending: {min: 45000, max: 90000}
+                           what the projects on one ballot may cost
+  categories: [{name: "Green", projects: ["Park"], budget: 50000}]
+                           optionally with spending, and with choices: {max: 2} for one ballot
+  ballot: "points"         min and max then count points; optionally maxPerProject
+  ballot: "ranks", placeValues: [3, 2, 1], publicBallots: true
+  equalShares: {completion: "add1"}, publicBallots: true
+                           optionally with comparison: true. Public ballots are published without names
+  exclusive: [["Park", "Pool"]]
+                           at most one is funded. Further rules: minimumPercent, minimumAfterSkip, poolLeftover \
+and partFunding
 
 Further forms of rules:
   cannotWin: ["Abstain"]   answers that get no seat and no money; their votes are abstentions

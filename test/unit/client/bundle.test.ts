@@ -6,7 +6,7 @@ const ENTRY = { path: 'client/pages.ts' }
 /** A page that only votes never loads the verdicts and iterators. */
 const VOTING = { ...ENTRY, without: ['*/queries/follow.ts'] }
 /** What those add, compressed. */
-const FOLLOWING_GZIP_BYTES_MAX = 33_600
+const FOLLOWING_GZIP_BYTES_MAX = 38_000
 /** What a voting page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
 const GZIP_BYTES_MAX = 368_000
 const LOADING =

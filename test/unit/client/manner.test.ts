@@ -113,7 +113,7 @@ const METHODS: Record<
   prepare: [ONE, (voter, election, more) => voter.prepare({ ...ORDER, election, ...more })],
   cast: [ONE, (voter, election, more) => voter.cast({ ...ORDER, election, ...more })],
   prepareExchange: [ONE, (voter, election, more) => voter.prepareExchange({ election, credential, ...more })],
-  prepareLogIn: [ONE, (voter, election, more) => voter.prepareLogIn({ election, ...more })],
+  prepareLogIn: [[...ONE, 'papers'], (voter, election, more) => voter.prepareLogIn({ election, ...more })],
   returnCodes: [ONE, (voter, election, more) => voter.returnCodes({ election, opening: '', ...more })],
   resume: [[], (voter, election, more) => voter.resume({ election, tracker, ...more })],
   elections: [[], (voter, _, more) => voter.elections(more)],

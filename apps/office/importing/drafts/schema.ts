@@ -131,13 +131,12 @@ export const CATEGORY = z.strictObject({
   choices: optional(RANGE, 'How many of them one ballot may have.'),
 })
 
-const HEADING = z.string().optional()
 export const PROJECT_COLUMNS = z.strictObject({
-  name: HEADING,
-  cost: HEADING,
-  category: HEADING,
-  statement: HEADING,
-  picture: HEADING,
+  name: optional(TEXT, 'The heading of the names.'),
+  cost: optional(TEXT, 'The heading of the costs.'),
+  category: optional(TEXT, 'The heading of the categories.'),
+  statement: optional(TEXT, 'The heading of the descriptions.'),
+  picture: optional(TEXT, "The heading of the pictures' files."),
 })
 
 export const PROJECT_FILE = z.strictObject({
@@ -146,8 +145,8 @@ export const PROJECT_FILE = z.strictObject({
   encoding: optional(z.string(), 'The encoding of a text file, such as `windows-1250`.'),
   thousands: optional(typed(FLAG), 'The sign in a cost such as `12.500` separates thousands.'),
   columns: optional(
-    PROJECT_COLUMNS,
-    'Unusual headings of `name`, `cost`, `category`, `statement` and `picture`: `{ cost: Sum }`.',
+    named('ProjectColumns', PROJECT_COLUMNS),
+    'The headings of the columns, if they are unusual.',
   ),
 })
 

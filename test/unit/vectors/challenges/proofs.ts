@@ -2,6 +2,7 @@
  * The challenges of proofs. If prover and verifier share a function for the hashed text, its text is the
  * output.
  */
+
 import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../../core/base/index.ts'
 import {
   deriveShortWeights,
@@ -14,6 +15,7 @@ import {
 import { deriveSubsetLabels } from '../../../../core/crypto/kernel/kernel-bulk.ts'
 import { drawWeights } from '../../../../core/crypto/weights.ts'
 import { signAnyBallot } from '../../../../core/election/ballots/create-ballot.ts'
+import { computeChallenge } from '../../../../core/election/budgets/limit-statement.ts'
 import { createComplaint } from '../../../../core/election/dkg/complaint.ts'
 import { createMemberKey } from '../../../../core/election/dkg/member-key.ts'
 import {
@@ -148,6 +150,11 @@ export const PROOFS: Readonly<Record<string, ChallengeRow>> = {
     }
     const ballot = { ...about, answers: [], signature }
     return signReplacement(ballot, the.bytes('replaced ballot'), 1n, sameRandom()).signature.subarray(0, 32)
+  },
+  'a limit proof': (the) => {
+    const limit = { question: 0, weights: [1n], min: 0n, max: BigInt(the.number('limits')), digits: [] }
+    const ballot = { id: the.bytes('ballot'), credential: the.encoded('credential') }
+    return computeChallenge(the.text('fingerprint'), [limit], ballot, the.encoded('its points'))
   },
   "a trustee's key": (the) => createTrusteeKey(the.scalar('key'), sameRandom()).proof.challenge,
   'a certificate': (the) => {

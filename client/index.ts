@@ -84,15 +84,14 @@ export { chosenIn } from './queries/chosen-answers.ts'
 export { hasUnknownMethod, methodOf, type QuestionMethod } from './queries/counting-method.ts'
 export { type CertifiedExchange, noVoteText } from './queries/exchanges.ts'
 export * from './queries/group.ts'
+export type * from './queries/group-result.ts'
 export { groupSource } from './queries/group-source.ts'
 export * from './queries/listed-groups.ts'
 export * from './queries/motions.ts'
 export { certifiedGenesis, readGenesis } from './queries/offices.ts'
 export * from './queries/record-figures.ts'
 export {
-  type CountedMember,
   countGroup,
-  type GroupResult,
   gapOf,
   pollDifferences,
   requireResult,

@@ -31,11 +31,10 @@ import {
   fetchApiElection,
   listedElections,
   loadProjectFields,
-  paperOf,
   recordBehind,
   toApiElection,
-  votesOf,
 } from './queries/api-election.ts'
+import { paperOf, votesOf } from './queries/api-votes.ts'
 import { electionWithoutVotes, readElection, retryWhileAway, withVotes } from './queries/certified-reads.ts'
 import type { CertifiedElectionList } from './queries/elections.ts'
 import { lookUpElection } from './queries/look-up-election.ts'

@@ -1,6 +1,6 @@
 /** Converts certified elections to the plain form that the public API of `psephos/client` returns. */
 import { present } from '../../core/base/index.ts'
-import { type Counts, isLists } from '../../core/election/index.ts'
+import { isLists } from '../../core/election/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
 import {
@@ -17,16 +17,16 @@ import {
   madeChanges,
   membershipOf,
   openingOf,
-  type PaperTotals,
   pollIdIn,
   resultOf,
   seriesIdIn,
   statusOf,
 } from '../../core/ledger/index.ts'
-import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, WithdrawnAnswer } from '../api.ts'
+import type { ChangedPlans, Election, ListedElection, Votes, WithdrawnAnswer } from '../api.ts'
 import type { CertifiedElection } from '../types.ts'
 import type { ProjectFields } from './api-projects.ts'
 import { toApiQuestion } from './api-question.ts'
+import { paperOf, votesOf } from './api-votes.ts'
 import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'
 import { splitTelephone } from './telephone.ts'
 
@@ -37,17 +37,9 @@ export function recordBehind(election: Election): ElectionRecord | undefined {
   return records.get(election)
 }
 
-export function votesOf(counts: Counts): Votes {
-  return counts.map((row) => row.map(Number))
-}
-
 /** Returns the decrypted rankings or grades of each ballot, for each question. */
 function numbersIn(record: ElectionRecord): readonly Votes[] {
   return (resultOf(record) ?? []).map((row) => row.filter((entry) => typeof entry !== 'bigint'))
-}
-
-export function paperOf({ ballots, counts }: PaperTotals): PaperCount {
-  return { ballots, votes: votesOf(counts) }
 }
 
 export function toApiElection({ record, height, time }: CertifiedElection): Election {

@@ -3,7 +3,7 @@ import { present } from '../../core/base/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import type { Election } from '../api.ts'
 import { countProjects, shownCounts } from '../result/projects.ts'
-import { paperOf, votesOf } from './api-election.ts'
+import { paperOf, votesOf } from './api-votes.ts'
 import { addFigures, recordFigures } from './record-figures.ts'
 
 export type ProjectFields = Pick<Election, 'result' | 'paper' | 'numbers'>

@@ -4,8 +4,8 @@ import { canElectionBeCopied, hasEndedWithoutResult, statusOf } from '../../core
 import { decide } from '../verdict/decide.ts'
 import { type DecisionField, decisionField } from '../verdict/json.ts'
 import { contestsIn, currentRecords } from './group.ts'
+import type { GroupResult } from './group-result.ts'
 import { pollFigures, recordFigures } from './record-figures.ts'
-import type { GroupResult } from './results.ts'
 
 /** Returns the field `decision` of an election, of a poll's sum, or of all papers or motions of a series. */
 export function groupDecision(group: GroupResult): DecisionField {

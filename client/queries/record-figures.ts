@@ -49,7 +49,7 @@ import {
 } from '../result/figures.ts'
 import { formerPaperGap } from '../result/former-rule.ts'
 import { offRollOf, turnoutOf } from '../result/model.ts'
-import type { GroupResult } from './results.ts'
+import type { GroupResult } from './group-result.ts'
 import type { RecordWithRevoked } from './revoked-codes.ts'
 import { haveSameQuestions } from './same-questions.ts'
 import { readDescription } from './translations.ts'

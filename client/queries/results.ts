@@ -11,21 +11,15 @@ import {
   isCancelledAfterCount,
   isPollId,
   lacksRequiredPaperTotals,
-  type PaperTotals,
 } from '../../core/ledger/index.ts'
 import type { Votes } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import type { gapInSum } from '../result/figures.ts'
-import { loadProjectFields, votesOf } from './api-election.ts'
+import { loadProjectFields } from './api-election.ts'
+import { votesOf } from './api-votes.ts'
 import type { ChainReader } from './certified-reads.ts'
-import {
-  allRecords,
-  contestsIn,
-  currentRecords,
-  type ElectionGroup,
-  type GroupMember,
-  readGroup,
-} from './group.ts'
+import { allRecords, contestsIn, currentRecords, type ElectionGroup, readGroup } from './group.ts'
+import type { CountedMember, GroupResult } from './group-result.ts'
 import { groupSource } from './group-source.ts'
 import { loadKernelFor, notTallied, resultOf } from './result.ts'
 import { withOtherQuestions } from './same-questions.ts'
@@ -52,32 +46,6 @@ export function requireResult(group: GroupResult): GroupResult {
   if (kind === 'election') throw notTallied(members[0]!.read)
   const member = { poll: 'electorate of poll', papers: 'ballot paper of', meeting: 'motion of meeting' }[kind]
   throw new PsephosError('not-tallied', `no ${member} ${id} has a result`)
-}
-
-/** A member with its votes. */
-export interface CountedMember extends GroupMember {
-  /** The electronic result; missing until the election is tallied. */
-  readonly result?: Counts
-  /** The totals of the paper ballots, as soon as enough registrars agree on them. */
-  readonly paper?: PaperTotals
-}
-
-/** A group with the results that it has so far. Only a poll has sums and differing members. */
-export interface GroupResult extends ElectionGroup {
-  readonly members: readonly CountedMember[]
-  /** Whether each member that decides something has its result and its paper totals. */
-  readonly isComplete: boolean
-  /**
-   * The electorates whose description or translations differ from the first electorate's. There, the same
-   * answer could have another meaning.
-   */
-  readonly otherDescriptions?: readonly string[]
-  /** The electorates whose copy has other questions, rules or order of answers. Then the poll has no sum. */
-  readonly otherQuestions?: readonly string[]
-  /** The sum of the electorates' results, without paper ballots. */
-  readonly sum?: Counts
-  /** The sum of the electorates' paper totals. */
-  readonly paper?: PaperTotals
 }
 
 /** Reads what an id names, and recomputes its results. */

@@ -57,7 +57,7 @@ const CHANGING: readonly (readonly [pattern: RegExp, name: string])[] = [
   // The tests of a file share an election, and vote in it one after the other.
   [/"(?:Voted online|On the list of voters): [^"]+"/g, 'TURNOUT'],
   // An act has a time if it is in another minute than the one before.
-  [/listitem: TIME /g, 'listitem: '],
+  [/(?<=listitem: "?)TIME /g, ''],
   [/(?<=link ")[\d,]+(?=":\n.*#keepers)|(?<=#keepers\/)\d+/g, 'HEIGHT'],
   [/\d+ kB/g, 'SIZE'],
   // Each skip of the clock is an outage, and so is a long pause of a busy machine.

@@ -6,11 +6,9 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
-import { toHex } from '../../../core/base/index.ts'
-import { payloadHash } from '../../../core/election/index.ts'
 import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 import { ROLL_BYTES_MAX, readText, VOTERS_BYTES_MAX } from '../../office/base/index.ts'
-import { isRollOf } from '../../office/register/index.ts'
+import { formHash, isRollOf } from '../../office/register/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import {
@@ -161,8 +159,7 @@ export async function loadRollHashes(
   const hashes = new Map<string, string>()
   for (const roll of counted.rolls) {
     const path = rollPath(folder, counted, roll)
-    if (existsSync(path))
-      hashes.set(roll.election, toHex(payloadHash((await readText(path, ROLL_BYTES_MAX)).trimEnd())))
+    if (existsSync(path)) hashes.set(roll.election, formHash(await readText(path, ROLL_BYTES_MAX)))
   }
   return hashes
 }

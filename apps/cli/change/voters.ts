@@ -35,7 +35,7 @@ export const createRunner =
       const reported = await confirmAndSign(session, plan, context)
 
       const group = await fetchVoterGroup(session.client, id)
-      const { changes } = await withRegistersOf(group, options.register, loadVoterRegister)
+      const { changes } = await withRegistersOf(session.client, group, options.register, loadVoterRegister)
       const voterEntries = changes.filter(
         (entry) => entry.person && personKey(entry.person) === personKey(person),
       )
@@ -57,7 +57,7 @@ export function runVoters(
 ): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
     const group = await fetchVoterGroup(client, id)
-    const voters = await withRegistersOf(group, options.register, loadVoterRegister)
+    const voters = await withRegistersOf(client, group, options.register, loadVoterRegister)
     const { changes: entries, lettersLeft: unused } = voters
     for (const { message } of unseenProblems(voters)) warn(context, message)
     printEntries(entries, context)

@@ -98,7 +98,7 @@ async function fetchVoterChanges(
   id: string,
   registers: readonly string[],
 ): Promise<VoterRegister> {
-  return withRegistersOf(await fetchVoterGroup(client, id), registers, loadVoterRegister)
+  return withRegistersOf(client, await fetchVoterGroup(client, id), registers, loadVoterRegister)
 }
 
 export async function openRegistrar(options: OfficeOptions): Promise<Registrar> {

@@ -111,7 +111,7 @@ export async function fetchAudience(
   const records = currentRecords(group)
   const record = records.find(isUpcoming) ?? records.find(takesBallots) ?? records[0]!
   const file = isPaperGroup(group) ? join(directory, REGISTERS_FILE) : await registerIn(directory)
-  const register = await withRegistersOf(group, [file, ...otherRegisters], loadVoterRegister)
+  const register = await withRegistersOf(client, group, [file, ...otherRegisters], loadVoterRegister)
   // A voter with a new code is told of a ballot like any other.
   const changed = indexChanged(addresses ? undefined : register)
 

@@ -18,7 +18,14 @@ import { bringList } from '../../support/desk/registrar.ts'
 import { anEnrolmentServer, exportEvidenceOf } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { untilOpen } from '../../support/enrolment/log-in-town.ts'
-import { privateKeyOf, QUESTIONS as questions } from '../../support/ledger/ledger-builders.ts'
+import {
+  aPreparation,
+  aRoll,
+  extend,
+  privateKeyOf,
+  QUESTIONS as questions,
+  recordOf,
+} from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
@@ -43,6 +50,8 @@ interface Town extends PapersScene {
   rolls(files: readonly string[], list?: string): Promise<{ text: string; zip: string }>
   roll(act: 'publish' | 'sign', zip: string, list?: string): Promise<CommandRun>
   papersOf(credential: string): Promise<readonly string[]>
+  /** Replaces the servers by those of a corrected copy. */
+  serveCopy(uuid: string): Promise<void>
 }
 
 function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void> {
@@ -55,20 +64,23 @@ function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void>
     })
     let now = Date.now() - 7_200_000
     const keys = [1, 2, 3, 3].map((number) => privateKeyOf(`registrar ${number}`))
-    const servers = await Promise.all(
-      keys.map((registrarKey) =>
-        anEnrolmentServer({
-          provider,
-          registrarKey,
-          voters: LIST,
-          network: toHex(chain.networkId),
-          series: companionOf(scene.records()[0]!).series as PaperSeries,
-          others: [1, 2],
-          settings: { election: id },
-          dependencies: { now: () => now },
-        }),
-      ),
-    )
+    let served = id
+    const startServers = () =>
+      Promise.all(
+        keys.map((registrarKey) =>
+          anEnrolmentServer({
+            provider,
+            registrarKey,
+            voters: LIST,
+            network: toHex(chain.networkId),
+            ...(served === id && { series: companionOf(scene.records()[0]!).series as PaperSeries }),
+            others: [1, 2],
+            settings: { election: served },
+            dependencies: { now: () => now },
+          }),
+        ),
+      )
+    let servers = await startServers()
     const newPath = (): string => join(folder, '..', randomUUID())
 
     const send: Town['send'] = async (name, entry, nonce, numbers = [0, 1, 2, 3]) => {
@@ -84,7 +96,7 @@ function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void>
       voter,
       send,
       enrol: async (name, paper, numbers) => {
-        const { entry, nonce, credential } = await voter.prepareLogIn({ election: id, paper })
+        const { entry, nonce, credential } = await voter.prepareLogIn({ election: served, paper })
         for (const status of await send(name, entry, nonce, numbers)) assert.ok(status < 300, `${status}`)
         return credential
       },
@@ -110,6 +122,11 @@ function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void>
       },
       papersOf: async (credential) =>
         (await voter.papers({ series: id, credential })).papers.map(({ election }) => election.name),
+      serveCopy: async (uuid) => {
+        await Promise.all(servers.map((server) => server.stop()))
+        served = uuid
+        servers = await startServers()
+      },
     }
     try {
       await use(town)
@@ -124,6 +141,23 @@ async function accept({ rolls, evidence, roll }: Town, list?: string): Promise<s
   const { zip } = await rolls(await evidence(), list)
   for (const act of ['publish', 'sign'] as const) succeeded(await roll(act, zip, list))
   return zip
+}
+
+/** Gives the desk a list of voters and the servers' files. */
+async function bringFiles({ browser, evidence }: Town, election: string, list = LIST): Promise<void> {
+  await bringList(browser, election, list)
+  for (const file of await evidence())
+    await browser.send('enrolment', { election, does: 'bring', evidence: await readFile(file) })
+}
+
+async function strikeAtDesk({ id: election, restart }: Town, ...names: readonly string[]): Promise<void> {
+  const desk = await restart()
+  for (const name of names) {
+    const found = await desk.send('paper', { election, does: 'find', name })
+    await desk.send('paper', { election, voter: /name="voter" value="(\w+)"/.exec(found.text)![1]! })
+  }
+  const review = await desk.open(`strike?election=${election}`)
+  await desk.send('strike', { ...formFields(review.text), passphrase })
 }
 
 describe('a log-in for several ballot papers', () => {
@@ -342,12 +376,68 @@ describe('a log-in for several ballot papers', () => {
       for (const file of await town.evidence())
         await browser.send('enrolment', { election, does: 'bring', evidence: await readFile(file) })
       openPapers(town)
-      const desk = await town.restart()
-      const found = await desk.send('paper', { election, does: 'find', name: 'Cy' })
-      const voter = /name="voter" value="(\w+)"/.exec(found.text)![1]!
-      await desk.send('paper', { election, voter })
-      const review = await desk.open(`strike?election=${election}`)
-      await desk.send('strike', { ...formFields(review.text), passphrase })
+      await strikeAtDesk(town, 'Cy')
       assert.deepEqual(town.records().map(undecidedStrikes), [1, 0, 1])
+    }))
+
+  it('lets a desk strike off a voter whose weight has decimals', () =>
+    inTown({ weightScale: 10 }, async (town) => {
+      const list = LIST.replace('Ward', 'Ward,weight').replace(/\d$/gm, '$&,2.5')
+      for (const name of ['ada', 'cy']) await town.enrol(name)
+      await accept(town, list)
+      await bringFiles(town, town.id, list)
+      openPapers(town)
+      await strikeAtDesk(town, 'Cy')
+      assert.deepEqual(town.records().map(undecidedStrikes), [1, 0, 1])
+    }))
+
+  it('strikes voters off a corrected paper, also if they have logged in only for that one', () =>
+    inTown({}, async (town) => {
+      const { id, as, save, enrol, chain, folder, records } = town
+      for (const name of ['ada', 'cy']) await enrol(name)
+      const zip = await accept(town)
+      await bringFiles(town, id)
+
+      const [north, file] = [memberUuid(id, 1), join(folder, '../copy.yaml')]
+      for (const number of [1, 2])
+        succeeded(await as(`registrar ${number}`, 'change', 'cancel', north, '--reason', 'Typo', '--yes'))
+      succeeded(await as('', 'election', 'copy', north, '--out', file))
+      const drafted = await as('administrator 1', 'election', 'draft', file, '--json')
+      const copy: string = JSON.parse(succeeded(drafted)).election
+      await town.serveCopy(copy)
+      for (const name of ['ada', 'ben']) await enrol(name)
+      const made = join((await town.rolls(await town.evidence())).zip, '..')
+      const files = [
+        '--register',
+        join(made, 'register.csv'),
+        '--voters',
+        await save('all.csv', LIST),
+        '--yes',
+      ]
+      for (const [i, act] of ['publish', 'sign'].entries())
+        succeeded(
+          await as(
+            `registrar ${i + 1}`,
+            'roll',
+            act,
+            copy,
+            join(made, 'roll.json'),
+            ...files,
+            '--missing',
+            'omit',
+          ),
+        )
+      await bringFiles(town, copy)
+
+      const live = () => [records()[0]!, recordOf(chain, copy), records()[2]!]
+      for (const { draft } of live()) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
+      extend(chain, [], records()[0]!.draft.opensAt)
+      const paper = await save('paper.csv', 'name\nAda\nBen\n')
+      succeeded(await as('registrar 2', 'roll', 'strike', id, paper, '--register', zip, ...files))
+      await strikeAtDesk(town, 'Ada', 'Ben')
+      assert.deepEqual(
+        live().map((record) => record.paper?.struck),
+        [1, 2, undefined],
+      )
     }))
 })

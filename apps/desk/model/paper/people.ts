@@ -10,6 +10,7 @@ import {
   electorateOf,
   electorateWithMissing,
   loadEnrolledVoters,
+  loadLatecomers,
   loadMissingVoters,
   type PaperElectorate,
   readRegister,
@@ -19,7 +20,7 @@ import { loadCounted, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { findAcceptedRegisters } from '../enrolment/registers.ts'
 import { unlessFailed } from '../failures.ts'
-import { loadChangedRegister } from '../spares.ts'
+import { knownRegisters, loadChangedRegister } from '../spares.ts'
 import { loadAcceptedList } from '../voters/list.ts'
 import { findStoredRegister } from '../voters/stored-register.ts'
 import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
@@ -96,10 +97,12 @@ async function loadElectorate(
 
   const paths = [...registers.values()]
   const register = await loadChangedRegister(election)
+  const shared = election.papers && (await knownRegisters(election, paths[0]!))
   const read = async (): Promise<DeskElectorate> => {
     const registered = await mapAsync([...registers], ([uuid, path]) => readRegister(uuid, path))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
+    if (shared) registered.push(await loadLatecomers(shared))
     const list = await unlessFailed(loadAcceptedList(election.folder, election.progress))
     const address = list ? addressIndexes(list) : []
     const { people, absent } = list
@@ -123,7 +126,8 @@ async function loadElectorate(
   }
 
   const changes = register?.changes.map(({ kind, state }) => [kind, state])
-  return cache.read(paths, read, [election.progress.voters, changes, register?.added.map(personKey)])
+  const files = [...paths, ...(shared?.papers.map((paper) => paper.register) ?? [])]
+  return cache.read(files, read, [election.progress.voters, changes, register?.added.map(personKey)])
 }
 
 /**

@@ -43,7 +43,7 @@ export async function planNamedVoterChange(
   const { client, key } = session
   const typed = kind === 'add' ? checkNewVoter(voter, options) : undefined
   const group = await fetchVoterGroup(client, id)
-  const { voters, doubts } = await withRegistersOf(group, options.register, async (registers) => {
+  const { voters, doubts } = await withRegistersOf(client, group, options.register, async (registers) => {
     const papers = [...registers.papers, ...(registers.cancelled ?? [])]
     const doubts = await checkOwnRegisters(session, papers)
     if (typed) await notePerson(registers, typed)
@@ -96,11 +96,12 @@ export async function fetchVoterGroup(client: Client, id: string): Promise<Elect
 
 /** Runs `use` with the registers of a plain election, of a meeting's roster, or of all ballot papers. */
 export async function withRegistersOf<T>(
+  client: Client,
   group: ElectionGroup,
   files: readonly string[],
   use: (registers: PapersRegisters) => Promise<T>,
 ): Promise<T> {
-  if (isPaperGroup(group)) return withGroupRegisters(group, files, use)
+  if (isPaperGroup(group)) return withGroupRegisters(client, group, files, use)
 
   const [register, ...others] = files
   if (register === undefined || others.length > 0)

@@ -64,7 +64,7 @@ async function loadVoters(
   files: readonly string[],
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister> {
-  return withGroupRegisters(requirePapers(group), files, async (registers) => {
+  return withGroupRegisters(session.client, requirePapers(group), files, async (registers) => {
     for (const doubt of await checkOwnRegisters(session, registers.papers)) warn(doubt)
     return loadVoterRegister(registers)
   })

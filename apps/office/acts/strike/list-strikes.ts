@@ -15,7 +15,11 @@ import {
   singleRegister,
   warnOfUnseen,
 } from '../../register/codes/changes/added.ts'
-import { createRegisterReader, requireUnbrokenSeal } from '../../register/codes/register.ts'
+import {
+  createRegisterReader,
+  type RegisterEntry,
+  requireUnbrokenSeal,
+} from '../../register/codes/register.ts'
 import {
   credentialIn,
   loadVoterRegister,
@@ -89,14 +93,20 @@ export async function findListedVoters(
     registers: readonly string[],
     added: readonly AddedVoter[],
     exchanges: readonly string[] = [],
+    latecomers: readonly RegisterEntry[] = [],
   ) => {
     warnOfUnseen(added, reporter)
-    return file.findVoters(registers, { ...options, added, exchanges, readRegister })
+    return file.findVoters(registers, {
+      ...options,
+      added: [...added, ...latecomers],
+      exchanges,
+      readRegister,
+    })
   }
 
   const group = await fetchCodeGroup(client, id)
   if (isPaperGroup(group))
-    return withGroupRegisters(group, options.register ?? [], async (files, registered) => {
+    return withGroupRegisters(client, group, options.register ?? [], async (files, registered) => {
       const register = await loadVoterRegister(files)
       const elections = register.boxes()
       const doubts = await mapAsync(elections, (election) => checkSigned(election.read, [election.register]))
@@ -105,7 +115,7 @@ export async function findListedVoters(
       const papers = corrected.filter(({ record }) => record.paper).map(registered)
       const originals = (await loadVoterRegister({ ...files, papers })).boxes()
 
-      const matched = await findInRegisters([files.all], register.added)
+      const matched = await findInRegisters([files.all], register.added, [], register.latecomers)
       const voters = await markEarlier(session, matched.voters, originals)
       return { ...matched, file, elections, voters, doubts: unique(doubts.flat()) }
     })

@@ -8,9 +8,11 @@ import {
   type ElectionRecord,
   firstCredential,
   isBeforeCount,
+  isCorrectedElectionCopy,
   issueOf,
   isVoterChange,
   madeChanges,
+  provisionsOf,
   revocationOf,
   statusOf,
   type VoterChange,
@@ -76,6 +78,8 @@ export interface VoterRegister<P extends PaperRegister = PaperRegister> {
   /** All who ever were voters, including the added ones. */
   readonly people: readonly RegisterEntry[]
   readonly added: readonly AddedVoter[]
+  /** See {@link loadLatecomers}. */
+  readonly latecomers: readonly RegisterEntry[]
   readonly spares: readonly SpareLine[]
   /** The spares that no election has given out. */
   readonly unusedSpares: readonly SpareLine[]
@@ -119,7 +123,8 @@ export async function loadVoterRegister<P extends PaperRegister>(
       if (issueOf(read.record, credentialOf())) spent.add(number)
 
   const added = await loadAddedVoters(registers)
-  const everybody = withAdded(joint.people, added)
+  const latecomers = await loadLatecomers(registers)
+  const everybody = withAdded(joint.people, [...added, ...latecomers])
   const { find, mapCodes } = indexPeople(everybody)
   const elections: ElectionCodes[] = []
   for (const { read, register } of registers.papers) {
@@ -152,6 +157,7 @@ export async function loadVoterRegister<P extends PaperRegister>(
     registers,
     people: everybody,
     added,
+    latecomers,
     spares: joint.spares,
     unusedSpares,
     lettersLeft: unusedSpares.length,
@@ -182,6 +188,35 @@ export async function loadVoterRegister<P extends PaperRegister>(
 }
 
 type People = readonly RegisterEntry[]
+
+/**
+ * Reads the people who have logged in only for a corrected ballot paper, with their credentials there. A person who
+ * shares a name, number, address or key with an earlier voter may be that voter, and so stays `unmatched`.
+ */
+export async function loadLatecomers({ all, papers }: SharedRegisters): Promise<People> {
+  const copies = papers.filter(
+    ({ read: { record }, register }) =>
+      register !== all && isCorrectedElectionCopy(record) && !provisionsOf(record).spares,
+  )
+  if (copies.length === 0) return []
+
+  const marksOf = (person: RegisterEntry): readonly string[] => [
+    ...personKey(person).split('\n').filter(Boolean),
+    toHex(person.credentialOf()),
+  ]
+  const { people } = await readRegisterFile('', all)
+  const known = new Set(people.flatMap(marksOf))
+  let latecomers: People = []
+  for (const { register } of copies) {
+    const newcomers = (await readRegisterFile('', register)).people.filter(
+      (person) =>
+        !person.history && (person.id || person.email) && !marksOf(person).some((mark) => known.has(mark)),
+    )
+    for (const mark of newcomers.flatMap(marksOf)) known.add(mark)
+    latecomers = withAdded(latecomers, newcomers)
+  }
+  return latecomers
+}
 
 /** Keeps the array if no voter was added, so that its index stays valid. */
 function withAdded(people: People, added: People): People {

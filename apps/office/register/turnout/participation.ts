@@ -66,7 +66,7 @@ export async function readParticipation(
 
   const isPacked = register.endsWith('.zip')
   const packed = isPacked ? register : join(dirname(register), REGISTERS_FILE)
-  return withGroupRegisters(group, [packed, ...ofCopies], async (registers) =>
+  return withGroupRegisters(client, group, [packed, ...ofCopies], async (registers) =>
     participationOnPapers(
       client,
       registers,
@@ -87,7 +87,7 @@ export async function participationOnPapers(
   const boxes: FilledBox[] = []
   for (const box of voters.boxes())
     boxes.push({ ...box, ...(await fetchVotes(client, box.read.record.draft.uuid, reporter)) })
-  const people = listed ? [...listed, ...voters.added] : voters.people
+  const people = listed ? [...listed, ...voters.added, ...voters.latecomers] : voters.people
   return listParticipants(people, boxes, registers.origin ?? registers.all)
 }
 

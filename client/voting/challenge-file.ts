@@ -7,7 +7,8 @@
  * It does reveal the voter's answers and the public credential.
  *
  * The file's keys are, in this order: psephos ("challenge"), version (1), note, network, election (its JSON),
- * companion (only if a budget encodes its projects), commitment (base64), answers, randomness (base64), ballot (its JSON without a signature), and the keys
+ * companion (only if a budget encodes its projects), commitment (base64), answers, randomness (base64),
+ * ballot (its JSON without a signature), and the keys
  * listed in certified-part.ts. The values under those last keys prove the election's hash, and that the
  * credential is on the election's roll.
  *

@@ -11,7 +11,11 @@ export const DRAFT_TYPES = 'apps/office/importing/drafts/file-types.d.ts'
 /** Returns an interface for each definition of the schema. */
 export function draftDeclarations(): string {
   return Object.entries(draftSchema().definitions ?? {})
-    .map(([name, schema]) => `${commentText(schema, '')}export interface ${name} ${typeText(schema, '')}\n`)
+    .map(([name, { additionalProperties, ...schema }]) => {
+      // Only a question that imports its projects has further fields.
+      const base = additionalProperties ? ' extends Partial<ChoiceQuestion>' : ''
+      return `${commentText(schema, '')}export interface ${name}${base} ${typeText(schema, '')}\n`
+    })
     .join('')
 }
 

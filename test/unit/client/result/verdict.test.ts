@@ -230,7 +230,7 @@ describe('the verdict on a budget', () => {
       [
         'funded',
         'It lacked 10 EUR. 2 more votes would have funded it.',
-        'Nobody voted for it. 1 more vote would have funded it.',
+        'No vote was counted for it. 1 more vote would have funded it.',
         undefined,
       ],
     )

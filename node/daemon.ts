@@ -42,8 +42,8 @@ import { createOperatorEndpoints } from './monitoring/api/endpoints.ts'
 import { type HttpServer, startOperatorHttpServer } from './monitoring/api/server.ts'
 import type { Diagnostics } from './monitoring/health/diagnostics.ts'
 import { loadHomeFacts } from './monitoring/health/home-facts.ts'
-import { createPortAndLogFaultReader } from './monitoring/health/incidents.ts'
-import { type MachineReadings, startDiskAndLagMonitor } from './monitoring/health/machine.ts'
+import { createFaultReader } from './monitoring/health/incidents.ts'
+import { type MachineReadings, startMachineMonitor } from './monitoring/health/machine.ts'
 import type { HomeFacts } from './monitoring/health/operator-tasks.ts'
 import { PeerReleases } from './monitoring/health/peer-releases.ts'
 import type { RunningHistory } from './monitoring/metrics/history.ts'
@@ -62,7 +62,7 @@ import {
   createServiceStopHandle,
   type ServiceLifetime,
   stopOnAbort,
-  toNodeErrorWithAdvice,
+  toAdvisedError,
 } from './system/process/lifetime.ts'
 import { tryEnableNativeHasher } from './system/process/native-hasher.ts'
 import { systemRandom } from './system/random.ts'
@@ -70,7 +70,7 @@ import { startThread } from './system/threads/start-thread.ts'
 import { type Clock, systemClock } from './system/time/clock.ts'
 import { fetchNtpState, type MachineTime } from './system/time/machine-time.ts'
 import { refuseApiWhileBehind } from './web/api/catching-up.ts'
-import { chooseOtherNodeWebAddresses } from './web/hosts.ts'
+import { chooseOtherHosts } from './web/hosts.ts'
 import { parseListenAddress, type RunningWeb, startWebServer } from './web/index.ts'
 import { STOP_GRACE_MS } from './web/limits.ts'
 import { computeConnectionLimitShares, readFileLimit } from './web/open-file-limit.ts'
@@ -210,7 +210,7 @@ export async function startDaemon(options: {
     }
 
     if (settings.pages !== undefined) {
-      const pages = { ...settings.pages, hosts: chooseOtherNodeWebAddresses(settings.pages, genesis) }
+      const pages = { ...settings.pages, hosts: chooseOtherHosts(settings.pages, genesis) }
       const file = await readFile(genesisPath(directory))
 
       web = await startWebServer({
@@ -227,7 +227,7 @@ export async function startDaemon(options: {
     }
   } catch (error) {
     await close(true)
-    throw toNodeErrorWithAdvice(error, directory)
+    throw toAdvisedError(error, directory)
   }
 
   const running = node
@@ -250,7 +250,7 @@ export async function startDaemon(options: {
       if (web === undefined) return
       assert(settings.pages !== undefined, 'only a node with the setting pages serves them')
       web.setValidators({
-        hosts: chooseOtherNodeWebAddresses(settings.pages, genesis),
+        hosts: chooseOtherHosts(settings.pages, genesis),
         checkpoint: checkpoints.encodeCheckpointFile(),
       })
     }
@@ -318,7 +318,7 @@ function createDaemonFaultReader(
 ): () => MachineReadings {
   const { logger, opener, web } = parts
   const droppedLogLines = (): number => logger.droppedLines?.() ?? 0
-  const faults = createPortAndLogFaultReader({
+  const faults = createFaultReader({
     ...parts,
     isShortOfFiles,
     droppedLogLines,
@@ -395,7 +395,7 @@ async function openNodeAdapters(
       tuning: { socketShare },
       validators,
       log: (message, fields, level) => {
-        const loggedFields = stripClientIdsFromLogFields(fields, addresses())
+        const loggedFields = stripClientIds(fields, addresses())
         const { peer } = loggedFields
         if (typeof peer !== 'string') logger.debug(message, loggedFields)
         else logger[level](message, present({ validator: validatorNameOf(peer), ...loggedFields }))
@@ -407,7 +407,7 @@ async function openNodeAdapters(
     const { verifierThreads: threads } = applyDefaultSettings(home.settings)
     const meter = metrics?.meter ?? NO_METER
     const verifier = createVerifierPool({ threads, logger, onFailure, meter, isBusy })
-    const machine = await startDiskAndLagMonitor(home.directory, clock, isResting)
+    const machine = await startMachineMonitor(home.directory, clock, isResting)
     const decryptions = openDecryptionRecords(home.directory, files)
 
     const diskCaches = isPractice
@@ -474,7 +474,7 @@ function listPersistentPeerAddresses(
  * Removes clients' peer ids from the fields of a network log line, but keeps the peer ids of nodes. The log
  * must never link a client's connection to the arrival of a ballot (T38).
  */
-export function stripClientIdsFromLogFields(
+export function stripClientIds(
   fields: Readonly<Record<string, unknown>>,
   nodes: readonly string[],
 ): Readonly<Record<string, unknown>> {

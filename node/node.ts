@@ -23,9 +23,9 @@ import { BallotRecheck } from './chain/ballot-recheck.ts'
 import { Chain, type CheckpointPin, type CommittedBlock, type CommonDependencies } from './chain/chain.ts'
 import { CountReviewer } from './chain/count-reviewer.ts'
 import { catchDamagedBlock } from './chain/damaged-block.ts'
-import { watchAndLogChainChanges } from './chain/election-log.ts'
+import { logChainChanges } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
-import { openAndMigrateChainStore } from './chain/migration.ts'
+import { openMigratedStore } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
 import { StoredBlocks } from './chain/stored-blocks.ts'
@@ -40,11 +40,7 @@ import { createGossipPublisher } from './gossip/publish.ts'
 import { type HomeKeys, type KeySet, listKeySets } from './home/keys/keys.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
-import {
-  buildDiagnostics,
-  type Diagnostics,
-  stripDiskSpaceForPeers,
-} from './monitoring/health/diagnostics.ts'
+import { buildDiagnostics, type Diagnostics, stripDiskSpace } from './monitoring/health/diagnostics.ts'
 import { createHeightTimingTracker } from './monitoring/health/heights.ts'
 import type { MachineMonitor } from './monitoring/health/machine.ts'
 import type { PeerReleases } from './monitoring/health/peer-releases.ts'
@@ -69,7 +65,7 @@ import { type Clock, sleep } from './system/time/clock.ts'
 import type { MachineTime } from './system/time/machine-time.ts'
 import { createLocalTrusteeBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
-import { runMixJobOnThread } from './trustee/mixer.ts'
+import { runMixThread } from './trustee/mixer.ts'
 import { type Sealer, ThreadSealer } from './trustee/sealer.ts'
 import { Trustee } from './trustee/trustee.ts'
 import { Trustees } from './trustee/trustees.ts'
@@ -199,15 +195,15 @@ async function assembleAndStartNode(
 ): Promise<RunningNode> {
   const parts = await createNodeComponents(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
-  const vitals = (): Vitals => measureVitals({ ...parts, ...getAmendedGenesisAndOwnIndex(parts) })
+  const vitals = (): Vitals => measureVitals({ ...parts, ...describeMembership(parts) })
   const diagnostics = (): Diagnostics =>
     buildDiagnostics({
       ...parts,
-      ...getAmendedGenesisAndOwnIndex(parts),
+      ...describeMembership(parts),
       isTrustee: parts.trustees.list().length > 0,
     })
 
-  registerRpcHandlers({ ...parts, diagnostics: () => stripDiskSpaceForPeers(diagnostics()) })
+  registerRpcHandlers({ ...parts, diagnostics: () => stripDiskSpace(diagnostics()) })
   await startNodeComponents(parts)
   const stopWatching = startLoggingReadiness({ clock, logger }, vitals)
 
@@ -289,7 +285,7 @@ async function createNodeComponents(
     publish,
     ownTransactions,
     meter,
-    tryRecoverFrom: (slot) => safety.tryRecoverFromUnknownVote(slot),
+    tryRecoverFrom: (slot) => safety.tryRecoverFromVote(slot),
   })
 
   const { guards, findRunning } = ports
@@ -383,7 +379,7 @@ async function createNodeComponents(
 async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger) {
   const { networkId, pin } = options
   const { clock, verifier, startCache } = ports
-  const store = await openAndMigrateChainStore(ports.database, networkId, { clock, logger })
+  const store = await openMigratedStore(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) })
   const awaitMend = (height: number): Promise<boolean> => blocks.waitForBlockRefetch(height)
 
@@ -458,7 +454,7 @@ async function startNodeComponents(parts: Parts): Promise<void> {
   const { chain, consensus, ownTransactions, sync, rest, safety, trustees, recheck, transport } = parts
 
   chain.onCommit((committed) => notifyComponentsOfCommit(parts, committed))
-  watchAndLogChainChanges(chain, parts.logger)
+  logChainChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
   ownTransactions.start()
 
@@ -470,7 +466,7 @@ async function startNodeComponents(parts: Parts): Promise<void> {
   parts.logger.info('started', {
     release: parts.releaseName,
     arithmetic: arithmetic().kind,
-    role: getAmendedGenesisAndOwnIndex(parts).self === undefined ? 'observer' : 'validator',
+    role: describeMembership(parts).self === undefined ? 'observer' : 'validator',
     height: chain.height(),
     networkId: toHex(parts.networkId),
     addresses: transport.addresses(),
@@ -526,7 +522,7 @@ async function stopNodeComponents(parts: Parts, hasFailed: boolean, showsFork: b
   parts.logger.info('stopped', { height: parts.chain.height() })
 }
 
-function getAmendedGenesisAndOwnIndex({ validatorSets, chain }: Parts): {
+function describeMembership({ validatorSets, chain }: Parts): {
   readonly genesis: Genesis
   readonly self: number | undefined
 } {
@@ -558,7 +554,7 @@ function listQueueFillLevels({
 /** Creates the parts that count elections. */
 function createReviewerAndTrustees(
   { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
-  { random, mixer = runMixJobOnThread, scratch = withMemoryScratch }: NodePorts,
+  { random, mixer = runMixThread, scratch = withMemoryScratch }: NodePorts,
   dependencies: CommonDependencies & {
     readonly validatorSets: ValidatorSets
     readonly mempool: Mempool

@@ -12,7 +12,7 @@ import { open } from 'node:fs/promises'
 import { userInfo } from 'node:os'
 import { isatty } from 'node:tty'
 import { durationText, shell } from '../../core/base/index.ts'
-import { type HomeOwner, normalisePassphrase, runAsRootIfPathNamed } from '../../node/home/index.ts'
+import { accessNamedPath, type HomeOwner, normalisePassphrase } from '../../node/home/index.ts'
 import { OfficeError, unreadable } from '../office/base/index.ts'
 import { PASSPHRASE_BYTES_MAX, PASSPHRASE_COMMAND_MS } from './limits.ts'
 
@@ -32,7 +32,7 @@ export function findCommandFile(path: string): string | undefined {
 export async function loadCommand(
   path: string,
 ): Promise<{ readonly command: string; readonly owner: HomeOwner }> {
-  await using file = await runAsRootIfPathNamed(path, () =>
+  await using file = await accessNamedPath(path, () =>
     open(path, constants.O_RDONLY | constants.O_NOFOLLOW),
   ).catch((error: unknown) => Promise.reject(unreadable(path, error)))
   const { uid, gid, mode } = await file.stat()

@@ -9,7 +9,7 @@
  * - A copy of a virtual machine may include its virtual TPM.
  */
 import { spawnSync } from 'node:child_process'
-import { runAsRootIfPathNamed } from '../../node/home/index.ts'
+import { accessNamedPath } from '../../node/home/index.ts'
 import { OfficeError } from '../office/base/index.ts'
 import { TPM_WAIT_MS } from './limits.ts'
 
@@ -54,9 +54,7 @@ function encryptWithPcrs(passphrase: string, pcrs: string): string {
 /** Returns the passphrase in an encrypted file. */
 export function decryptWithTpm(path: string): Promise<string> {
   const failure = `this machine's TPM does not decrypt ${path}`
-  return runAsRootIfPathNamed(path, async () =>
-    runAsRoot(['systemd-creds', 'decrypt', NAME, path, '-'], failure),
-  )
+  return accessNamedPath(path, async () => runAsRoot(['systemd-creds', 'decrypt', NAME, path, '-'], failure))
 }
 
 /** Returns what a script prints as a service with these settings, in the folder of its credentials. */

@@ -5,7 +5,7 @@
 
 import type { DeskNotice } from '../../client/index.ts'
 import { compact, countWhere, listText, mapAsync, reasonOf } from '../../core/base/index.ts'
-import { readAndCheckTlsCertificate } from '../../node/web/index.ts'
+import { readTlsCertificate } from '../../node/web/index.ts'
 import { describeEncoding, keyGapWarnings, type Reporter, textOf } from '../office/base/index.ts'
 import { cellWarnings, extractAddress, listSummary, type VoterList } from '../office/importing/index.ts'
 import { MailConnection } from '../office/mail/index.ts'
@@ -210,7 +210,7 @@ async function tryCertificate({
   certificateKey: key,
   address,
 }: EnrolmentSettings): Promise<readonly TrialResult[]> {
-  const checked = await readAndCheckTlsCertificate('.', { certificate, key, address })
+  const checked = await readTlsCertificate('.', { certificate, key, address })
   if (!checked.ok) return [problem(checked.error.detail)]
   if (checked.value === undefined) return []
   return [fine(`the certificate is valid until ${dayOf(checked.value.expiresAt)}`)]

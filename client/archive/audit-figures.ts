@@ -6,7 +6,7 @@ import { present } from '../../core/base/index.ts'
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { type Companion, MAX_SPARES } from '../../core/election/rules/index.ts'
-import { hasElectorateUuidAndName } from '../../core/ledger/record/electorate.ts'
+import { hasElectorateIdentity } from '../../core/ledger/record/electorate.ts'
 import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
 import { readDescription } from '../queries/translations.ts'
 import { claimedResult, splitVotes, statedRules } from '../result/archive-figures.ts'
@@ -20,7 +20,7 @@ type Named = Pick<ElectionFigures, 'uuid' | 'name'>
 
 /** Returns the uuid of the electorate whose votes an archive has; undefined for an ordinary election. */
 export function archivedElectorate(election: Named, { corrects = '' }: Companion = {}): string | undefined {
-  if (hasElectorateUuidAndName(election)) return election.uuid
+  if (hasElectorateIdentity(election)) return election.uuid
   // A copy can have any name.
   return pollIdIn(corrects) === undefined ? undefined : corrects
 }

@@ -21,7 +21,7 @@ import {
   type BoardHead,
   type EventType,
   followingEvent,
-  isNamedByItsHash,
+  isNamedByHash,
 } from '../../core/election/index.ts'
 import { EVENT_DATA_BYTES_MAX, EVENT_DATA_MAX } from '../limits.ts'
 
@@ -84,7 +84,7 @@ export function createBoardCheck(certified: BoardHead, timestamp?: number): Boar
           ? ok(undefined)
           : refuse('other-board', `the timestamp is ${part.timestamp}, not ${timestamp}`)
 
-      if (!isNamedByItsHash(part))
+      if (!isNamedByHash(part))
         return refuse('archive-malformed', `the name of ${part.hash}.${part.kind}.json is not its hash`)
       if (part.kind === 'event') return takeEvent(part.content)
 

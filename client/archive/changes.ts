@@ -17,15 +17,15 @@ import {
   type ElectionRecord,
   eligibleOf,
   findBallotShortage,
-  findVacantRegistrarSeatsAt,
-  isActAgreedAsWhole,
-  isAdminStandInForRegistrars,
+  isAgreedAsWhole,
   isSameRegistrarAct,
   isVoterChange,
+  listVacantSeatsAt,
   MAKER_SEAT,
   type MadeChange,
   madeChanges,
   provisionsOf,
+  standsInForRegistrars,
   type Transaction,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
@@ -155,7 +155,7 @@ async function verifyAgreement(
   const areEnough = (vacant: readonly number[]): boolean =>
     isShown &&
     signed !== undefined &&
-    isActAgreedAsWhole(signed) &&
+    isAgreedAsWhole(signed) &&
     countMissingSignatures(then, { act: signed, signers: [...supporters.keys()], retracted: [] }, vacant) ===
       0
   if (areEnough([])) return
@@ -165,7 +165,7 @@ async function verifyAgreement(
     const { amendments, governance } = await readGovernance(reader)
     const network = { genesis: reader.trust.genesis, inside: { amendments } }
     const vacant = applies('vacantSeats', governance.version)
-      ? findVacantRegistrarSeatsAt(network, then, last.height)
+      ? listVacantSeatsAt(network, then, last.height)
       : []
     if (areEnough(vacant)) return
 
@@ -174,7 +174,7 @@ async function verifyAgreement(
       transaction.kind === 'request' &&
       !transaction.isRetraction &&
       isSameRegistrarAct(act, signatureIn(transaction, record.draft.uuid).act)
-    if (isAlike && isAdminStandInForRegistrars(then, act, vacant, transaction.registrar)) return
+    if (isAlike && standsInForRegistrars(then, act, vacant, transaction.registrar)) return
   }
   throw urnError(`too few registrars have signed ${name}`)
 }

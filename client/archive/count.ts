@@ -38,7 +38,7 @@ import {
   encodeAnyBallot,
   encodeTally,
   followingEvent,
-  isNamedByItsHash,
+  isNamedByHash,
   isNumbers,
   isNumbersAnswer,
   parseAnyBallot,
@@ -160,7 +160,7 @@ export class BoardCounter {
     if (part.kind === 'header') return false
     const { kind, hash, content } = part
     const json = fromUtf8(content)
-    if (json === undefined || !isNamedByItsHash(part))
+    if (json === undefined || !isNamedByHash(part))
       throw new Error(`a file of the archive is not named by its hash: ${hash}`)
 
     if (kind === 'data') {

@@ -9,7 +9,7 @@ import {
   type ElectionRecord,
   isDistrict,
   type Membership,
-  maxWaitBeforeCountMsOf,
+  maxCountWaitMs,
   membershipOf,
   provisionsOf,
   type WithCompanion,
@@ -54,7 +54,7 @@ export function countingLine(
 function countLines(election: WithCompanion, { changes, format }: ChangeLocale): readonly string[] {
   const t = changes.provisions
   const { paper, release, reconcile, releaseMs, countMs } = provisionsOf(election)
-  const wait = { duration: format.duration(maxWaitBeforeCountMsOf(election)) }
+  const wait = { duration: format.duration(maxCountWaitMs(election)) }
   return compact([
     paper !== undefined && (paper ? t.paper : t.noPaper),
     release && (reconcile ? t.reconcile : t.release(wait)),

@@ -22,7 +22,7 @@ import {
 import {
   type Amendment,
   APPROVAL_NOTICES,
-  canMeasureTakeEffectEarly,
+  canTakeEffectEarly,
   changesValidators,
   encodeMeasure,
   type Genesis,
@@ -244,7 +244,7 @@ export function isSameChange(first: MeasureIntent | Measure, second: MeasureInte
 
 /** Says when a measure takes effect: `from height 9 on`, or `by height 9` if it may do so earlier. */
 export function heightText(measure: Measure): string {
-  return canMeasureTakeEffectEarly(measure) ? `by height ${measure.from}` : `from height ${measure.from} on`
+  return canTakeEffectEarly(measure) ? `by height ${measure.from}` : `from height ${measure.from} on`
 }
 
 /**

@@ -13,7 +13,7 @@
  * calls, because people must decide which chain is the real one.
  */
 import { type CodedError, clamp, equalBytes, LruMap, ok, type Result } from '../../core/base/index.ts'
-import { longestAwakeBlockGapMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { longestRestMs, maxAwakeGapMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { CACHED_HEADS_MAX, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
@@ -126,9 +126,7 @@ export class HeaderClient {
   /** Whether a head can still be the newest one at this time, in a network that is awake. */
   #isFresh({ header }: Pick<SignedHead, 'header'>, time: number): boolean {
     const { parameters } = this.#options.trust.genesis
-    return (
-      time - header.time <= longestAwakeBlockGapMs(parameters, header.version) + parameters.roundTimeoutMs
-    )
+    return time - header.time <= maxAwakeGapMs(parameters, header.version) + parameters.roundTimeoutMs
   }
 
   /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */

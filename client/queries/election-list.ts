@@ -15,7 +15,7 @@ import { type CodedError, minOf, ok, type Result, refuse, sortBy } from '../../c
 import {
   decodeSummaryProof,
   type ElectionSummary,
-  encodeListingFilterAsOffset,
+  encodeListingFilter,
   hasEnded,
   LIVE_FROM,
   NEWEST_MAX,
@@ -85,7 +85,7 @@ export async function fetchList(reader: ChainReader, from: number): Promise<Prov
 }
 
 /**
- * Reads a selection of the list (`encodeListingFilterAsOffset` explains `newest`), and perhaps further
+ * Reads a selection of the list (`encodeListingFilter` explains `newest`), and perhaps further
  * elections.
  */
 export async function fetchSelection(
@@ -101,7 +101,7 @@ export async function fetchSelection(
       isRefused = true
       throw new Error('lists no selection')
     }
-    const query = { ...buildPageQuery(reader, encodeListingFilterAsOffset(newest) + from), fallBack }
+    const query = { ...buildPageQuery(reader, encodeListingFilter(newest) + from), fallBack }
     const answered = await queryCertified(reader, query, READ_PEERS)
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)

@@ -17,12 +17,12 @@ import {
   canOpenSealedBallots,
   companionOf,
   countKnownPaper,
-  countUnmatchedAndSealedBallots,
+  countUncertainBallots,
   type ElectionRecord,
   eligibleOf,
   hasFinalTally,
   hasResult,
-  hasUnmatchedOrSealedBallots,
+  hasUncertainBallots,
   isBeforeCount,
   isCancelledAfterCount,
   madeChanges,
@@ -37,7 +37,7 @@ import {
   type Withdrawal,
   withdrawalsOf,
 } from '../../core/ledger/index.ts'
-import { hasElectorateUuidAndName } from '../../core/ledger/record/electorate.ts'
+import { hasElectorateIdentity } from '../../core/ledger/record/electorate.ts'
 import type { VerdictGap } from '../api/verdict-gap.ts'
 import { splitVotes, statedRules } from '../result/archive-figures.ts'
 import {
@@ -116,10 +116,10 @@ export function summariseTurnout(record: ElectionRecord): TurnoutSummary {
  */
 function isElectorate(record: ElectionRecord): boolean {
   const { draft, ending } = record
-  if (ending === undefined) return hasElectorateUuidAndName(draft)
+  if (ending === undefined) return hasElectorateIdentity(draft)
   const { corrects = '', rules } = companionOf(record)
   if ((ending.electorates ?? pollIdIn(corrects)) !== undefined) return true
-  return rules !== undefined && hasElectorateUuidAndName(draft)
+  return rules !== undefined && hasElectorateIdentity(draft)
 }
 
 function declaredFigures(record: ElectionRecord): Pick<ElectionFigures, 'finality' | 'lots'> {
@@ -138,11 +138,11 @@ function uncertainFigures(record: RecordWithRevoked): Partial<ElectionFigures> {
   const { revoked } = record
   const isAccepted = (record.secrecy?.acceptedPaper ?? -1) >= countKnownPaper(record)
   const canOpen = (canOpenSealedBallots(record, 0) && !isAccepted) || undefined
-  const isUncertain = revoked !== undefined || hasUnmatchedOrSealedBallots(record)
+  const isUncertain = revoked !== undefined || hasUncertainBallots(record)
   return {
     ...(isReconciled && { isReconciled }),
     ...(isUncertain && {
-      uncertain: { ...countUnmatchedAndSealedBallots(record), ...present({ revoked, canOpen }) },
+      uncertain: { ...countUncertainBallots(record), ...present({ revoked, canOpen }) },
     }),
     ...(record.reconciliation?.isAccepted && { isAccepted: true }),
     ...(isCancelledAfterCount(record) && { gap: 'voided' }),

@@ -1,7 +1,7 @@
 /** Finds the members of a group that have too few ballots for a secret count, by the ledger's own rule. */
 import {
   awaitsCount,
-  canKeepTooFewBallotsSealed,
+  canSealFewBallots,
   type ElectionRecord,
   findBallotShortage,
   provisionsOf,
@@ -30,9 +30,7 @@ export function shortageOf(record: ElectionRecord): BallotShortage | undefined {
   const isShort = takesBallots(record)
     ? record.voted < minimum
     : awaitsCount(record) && findBallotShortage(record) !== undefined
-  return isShort
-    ? { ballots: record.voted, minimum, isFatal: !canKeepTooFewBallotsSealed(record) }
-    : undefined
+  return isShort ? { ballots: record.voted, minimum, isFatal: !canSealFewBallots(record) } : undefined
 }
 
 /** Returns the members that have too few ballots, in their order. */

@@ -14,7 +14,7 @@ import {
   statusOf,
   successionsOf,
 } from '../../core/ledger/index.ts'
-import { hasElectorateUuidAndName } from '../../core/ledger/record/electorate.ts'
+import { hasElectorateIdentity } from '../../core/ledger/record/electorate.ts'
 import { claimedResult } from '../result/archive-figures.ts'
 
 /** Whether an election was cancelled, or its count failed, before the ballots that count were fixed. */
@@ -63,7 +63,7 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
     return `${report.counted} ballots count in the archive, but ${counted} in the validators' state`
 
   // The audit has weighed these ballots against the archive's votes only.
-  if (report.irregular && (hasElectorateUuidAndName(record.draft) || record.paper !== undefined))
+  if (report.irregular && (hasElectorateIdentity(record.draft) || record.paper !== undefined))
     return `${report.irregular} rankings or grades may be forged, and could change the verdict together with votes that the archive lacks`
 
   const [claimed, certified] = [claimedResult(report), resultOf(record)].map((result) =>

@@ -20,7 +20,7 @@ import {
   type ElectionRecord,
   eligibleOf,
   hasEnded,
-  isElectorateOfIncompletePoll,
+  isInIncompletePoll,
   isOpenOrAwaitingCount,
   isTransactionProved,
   type KnownRecord,
@@ -180,7 +180,7 @@ export class EventFeed {
     const firstId = poll[0] ?? draft.uuid
     if (!this.#pollOrganisers.has(firstId)) this.#pollOrganisers.set(firstId, poll[0] && organiser)
     // The ledger marks electorates only at the last of their drafts, and one can end before that.
-    const isElectorate = isElectorateOfIncompletePoll(record)
+    const isElectorate = isInIncompletePoll(record)
       ? this.#pollOrganisers.get(firstId) === organiser
       : ending === undefined || ending.electorates !== undefined
     const inherited = this.#ids.get(corrects ?? '') ?? []

@@ -14,7 +14,7 @@
 import { equalBytes, present } from '../../core/base/index.ts'
 import {
   cancellationOf,
-  canKeepTooFewBallotsSealed,
+  canSealFewBallots,
   closingOf,
   companionOf,
   draftTimeOf,
@@ -24,7 +24,7 @@ import {
   isRoster,
   type MadeChange,
   madeChanges,
-  maxWaitBeforeCountMsOf,
+  maxCountWaitMs,
   openingOf,
   provisionsOf,
   statusOf,
@@ -143,7 +143,7 @@ function dateFailure(record: ElectionRecord, countEnd: number): Pick<DatedEvent,
 }
 
 function earliestDeadlineOf(record: ElectionRecord): number {
-  return closingOf(record) + maxWaitBeforeCountMsOf(record)
+  return closingOf(record) + maxCountWaitMs(record)
 }
 
 /** Returns the place that a late failure of this election would have; undefined if it cannot have one. */
@@ -157,6 +157,6 @@ export function placeOfLateFailure(record: ElectionRecord, subject: number): Eve
 
   // Registrars can still take their strikes back.
   const { paper: _, tickets: __, ...unstruck } = record
-  const canFail = provisionsOf(record).leastBallots !== undefined && !canKeepTooFewBallotsSealed(unstruck)
+  const canFail = provisionsOf(record).leastBallots !== undefined && !canSealFewBallots(unstruck)
   return status === 'closed' && canFail ? [earliestDeadlineOf(record), subject, RANKS.ended] : undefined
 }

@@ -13,7 +13,7 @@ import {
   hasEndedWithoutResult,
   hasResult,
   isStrikeOffAct,
-  listTicketsStruckByTransaction,
+  listStruckTickets,
   provenCiphertexts,
   provenCredentials,
   strikesWeight,
@@ -77,7 +77,7 @@ export async function readOpened(
     const proven = provenCiphertexts(context, {
       tickets: named,
       lists: lists.filter((list) =>
-        listTicketsStruckByTransaction(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket))),
+        listStruckTickets(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket))),
       ),
       ballots,
       shuffles,

@@ -6,7 +6,7 @@
 import { appendTo, fromHex, isSameValue, mapValues, present, toHex } from '../../core/base/index.ts'
 import {
   agreedTotals,
-  currentOrFormerRegistrarSeatOf,
+  anyRegistrarSeatOf,
   type ElectionRecord,
   type HiddenTotalsAct,
   isPlanChange,
@@ -79,7 +79,7 @@ export function actFields(act: LedgerAct): Pick<ActRequest, 'kind'> {
 
 /** Returns the seat that the author of an act has or had among the registrars; -1 if there is none. */
 export function seatOfAuthor(record: ElectionRecord, { by }: RecordedAct): number {
-  return by?.office === 'registrar' ? currentOrFormerRegistrarSeatOf(record, fromHex(by.publicKey)!) : -1
+  return by?.office === 'registrar' ? anyRegistrarSeatOf(record, fromHex(by.publicKey)!) : -1
 }
 
 /**

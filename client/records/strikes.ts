@@ -4,8 +4,8 @@
  */
 import { equalBytes, fromHex, indexesWhere, toHex } from '../../core/base/index.ts'
 import {
-  addOrRetractStrikeSignature,
   applies,
+  applyStrikeSignature,
   currentCredential,
   type ElectionRecord,
   registrarsOf,
@@ -64,7 +64,7 @@ export function madeStrikes(
 
     const by = { seat, vacant, isRetraction: act.kind === 'strikeRetraction', time: act.signedAt ?? 0 }
     for (const voter of voters) {
-      const signed = made.has(voter) ? undefined : addOrRetractStrikeSignature(then, waiting.get(voter), by)
+      const signed = made.has(voter) ? undefined : applyStrikeSignature(then, waiting.get(voter), by)
       if (signed?.isMade) made.add(voter)
       if (signed !== undefined) waiting.set(voter, signed.waiting)
     }

@@ -13,7 +13,7 @@ import {
   decodeSummaryProof,
   type ElectionStatus,
   type ElectionSummary,
-  formatStatusAndTimesKey,
+  formatStatusKey,
   hasEnded,
   verifySummary,
 } from '../../core/ledger/index.ts'
@@ -167,7 +167,7 @@ class Agenda {
     if (uuid === undefined) return
     const { head, value } = await this.#glance(uuid, peers)
     const known = this.#meeting.members[number]
-    if (value !== undefined && formatStatusAndTimesKey(value) !== (known && courseOf(known)))
+    if (value !== undefined && formatStatusKey(value) !== (known && courseOf(known)))
       return this.#read(number, head.header.height)
     this.#heights[number] = head.header.height
   }
@@ -194,7 +194,7 @@ class Agenda {
 }
 
 function courseOf({ election }: OwnPaper): string {
-  return formatStatusAndTimesKey(recordBehind(election)!)
+  return formatStatusKey(recordBehind(election)!)
 }
 
 /** Returns the numbers of the members that will probably change next. */

@@ -33,7 +33,7 @@ export {
   archivePieces,
   arrivingParts,
   type HashedEntry,
-  isNamedByItsHash,
+  isNamedByHash,
   type LongEntry,
   readArchive,
   writeArchive,

@@ -51,7 +51,7 @@ function parseName(value: unknown, where: string): string {
 function parseValidatorAddress(value: unknown, where: string): string {
   if (typeof value !== 'string' || !isMultiaddr(value))
     throwJsonError(where, `must be a multiaddr of at most ${limits.MAX_ADDRESS_LENGTH} characters`)
-  if (!isMultiaddrWithPeerId(value)) throwJsonError(where, 'must end in /p2p/ and the peer id')
+  if (!isPeerMultiaddr(value)) throwJsonError(where, 'must end in /p2p/ and the peer id')
   return value
 }
 
@@ -60,7 +60,7 @@ function isMultiaddr(text: string): boolean {
 }
 
 /** Whether a text is a multiaddr with a peer id, as a validator's address must be. */
-export function isMultiaddrWithPeerId(text: string): boolean {
+export function isPeerMultiaddr(text: string): boolean {
   return isMultiaddr(text) && text.includes('/p2p/')
 }
 

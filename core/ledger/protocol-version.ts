@@ -218,7 +218,7 @@ export function longestRestMs(version: number = OLDEST_VERSION): number {
 }
 
 /** Returns the longest time between two blocks of a network that is awake, in milliseconds. */
-export function longestAwakeBlockGapMs(
+export function maxAwakeGapMs(
   { heartbeatMs }: { readonly heartbeatMs: number },
   version: number = OLDEST_VERSION,
 ): number {

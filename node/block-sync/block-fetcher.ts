@@ -133,7 +133,7 @@ export class BlockFetcher {
         this.#wakeUp = new AbortController()
         if (this.#failure !== undefined) throw this.#failure.error
 
-        await this.#dropImportedAndCheckFork()
+        await this.#dropImported()
         for (const range of this.#planRanges()) {
           const task = this.#fetchRange(range)
           tasks.add(task)
@@ -331,7 +331,7 @@ export class BlockFetcher {
    * Removes buffered blocks at heights that the chain has already reached. Stops the node if it finds a fork:
    * a buffered block that differs from the chain's last block but has the same height.
    */
-  async #dropImportedAndCheckFork(): Promise<void> {
+  async #dropImported(): Promise<void> {
     const { chain } = this.#dependencies
     for (const [height, block] of this.#arrived) {
       if (height > chain.height()) continue

@@ -235,7 +235,7 @@ export class BlockSync {
     const { clock } = this.#dependencies
     if (this.#stopping.signal.aborted) return
     this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
-      for (const peer of this.#pickPersistentAndOtherPeers(this.listNodePeers(), OVERDUE_STATUS_PEERS, turn))
+      for (const peer of this.#pickPeers(this.listNodePeers(), OVERDUE_STATUS_PEERS, turn))
         this.#runOncePerPeer(this.#overdueRequests, peer, () => this.#fetchStatus(peer))
       this.#repeatExtraStatusPolls(turn + 1)
     })
@@ -324,12 +324,12 @@ export class BlockSync {
         ? this.#peerHeights.selectPeersToPoll(pauseMs)
         : transport.peers().map(({ id }) => id)
 
-    const asked = this.#pickPersistentAndOtherPeers(nodes, MAX_STATUS_PEERS, this.#pollCount++)
+    const asked = this.#pickPeers(nodes, MAX_STATUS_PEERS, this.#pollCount++)
     await Promise.all(asked.map((peer) => this.#fetchStatus(peer)))
   }
 
   /** Picks up to `count` persistent peers, and as many others, so that strangers cannot crowd them out. */
-  #pickPersistentAndOtherPeers(peers: readonly PeerName[], count: number, turn: number): readonly PeerName[] {
+  #pickPeers(peers: readonly PeerName[], count: number, turn: number): readonly PeerName[] {
     const isPersistent = (peer: PeerName): boolean =>
       this.#dependencies.transport.isPersistent?.(peer) === true
     const groups = [peers.filter(isPersistent), peers.filter((peer) => !isPersistent(peer))]

@@ -86,9 +86,9 @@ export function createBallotArchive(
     for (const { height, index } of await store.findTransactionLocations(id)) {
       const block = cachedBlocks.get(String(height)) ?? (await loadUncheckedBlock(height))
       const isSound = block !== undefined && soundBlocks.has(block)
-      let found = findTransactionIfIdMatches(block, index, id)
+      let found = findMatchingTransaction(block, index, id)
       if (found === undefined && !isSound)
-        found = findTransactionIfIdMatches(await loadAndCacheBlock(height, checkedStore), index, id)
+        found = findMatchingTransaction(await loadAndCacheBlock(height, checkedStore), index, id)
       if (found !== undefined) return found
     }
     return undefined
@@ -168,7 +168,7 @@ export function createBallotArchive(
 }
 
 /** Returns the transaction at this index of a block, if it or its ballot has this id. */
-function findTransactionIfIdMatches(
+function findMatchingTransaction(
   block: Block | undefined,
   index: number,
   id: Uint8Array,

@@ -21,7 +21,7 @@ import type { ChainStore } from '../../storage/index.ts'
 import { NodeError } from '../system/error.ts'
 import type { CommonDependencies } from './chain.ts'
 import { catchDamagedBlock } from './damaged-block.ts'
-import { createInvalidFinalBallotError } from './divergence.ts'
+import { createInvalidBallotError } from './divergence.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS, SYNC_PROGRESS_MS } from './limits.ts'
 import type { StoredBlocks } from './stored-blocks.ts'
 import { type BallotJob, type BallotVerifier, createBallotVerifyJob } from './verifier/verifier.ts'
@@ -140,7 +140,7 @@ export class BallotRecheck {
       for (const [index, { verdict }] of outcomes.entries()) {
         const job = batch[index]
         assert(job !== undefined, 'an outcome is that of a job')
-        if (!verdict.ok) throw createInvalidFinalBallotError(height, job.id, verdict.error.code)
+        if (!verdict.ok) throw createInvalidBallotError(height, job.id, verdict.error.code)
       }
     }
     return jobs.length
@@ -165,7 +165,7 @@ export class BallotRecheck {
       if (transaction.kind !== 'ballot' || chain.isTransactionVerified(id)) continue
 
       const job = createBallotVerifyJob(chain.state(), decoded.value)
-      if (job === undefined) throw createInvalidFinalBallotError(height, id, 'unknown-election')
+      if (job === undefined) throw createInvalidBallotError(height, id, 'unknown-election')
       jobs.push(job)
     }
     return jobs

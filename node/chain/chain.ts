@@ -34,7 +34,7 @@ import {
   executeWholeBlock,
   type Genesis,
   listWrappedBallotIds,
-  loadStateWithoutEndedLists,
+  loadLiveState,
   neededBallots,
   type Rejection,
   type Release,
@@ -177,7 +177,7 @@ export class Chain {
     const { genesis, networkId, release } = options
 
     const cache = await startCache?.load()
-    const state = await loadStateWithoutEndedLists(
+    const state = await loadLiveState(
       genesis,
       networkId,
       (range) => store.stateEntries(range),

@@ -19,7 +19,7 @@ import {
 import { equalBytes, Mutex, reasonOf, unwrap } from '../../core/base/index.ts'
 import { genesisAt, type State, setEnds } from '../../core/ledger/index.ts'
 import type { SentLightBlock } from '../../network/index.ts'
-import { loadCheckpointIntoTrustRoot, saveCheckpoint } from '../home/checkpoint.ts'
+import { loadCheckpointRoot, saveCheckpoint } from '../home/checkpoint.ts'
 import type { PublicHome } from '../home/home.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Chain, CheckpointPin } from './chain.ts'
@@ -45,7 +45,7 @@ export class CheckpointUpdater {
    * Loads the home's checkpoint. A damaged file does not stop the node, which writes it again from its chain.
    */
   static async open(home: PublicHome, logger: Logger): Promise<CheckpointUpdater> {
-    const trust = await loadCheckpointIntoTrustRoot(home.directory, home).catch(
+    const trust = await loadCheckpointRoot(home.directory, home).catch(
       (error: unknown): Partial<TrustRoot> => {
         logger.warn('the checkpoint is damaged, and is written again from the chain', {
           reason: reasonOf(error),

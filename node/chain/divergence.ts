@@ -33,7 +33,7 @@ export function createDivergenceError(height: number, code: string): NodeError {
   )
 }
 
-export function createInvalidFinalBallotError(height: number, ballotId: string, code: string): NodeError {
+export function createInvalidBallotError(height: number, ballotId: string, code: string): NodeError {
   return new NodeError(
     'divergence',
     `ballot ${ballotId} in the certified block of height ${height} has invalid proofs (${code}): ` +

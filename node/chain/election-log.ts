@@ -15,7 +15,7 @@ import type { Chain } from './chain.ts'
 /** The offices. The genesis file lists the members of each under its plural. */
 const OFFICES = ['validator', 'administrator', 'registrar', 'trustee'] as const
 
-export function watchAndLogChainChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
+export function logChainChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
   let before = chain.state()
   chain.onCommit(({ height, state }) => {
     logElectionStatusChanges(before, state, logger)
@@ -42,7 +42,7 @@ function logMembershipChanges(before: Genesis, after: Genesis, height: number, l
     const list = `${office}s` as const
     const logMissing = (message: string, members: readonly Party[], among: readonly Party[]): void => {
       for (const { name, publicKey } of members)
-        if (findPartyByPublicKey(among, publicKey) === undefined)
+        if (findPartyByKey(among, publicKey) === undefined)
           logger.info(message, { office, member: name, publicKey: toHex(publicKey), height })
     }
     logMissing('a member has left', before[list], after[list])
@@ -50,12 +50,12 @@ function logMembershipChanges(before: Genesis, after: Genesis, height: number, l
   }
 
   for (const { name, publicKey, addresses } of after.validators) {
-    const old = findPartyByPublicKey(before.validators, publicKey)
+    const old = findPartyByKey(before.validators, publicKey)
     if (old !== undefined && old.addresses.join() !== addresses.join())
       logger.info('a validator has moved', { moved: { name, addresses } })
   }
 }
 
-function findPartyByPublicKey<T extends Party>(members: readonly T[], publicKey: Uint8Array): T | undefined {
+function findPartyByKey<T extends Party>(members: readonly T[], publicKey: Uint8Array): T | undefined {
   return members.find((member) => equalBytes(member.publicKey, publicKey))
 }

@@ -2,14 +2,11 @@
  * Says which entries of the stored state belong to the chain's history (`storage/history-digest.ts`): the
  * lists of all elections. A start checks the other entries against the state root.
  */
-import { buildElectionListDbKeyRanges, type Change } from '../../core/ledger/index.ts'
+import { buildListRanges, type Change } from '../../core/ledger/index.ts'
 import type { StateChange } from '../../storage/index.ts'
 
 /** The keys of the lists of all elections. */
-export const HISTORY_RANGES: ReturnType<typeof buildElectionListDbKeyRanges> = buildElectionListDbKeyRanges(
-  0,
-  2 ** 32 - 1,
-)
+export const HISTORY_RANGES: ReturnType<typeof buildListRanges> = buildListRanges(0, 2 ** 32 - 1)
 
 const LIST_KINDS = new Set(HISTORY_RANGES.map(({ from }) => from[0]))
 /** A board only grows (`core/ledger/state/image.ts`), so a block of plain ballots reads nothing for the digest. */

@@ -45,7 +45,7 @@ export class ListCache {
     })
 
     for (const uuid of this.#cached.keys()) {
-      if (this.#sumBytesExceptLargestGroup() <= MAX_CACHED_LIST_BYTES) break
+      if (this.#sumSmallerGroups() <= MAX_CACHED_LIST_BYTES) break
       this.#cached.delete(uuid)
     }
   }
@@ -66,7 +66,7 @@ export class ListCache {
     }
   }
 
-  #sumBytesExceptLargestGroup(): number {
+  #sumSmallerGroups(): number {
     const byClosing = new Map<number, number>()
     for (const { lists, bytes } of this.#cached.values()) addTo(byClosing, lists.record.draft.closesAt, bytes)
     return sumOf(byClosing.values()) - Math.max(0, ...byClosing.values())

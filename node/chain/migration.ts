@@ -8,7 +8,7 @@ import { type Logger, SILENT } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { PROGRESS_INTERVAL_MS } from './limits.ts'
 
-export function openAndMigrateChainStore(
+export function openMigratedStore(
   database: Database,
   networkId: Uint8Array,
   log?: { readonly clock: Clock; readonly logger: Logger },

@@ -22,7 +22,7 @@ import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../co
 import { decodeLazilyWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { keepAcceleratorIfFitsBallot } from '../mempool/entry.ts'
+import { selectFittingAccelerator } from '../mempool/entry.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 import type { QueueFill } from '../system/meter.ts'
@@ -194,7 +194,7 @@ export class BlockAssembly {
     const hedge = (peer: PeerName): Promise<void> =>
       senders.has(peer)
         ? ask(peer)
-        : this.#sharedStreams.runWhenStreamIsFree(peer, from, fetchEnd.signal, async () =>
+        : this.#sharedStreams.runOnStream(peer, from, fetchEnd.signal, async () =>
             isUnasked(peer) ? ask(peer) : undefined,
           )
 
@@ -256,7 +256,7 @@ export class BlockAssembly {
         // Stop reading if the peer sends a malformed or unrequested transaction, or more bytes than fit in a
         // block.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
-        const accelerator = keepAcceleratorIfFitsBallot(decoded.value.transaction, offered.accelerator)
+        const accelerator = selectFittingAccelerator(decoded.value.transaction, offered.accelerator)
         fetched.add(
           accelerator ? { ...decoded.value, accelerator: new Uint8Array(accelerator) } : decoded.value,
         )

@@ -20,7 +20,7 @@ import { type State as HeightState, proposerOf } from '../../consensus/index.ts'
 import { memoize, sumOf } from '../../core/base/index.ts'
 import {
   type ElectionRecord,
-  hasOutdatedCountWaitReason,
+  hasOutdatedWait,
   listActiveElections,
   MAX_BLOCK_BYTES,
   nextTurnOf,
@@ -61,9 +61,9 @@ export interface BlockPacerDependencies {
 
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
 export const electionsDueAt: (state: State) => number = memoize((state: State): number => {
-  if (hasOutdatedCountWaitReason(state)) return 0
+  if (hasOutdatedWait(state)) return 0
   const active = listActiveElections(state).map(({ record }) => record)
-  return Math.min(sumLiveElectionAgendas(state).turnAt, findNextOpeningOrClosing(active))
+  return Math.min(sumLiveElectionAgendas(state).turnAt, findNextDeadline(active))
 })
 
 interface RecentBlock {
@@ -204,7 +204,7 @@ export class BlockPacer {
    * Returns how long a ballot can wait, and still reach the block that it would reach now. That is 0 unless
    * the node is busy, and also before a closing and on a node that did not vote.
    */
-  computeHarmlessBallotDelayMs(): number {
+  computeHarmlessDelayMs(): number {
     const { clock, chain } = this.#dependencies
     const blockTime = Math.max(clock.now(), chain.state().head.time)
     const isTurnNear =
@@ -250,7 +250,7 @@ export function computeBlockIntervalMs(
  * phase, in which the ledger removes the electronic ballots of people who voted on paper. That phase needs
  * more blocks immediately.
  */
-export function findNextOpeningOrClosing(records: readonly ElectionRecord[]): number {
+export function findNextDeadline(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY
   for (const record of records) due = Math.min(due, statusOf(record) === 'sorting' ? 0 : nextTurnOf(record))
   return due

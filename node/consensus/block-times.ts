@@ -65,7 +65,7 @@ export class BlockTimes {
    * Waits until the time of a proposed next block is at most `MAX_CLOCK_LEAD_MS` ahead of our clock [T1].
    * Stops waiting when `isExempt` returns true or the signal is aborted.
    */
-  async waitForClockToReachBlock(
+  async waitForBlockTime(
     { header }: DatedBlock,
     isExempt: () => boolean,
     signal: AbortSignal,

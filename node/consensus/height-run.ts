@@ -42,7 +42,7 @@ import type { Chain } from '../chain/chain.ts'
 import { createDivergenceError } from '../chain/divergence.ts'
 import { blockIdOfInput } from '../chain/validators/consensus-message.ts'
 import type { OwnSeat } from '../chain/validators/validator-sets.ts'
-import { decodeWalRecord, encodeWalRecord, hasDoNotVoteWalRecord } from '../chain/validators/wal-record.ts'
+import { decodeWalRecord, encodeWalRecord, hasVotingBar } from '../chain/validators/wal-record.ts'
 import { NodeError } from '../system/error.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'
 import type { Timer } from '../system/time/clock.ts'
@@ -128,7 +128,7 @@ export class HeightRun {
   replayWal(records: readonly Uint8Array[]): void {
     this.#logStep('replay', ['R21'])
     for (const [index, bytes] of records.entries()) {
-      if (index === 0 && hasDoNotVoteWalRecord(records)) continue
+      if (index === 0 && hasVotingBar(records)) continue
       const record = decodeWalRecord(bytes)
       if (!record.ok) {
         throw new NodeError('storage-damaged', `journal record ${index}: ${record.error.detail}`)
@@ -193,7 +193,7 @@ export class HeightRun {
     if (this.isOver) return undefined
 
     const timedInput: Input = this.#isLateProposal(input, block) ? { ...input, isLate: true } : input
-    const effects = await this.#stepAndAppendToWal(timedInput, block)
+    const effects = await this.#stepAndRecord(timedInput, block)
     await this.#carryOutEffects(effects)
 
     return effects.find((effect) => effect.type === 'refuse')?.reason
@@ -212,7 +212,7 @@ export class HeightRun {
   }
 
   /** Steps the consensus core, keeps the input's block, and appends both to the WAL if a replay needs them. */
-  async #stepAndAppendToWal(input: Input, attached?: WholeBlock): Promise<readonly Effect[]> {
+  async #stepAndRecord(input: Input, attached?: WholeBlock): Promise<readonly Effect[]> {
     const isCommit = input.type === 'message' && input.message.kind === 'commit'
     if (isCommit && this.#signer !== undefined) this.#dependencies.sync.pollPeersUntilHeight(this.height)
 
@@ -284,7 +284,7 @@ export class HeightRun {
       }
 
       for (const message of ownMessages)
-        this.#resendAndReportEvidence(await this.#stepAndAppendToWal({ type: 'message', message }))
+        this.#resendAndReportEvidence(await this.#stepAndRecord({ type: 'message', message }))
     }
   }
 
@@ -367,7 +367,7 @@ export class HeightRun {
 
     const { chain, logger, times } = this.#dependencies
     const isExempt = (): boolean => this.#isFinal() || wasPrepared(this.#state, id)
-    await times.waitForClockToReachBlock(block, isExempt, this.#ended.signal)
+    await times.waitForBlockTime(block, isExempt, this.#ended.signal)
     if (this.isOver || this.#isFinal()) return
 
     const executed = await chain.executeBlock(block)

@@ -123,7 +123,7 @@ export class LatestVotes {
    * Whether a statement for a height that is already final is still worth verifying. It is if it could show
    * that a validator is alive, or has reached a further height. `head` is the height of our last block.
    */
-  isNewSignOfLife(signed: Signed, head: number): boolean {
+  provesPresence(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
     if (height + MAX_LIFE_LAG_BLOCKS <= head) return false
 

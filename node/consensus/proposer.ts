@@ -9,7 +9,7 @@
  */
 import {
   closingOf,
-  computeBlockMomentAndStall,
+  computeMoment,
   type Decoded,
   electionRecord,
   MAX_BLOCK_BYTES,
@@ -82,7 +82,7 @@ export class Proposer {
     const [state, now] = [chain.state(), clock.now()]
     if (electionsDueAt(state) > now) return undefined
     // An earlier time would hide an outage over the closing, after which registrars can reopen the voting.
-    if (computeBlockMomentAndStall(state, now).standstill !== undefined) return undefined
+    if (computeMoment(state, now).standstill !== undefined) return undefined
 
     // A block that is too old for round 0 is still worth proposing, because the next round can take it.
     const earliest = Math.max(now - maxProposalAgeMs(Math.max(1, round)), state.head.time + 1)

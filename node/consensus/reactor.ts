@@ -108,7 +108,7 @@ export class ConsensusReactor {
     this.#fetchFullRoundChange = createRoundChangeFetcher(
       {
         ...dependencies,
-        isMissing: (signed) => this.#runner.findPreparedBlockAndVotes(signed) === undefined,
+        isMissing: (signed) => this.#runner.findPrepared(signed) === undefined,
         receive: (from, payload) => this.receive(from, payload),
       },
       this.#stopping.signal,
@@ -246,7 +246,7 @@ export class ConsensusReactor {
     meter.countLateVote(kind)
 
     const contradicted = this.#knownStatements.findContradicted(signed)
-    const isSignOfLife = this.#latestVotes.isNewSignOfLife(signed, chain.height())
+    const isSignOfLife = this.#latestVotes.provesPresence(signed, chain.height())
     const isUseful =
       contradicted !== undefined || this.#twinDetector.isSuspectedTwinStatement(signed) || isSignOfLife
     if (!isUseful) return 'ignore'
@@ -273,7 +273,7 @@ export class ConsensusReactor {
     if (!this.#signerLimits.tryChargeStatement(signed, round)) return 'ignore'
     this.#knownStatements.note(short)
 
-    const prepared = this.#runner.findPreparedBlockAndVotes(signed)
+    const prepared = this.#runner.findPrepared(signed)
     if (prepared === undefined) {
       // Do not wait for the answer, because a faulty sender could then block the validation of gossip.
       if (height === this.#dependencies.chain.height() + 1)
@@ -288,7 +288,7 @@ export class ConsensusReactor {
 
   /** Encodes a round change with its prepares and block, for a peer that got its short form. */
   encodeFullRoundChange(signed: Signed): Uint8Array | undefined {
-    const prepared = this.#runner.findPreparedBlockAndVotes(signed)
+    const prepared = this.#runner.findPrepared(signed)
     if (prepared === undefined) return undefined
     return encodeMessageWithBlock(
       { kind: 'roundChange', signed, prepares: prepared.prepares } as Message,
@@ -318,7 +318,7 @@ export class ConsensusReactor {
 
   #onEvidence(evidence: Evidence): void {
     this.#evidence.submit(evidence)
-    this.#twinDetector.stopIfEvidenceAgainstUs(evidence)
+    this.#twinDetector.checkOwnEvidence(evidence)
   }
 
   /** Fills in a block's transactions. Returns false if they are wrong, and undefined if some are missing. */
@@ -335,8 +335,8 @@ export class ConsensusReactor {
    * Asks a peer for the last vote that the peer has received from this validator, unless the peer has
    * answered before and `isAgain` is false. Returns whether the peer has answered.
    */
-  fetchOwnLastVoteFromPeer(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean> {
-    return this.#twinDetector.fetchOwnLastVoteFromPeer(peer, signal, isAgain)
+  fetchOwnLastVote(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean> {
+    return this.#twinDetector.fetchOwnLastVote(peer, signal, isAgain)
   }
 
   /** Checks an encoded statement that a relay has passed on, if this validator has signed it. */
@@ -345,7 +345,7 @@ export class ConsensusReactor {
   }
 
   /** Tells how busy the node is, and how long a ballot may wait for its batch. */
-  get pacer(): Pick<BlockPacer, 'isBusy' | 'computeHarmlessBallotDelayMs'> {
+  get pacer(): Pick<BlockPacer, 'isBusy' | 'computeHarmlessDelayMs'> {
     return this.#runner.pacer
   }
 

@@ -12,7 +12,7 @@ import type { CommittedBlock } from '../chain/chain.ts'
 import { requireSupportedProtocol } from '../chain/protocol-upgrade.ts'
 import { stateHasStatement } from '../chain/validators/consensus-message.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
-import { hasDoNotVoteWalRecord } from '../chain/validators/wal-record.ts'
+import { hasVotingBar } from '../chain/validators/wal-record.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../system/meter.ts'
 import { BlockPacer } from './block-pacing.ts'
@@ -131,7 +131,7 @@ export class ConsensusRunner {
   }
 
   /** Finds the prepared block that a round change names, and a quorum of prepares for it. */
-  findPreparedBlockAndVotes(
+  findPrepared(
     signed: Signed,
   ): { readonly prepares: readonly Signed<'prepare'>[]; readonly block: WholeBlock } | undefined {
     const run = this.#run
@@ -248,7 +248,7 @@ export class ConsensusRunner {
     if (!isRecovered) await wal.reset(height)
     if (this.#isStopped) return
 
-    const run = this.#createHeightRun(height, isRecovered && hasDoNotVoteWalRecord(wal.records()))
+    const run = this.#createHeightRun(height, isRecovered && hasVotingBar(wal.records()))
     this.#run = run
     if (isRecovered && wal.records().length > 0) {
       run.replayWal(wal.records())

@@ -28,7 +28,7 @@ export class SharedStreams {
   readonly #running = new Set<Request>()
 
   /** Calls `ask` when a shared stream to `peer` is free for `sender`, unless the signal is aborted first. */
-  async runWhenStreamIsFree(
+  async runOnStream(
     peer: PeerName,
     sender: PeerName,
     signal: AbortSignal,
@@ -50,12 +50,12 @@ export class SharedStreams {
     } finally {
       signal.removeEventListener('abort', begin)
       this.#waiting.delete(request)
-      if (this.#running.delete(request)) this.#moveSenderToBackOfQueue(peer, sender)
+      if (this.#running.delete(request)) this.#requeueSender(peer, sender)
       this.#startQueuedRequests(peer)
     }
   }
 
-  #moveSenderToBackOfQueue(peer: PeerName, sender: PeerName): void {
+  #requeueSender(peer: PeerName, sender: PeerName): void {
     for (const request of listRequestsTo(peer, this.#waiting))
       if (request.sender === sender && this.#waiting.delete(request)) this.#waiting.add(request)
   }

@@ -43,7 +43,7 @@ export function isBackupGone({ place, directoryIds = [] }: NotedBackup): Promise
     () =>
       new Promise<boolean>((resolve) => {
         const timer = systemClock.setTimer(PRESENCE_TIMEOUT_MS, () => resolve(false))
-        void isBackupMissingOnSameDisk(place, directoryIds)
+        void isLocalBackupMissing(place, directoryIds)
           .catch(() => false)
           .then((isGone) => {
             searches.delete(place)
@@ -54,7 +54,7 @@ export function isBackupGone({ place, directoryIds = [] }: NotedBackup): Promise
   )
 }
 
-async function isBackupMissingOnSameDisk(place: string, ids: readonly string[]): Promise<boolean> {
+async function isLocalBackupMissing(place: string, ids: readonly string[]): Promise<boolean> {
   let path = join(place, BACKUP_MANIFEST)
   if ((await ignoreMissingFile(stat(path))) !== undefined) return false
 

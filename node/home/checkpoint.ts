@@ -38,13 +38,13 @@ export async function loadCheckpoint(path: string, trust: TrustRoot): Promise<Ch
 }
 
 /** Returns a network's genesis with the checkpoint in a directory, if there is one. */
-export async function loadCheckpointIntoTrustRoot(directory: string, root: TrustRoot): Promise<TrustRoot> {
-  const [path, trust] = [checkpointPath(directory), stripTrustRootToGenesis(root)]
+export async function loadCheckpointRoot(directory: string, root: TrustRoot): Promise<TrustRoot> {
+  const [path, trust] = [checkpointPath(directory), toGenesisRoot(root)]
   return (await pathExists(path)) ? { ...trust, checkpoint: await loadCheckpoint(path, trust) } : trust
 }
 
 /** Returns only what the genesis file says, without a checkpoint or other fields of a home. */
-export function stripTrustRootToGenesis({ genesis, networkId, hasOtherLineEnds }: TrustRoot): TrustRoot {
+export function toGenesisRoot({ genesis, networkId, hasOtherLineEnds }: TrustRoot): TrustRoot {
   return hasOtherLineEnds ? { genesis, networkId, hasOtherLineEnds } : { genesis, networkId }
 }
 

@@ -254,7 +254,7 @@ export async function readSettings(directory: string, warn?: (line: string) => v
 }
 
 export async function readHome(directory: string): Promise<PublicHome> {
-  const home = await readHomeWithOptionalGenesis(directory)
+  const home = await readPartialHome(directory)
   if ('genesis' in home) return home
   throw new NodeError(
     'genesis-missing',
@@ -263,17 +263,17 @@ export async function readHome(directory: string): Promise<PublicHome> {
   )
 }
 
-export async function readHomeWithOptionalGenesis(directory: string): Promise<PublicHome | HomeOfNoNetwork> {
+export async function readPartialHome(directory: string): Promise<PublicHome | HomeOfNoNetwork> {
   await stat(directory).catch((error: unknown) => {
     throw createUnreadableHomeError(directory, `there is no home directory at ${directory}`, error)
   })
 
   await requireNotBackup(directory)
-  if (await isHomeWithoutGenesis(directory)) return readSettingsAndPeerId(directory)
+  if (await isHomeWithoutGenesis(directory)) return readNodeIdentity(directory)
   const path = genesisPath(directory)
   return {
     ...parseGenesisOrThrow(await readHomeFile(path), path),
-    ...(await readSettingsAndPeerId(directory)),
+    ...(await readNodeIdentity(directory)),
   }
 }
 
@@ -286,7 +286,7 @@ export async function requireNotBackup(directory: string): Promise<void> {
     throw new NodeError('home-missing', `${directory} is a backup: psephos restore makes a home of it`)
 }
 
-async function readSettingsAndPeerId(directory: string): Promise<HomeOfNoNetwork> {
+async function readNodeIdentity(directory: string): Promise<HomeOfNoNetwork> {
   const warnings: string[] = []
   const settings = await readSettings(directory, (line) => warnings.push(line))
   const idPath = peerIdPath(directory)

@@ -20,8 +20,8 @@ export {
 export {
   checkpointPath,
   loadCheckpoint,
-  loadCheckpointIntoTrustRoot,
-  stripTrustRootToGenesis,
+  loadCheckpointRoot,
+  toGenesisRoot,
 } from './checkpoint.ts'
 export {
   cardPath,
@@ -42,7 +42,7 @@ export {
   pathExists,
   peerIdPath,
   readHome,
-  readHomeWithOptionalGenesis,
+  readPartialHome,
   readSettings,
   requireNotBackup,
   settingsPath,
@@ -50,7 +50,7 @@ export {
 export { deleteTemporaryKeyFiles, KEYS_LOCKED, withKeyFilesLock } from './key-lock.ts'
 export { addKeySet, destroyKeySets, handOverKeySets, judgeKey, type KeyStanding } from './key-sets.ts'
 export {
-  decodeOrDecryptKeyFile,
+  decodeKeyFile,
   encodeKeyFile,
   generateNodeKeys,
   type KeySet,
@@ -74,9 +74,9 @@ export { MAX_KEY_FILE_BYTES, MAX_KEY_SETS } from './keys/limits.ts'
 export { createPracticeKey, requireNonPracticeKey } from './keys/practice.ts'
 export {
   createFirstMonthKey,
-  decodeSeedAndMonthKey,
+  decodeTrusteeRoots,
   deriveMonthKey,
-  encodeSeedAndMonthKey,
+  encodeTrusteeRoots,
   formatMonth,
   type MonthKey,
   parseMonth,
@@ -94,20 +94,20 @@ export {
   MAX_SETTINGS_CHARACTERS,
 } from './limits.ts'
 export { hasHadBlocks } from './lost-data.ts'
-export { loadBackupFolderFromSetup, loadHomeNote, saveHomeNote } from './notes.ts'
+export { loadBackupFolder, loadHomeNote, saveHomeNote } from './notes.ts'
 export {
+  accessNamedPath,
   dropRootPermanently,
   type HomeOwner,
   isPathInFolder,
   runAsHomeOwner,
-  runAsRootIfPathNamed,
 } from './owner.ts'
 export { type ProtectedKeys, setHomeKeysPassphrase, setKeyFilePassphrase } from './protect-keys.ts'
 export { createSettingsReloader } from './reload.ts'
 export { listOutdatedSettings } from './running-settings.ts'
 export {
   detectStartStopCommands,
-  isInSystemdHomesFolder,
+  isSystemdHome,
   isSystemdUnitEnabled,
   LOCAL_UNITS,
   logPath,

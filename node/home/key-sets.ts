@@ -33,13 +33,7 @@ import type { Logger } from '../system/log/logger.ts'
 import { encodeCard, type ValidatorCard } from './card.ts'
 import { cardPath, type Home, homeKeyFiles, keySetPath, listKeySetNumbers, pathExists } from './home.ts'
 import { deleteTemporaryKeyFiles, handOverPath } from './key-lock.ts'
-import {
-  assembleKeySet,
-  decodeOrDecryptKeyFile,
-  encodeKeyFile,
-  type KeySet,
-  listSecrets,
-} from './keys/keys.ts'
+import { assembleKeySet, decodeKeyFile, encodeKeyFile, type KeySet, listSecrets } from './keys/keys.ts'
 import type { KeyProtection } from './keys/keystore.ts'
 import { HAND_OVER_POLL_MS, MIN_SCRYPT_N } from './keys/limits.ts'
 
@@ -154,7 +148,7 @@ export function watchHandOvers(
   const [path, files] = [handOverPath(home.directory), homeKeyFiles(home.directory)]
   const ask = async (): Promise<string> => deriveHandOverProtection(home).passphrase
   const open = async (role: keyof typeof files, text?: string): Promise<Uint8Array | undefined> =>
-    text === undefined ? undefined : decodeOrDecryptKeyFile(path, utf8(text), files[role].purpose, ask)
+    text === undefined ? undefined : decodeKeyFile(path, utf8(text), files[role].purpose, ask)
 
   const look = async (): Promise<void> => {
     if (!(await pathExists(path))) return

@@ -110,7 +110,7 @@ export async function loadHomeNote<K extends keyof HomeNotes>(
 }
 
 /** Returns the folder for backups that the operator has given to `psephos setup`. Never rejects. */
-export async function loadBackupFolderFromSetup(home: string): Promise<string | undefined> {
+export async function loadBackupFolder(home: string): Promise<string | undefined> {
   const choices = z.object({ backup: z.string().refine(isAbsolute) })
   return (await loadJsonFile(systemFiles, setupChoicesPath(home), MAX_NOTE_BYTES, choices))?.backup
 }

@@ -2,7 +2,7 @@
  * Lets root work as the owner of a home. The node can then read the new files, and links that the owner has
  * put into the home do not lead to root's files.
  *
- * The user is a state of the whole process. So a command must do nothing else during {@link runAsRootIfPathNamed}.
+ * The user is a state of the whole process. So a command must do nothing else during {@link accessNamedPath}.
  */
 import { join, resolve, sep } from 'node:path'
 import { assert } from '../../core/base/index.ts'
@@ -60,7 +60,7 @@ export async function runAsHomeOwner<T>(
 }
 
 /** Runs `act`, which uses `path`. If root has named that path, `act` has root's rights. */
-export async function runAsRootIfPathNamed<T>(path: string, act: () => Promise<T>): Promise<T> {
+export async function accessNamedPath<T>(path: string, act: () => Promise<T>): Promise<T> {
   const owner = acting
   if (!owner?.named.some((named) => isPathInFolder(path, named))) return act()
   const posix = requirePosixProcess()

@@ -10,11 +10,11 @@ import {
   type KeyFile,
   listKeySetFiles,
   memoizePassphraseProvider,
-  readHomeWithOptionalGenesis,
+  readPartialHome,
   savePeerId,
 } from './home.ts'
 import { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
-import { decodeOrDecryptKeyFile, encodeKeyFile, type PassphraseProvider, readKeyFile } from './keys/keys.ts'
+import { decodeKeyFile, encodeKeyFile, type PassphraseProvider, readKeyFile } from './keys/keys.ts'
 import { isKeystore, type KeyProtection, type KeyPurpose } from './keys/keystore.ts'
 
 export interface ProtectedKeys {
@@ -31,10 +31,10 @@ export async function setHomeKeysPassphrase(
   protection: KeyProtection | undefined,
   ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
-  const { peerId } = await readHomeWithOptionalGenesis(directory)
+  const { peerId } = await readPartialHome(directory)
   return withKeyFilesLock(directory, async () => {
     const files = [homeKeyFiles(directory).network, ...(await listKeySetFiles(directory))]
-    const opened = await loadAndDecryptKeyFiles(files, protection, ask)
+    const opened = await unlockKeyFiles(files, protection, ask)
     const network = opened.find(({ purpose }) => purpose === 'network')
     // Homes created by release 0.1 have no `peer-id` file, so add it. Without that file, a client on this
     // machine would need the passphrase just to learn the node's address.
@@ -52,7 +52,7 @@ export async function setKeyFilePassphrase(
   protection: KeyProtection | undefined,
   ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
-  return rewriteKeyFiles(await loadAndDecryptKeyFiles([{ path, purpose }], protection, ask), protection)
+  return rewriteKeyFiles(await unlockKeyFiles([{ path, purpose }], protection, ask), protection)
 }
 
 interface OpenedFile extends KeyFile {
@@ -60,7 +60,7 @@ interface OpenedFile extends KeyFile {
   readonly isDone: boolean
 }
 
-async function loadAndDecryptKeyFiles(
+async function unlockKeyFiles(
   files: readonly KeyFile[],
   protection: KeyProtection | undefined,
   ask: PassphraseProvider | undefined,
@@ -73,10 +73,8 @@ async function loadAndDecryptKeyFiles(
     const keyByNewPassphrase =
       protection === undefined || isPlain
         ? undefined
-        : await decodeOrDecryptKeyFile(path, file, purpose, async () => protection.passphrase).catch(
-            () => undefined,
-          )
-    const key = keyByNewPassphrase ?? (await decodeOrDecryptKeyFile(path, file, purpose, askOnce))
+        : await decodeKeyFile(path, file, purpose, async () => protection.passphrase).catch(() => undefined)
+    const key = keyByNewPassphrase ?? (await decodeKeyFile(path, file, purpose, askOnce))
     opened.push({
       path,
       purpose,

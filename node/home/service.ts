@@ -9,7 +9,7 @@ export const SERVICE_HOMES = '/var/lib/psephos'
 /** The directory of this machine's own units, drop-ins and links. */
 export const LOCAL_UNITS = '/etc/systemd/system'
 
-export const isInSystemdHomesFolder = (home: string): boolean => dirname(resolve(home)) === SERVICE_HOMES
+export const isSystemdHome = (home: string): boolean => dirname(resolve(home)) === SERVICE_HOMES
 export const systemdUnitNameOf = (home: string): string => `psephos@${basename(resolve(home))}`
 export const setupChoicesPath = (home: string): string => join(home, 'setup.json')
 export const logPath = (home: string): string => join(home, 'node.log')
@@ -33,7 +33,7 @@ export interface ServiceCommands {
 /** Whether systemd starts the node of this home with the machine. */
 export function isSystemdUnitEnabled(home: string): boolean {
   const link = join(LOCAL_UNITS, 'multi-user.target.wants', `${systemdUnitNameOf(home)}.service`)
-  return isInSystemdHomesFolder(home) && existsSync(link)
+  return isSystemdHome(home) && existsSync(link)
 }
 
 /** Returns the commands for a home. `files` is the directory with its files, if they are not there yet. */

@@ -26,8 +26,8 @@ import {
   unsealWithPassphrase,
 } from './keys/keystore.ts'
 import {
-  decodeSeedAndMonthKey,
-  encodeSeedAndMonthKey,
+  decodeTrusteeRoots,
+  encodeTrusteeRoots,
   formatMonth,
   parseMonth,
   type TrusteeKeys,
@@ -75,7 +75,7 @@ export async function encryptTrusteeBackup(
   const firstMonth = months && formatMonth(months.month)
   const fields = { name, network: toHex(trustee.networkId), publicKey, firstMonth }
 
-  const secret = encodeSeedAndMonthKey({ seed, months: months && { ...months, isBackedUp: true } })
+  const secret = encodeTrusteeRoots({ seed, months: months && { ...months, isBackedUp: true } })
   const sealed = await sealWithPassphrase(secret, buildBackupPurposeTag(fields), protection, random)
   return encodeCanonicalJsonFile({
     version: trusteeBackupVersionOf(firstMonth),
@@ -96,7 +96,7 @@ export function decodeTrusteeBackup(file: Uint8Array): Result<TrusteeBackup, Cod
 }
 
 /**
- * Decrypts the secret, which `decodeSeedAndMonthKey` takes apart. A wrong passphrase and a damaged file give the
+ * Decrypts the secret, which `decodeTrusteeRoots` takes apart. A wrong passphrase and a damaged file give the
  * same error.
  */
 export async function decryptTrusteeBackup(
@@ -110,7 +110,7 @@ export async function decryptTrusteeBackup(
       'the passphrase does not open it: give the right passphrase. If it is right, the file is damaged: use another copy',
     )
 
-  const { seed, months } = decodeSeedAndMonthKey(secret)
+  const { seed, months } = decodeTrusteeRoots(secret)
   if (createUnsignedTrusteeCard(backup.name, seed).publicKey !== backup.publicKey)
     return refuse('backup-invalid', 'the seed in it is not the one of the public key that it names')
   if ((months && formatMonth(months.month)) !== backup.firstMonth)

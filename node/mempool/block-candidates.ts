@@ -19,7 +19,7 @@ export function selectBlockTransactions(
   maxTransactions: number,
   maxBytes: number,
 ): readonly MempoolEntry[] {
-  const { selected: nonBallots, spares } = selectNonBallotsForBlock(space, state)
+  const { selected: nonBallots, spares } = selectNonBallots(space, state)
   // `lead` must come first in the block. The other nodes look at a block's first transaction to learn which
   // party has had its turn (`transaction-store.ts`).
   const [lead] = nonBallots
@@ -51,7 +51,7 @@ export function selectBlockTransactions(
  * That limit bounds the time needed to verify the block, and ballots do not count towards it. The parties
  * (`shares.ts`) take turns, one transaction at a time.
  */
-function selectNonBallotsForBlock(
+function selectNonBallots(
   { shares, waitingTotals }: MempoolSpace,
   state: State,
 ): {

@@ -17,7 +17,7 @@ export class EarlyBallots {
   }
 
   /** Counts the ballots of a group or share (`shares.ts`) that wait for the next minute. */
-  countInGroupOrShare(name: string): number {
+  countHeld(name: string): number {
     return this.#usage.usedBy(name)?.count ?? 0
   }
 

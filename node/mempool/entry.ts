@@ -60,7 +60,7 @@ export interface MempoolEntry extends Decoded {
  * accelerator of the right length is at most twice as long as its ballot, so the mempool's size limits for
  * transactions also bound the memory used by accelerators.
  */
-export function keepAcceleratorIfFitsBallot(
+export function selectFittingAccelerator(
   transaction: Transaction,
   accelerator: Uint8Array | undefined,
 ): Uint8Array | undefined {
@@ -75,14 +75,14 @@ export function keepAcceleratorIfFitsBallot(
  * it. They must also be ballots of different voters in one election, because such ballots leave the mempool
  * at about the same time.
  */
-export function canSkipCopyingMessageBytes(entries: readonly MempoolEntry[]): boolean {
+export function canShareBytes(entries: readonly MempoolEntry[]): boolean {
   const first = entries[0]?.transaction
   if (first?.kind !== 'ballot') return false
 
   let usedBytes = 0
   for (const { transaction, bytes, accelerator } of entries) {
     if (transaction.kind !== 'ballot' || transaction.ballot.uuid !== first.ballot.uuid) return false
-    usedBytes += bytes.length + (keepAcceleratorIfFitsBallot(transaction, accelerator)?.length ?? 0)
+    usedBytes += bytes.length + (selectFittingAccelerator(transaction, accelerator)?.length ?? 0)
   }
 
   const areVotersDistinct = new Set(entries.map(({ slot }) => slot)).size === entries.length

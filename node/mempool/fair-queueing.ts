@@ -32,10 +32,10 @@ export function mergeQueuesFairly<T>(
   rules: FairQueueingRules<T>,
 ): Generator<T> {
   const onlyQueue = queues.length === 1 ? queues[0] : undefined
-  return onlyQueue ?? mergeQueuesByCumulativeCost(queues, rules)
+  return onlyQueue ?? mergeQueuesByCost(queues, rules)
 }
 
-function* mergeQueuesByCumulativeCost<T>(
+function* mergeQueuesByCost<T>(
   queues: readonly Iterator<T>[],
   { costOf, lead }: FairQueueingRules<T>,
 ): Generator<T> {

@@ -21,14 +21,14 @@ import { EARLY } from './admission.ts'
 import { selectBlockTransactions } from './block-candidates.ts'
 import {
   attachAcceleratorToEntry,
-  canSkipCopyingMessageBytes,
+  canShareBytes,
   copyMempoolEntry,
   isAlwaysInvalidCode,
-  keepAcceleratorIfFitsBallot,
   type MempoolEntry,
   type MempoolOutcome,
   mempoolSlotOf,
   type QuotaClaim,
+  selectFittingAccelerator,
 } from './entry.ts'
 import {
   awaitMempoolOutcomes,
@@ -126,7 +126,7 @@ export class Mempool {
    * Returns the group and share (`shares.ts`) that a transaction would count towards, or undefined if the
    * transaction is malformed.
    */
-  findQuotaGroupAndShare(bytes: Uint8Array): QuotaClaim | undefined {
+  findShare(bytes: Uint8Array): QuotaClaim | undefined {
     const decoded = decodeLazily(bytes, this.#findElection)
     if (!decoded.ok) return undefined
 
@@ -135,7 +135,7 @@ export class Mempool {
     const group = shares.groupOf(transaction)
     if (transaction.kind !== 'ballot') return { group, share: undefined }
 
-    const isRepeat = slots.hasWaitingOrRecentBallot(mempoolSlotOf(transaction, this.#chain.state()))
+    const isRepeat = slots.hasEarlierBallot(mempoolSlotOf(transaction, this.#chain.state()))
     return { group, share: shares.shareOf(transaction, isRepeat) }
   }
 
@@ -144,7 +144,7 @@ export class Mempool {
    * mempool. Ballots that wait for the next minute are not counted. Returns infinity for a transaction that
    * is not a ballot.
    */
-  countFreePlacesInShare({ group, share }: QuotaClaim, max: number): number {
+  countSharePlaces({ group, share }: QuotaClaim, max: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
     return this.#space.shares.countFreePlaces(share, group, max) + this.#store.countNextMinuteBallots(share)
   }
@@ -193,7 +193,7 @@ export class Mempool {
     const { entry } = held
     held.copy ??= copyMempoolEntry(
       entry,
-      keepAcceleratorIfFitsBallot(entry.transaction, entry.accelerator),
+      selectFittingAccelerator(entry.transaction, entry.accelerator),
       this.#findElection,
     )
     return held.copy
@@ -317,7 +317,7 @@ export class Mempool {
     const hasRoom = isWithinRate && this.#space.hasRoomToVerify(transaction, bytes.length, from, isOurs)
     const minimumGroup = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
     if (minimumGroup !== undefined) {
-      const refusal = this.#checkGuaranteedRoomAndRate(transaction, minimumGroup, origin)
+      const refusal = this.#checkGuaranteedRoom(transaction, minimumGroup, origin)
       if (refusal !== undefined) return refusal
     }
 
@@ -330,7 +330,7 @@ export class Mempool {
    * Lets a transaction without common room use its group's guaranteed minimum (`space.ts`). Returns the
    * refusal if that is used up, too.
    */
-  #checkGuaranteedRoomAndRate(
+  #checkGuaranteedRoom(
     transaction: Transaction,
     group: string,
     { from, isWithinRate }: BatchOrigin,
@@ -396,8 +396,8 @@ export class Mempool {
   ): void {
     const keepsMessageBuffer =
       results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
-      batch.every(({ entry }) => !this.#space.slots.hasWaitingOrRecentBallot(entry.slot)) &&
-      canSkipCopyingMessageBytes(batch.map(({ entry }) => entry))
+      batch.every(({ entry }) => !this.#space.slots.hasEarlierBallot(entry.slot)) &&
+      canShareBytes(batch.map(({ entry }) => entry))
 
     for (const [i, held] of batch.entries()) {
       const result = results[i]

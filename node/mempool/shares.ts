@@ -81,7 +81,7 @@ interface Share {
   readonly waiting: LinkedList<MempoolEntry>
   /**
    * The names of the shares that have had a turn in a block while this share was first in its group. Each of
-   * them can send the group to the back of the queue only once (see `moveServedSharesToBack`).
+   * them can send the group to the back of the queue only once (see `requeueServedShares`).
    */
   readonly passedBy: Set<string>
 }
@@ -187,7 +187,7 @@ export class MempoolShares {
    * the group's first share has had its own turn. Otherwise a cheating proposer could keep the first share
    * waiting forever.
    */
-  moveServedSharesToBack(
+  requeueServedShares(
     ids: ReadonlySet<string>,
     blockShares: ReadonlyMap<string, Transaction> = new Map(),
   ): void {

@@ -34,7 +34,7 @@ export class MempoolSlots {
    * Whether a new ballot from this voter would be a repeat. That is the case if another of the voter's
    * ballots is waiting in the mempool or has recently become final.
    */
-  hasWaitingOrRecentBallot(voter: MempoolSlot | undefined): boolean {
+  hasEarlierBallot(voter: MempoolSlot | undefined): boolean {
     if (typeof voter !== 'number') return false
     const word = Math.floor(voter / 32)
     const recent = (this.#voters.get(word) ?? 0) | (this.#earlierVoters.get(word) ?? 0)

@@ -82,7 +82,7 @@ export class MempoolSpace {
    * recently become final.
    */
   markRepeat(entry: MempoolEntry): MempoolEntry {
-    const isRepeat = entry.transaction.kind === 'ballot' && this.slots.hasWaitingOrRecentBallot(entry.slot)
+    const isRepeat = entry.transaction.kind === 'ballot' && this.slots.hasEarlierBallot(entry.slot)
     return isRepeat ? { ...entry, isRepeat } : entry
   }
 

@@ -39,8 +39,8 @@ export interface SubmissionQueueDependencies {
     | 'waitingBallotCount'
     | 'verifyingCount'
     | 'addMany'
-    | 'findQuotaGroupAndShare'
-    | 'countFreePlacesInShare'
+    | 'findShare'
+    | 'countSharePlaces'
     | 'hasGuaranteedRoom'
   >
   readonly transport?: Pick<Transport, 'takeTurn'>
@@ -107,11 +107,11 @@ export class SubmissionQueue {
     try {
       // A running timer means that earlier requests are still waiting, and this request must not overtake
       // them.
-      let isServed = this.#timer === undefined && this.#offerNextChunkToMempool(submission)
+      let isServed = this.#timer === undefined && this.#offerNextChunk(submission)
       while (submission.offered < batch.length && clock.monotonic() < deadline) {
         if (!isServed) await this.#waitForMempoolRoom(submission, signal)
-        if (!(await this.#waitForClientFairTurn(from, signal))) break
-        isServed = this.#offerNextChunkToMempool(submission)
+        if (!(await this.#waitForTurn(from, signal))) break
+        isServed = this.#offerNextChunk(submission)
       }
     } finally {
       this.#length -= 1
@@ -122,7 +122,7 @@ export class SubmissionQueue {
   }
 
   /** Waits for the client's turn to use the main thread. Returns false if the request is cancelled first. */
-  async #waitForClientFairTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
+  async #waitForTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
     await this.#dependencies.transport?.takeTurn?.(from, 'transactions', signal).catch(() => undefined)
     return signal?.aborted !== true
   }
@@ -150,18 +150,18 @@ export class SubmissionQueue {
     const { mempool } = this.#dependencies
     const isBelowFairShare =
       mempool.verifyingCount < MAX_VERIFYING &&
-      mempool.verifyingCount < mempool.countFreePlacesInShare(claim, this.#maxWaitingBallots)
+      mempool.verifyingCount < mempool.countSharePlaces(claim, this.#maxWaitingBallots)
     return isBelowFairShare || mempool.hasGuaranteedRoom(claim, from)
   }
 
   /** Gives the next part of a request to the mempool. Returns false if there is no place for it. */
-  #offerNextChunkToMempool(submission: Submission): boolean {
+  #offerNextChunk(submission: Submission): boolean {
     const { mempool } = this.#dependencies
     const { batch, offered, from } = submission
     const freePlaces = this.#countFreeMempoolPlaces()
     if (freePlaces <= 0) {
       const next = batch[offered]
-      submission.claim ??= next && mempool.findQuotaGroupAndShare(next.bytes)
+      submission.claim ??= next && mempool.findShare(next.bytes)
       if (!this.#mayEnterCrowdedMempool(submission)) return false
     }
 

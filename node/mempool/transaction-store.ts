@@ -77,7 +77,7 @@ export class MempoolStore {
 
   /** Counts the ballots of a share (`shares.ts`) that wait for the next minute (`EARLY`). */
   countNextMinuteBallots(share: string): number {
-    return this.#early.countInGroupOrShare(share)
+    return this.#early.countHeld(share)
   }
 
   /** Keeps a ballot out of blocks until its voter may cast again in the next minute (`EARLY`). */
@@ -154,13 +154,11 @@ export class MempoolStore {
   checkSlotLimits(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
-    return isFull || !this.#canDeferToNextMinute(entry) ? COME_LATER : undefined
+    return isFull || !this.#canDefer(entry) ? COME_LATER : undefined
   }
 
-  #canDeferToNextMinute({ transaction }: MempoolEntry): boolean {
-    return (
-      this.#early.countInGroupOrShare(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
-    )
+  #canDefer({ transaction }: MempoolEntry): boolean {
+    return this.#early.countHeld(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
   }
 
   /**
@@ -186,7 +184,7 @@ export class MempoolStore {
   dropRejected(rejected: ReadonlyMap<string, Rejection>): void {
     // Count a rejected transaction as its party's turn (`shares.ts`). Otherwise the party could stay first in
     // the queue by sending invalid transactions.
-    this.space.shares.moveServedSharesToBack(new Set(rejected.keys()))
+    this.space.shares.requeueServedShares(new Set(rejected.keys()))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
 
@@ -210,7 +208,7 @@ export class MempoolStore {
       assert(held !== undefined, 'a waiting ballot is held')
       const admission = this.recheckAdmission(held)
       this.#early.delete(entry.id)
-      if (admission === EARLY && this.#canDeferToNextMinute(entry)) this.deferToNextMinute(entry)
+      if (admission === EARLY && this.#canDefer(entry)) this.deferToNextMinute(entry)
       else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)
     }
   }
@@ -223,7 +221,7 @@ export class MempoolStore {
     const { shares, slots } = this.space
     const { blockShares, otherIds, voters } = this.#findSharesAndVoters(transactions, state)
 
-    shares.moveServedSharesToBack(otherIds, blockShares)
+    shares.requeueServedShares(otherIds, blockShares)
     for (const { id } of transactions) this.#remove(id)
 
     slots.recordRecentVoters(voters, state.head.time)
@@ -264,7 +262,7 @@ export class MempoolStore {
       const voter = entry?.slot ?? mempoolSlotOf(transaction, state)
       if (typeof voter === 'number') voters.push(voter)
 
-      const isRepeat = entry === undefined ? slots.hasWaitingOrRecentBallot(voter) : entry.isRepeat
+      const isRepeat = entry === undefined ? slots.hasEarlierBallot(voter) : entry.isRepeat
       blockShares.set(shares.shareOf(transaction, isRepeat), transaction)
     }
     return { blockShares, otherIds, voters }

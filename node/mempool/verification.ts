@@ -119,14 +119,14 @@ async function verifyNonBallot(
     if (!verified.ok) return { ...VALID, fault: verified.error }
   }
 
-  return (await isReplayOfFinalTransaction(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
+  return (await isReplay(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
 }
 
 /**
  * Whether a transaction is a replay of one that is already final. The check runs only under older protocol
  * versions, in which the ledger would accept the replay.
  */
-async function isReplayOfFinalTransaction(
+async function isReplay(
   { transaction: { kind }, hash }: MempoolEntry,
   from: TransactionSender,
   chain: Chain,

@@ -8,13 +8,13 @@ import type { OtherNode, RespondingNode } from '../safety/peer-heads.ts'
 import { describeLastSignedSlot } from '../safety/signed-slots.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import {
-  canLiveCopiesRestoreChain,
+  canCopiesRestore,
   databaseHeightOf,
+  findForkedNode,
   findNodeAhead,
-  findNodeOnOtherChain,
   type HomeState,
-  inferFinalHeightFromGuards,
-  isFixableOnlyFromBackup,
+  inferGuardedHeight,
+  needsBackup,
   type RepairObstacle,
   type RepairPlan,
   type RepairStep,
@@ -69,7 +69,7 @@ export function buildRepairAdvice(plan: RepairPlan, context: RepairContext): Rep
   if (plan.isLoss) {
     const backUp = shell`psephos backup --home ${context.home} --into ${context.backupFolder}`
     return {
-      ...assessAndDescribeBlockLoss(context),
+      ...assessBlockLoss(context),
       ...buildCommandAdvice('Start the node, and make a new backup:', context.start, backUp),
     }
   }
@@ -86,7 +86,7 @@ const STOP_THE_OTHER = 'Go on only if no other machine ever runs with these keys
 function formatStartInstruction(steps: readonly RepairStep[], context: RepairContext): string {
   const asks = context.isRestored || steps.some(({ act }) => act === 'ask-others')
   if (!asks || context.guards === undefined || steps.some(({ act }) => act === 'bar')) return 'Start it:'
-  return canLiveCopiesRestoreChain(context)
+  return canCopiesRestore(context)
     ? 'Start the node. It takes the missing blocks from its live copy, and goes on from there:'
     : 'Start the node. It fetches the missing blocks, asks the other validators how far it may have\n' +
         'signed, and votes again. If too few answer, psephos status says what to do:'
@@ -166,7 +166,7 @@ function describeNodeValidators({ validators }: RespondingNode): string {
 }
 
 function buildCatchUpAdvice(context: RepairContext): RepairAdvice {
-  const rival = findNodeOnOtherChain(context)
+  const rival = findForkedNode(context)
   const peer = rival ?? findNodeAhead(context)
   assert(peer !== undefined, 'a home catches up only with a node that has other blocks')
 
@@ -181,22 +181,22 @@ function buildCatchUpAdvice(context: RepairContext): RepairAdvice {
     buildRepairCommand(context, peer),
   )
   if (rival === undefined) return { lines, ...way }
-  return { lines: [...lines, FORK_LOSS], loss: buildBlockLossForFork(context), ...way }
+  return { lines: [...lines, FORK_LOSS], loss: buildForkLoss(context), ...way }
 }
 
 const FORK_LOSS =
   'If this home takes that chain, its own blocks are set aside, and ballots that only they have are lost.\n' +
   'If its key has signed both chains, the institution then needs new keys.'
 
-function buildBlockLossForFork({ database, elections }: RepairContext): BlockLoss {
+function buildForkLoss({ database, elections }: RepairContext): BlockLoss {
   return { after: 0, upTo: databaseHeightOf(database), elections }
 }
 
 /** Says what is lost if the validator signs again from its own chain. */
-function assessAndDescribeBlockLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
+function assessBlockLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
   const { database, guards, members, time, elections, others } = context
   const after = databaseHeightOf(database)
-  const final = (guards && inferFinalHeightFromGuards(database, guards)) ?? 0
+  const final = (guards && inferGuardedHeight(database, guards)) ?? 0
   const loss = { after, upTo: final > after ? final : undefined, elections }
 
   const lines = [
@@ -257,7 +257,7 @@ function buildBlockLossAdvice(context: RepairContext): RepairAdvice {
     `final blocks above ${height} may exist, and would be lost with their ballots. Ask a node that has ` +
     `them with --peer ADDRESS. Only if there is none, consent with ${confirm}`
   return {
-    ...assessAndDescribeBlockLoss(context),
+    ...assessBlockLoss(context),
     next: steps.flatMap(({ next }) => next),
     way: [...steps, giveUp].flatMap(({ way }) => way),
     error: { code: 'others-too-few', detail },
@@ -266,7 +266,7 @@ function buildBlockLossAdvice(context: RepairContext): RepairAdvice {
 
 function buildUnrecoverableChainAdvice(context: RepairContext): RepairAdvice {
   const { backup, database, guards } = context
-  const upTo = (guards && inferFinalHeightFromGuards(database, guards)) || undefined
+  const upTo = (guards && inferGuardedHeight(database, guards)) || undefined
   const after = backup?.height ?? 0
 
   const lost =
@@ -285,7 +285,7 @@ function buildUnrecoverableChainAdvice(context: RepairContext): RepairAdvice {
 }
 
 function buildDamagedFileAdvice({ faults, home, fileBackup }: RepairContext): RepairAdvice {
-  const lost = faults.filter(isFixableOnlyFromBackup)
+  const lost = faults.filter(needsBackup)
   const command = shell`psephos repair --home ${home} --backup ${fileBackup}`
   const isOptional = lost.every(({ kind }) => kind === 'missing-key')
   return {
@@ -312,7 +312,7 @@ function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairCont
       return { ...buildCatchUpAdvice(context), error: { code: 'not-alone', detail } }
     }
     case 'fork': {
-      const rival = findNodeOnOtherChain(context)
+      const rival = findForkedNode(context)
       assert(rival !== undefined, 'a fork has a node with another chain')
       return {
         error: {
@@ -328,7 +328,7 @@ function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairCont
             `${buildRepairCommand(context, rival)} --fetch`,
           ).way,
         ],
-        loss: buildBlockLossForFork(context),
+        loss: buildForkLoss(context),
       }
     }
     case 'key-in-use': {

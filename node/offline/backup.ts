@@ -19,33 +19,27 @@ import { removeRecursively } from '../../storage/writes.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import { loadAncestorDirectoryIds } from '../home/backup-presence.ts'
-import {
-  BACKUP_MANIFEST,
-  dataPaths,
-  pathExists,
-  readHomeWithOptionalGenesis,
-  requireNotBackup,
-} from '../home/home.ts'
+import { BACKUP_MANIFEST, dataPaths, pathExists, readPartialHome, requireNotBackup } from '../home/home.ts'
 import type { PassphraseProvider } from '../home/keys/keys.ts'
 import { createLostDataError, hasHadBlocks, requireLinkedData } from '../home/lost-data.ts'
 import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
 import { NodeError, type NodeErrorCode } from '../system/error.ts'
 import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
 import { listFolder } from '../system/files/folders.ts'
-import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
+import { toAdvisedError } from '../system/process/lifetime.ts'
 import { findDamageMessage, type OnHeight } from './check-chain.ts'
-import { isDirectoryEmptyOrMissing } from './check-data.ts'
+import { hasNoFiles } from './check-data.ts'
 import { type CheckedHome, checkHome, listBackupDamage, summariseChainHead } from './check-home.ts'
-import { listFilesToBackUp } from './inventory.ts'
+import { listBackupFiles } from './inventory.ts'
 import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
 import {
   type BackupManifest,
   copyFileKeepingTimes,
   encodeBackupManifest,
-  findFileHashInManifest,
+  findManifestHash,
   requireDiskSpace,
   syncAndHashFiles,
-  syncAndListUnchangedTables,
+  syncUnchangedTables,
   tryLoadBackupManifest,
 } from './manifest.ts'
 import { deleteOldBackups } from './rotation.ts'
@@ -106,7 +100,7 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
     return { ...made, deleted: rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : [] }
   } catch (error) {
     const isMissing = hasErrorCode(error, 'storage-missing')
-    const failure = toNodeErrorWithAdvice(error, isMissing ? home : undefined)
+    const failure = toAdvisedError(error, isMissing ? home : undefined)
     const reason = failure.message.slice(0, MAX_NOTED_REASON_LENGTH)
     await updateBackupNote(home, async (before) => ({
       ...before,
@@ -125,7 +119,7 @@ async function buildNoteAfterBackup(
   const hasLostKey =
     missingKeys.length > 0 &&
     older?.files.some(
-      ({ path }) => path.startsWith('keys/') && findFileHashInManifest(manifest, path) === undefined,
+      ({ path }) => path.startsWith('keys/') && findManifestHash(manifest, path) === undefined,
     )
   return hasLostKey ? { good, keyless: made } : { good: made }
 }
@@ -143,11 +137,11 @@ async function updateBackupNote(
 
 async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Backup, 'deleted'>> {
   const { out, passphrase, onHeight } = options
-  const home = await readHomeWithOptionalGenesis(options.home)
+  const home = await readPartialHome(options.home)
   await requireLinkedData(home.directory)
   // Ask before the copy is made, because a running node may get its first block meanwhile.
   const needsChain = await hasHadBlocks(home.directory)
-  const { paths, skipped } = await listFilesToBackUp(home, passphrase?.file ? [out, passphrase.file] : [out])
+  const { paths, skipped } = await listBackupFiles(home, passphrase?.file ? [out, passphrase.file] : [out])
 
   return createDirectoryAtomically(out, 'file-exists', async (draft) => {
     for (const path of paths)
@@ -159,7 +153,7 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
 
     const { digestOffset, good } = (await loadHomeNote(home.directory, 'backup')) ?? {}
     const older = await tryLoadBackupManifest(good?.place)
-    const tables = older ? await syncAndListUnchangedTables(draft, older) : []
+    const tables = older ? await syncUnchangedTables(draft, older) : []
     const since = {
       digestOffset,
       soundTables: new Set(tables.map(({ path }) => basename(path))),
@@ -233,7 +227,7 @@ function createDamagedCopyError(what: string, { home, out }: BackupOptions): Nod
 
 async function copyChainDatabase(draft: string, options: BackupOptions): Promise<void> {
   const paths = dataPaths(options.home)
-  if (await isDirectoryEmptyOrMissing(paths.database)) return
+  if (await hasNoFiles(paths.database)) return
 
   let total = 0
   await removeStaleStagingDirectories(paths.data)

@@ -25,7 +25,7 @@ import {
   listElectionBriefs,
   listWrappedBallotIds,
   loadElectionLists,
-  loadStateWithoutEndedLists,
+  loadLiveState,
   type StartCacheItem,
   type State,
   setEnds,
@@ -204,7 +204,7 @@ export async function loadCheckedState(
   { genesis, networkId }: TrustRoot,
   cache?: readonly StartCacheItem[],
 ): Promise<State> {
-  const state = await loadStateWithoutEndedLists(
+  const state = await loadLiveState(
     genesis,
     networkId,
     (range) => store.stateEntries(range),

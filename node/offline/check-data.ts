@@ -16,9 +16,9 @@ import {
   type SignedSlot,
   StorageError,
 } from '../../storage/index.ts'
-import { openAndMigrateChainStore } from '../chain/migration.ts'
+import { openMigratedStore } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
-import { deriveLastSignedFromWal, describeLastSignedSlot, type Signatory } from '../safety/signed-slots.ts'
+import { deriveLastSigned, describeLastSignedSlot, type Signatory } from '../safety/signed-slots.ts'
 import { tryEnableNativeHasher } from '../system/process/native-hasher.ts'
 import {
   type CheckedChain,
@@ -28,7 +28,7 @@ import {
   type OnHeight,
 } from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
-import { type ComparedHistory, hashAndCompareChainHistory } from './verified-history.ts'
+import { type ComparedHistory, compareHistory } from './verified-history.ts'
 
 export type DatabaseCondition =
   /** `height` is 0 if the database has no block yet. */
@@ -94,7 +94,7 @@ export async function checkDatabase(
   },
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
-  if (await isDirectoryEmptyOrMissing(path)) return NO_DATABASE
+  if (await hasNoFiles(path)) return NO_DATABASE
 
   await tryEnableNativeHasher()
 
@@ -105,9 +105,9 @@ export async function checkDatabase(
     const opened = await openLevelDatabase(path)
     database = opened
 
-    const store = await openAndMigrateChainStore(database, trust.networkId)
+    const store = await openMigratedStore(database, trust.networkId)
     const compare = async (): Promise<ComparedHistory> => {
-      const history = await hashAndCompareChainHistory(opened, store.height(), since?.digestOffset)
+      const history = await compareHistory(opened, store.height(), since?.digestOffset)
       // A table's damaged index or filter can hide an entry from look-ups, although the hash has read it.
       return hasWrongChecksum ? { ...history, isVerified: false } : history
     }
@@ -155,7 +155,7 @@ async function checkWal(path: string, signatory: Signatory): Promise<WalConditio
 
     const { height } = content
     if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }
-    const implies = deriveLastSignedFromWal(content, signatory)
+    const implies = deriveLastSigned(content, signatory)
     return implies === undefined && height > 0
       ? { is: 'damaged', what: 'it has a record that no node writes', height }
       : { is: 'sound', height, implies }
@@ -173,7 +173,7 @@ async function checkLastSigned(path: string): Promise<LastSignedCondition> {
   }
 }
 
-export async function isDirectoryEmptyOrMissing(path: string): Promise<boolean> {
+export async function hasNoFiles(path: string): Promise<boolean> {
   const names = await readdir(path).catch((error: unknown) => {
     if (hasErrorCode(error, 'ENOENT')) return []
     throw new StorageError('failed', `${path} cannot be read: check the disk's health and permissions`, error)

@@ -11,7 +11,7 @@ import type { TrustRoot } from '../../client/index.ts'
 import { assert, hasErrorCode, toHex, unicodeText } from '../../core/base/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { decodeCard, decodeTrusteeCard } from '../home/card.ts'
-import { checkpointPath, loadCheckpointIntoTrustRoot } from '../home/checkpoint.ts'
+import { checkpointPath, loadCheckpointRoot } from '../home/checkpoint.ts'
 import {
   cardPath,
   dataPaths,
@@ -22,13 +22,13 @@ import {
   parseGenesisOrThrow,
   pathExists,
   peerIdPath,
-  readHomeWithOptionalGenesis,
+  readPartialHome,
   readSettings,
   requireNotBackup,
   settingsPath,
 } from '../home/home.ts'
 import { readHttpToken } from '../home/keys/keys.ts'
-import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { accessNamedPath } from '../home/owner.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { FORGOTTEN_FOLDER, loadKeyForgettingRecord } from '../home/trustee-forgotten.ts'
 import { isPermanentTrusteeFile, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
@@ -79,7 +79,7 @@ export async function inspectHomeFiles(
   options: FileCheckOptions = {},
 ): Promise<CheckedFiles> {
   await requireNotBackup(directory)
-  if (!(await pathExists(join(directory, 'keys')))) await readHomeWithOptionalGenesis(directory)
+  if (!(await pathExists(join(directory, 'keys')))) await readPartialHome(directory)
 
   const faults: FileDamage[] = []
   const tryRead: TryRead = (path, read) =>
@@ -93,19 +93,19 @@ export async function inspectHomeFiles(
 
   const read: ReadFile = (path) => {
     const source = options.replaced?.get(relative(directory, path))
-    return source ? runAsRootIfPathNamed(source, () => readIfExists(source)) : readIfExists(path)
+    return source ? accessNamedPath(source, () => readIfExists(source)) : readIfExists(path)
   }
 
   const settings = await tryRead(settingsPath(directory), () => readSettings(directory))
   const network = await tryRead(genesisPath(directory), () => loadGenesis(directory, read))
   // With sound settings and genesis, only the peer id can make this reader fail.
-  if (faults.length === 0) await tryRead(peerIdPath(directory), () => readHomeWithOptionalGenesis(directory))
+  if (faults.length === 0) await tryRead(peerIdPath(directory), () => readPartialHome(directory))
 
   const peerId = unicodeText((await read(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
   const claims = new Map<number, KeyClaims>()
   for (const set of await listKeySetNumbers(directory)) {
-    const card = await tryRead(cardPath(directory, set), () => loadKeyClaimsFromCard(directory, set, read))
-    claims.set(set, { ...inferKeyClaimsWithoutCard(peerId, set === 0 ? network : undefined), ...card })
+    const card = await tryRead(cardPath(directory, set), () => loadKeyClaims(directory, set, read))
+    claims.set(set, { ...inferKeyClaims(peerId, set === 0 ? network : undefined), ...card })
   }
   const keys = await checkHomeKeys(directory, claims, {
     ...options,
@@ -122,8 +122,7 @@ export async function inspectHomeFiles(
 
   const hasValidatorKey = await pathExists(homeKeyFiles(directory).validator.path)
   const trust =
-    network &&
-    (await tryRead(checkpointPath(directory), () => loadCheckpointIntoTrustRoot(directory, network)))
+    network && (await tryRead(checkpointPath(directory), () => loadCheckpointRoot(directory, network)))
   const checkpointFault = network && trust === undefined && hasValidatorKey ? faults.pop() : undefined
 
   const distinct = faults.filter(
@@ -146,7 +145,7 @@ async function loadGenesis(directory: string, read: ReadFile): Promise<TrustRoot
 }
 
 /** Returns the keys that a set's card names. Rejects if the card is damaged. */
-export async function loadKeyClaimsFromCard(
+export async function loadKeyClaims(
   directory: string,
   set: number,
   read: ReadFile = readIfExists,
@@ -172,7 +171,7 @@ export async function loadKeyClaimsFromCard(
 }
 
 /** Returns what the peer id and the genesis file say about the keys of a home without a validator's card. */
-function inferKeyClaimsWithoutCard(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
+function inferKeyClaims(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
   const seat = network?.genesis.validators.find(({ addresses }) => addresses[0]?.endsWith(`/p2p/${peerId}`))
   return {
     network: peerId ? { name: peerId, file: 'peer-id', isSigned: false } : undefined,

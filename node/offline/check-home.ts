@@ -64,7 +64,7 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
     const isUnchecked = trust === undefined && (await pathExists(paths.database))
     const signatory = trust && files.hasValidatorKey ? buildWalSignerContext(trust, files, chain) : undefined
     const findings: DataConditions = {
-      faults: [...files.faults, ...findDamageRevealedByChain(directory, files, chain)],
+      faults: [...files.faults, ...findChainDamage(directory, files, chain)],
       database: isUnchecked ? { is: 'unchecked' } : toDatabaseCondition(chain),
       guards: signatory && (await checkDoubleSignGuards(paths, signatory)),
       isRestored: await isHomeMarkedRestored(paths),
@@ -83,11 +83,7 @@ export function listBackupDamage({ findings: { faults, database } }: CheckedHome
   return database.is === 'damaged' ? [...ofFiles, `data/chain: ${database.what}`] : ofFiles
 }
 
-function findDamageRevealedByChain(
-  directory: string,
-  files: CheckedFiles,
-  chain: CheckedDatabase,
-): FileDamage[] {
+function findChainDamage(directory: string, files: CheckedFiles, chain: CheckedDatabase): FileDamage[] {
   const faults: FileDamage[] = []
   if (chain.isForeign) {
     const what = `${genesisPath(directory)} is of another network than the database: one of them is damaged`

@@ -9,12 +9,12 @@ import { publicKeyOf } from '../../core/crypto/index.ts'
 import { derivePeerName } from '../../network/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { homeKeyFiles, type KeyFile } from '../home/home.ts'
-import { decodeOrDecryptKeyFile, type NodeKeys, type PassphraseProvider } from '../home/keys/keys.ts'
+import { decodeKeyFile, type NodeKeys, type PassphraseProvider } from '../home/keys/keys.ts'
 import { isKeystore } from '../home/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../home/keys/limits.ts'
-import { decodeSeedAndMonthKey } from '../home/keys/trustee-months.ts'
+import { decodeTrusteeRoots } from '../home/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
-import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { accessNamedPath } from '../home/owner.ts'
 import { NodeError } from '../system/error.ts'
 import { describeDamageOrRethrow } from './check-chain.ts'
 
@@ -61,7 +61,7 @@ export interface CheckedKeys {
 const PUBLIC_NAMES: Readonly<Record<keyof NodeKeys, (secret: Uint8Array) => string>> = {
   network: derivePeerName,
   validator: (secret) => toHex(publicKeyOf(secret)),
-  trusteeSeed: (secret) => toHex(deriveTrusteePublicKey(decodeSeedAndMonthKey(secret).seed)),
+  trusteeSeed: (secret) => toHex(deriveTrusteePublicKey(decodeTrusteeRoots(secret).seed)),
 }
 
 /** Checks the keys against the claims for each set, by its number. Fails with `passphrase-wrong` if the passphrase opens none of them. */
@@ -77,9 +77,7 @@ export async function checkHomeKeys(
     const file = homeKeyFiles(directory, set)[role]
     const [path, claim] = [relative(directory, file.path), claimsBySet.get(set)?.[role]]
     const source = options.replaced?.get(path) ?? file.path
-    const key = await runAsRootIfPathNamed(source, () =>
-      tryDecryptKeyFile({ ...file, path: source }, options.ask),
-    )
+    const key = await accessNamedPath(source, () => tryDecryptKeyFile({ ...file, path: source }, options.ask))
     conditions.add(key.is)
 
     if (key.is === 'missing' && (role === 'network' || claim !== undefined))
@@ -147,7 +145,7 @@ async function tryDecryptKeyFile(
     if (file === undefined) return { is: 'missing' }
     return {
       is: isKeystore(file) ? 'opened' : 'plain',
-      secret: await decodeOrDecryptKeyFile(path, file, purpose, ask),
+      secret: await decodeKeyFile(path, file, purpose, ask),
     }
   } catch (error) {
     if (hasErrorCode(error, 'passphrase-missing')) return { is: 'locked' }

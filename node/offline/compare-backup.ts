@@ -9,22 +9,18 @@ import { join } from 'node:path'
 import { sha256Hex } from '../../core/base/index.ts'
 import { pathExists } from '../home/home.ts'
 import { loadHomeNote } from '../home/notes.ts'
-import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { accessNamedPath } from '../home/owner.ts'
 import { isPermanentTrusteeFile, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
 import type { FileDamage } from './check-keys.ts'
-import { type BackupManifest, findFileHashInManifest, tryLoadBackupManifest } from './manifest.ts'
+import { type BackupManifest, findManifestHash, tryLoadBackupManifest } from './manifest.ts'
 
 /** A copy's time is rounded to milliseconds. */
 const SAME_TIME_MS = 2
 
 /** Whether a backup has the same bytes in a file as the home. */
-export async function isFileSameAsInBackup(
-  home: string,
-  manifest: BackupManifest,
-  path: string,
-): Promise<boolean> {
-  const bytes = await runAsRootIfPathNamed(home, () => readFile(join(home, path))).catch(() => undefined)
-  return bytes !== undefined && sha256Hex(bytes) === findFileHashInManifest(manifest, path)
+export async function matchesBackup(home: string, manifest: BackupManifest, path: string): Promise<boolean> {
+  const bytes = await accessNamedPath(home, () => readFile(join(home, path))).catch(() => undefined)
+  return bytes !== undefined && sha256Hex(bytes) === findManifestHash(manifest, path)
 }
 
 /** Whether the last checked backup is still there, and has these files of the home as they are now. */
@@ -32,7 +28,7 @@ export async function isInLastBackup(home: string, paths: readonly string[]): Pr
   const good = (await loadHomeNote(home, 'backup'))?.good
   const manifest = await tryLoadBackupManifest(good?.place)
   if (manifest === undefined) return false
-  return (await Promise.all(paths.map((path) => isFileSameAsInBackup(home, manifest, path)))).every(Boolean)
+  return (await Promise.all(paths.map((path) => matchesBackup(home, manifest, path)))).every(Boolean)
 }
 
 /** Returns the faults that the last backup reveals; none if that backup cannot be read. */
@@ -60,7 +56,7 @@ export async function findDamageAgainstBackup(home: string): Promise<readonly Fi
 
     // Read the bytes before the time, because the running node may write the file in between.
     if (
-      (await isFileSameAsInBackup(home, manifest, path)) ||
+      (await matchesBackup(home, manifest, path)) ||
       !(await haveSameModificationTime(file, join(good.place, path)))
     )
       continue

@@ -7,7 +7,7 @@ import { statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { present, reasonOf, sumOf } from '../../core/base/index.ts'
-import { decodeHeaderOf, elections, loadStateWithoutEndedLists } from '../../core/ledger/index.ts'
+import { decodeHeaderOf, elections, loadLiveState } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   type Database,
@@ -18,10 +18,10 @@ import {
   openLevelDatabase,
   requireWellFormedLevelTables,
 } from '../../storage/index.ts'
-import { openAndMigrateChainStore } from '../chain/migration.ts'
+import { openMigratedStore } from '../chain/migration.ts'
 import { dataPaths, type PublicHome, pathExists } from '../home/home.ts'
 import { NodeError } from '../system/error.ts'
-import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
+import { toAdvisedError } from '../system/process/lifetime.ts'
 
 export interface DatabaseFigures {
   readonly bytes: number
@@ -42,14 +42,12 @@ const GROWTH_DAYS = 30
 
 export function loadDatabaseStats(home: PublicHome): Promise<DatabaseFigures> {
   return withHomeDatabase(home, async (database) => {
-    const store = await openAndMigrateChainStore(database, home.networkId)
-    const state = await loadStateWithoutEndedLists(home.genesis, home.networkId, (range) =>
-      store.stateEntries(range),
-    )
+    const store = await openMigratedStore(database, home.networkId)
+    const state = await loadLiveState(home.genesis, home.networkId, (range) => store.stateEntries(range))
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
 
     const records = elections(state.value)
-    const bytes = await measureDatabaseSizeOnDisk(home)
+    const bytes = await measureDatabase(home)
     const kinds = await estimateDiskSizeByKind(database)
     const growth = await estimateDatabaseGrowth(database, store, bytes, kinds.blocks)
     return present({
@@ -71,12 +69,12 @@ export function loadDatabaseStats(home: PublicHome): Promise<DatabaseFigures> {
 export async function compactDatabase(
   home: PublicHome,
 ): Promise<{ readonly before: number; readonly after: number }> {
-  const before = await measureDatabaseSizeOnDisk(home)
+  const before = await measureDatabase(home)
   await withHomeDatabase(home, async (database) => {
-    await openAndMigrateChainStore(database, home.networkId)
+    await openMigratedStore(database, home.networkId)
     await database.compact()
   })
-  return { before, after: await measureDatabaseSizeOnDisk(home) }
+  return { before, after: await measureDatabase(home) }
 }
 
 async function withHomeDatabase<T>(
@@ -91,12 +89,12 @@ async function withHomeDatabase<T>(
     const database = await openLevelDatabase(path)
     return await use(database).finally(database.close)
   } catch (error) {
-    throw toNodeErrorWithAdvice(error, home.directory)
+    throw toAdvisedError(error, home.directory)
   }
 }
 
 /** Adds up the database's files. A missing file counts as 0, because an open LevelDB deletes merged files. */
-async function measureDatabaseSizeOnDisk({ directory }: PublicHome): Promise<number> {
+async function measureDatabase({ directory }: PublicHome): Promise<number> {
   const path = dataPaths(directory).database
   try {
     if (!(await pathExists(path))) return 0

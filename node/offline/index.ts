@@ -1,6 +1,6 @@
 /** Exports the work on a home's data: backups, checks, repairs, and the database's maintenance. */
 
-export { openAndMigrateChainStore } from '../chain/migration.ts'
+export { openMigratedStore } from '../chain/migration.ts'
 export {
   describeRepairSteps,
   describeSoundHome,
@@ -19,13 +19,13 @@ export { listFilesInSettings } from './inventory.ts'
 export { CONSENT_EFFECT_MS } from './limits.ts'
 export { restoreBlocksFromBackup } from './lost-blocks.ts'
 export { type BackupManifest, loadBackupManifest } from './manifest.ts'
-export { areSigningGuardsSound, inferFinalHeightFromGuards, isNewHome, type RepairChoices } from './plan.ts'
+export { areSigningGuardsSound, inferGuardedHeight, isNewHome, type RepairChoices } from './plan.ts'
 export {
   loadPendingConsentRequest,
   prepareRepair,
   type Repair,
   type RepairOptions,
-  requireOperatorNamedLastBlock,
+  requireNamedLastBlock,
 } from './repair.ts'
 export { copyAndVerifyBackup, restoreHome } from './restore.ts'
 export { formatDatedBackupName } from './rotation.ts'

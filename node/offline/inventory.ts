@@ -42,7 +42,7 @@ export function listFilesInSettings({ httpTokenFile, pages }: NodeSettings): rea
 }
 
 /** Lists a home's files, without those in `excluded`, which may also name directories. */
-export async function listFilesToBackUp(
+export async function listBackupFiles(
   { directory, settings }: HomeOfNoNetwork,
   excluded: readonly string[],
 ): Promise<BackupInventory> {

@@ -15,7 +15,7 @@ import { createPrivateDirectory } from '../../storage/writes.ts'
 import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
 import { hexSchema } from '../home/keys/keystore.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
-import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { accessNamedPath } from '../home/owner.ts'
 import { NodeError } from '../system/error.ts'
 import { syncDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
@@ -97,7 +97,7 @@ export function decodeBackupManifest(
 /** Loads the manifest of a backup. Fails with `backup-invalid`. */
 export async function loadBackupManifest(backup: string): Promise<BackupManifest> {
   const path = join(backup, BACKUP_MANIFEST)
-  await using file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
+  await using file = await accessNamedPath(path, () => open(path, 'r')).catch((error: unknown) => {
     throw new NodeError(
       'backup-invalid',
       `there is no ${path}: a backup is the directory that psephos backup made`,
@@ -117,7 +117,7 @@ export function createDamagedBackupError(what: string): NodeError {
 }
 
 /** Returns the SHA-256 that a manifest lists for a file, or undefined if the backup lacks the file. */
-export function findFileHashInManifest({ files }: BackupManifest, path: string): string | undefined {
+export function findManifestHash({ files }: BackupManifest, path: string): string | undefined {
   return files.find((file) => file.path === path)?.sha256
 }
 
@@ -147,7 +147,7 @@ export async function copyFileKeepingTimes(to: string, from: string, path: strin
  * Syncs the database's tables that an older backup also has, and returns those that are unchanged. LevelDB
  * never rewrites a table.
  */
-export async function syncAndListUnchangedTables(
+export async function syncUnchangedTables(
   directory: string,
   older: BackupManifest,
 ): Promise<readonly BackupFile[]> {

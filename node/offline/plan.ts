@@ -119,7 +119,7 @@ const createRepairPlan = (
 })
 
 export function planRepair(state: HomeState, choices: RepairChoices = {}): RepairPlan {
-  const lost = state.faults.filter(isFixableOnlyFromBackup)
+  const lost = state.faults.filter(needsBackup)
   if (lost.length > 0 && choices.backup !== undefined)
     return createRepairPlan(
       lost.map(({ path }) => ({ act: 'take-file', path })),
@@ -131,7 +131,7 @@ export function planRepair(state: HomeState, choices: RepairChoices = {}): Repai
   if (!plan.ok) return plan
 
   const records = state.faults
-    .filter((fault) => !isFixableOnlyFromBackup(fault))
+    .filter((fault) => !needsBackup(fault))
     .map(
       ({ path, kind }): RepairStep => ({ act: 'forget-record', path, isLasting: kind === 'trustee-record' }),
     )
@@ -141,7 +141,7 @@ export function planRepair(state: HomeState, choices: RepairChoices = {}): Repai
   return steps.length === 0 ? createRefusedRepairPlan('file-damaged') : { ...plan, steps, next: 'repair' }
 }
 
-export function isFixableOnlyFromBackup({ kind }: FileDamage): boolean {
+export function needsBackup({ kind }: FileDamage): boolean {
   return kind === 'file' || kind === 'missing-key'
 }
 
@@ -155,7 +155,7 @@ function planDataFolderRepair(state: HomeState, choices: RepairChoices): RepairP
     return { ...plan, steps: [ASK_OTHERS, ...plan.steps] }
   }
 
-  if (findNodeOnOtherChain(state) !== undefined) {
+  if (findForkedNode(state) !== undefined) {
     const mark = guards === undefined ? [] : [ASK_OTHERS]
     return choices.fetch
       ? createRepairPlan([...mark, { act: 'leave-chain' }], 'catch-up')
@@ -180,20 +180,20 @@ function planValidatorRepair(
   if (ahead !== undefined && wouldGoOn) return createRefusedRepairPlan('behind')
   if (ahead !== undefined && members.isLone) {
     const isCovered = areSigningGuardsSound(database, guards) && walHeightOf(guards) >= ahead.height
-    const next = canLiveCopiesRestoreChain(state) ? 'start' : 'catch-up'
+    const next = canCopiesRestore(state) ? 'start' : 'catch-up'
     return createRepairPlan(isCovered || isRestored ? [] : [ASK_OTHERS], next)
   }
-  if (isRestored && !wouldGoOn && canLiveCopiesRestoreChain(state)) return createRepairPlan([])
+  if (isRestored && !wouldGoOn && canCopiesRestore(state)) return createRepairPlan([])
 
   const mayLose = members.isLone
-    ? (inferLastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > databaseHeightOf(database)
+    ? (inferMaxFinalHeight(state) ?? Number.POSITIVE_INFINITY) > databaseHeightOf(database)
     : isRestored && wouldGoOn && !canOthersFormQuorum(members.count) && database.is === 'sound'
-  if (mayLose) return planGivingUpLostBlocks(state, guards, choices)
+  if (mayLose) return planBlockLoss(state, guards, choices)
   return createRepairPlan([...planSigningGuardsRepair(state, guards), ...mend])
 }
 
 /** Whether all live copies answer, and one of them has every block that is known to exist. */
-export function canLiveCopiesRestoreChain(state: HomeState): boolean {
+export function canCopiesRestore(state: HomeState): boolean {
   const { copies = [], database, backup } = state
   const known = Math.max(databaseHeightOf(database), findNodeAhead(state)?.height ?? 0, backup?.height ?? 0)
   const highest = findHighestNode(copies, 'same-chain')?.height ?? -1
@@ -202,7 +202,7 @@ export function canLiveCopiesRestoreChain(state: HomeState): boolean {
 
 /** Plans for a lone validator's damaged database. The next repair sees how much of the chain is left. */
 function planLoneDatabaseRepair(state: HomeState, choices: RepairChoices): RepairPlan {
-  const reached = inferLastPossiblyFinalHeight(state)
+  const reached = inferMaxFinalHeight(state)
   const height = Math.max(1, reached ?? 0)
   const hasCopy = choices.fetch || (reached !== undefined && (findNodeAhead(state)?.height ?? 0) >= height)
   if (!hasCopy) return createRepairPlan([{ act: 'try-on-copy', height }, { act: 'mend-database' }], 'repair')
@@ -213,16 +213,12 @@ function planLoneDatabaseRepair(state: HomeState, choices: RepairChoices): Repai
   return createRepairPlan([...mark, { act: 'mend-database' }], 'repair')
 }
 
-function planGivingUpLostBlocks(
-  state: HomeState,
-  guards: GuardConditions,
-  choices: RepairChoices,
-): RepairPlan {
+function planBlockLoss(state: HomeState, guards: GuardConditions, choices: RepairChoices): RepairPlan {
   const height = databaseHeightOf(state.database)
   if (choices.giveUpAfter !== height) return createRefusedRepairPlan('loss')
 
   // A record of the lost blocks would keep the validator from ever signing again.
-  const isRecordAhead = (inferFinalHeightFromGuards(state.database, guards) ?? 0) > height
+  const isRecordAhead = (inferGuardedHeight(state.database, guards) ?? 0) > height
   const step = planSigningBarrier(height, isRecordAhead ? undefined : lastSignedSlotOf(guards))
   return { ok: true, steps: [step], next: 'start', isLoss: true }
 }
@@ -267,7 +263,7 @@ export function findNodeAhead({ others, database }: HomeState): RespondingNode |
  * Returns a node that has another chain. Former validators can sign a false chain. So if this validator is not
  * lone and another node has its last block, only the nodes of present validators count.
  */
-export function findNodeOnOtherChain({ others, database, members }: HomeState): RespondingNode | undefined {
+export function findForkedNode({ others, database, members }: HomeState): RespondingNode | undefined {
   const isBacked =
     !members.isLone && (findHighestNode(others, 'same-chain')?.height ?? -1) >= databaseHeightOf(database)
   const counting = others.filter(({ address }) => !isBacked || members.addresses.includes(address))
@@ -281,22 +277,14 @@ function findHighestNode(others: readonly OtherNode[], is: RespondingNode['is'])
 }
 
 /** Returns the last block that a lone validator may have made final, or undefined if the home cannot tell. */
-function inferLastPossiblyFinalHeight({
-  database,
-  guards,
-  isRestored,
-  hasRun,
-}: HomeState): number | undefined {
+function inferMaxFinalHeight({ database, guards, isRestored, hasRun }: HomeState): number | undefined {
   if (guards === undefined || isRestored) return undefined
   if (isNewHome(database, guards)) return hasRun ? undefined : 0
-  return inferFinalHeightFromGuards(database, guards)
+  return inferGuardedHeight(database, guards)
 }
 
 /** Returns the height that a lone validator's chain needs by its guards; undefined if both are lost. */
-export function inferFinalHeightFromGuards(
-  database: DatabaseCondition,
-  guards: GuardConditions,
-): number | undefined {
+export function inferGuardedHeight(database: DatabaseCondition, guards: GuardConditions): number | undefined {
   const { journal, lastSigned } = guards
   const isJournalSound = journal.is === 'sound' && !isWalOutdated(database, guards)
   if (lastSigned.is !== 'sound' && !isJournalSound) return undefined

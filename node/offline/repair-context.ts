@@ -5,7 +5,7 @@ import { shell, toHex } from '../../core/base/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
 import { hasHadBlocks } from '../home/lost-data.ts'
-import { loadBackupFolderFromSetup, loadHomeNote } from '../home/notes.ts'
+import { loadBackupFolder, loadHomeNote } from '../home/notes.ts'
 import { detectStartStopCommands } from '../home/service.ts'
 import { formatShortBlockName, listElectionsTakingBallots } from '../safety/consent.ts'
 import { fetchOtherNodeHeads } from '../safety/peer-heads.ts'
@@ -13,7 +13,7 @@ import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { selectLiveCopyAddresses } from '../safety/witnesses.ts'
 import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
-import { findFileHashInManifest, tryLoadBackupManifest } from './manifest.ts'
+import { findManifestHash, tryLoadBackupManifest } from './manifest.ts'
 import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
 
 export interface RepairContextOptions {
@@ -46,7 +46,7 @@ export async function gatherRepairContext(
   const { home } = options
   const { good, keyless } = (await loadHomeNote(directory, 'backup')) ?? {}
   const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
-  const folder = good === undefined ? await loadBackupFolderFromSetup(directory) : dirname(good.place)
+  const folder = good === undefined ? await loadBackupFolder(directory) : dirname(good.place)
   const isNotedThere = noted !== undefined && (await pathExists(join(noted.place, BACKUP_MANIFEST)))
   const lastId = chain.state?.head.id ?? files.trust?.networkId
 
@@ -61,7 +61,7 @@ export async function gatherRepairContext(
       ? shell`psephos setup --home ${home} ${options.passphraseOption}`
       : detectStartStopCommands(home, directory).start,
     backupFolder: folder ?? 'FOLDER',
-    fileBackup: good && (await hasAllMissingKeysInBackup(good.place, checked)) ? good.place : 'BACKUP',
+    fileBackup: good && (await backupHasMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
     block: lastId && formatShortBlockName(chain.height, toHex(lastId)),
     time: chain.height > 0 ? chain.state?.head.time : undefined,
     elections: chain.state === undefined ? [] : listElectionsTakingBallots(chain.state, options.now),
@@ -90,13 +90,10 @@ export async function gatherRepairContext(
   }
 }
 
-async function hasAllMissingKeysInBackup(
-  backup: string,
-  { findings: { faults } }: CheckedHome,
-): Promise<boolean> {
+async function backupHasMissingKeys(backup: string, { findings: { faults } }: CheckedHome): Promise<boolean> {
   const manifest = await tryLoadBackupManifest(backup)
   return (
     manifest !== undefined &&
-    faults.every(({ kind, path }) => kind !== 'missing-key' || findFileHashInManifest(manifest, path))
+    faults.every(({ kind, path }) => kind !== 'missing-key' || findManifestHash(manifest, path))
   )
 }

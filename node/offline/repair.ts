@@ -34,15 +34,9 @@ import type { OnHeight } from './check-chain.ts'
 import { checkDatabase } from './check-data.ts'
 import { inspectHomeFiles } from './check-files.ts'
 import { type CheckedHome, checkHome } from './check-home.ts'
-import { isFileSameAsInBackup } from './compare-backup.ts'
+import { matchesBackup } from './compare-backup.ts'
 import { loadBackupManifest } from './manifest.ts'
-import {
-  isFixableOnlyFromBackup,
-  planRepair,
-  type RepairChoices,
-  type RepairPlan,
-  type RepairStep,
-} from './plan.ts'
+import { needsBackup, planRepair, type RepairChoices, type RepairPlan, type RepairStep } from './plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from './repair-context.ts'
 import { loadReplacementFiles, type ReplacementFiles } from './replacement-files.ts'
 
@@ -83,7 +77,7 @@ export async function loadPendingConsentRequest(home: string): Promise<ConsentWa
 }
 
 /** Throws `other-block` unless the operator has named the home's last block. */
-export function requireOperatorNamedLastBlock(confirmed: string, last: string | undefined): void {
+export function requireNamedLastBlock(confirmed: string, last: string | undefined): void {
   if (confirmed === last) return
   const detail = `the last block of this home is ${last ?? 'unknown'}, not ${confirmed}: compare again`
   throw new NodeError('other-block', detail)
@@ -91,30 +85,28 @@ export function requireOperatorNamedLastBlock(confirmed: string, last: string | 
 
 /** Checks a home and plans. Rejects with a `NodeError`, such as `home-in-use` if a daemon is running. */
 export function prepareRepair(options: RepairOptions): Promise<Repair> {
-  return checkHomeAndPlanRepair({ ...options, ask: memoizePassphraseProvider(options.ask) }).catch(
-    (error: unknown) => {
-      const isRunning = hasErrorCode(error, 'locked')
-      if (!isRunning || options.confirmBlock === undefined) return rethrowAsNodeError(error)
-      throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
-    },
-  )
+  return draftRepair({ ...options, ask: memoizePassphraseProvider(options.ask) }).catch((error: unknown) => {
+    const isRunning = hasErrorCode(error, 'locked')
+    if (!isRunning || options.confirmBlock === undefined) return rethrowAsNodeError(error)
+    throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
+  })
 }
 
-async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
+async function draftRepair(options: RepairOptions): Promise<Repair> {
   const { home, choices, confirmBlock, ask, onHeight } = options
   const files = await inspectHomeFiles(home)
   // A home without a network has nothing to repair, and this reader says so.
-  if (files.trust === undefined && !files.faults.some(isFixableOnlyFromBackup)) await readHome(home)
+  if (files.trust === undefined && !files.faults.some(needsBackup)) await readHome(home)
 
   const needsKey = files.hasValidatorKey && files.validators.length === 0 && files.faults.length === 0
   const checked = await checkHome(home, { ask: options.opensKeys || needsKey ? ask : undefined, onHeight })
   try {
-    const judged = await dropGenesisFaultIfSameInBackup(checked, choices.backup)
+    const judged = await dropSharedGenesisFault(checked, choices.backup)
     const context = await gatherRepairContext(judged, { ...options, asksEveryNode: true })
 
     if (confirmBlock !== undefined && canOthersFormQuorum(context.members.count))
       throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')
-    if (confirmBlock !== undefined) requireOperatorNamedLastBlock(confirmBlock, context.block)
+    if (confirmBlock !== undefined) requireNamedLastBlock(confirmBlock, context.block)
 
     const giveUpAfter = confirmBlock === undefined ? undefined : checked.chain.height
     let plan = planRepair(context, { ...choices, giveUpAfter })
@@ -145,14 +137,13 @@ async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
 }
 
 /** Clears the genesis file of blame for a database of another network, if the backup has the same file. */
-async function dropGenesisFaultIfSameInBackup(
+async function dropSharedGenesisFault(
   checked: CheckedHome,
   backup: string | undefined,
 ): Promise<CheckedHome> {
   const { directory, chain, findings } = checked
   if (!chain.isForeign || backup === undefined) return checked
-  if (!(await isFileSameAsInBackup(directory, await loadBackupManifest(backup), 'genesis.json')))
-    return checked
+  if (!(await matchesBackup(directory, await loadBackupManifest(backup), 'genesis.json'))) return checked
   const faults = findings.faults.filter(({ path }) => path !== 'genesis.json')
   return { ...checked, findings: { ...findings, faults } }
 }
@@ -169,7 +160,7 @@ async function executeRepairPlan(plan: RepairPlan, work: Work): ReturnType<Repai
   if (work.checked.chain.isUnlocked) await requireDatabaseUnlocked(dataPaths(home).database)
 
   const trial = plan.steps.find((step) => step.act === 'try-on-copy')
-  if (trial !== undefined && (await tryRepairOnDatabaseCopy(work)) < trial.height)
+  if (trial !== undefined && (await tryRepairOnCopy(work)) < trial.height)
     return { refusal: buildRepairAdvice({ ok: false, obstacle: 'only-copy' }, context) }
 
   const suffix = `.set-aside-${isoTime(now).replaceAll(/[:.]/g, '-')}`
@@ -249,7 +240,7 @@ async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: W
 const PUBLIC_FILES = /^(?:node\.yaml|peer-id|(?:genesis|checkpoint|card)\.json)$/
 
 /** Recovers a copy of the database, because LevelDB's recovery drops unreadable data. Returns its height. */
-async function tryRepairOnDatabaseCopy(work: Work): Promise<number> {
+async function tryRepairOnCopy(work: Work): Promise<number> {
   const path = dataPaths(work.home).database
   const copy = `${path}.trial`
 

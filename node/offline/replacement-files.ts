@@ -6,17 +6,17 @@ import { compact, sha256Hex, toHex } from '../../core/base/index.ts'
 import { type State, validatorsAt } from '../../core/ledger/index.ts'
 import { cardPath, homeKeyFiles, listKeySetNumbers, pathExists } from '../home/home.ts'
 import type { PassphraseProvider } from '../home/keys/keys.ts'
-import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { accessNamedPath } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
 import { NodeError } from '../system/error.ts'
 import { listFolder } from '../system/files/folders.ts'
-import { inspectHomeFiles, loadKeyClaimsFromCard } from './check-files.ts'
+import { inspectHomeFiles, loadKeyClaims } from './check-files.ts'
 import { readPublicKeys } from './check-keys.ts'
-import { isFileSameAsInBackup } from './compare-backup.ts'
+import { matchesBackup } from './compare-backup.ts'
 import {
   type BackupManifest,
   createDamagedBackupError,
-  findFileHashInManifest,
+  findManifestHash,
   loadBackupManifest,
 } from './manifest.ts'
 
@@ -44,7 +44,7 @@ export async function loadReplacementFiles(
   const { home, backup } = sources
   const manifest = await loadBackupManifest(backup)
   const comparisons = ['peer-id', 'card.json', 'keys/network.key'].map((path) =>
-    isFileSameAsInBackup(home, manifest, path),
+    matchesBackup(home, manifest, path),
   )
   if (!(await Promise.all(comparisons)).includes(true)) throw unfit(`${backup} is of another home`)
 
@@ -53,7 +53,7 @@ export async function loadReplacementFiles(
     const own = listSetPaths(set)
     if (!own.some((path) => places.has(path))) continue
     const theirs = listSetPaths(await findKeySet(sources, manifest, set, ask))
-    const needsCard = !(await pathExists(cardPath(home, set))) && findFileHashInManifest(manifest, theirs[0]!)
+    const needsCard = !(await pathExists(cardPath(home, set))) && findManifestHash(manifest, theirs[0]!)
     for (const [i, path] of own.entries())
       if (places.has(path) || (i === 0 && needsCard)) places.set(path, theirs[i]!)
   }
@@ -62,11 +62,11 @@ export async function loadReplacementFiles(
   const replaced = new Map<string, string>()
   for (const [path, place] of places) {
     const source = join(backup, place)
-    if (findFileHashInManifest(manifest, place) === undefined)
+    if (findManifestHash(manifest, place) === undefined)
       throw unfit(`the backup has no ${source}; use one that has it`)
-    if (!(await isFileSameAsInBackup(backup, manifest, place)))
+    if (!(await matchesBackup(backup, manifest, place)))
       throw createDamagedBackupError(`${source} is missing, or was changed after the backup`)
-    files.set(path, await runAsRootIfPathNamed(backup, () => readFile(source)))
+    files.set(path, await accessNamedPath(backup, () => readFile(source)))
     replaced.set(path, source)
   }
 
@@ -75,7 +75,7 @@ export async function loadReplacementFiles(
     const fault = faults.find(({ path }) => path.startsWith('keys/') && replaced.has(path))
     if (fault !== undefined) throw unfit(fault.what)
   }
-  if (paths.includes(SEED)) await requireNoForgottenKeysInBackup(home, manifest)
+  if (paths.includes(SEED)) await refuseForgottenKeys(home, manifest)
 
   const { madeAt } = manifest
   const lines = []
@@ -104,12 +104,12 @@ async function findKeySet(
   ask: PassphraseProvider,
 ): Promise<number> {
   // Only a validator's home has several sets.
-  if (findFileHashInManifest(manifest, listSetPaths(0)[1]!) === undefined) return set
+  if (findManifestHash(manifest, listSetPaths(0)[1]!) === undefined) return set
 
   const isOnlySet = (await listKeySetNumbers(home)).length === 1
   for (const opener of [undefined, ask]) {
     const theirs = new Map<string, number>()
-    await runAsRootIfPathNamed(backup, async () => {
+    await accessNamedPath(backup, async () => {
       for (const number of await listKeySetNumbers(backup))
         for (const mark of (await readSetMarks(backup, number, opener)).flat()) theirs.set(mark, number)
     })
@@ -133,7 +133,7 @@ async function readSetMarks(
   set: number,
   ask: PassphraseProvider | undefined,
 ): Promise<readonly [keys: readonly string[], hashes: readonly string[]]> {
-  const card = await loadKeyClaimsFromCard(directory, set).catch(() => undefined)
+  const card = await loadKeyClaims(directory, set).catch(() => undefined)
   const hashes = listSetPaths(set).map((path) =>
     readFile(join(directory, path)).then(sha256Hex, () => undefined),
   )
@@ -144,11 +144,11 @@ async function readSetMarks(
   ]
 }
 
-async function requireNoForgottenKeysInBackup(home: string, manifest: BackupManifest): Promise<void> {
+async function refuseForgottenKeys(home: string, manifest: BackupManifest): Promise<void> {
   for (const name of await listFolder(join(home, FORGOTTEN_FOLDER)))
     if (
       /^\d+-\d+\.json$/.test(name) &&
-      findFileHashInManifest(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined
+      findManifestHash(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined
     )
       throw unfit('this backup has month keys that the trustee has forgotten since, so destroy it')
 }

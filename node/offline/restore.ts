@@ -30,7 +30,7 @@ import {
 } from './manifest.ts'
 import { findNodeAhead, planRepair } from './plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from './repair-context.ts'
-import { listBackupsOfSameHome, listDatedBackupPaths } from './rotation.ts'
+import { listDatedBackupPaths, listHomeBackups } from './rotation.ts'
 
 interface UnpackOptions {
   readonly backup: string
@@ -78,7 +78,7 @@ export async function restoreHome(options: RestoreOptions): Promise<RestoredHome
   const manifest = options.withoutChain ? omitChainFromManifest(listed) : listed
   return createDirectoryAtomically(options.home, 'file-exists', async (draft) => {
     const checked = await copyAndVerifyBackup(manifest, draft, options)
-    const recovery = markRestoredAndPlanRecovery(manifest, checked, options)
+    const recovery = planRestoredRecovery(manifest, checked, options)
     const restored = await recovery.finally(checked.chain.close)
     if (listed.height > 0) await markHasBlocks(draft)
     return restored
@@ -128,7 +128,7 @@ export async function copyAndVerifyBackup(
 
   const checked = await checkHome(draft, { onHeight })
   const [damage, ...more] = listBackupDamage(checked)
-  const what = damage?.replaceAll(draft, backup) ?? findNetworkOrHeadMismatch(manifest, checked)
+  const what = damage?.replaceAll(draft, backup) ?? findBackupMismatch(manifest, checked)
   if (what === undefined) return checked
   await checked.chain.close()
   throw createRestoreError(what, checked.chain.count > 0 && more.length === 0)
@@ -140,7 +140,7 @@ function createRestoreError(what: string, isOnlyChain: boolean): NodeError {
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
 }
 
-function findNetworkOrHeadMismatch(manifest: BackupManifest, checked: CheckedHome): string | undefined {
+function findBackupMismatch(manifest: BackupManifest, checked: CheckedHome): string | undefined {
   const { network, height, blockId } = summariseChainHead(checked)
   if (network !== manifest.network)
     return `its genesis file is of another network than ${BACKUP_MANIFEST} names`
@@ -148,7 +148,7 @@ function findNetworkOrHeadMismatch(manifest: BackupManifest, checked: CheckedHom
   return `its chain ends with block ${height}, and ${BACKUP_MANIFEST} names another last block`
 }
 
-async function markRestoredAndPlanRecovery(
+async function planRestoredRecovery(
   manifest: BackupManifest,
   checked: CheckedHome,
   options: RestoreOptions,
@@ -171,7 +171,7 @@ async function markRestoredAndPlanRecovery(
     return { ...restored, vote: files.hasValidatorKey ? 'joins' : 'observes', advice: undefined }
 
   const source = resolve(options.backup)
-  const backup = (await listBackupsOfSameHome(dirname(source), manifest)).find(
+  const backup = (await listHomeBackups(dirname(source), manifest)).find(
     ({ place, height }) => place !== source && height > manifest.height,
   )
 

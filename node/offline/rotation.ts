@@ -6,7 +6,7 @@ import { isoTime } from '../../core/base/index.ts'
 import { removeRecursively } from '../../storage/writes.ts'
 import { listFolder } from '../system/files/folders.ts'
 import { MAX_BACKUP_MS } from './limits.ts'
-import { type BackupManifest, findFileHashInManifest, tryLoadBackupManifest } from './manifest.ts'
+import { type BackupManifest, findManifestHash, tryLoadBackupManifest } from './manifest.ts'
 
 const DATED = /^\d{4}-\d\d-\d\dT\d{6}Z$/
 
@@ -25,16 +25,16 @@ export async function listDatedBackupPaths(folder: string): Promise<readonly str
 }
 
 /** Lists the dated backups in a folder that are of the same home as `sample`, the newest first. */
-export async function listBackupsOfSameHome(
+export async function listHomeBackups(
   folder: string,
   sample: BackupManifest,
 ): Promise<readonly { readonly place: string; readonly height: number }[]> {
-  const peerId = findFileHashInManifest(sample, 'peer-id')
+  const peerId = findManifestHash(sample, 'peer-id')
   const backups = []
   for (const place of await listDatedBackupPaths(folder)) {
     const manifest = await tryLoadBackupManifest(place)
     const isOwn =
-      manifest !== undefined && peerId !== undefined && findFileHashInManifest(manifest, 'peer-id') === peerId
+      manifest !== undefined && peerId !== undefined && findManifestHash(manifest, 'peer-id') === peerId
     if (isOwn) backups.push({ place, height: manifest.height })
   }
   return backups
@@ -50,7 +50,7 @@ export async function deleteOldBackups(
   keep: number,
 ): Promise<readonly string[]> {
   const now = Date.parse(made.madeAt)
-  const others = (await listBackupsOfSameHome(folder, made)).filter(
+  const others = (await listHomeBackups(folder, made)).filter(
     ({ place }) => place !== join(folder, formatDatedBackupName(now)),
   )
   const old = others.slice(keep - 1).filter(({ height }) => height <= made.height)

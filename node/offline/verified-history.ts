@@ -23,7 +23,7 @@ export interface ComparedHistory {
 }
 
 /** Hashes the history of a database, and compares it with the node's digest and the noted offset. */
-export async function hashAndCompareChainHistory(
+export async function compareHistory(
   database: Database & DatabaseMaintenance,
   height: number,
   notedOffset: string | undefined,

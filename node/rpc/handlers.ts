@@ -45,7 +45,7 @@ import { serveEventProofs } from './event-proofs.ts'
 import { streamLeftOutBallots } from './left-out.ts'
 import { streamLightBlocks } from './light-blocks.ts'
 import { streamTransactionBatches } from './offered.ts'
-import { createEnvelopeRelayHandler, createHeightQueryRelayHandler, type RelayDependencies } from './relay.ts'
+import { createEnvelopeRelayHandler, createRelayHandler, type RelayDependencies } from './relay.ts'
 import { createElectionWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
@@ -73,7 +73,7 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
   serveElectionQueries(transport, dependencies)
   serveEventProofs(transport, dependencies)
   serveBlocksAndTransactions(dependencies)
-  serveNodeStatusAndVotes(dependencies)
+  serveNodeQueries(dependencies)
 
   const loadVoterProofs: WatchDependencies['loadVoterProofs'] = (voter, host) =>
     chain.loadStateWithElection(voter.uuid, host).then(
@@ -160,13 +160,13 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
     createCastHandler({
       ...dependencies,
       submissions,
-      slackMs: () => consensus.pacer.computeHarmlessBallotDelayMs(),
+      slackMs: () => consensus.pacer.computeHarmlessDelayMs(),
     }),
   )
 
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = requireWellFormed(decodeActsRequest(request))
-    yield encodeHeights(await loadBlockHeightsForSubject(store, uuid, from))
+    yield encodeHeights(await loadSubjectHeights(store, uuid, from))
   })
 }
 
@@ -174,7 +174,7 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
  * Answers the `acts` protocol. Returns the heights of the blocks that contain transactions about `subject`,
  * which may be an election, for example.
  */
-async function loadBlockHeightsForSubject(
+async function loadSubjectHeights(
   store: RpcDependencies['store'],
   subject: string,
   from: number,
@@ -198,7 +198,7 @@ function* iterateRequestedIds(request: Uint8Array, signal: AbortSignal): Generat
 }
 
 /** Serves this node's height, diagnostics, and the latest votes that it has heard. */
-function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
+function serveNodeQueries(dependencies: RpcDependencies): void {
   const { transport, chain, clock, consensus, validatorSets, lastSigned, sync, diagnostics } = dependencies
 
   transport.handle('status', async function* () {
@@ -236,7 +236,7 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
     yield encodeReached({ validator: self.index, signature, certificate })
   })
 
-  transport.handle('around', createHeightQueryRelayHandler(dependencies))
+  transport.handle('around', createRelayHandler(dependencies))
   transport.handle('diagnostics', async function* () {
     yield utf8(JSON.stringify(diagnostics()))
   })

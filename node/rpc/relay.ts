@@ -46,7 +46,7 @@ export interface RelayDependencies {
  * Answers `around`: asks this node's neighbours on behalf of a restored validator. With 0 hops, it asks the
  * asker's own peer id, under which a twin may answer (`safety/twin-probe.ts`).
  */
-export function createHeightQueryRelayHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
+export function createRelayHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
   const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
 
   return async function* (from, request, signal) {

@@ -49,7 +49,7 @@ export function createElectionWatchHandler({
     const due = new Set<Waiter>()
     for (const { uuid, isCourseChanged } of findChangedElections(previousState, state)) {
       for (const scope of isCourseChanged ? [scopes.record, scopes.course] : [scopes.record])
-        for (const waiter of scope.recordChangeAndListWaiters(uuid, state.head.height)) due.add(waiter)
+        for (const waiter of scope.recordChange(uuid, state.head.height)) due.add(waiter)
     }
     wakeVoterWatchesFirst([...due], clock)
   })
@@ -109,7 +109,7 @@ class RecentChanges {
   }
 
   /** Records a change, and returns the requests that wait for it. */
-  recordChangeAndListWaiters(uuid: string, height: number): readonly Waiter[] {
+  recordChange(uuid: string, height: number): readonly Waiter[] {
     this.#heights.delete(uuid)
     this.#heights.set(uuid, height)
 

@@ -6,7 +6,7 @@ import type { Chain } from '../chain/chain.ts'
 import { INCIDENT_MEMORY_MS } from '../system/limits.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { MachineTime, NtpState } from '../system/time/machine-time.ts'
-import { type ClockDoubt, type ClockEvidence, isClockJumpBackedByBlock } from './clock-rule.ts'
+import { type ClockDoubt, type ClockEvidence, isJumpConfirmed } from './clock-rule.ts'
 import type { GuardedClock } from './guarded-clock.ts'
 import {
   CLOCK_QUERY_INTERVAL_MS,
@@ -83,7 +83,7 @@ export class ClockCheck {
   /** Applies rule 4, and asks the system if that is due. */
   recheck(): void {
     const { clock, chain } = this.#dependencies
-    if (this.#isBelieved && isClockJumpBackedByBlock(clock.wall(), clock.now(), chain.state().head.time))
+    if (this.#isBelieved && isJumpConfirmed(clock.wall(), clock.now(), chain.state().head.time))
       clock.believe()
 
     // Keep asking until the first synchronisation, so that a later jump is not mistaken for it.

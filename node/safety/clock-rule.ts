@@ -70,7 +70,7 @@ export function findClockDoubt(evidence: ClockEvidence): ClockDoubt | undefined 
 }
 
 /** Applies rule 4: whether the last block has the wall clock's time, and not the time that the node holds. */
-export function isClockJumpBackedByBlock(wall: number, heldTime: number, lastBlockTime: number): boolean {
+export function isJumpConfirmed(wall: number, heldTime: number, lastBlockTime: number): boolean {
   return heldTime < wall && heldTime < lastBlockTime && isWithinClockTolerance(lastBlockTime, wall)
 }
 

@@ -42,7 +42,7 @@ import {
   isDraft,
   lacksCompanion,
   leastToDecrypt,
-  maxCountDurationMsOf,
+  maxCountDurationMs,
   provisionsOf,
   type Succession,
   statusOf,
@@ -132,7 +132,7 @@ export class DecryptionGate {
     this.#waitingInPass.set(administrator, [])
   }
 
-  async finishAndSaveWaitingList(administrator: string): Promise<void> {
+  async finishWaitingList(administrator: string): Promise<void> {
     this.#waiting.set(administrator, this.#waitingInPass.get(administrator) ?? [])
     this.#waitingInPass.delete(administrator)
     await this.#waitingLock.runExclusive(() => this.#saveWaitingList())
@@ -164,7 +164,7 @@ export class DecryptionGate {
 
     const early: WaitingDecryption[] = []
     for (const record of coming) {
-      if (mark === undefined || !(await this.#isHeldByRestoreMark(mark, record).catch(() => true))) continue
+      if (mark === undefined || !(await this.#isHeldAfterRestore(mark, record).catch(() => true))) continue
       const request = this.#buildRequest(record, 'tally', hashRestoreMark(mark))
       early.push({ ...request, reason: 'restored', cause: mark.cause, isEarly: true })
     }
@@ -195,7 +195,7 @@ export class DecryptionGate {
   }
 
   /** Whether a count of the election may have begun before the mark, and the operator has not denied that. */
-  async #isHeldByRestoreMark(mark: TrusteeMark, record: ElectionRecord): Promise<boolean> {
+  async #isHeldAfterRestore(mark: TrusteeMark, record: ElectionRecord): Promise<boolean> {
     // Without the companion, the earliest closing is unknown.
     if (!lacksCompanion(record) && earliestClosingTimeOf(record) > mark.at) return false
     const request = this.#buildRequest(record, 'tally', hashRestoreMark(mark))
@@ -288,7 +288,7 @@ export class DecryptionGate {
   ): Promise<boolean> {
     const { hash, voters } = request
     const mark = await this.#loadRestoreMark()
-    const heldBy = mark && (await this.#isHeldByRestoreMark(mark, record)) ? mark : undefined
+    const heldBy = mark && (await this.#isHeldAfterRestore(mark, record)) ? mark : undefined
     const isDisclosure = known === undefined && this.checks.isDisclosure(request.election)
     const least = isDisclosure ? leastToDecrypt(record) : 0
     const minVoters = Math.max(this.#options.minVoters, least)
@@ -350,7 +350,7 @@ export class DecryptionGate {
     const { election, hash } = request
     const isAllowed = await decryptions.isAllowed(request, hash)
     const failsAt = record.ending?.count?.failsAt ?? Number.POSITIVE_INFINITY
-    const spareMs = failsAt - maxCountDurationMsOf(record) / 2 - clock.now()
+    const spareMs = failsAt - maxCountDurationMs(record) / 2 - clock.now()
     const count = { ...facts, isAllowed, spareMs, draftedAt: draftedAt(record) }
     const wait = (decideCount?.(name, count) ?? decide({ count })).waits.find((one) => !one.isVoteOnly)
     if (wait === undefined) return true

@@ -41,7 +41,7 @@ export async function fetchOtherNodeHeads(
   store: ChainStore | undefined,
 ): Promise<readonly OtherNode[]> {
   const answers = await Promise.all(
-    [...new Set(addresses)].map((address) => fetchNodeHeadWithTimeout(trust, address, store)),
+    [...new Set(addresses)].map((address) => fetchNodeHead(trust, address, store)),
   )
   const heard = new Set(
     answers.filter(({ is }) => is !== 'silent').map(({ address }) => requirePeerIdInAddress(address)),
@@ -65,7 +65,7 @@ export async function findReachableAddress(
   }
 }
 
-async function fetchNodeHeadWithTimeout(
+async function fetchNodeHead(
   trust: TrustRoot,
   address: string,
   store: ChainStore | undefined,

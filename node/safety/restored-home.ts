@@ -27,7 +27,7 @@ import { type DataPaths, dataPaths, pathExists } from '../home/home.ts'
 import { type CleanStop, loadCleanStopRecord, saveCleanStopRecord } from './clean-stop.ts'
 import { OperatorConsent } from './consent.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
-import { createKeyInUseError } from './twin-detection.ts'
+import { createTwinError } from './twin-detection.ts'
 
 interface Guards {
   readonly wal: WriteAheadLog
@@ -42,7 +42,7 @@ export interface VotingStart {
 }
 
 /** Returns a `VotingStart` that also keeps the validator silent at the first height after `recorded`. */
-export function planVotingAfterSkippingHeight(recorded: SignedSlot): VotingStart {
+export function planSkippedHeight(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
 
@@ -55,7 +55,7 @@ export class HomeGuards implements Guards {
   #inner: Guards | undefined
   #isLocked = true
   #hasSigned = false
-  #lastSignedSlotAtLock: SigningSlot | undefined
+  #slotAtLock: SigningSlot | undefined
 
   private constructor(home: string, files: DurableFiles) {
     this.consent = new OperatorConsent(home, files)
@@ -74,11 +74,11 @@ export class HomeGuards implements Guards {
     const hasMark = async (path: string): Promise<boolean> =>
       (await files.read(path, MAX_MARK_BYTES)) !== undefined
     if (await hasMark(paths.keyInUse))
-      throw createKeyInUseError('an earlier run has found another process with this key')
+      throw createTwinError('an earlier run has found another process with this key')
 
     guards.#isLocked = await hasMark(paths.restored)
     if (guards.#isLocked) {
-      guards.#lastSignedSlotAtLock = (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
+      guards.#slotAtLock = (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
     } else guards.#inner = await openDoubleSignGuards(paths, chainHeight, files)
     return guards
   }
@@ -93,8 +93,8 @@ export class HomeGuards implements Guards {
   }
 
   /** The slot in the last-signed record on disk when the guards were locked. */
-  get lastSignedSlotAtLock(): SigningSlot | undefined {
-    return this.#lastSignedSlotAtLock
+  get slotAtLock(): SigningSlot | undefined {
+    return this.#slotAtLock
   }
 
   readonly wal: WriteAheadLog = {
@@ -131,10 +131,10 @@ export class HomeGuards implements Guards {
 
   /**
    * Refuses all signatures from now on. The running height may still write to the WAL until
-   * `saveGuardsAndUnlockSigning`.
+   * `unlockSigning`.
    */
   lockSigningInMemory(): void {
-    this.#lastSignedSlotAtLock = this.#openedGuards.lastSigned.lastSlot()
+    this.#slotAtLock = this.#openedGuards.lastSigned.lastSlot()
     this.#isLocked = true
   }
 
@@ -162,9 +162,9 @@ export class HomeGuards implements Guards {
 
   /**
    * Writes a last-signed record that covers everything the validator may have signed, and a WAL for the
-   * height at which it resumes. A start without silence must already take account of `lastSignedSlotAtLock`.
+   * height at which it resumes. A start without silence must already take account of `slotAtLock`.
    */
-  saveGuardsAndUnlockSigning(start: VotingStart): Promise<void> {
+  unlockSigning(start: VotingStart): Promise<void> {
     const [paths, files] = [this.#paths, this.#files]
     return this.#writes.runExclusive(async () => {
       await this.#inner?.wal.close()
@@ -175,8 +175,7 @@ export class HomeGuards implements Guards {
       // that one, because the last-signed record must never move backwards.
       const known = (await readLastSigned(paths.lastSigned, files))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
-      const { recorded, height, isSilent } =
-        isHigher && start.isSilent ? planVotingAfterSkippingHeight(known) : start
+      const { recorded, height, isSilent } = isHigher && start.isSilent ? planSkippedHeight(known) : start
 
       await saveLastSigned(paths.lastSigned, recorded, files)
       await saveWal(paths.journal, height, isSilent ? [SILENCE] : [], files)

@@ -21,7 +21,7 @@ import type { CommonDependencies } from '../chain/chain.ts'
 import { signingSlotOf } from '../chain/validators/consensus-message.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
-import { isVotingBarredByWal } from '../chain/validators/wal-record.ts'
+import { isVotingBarred } from '../chain/validators/wal-record.ts'
 import type { CleanStop } from './clean-stop.ts'
 import type { ClockCheck } from './clock-check.ts'
 import type { ClockDoubt } from './clock-rule.ts'
@@ -32,13 +32,13 @@ import type { Answer, CountFacts, NodeFacts, OtherValidator } from './rules.ts'
 import { consentMarksTrustee, decide, findLostHeight, listMissingValidators } from './rules.ts'
 import { SigningRecovery } from './signing-recovery.ts'
 import type { DecryptionRecords, MarkCause } from './trustee-decryptions.ts'
-import { createKeyInUseError } from './twin-detection.ts'
+import { createTwinError } from './twin-detection.ts'
 import { TwinProbe } from './twin-probe.ts'
 import type { Witness, Witnesses } from './witnesses.ts'
 
 /** The methods of `consensus/reactor.ts` that the guards call. */
 interface GuardedConsensus {
-  fetchOwnLastVoteFromPeer(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean>
+  fetchOwnLastVote(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean>
   checkVoteForTwin(bytes: Uint8Array): void
   highestOwnVote(): Statement | undefined
   highestVoteOf(publicKey: Uint8Array): Signed | undefined
@@ -136,7 +136,7 @@ export class Safety {
 
     if (twin === undefined) return
     await guards.markKeyUsedElsewhere()
-    throw createKeyInUseError(`another process answers as this validator at ${twin}`)
+    throw createTwinError(`another process answers as this validator at ${twin}`)
   }
 
   async stop(): Promise<void> {
@@ -222,12 +222,12 @@ export class Safety {
     const isStarting = guards?.hasSigned === false
     const mayBeCopy = isStarting && (this.#recovery !== undefined || this.#lastStop !== 'clean')
     if (mayBeCopy && (await this.twinProbe.findTwinThrough(peer, signal)))
-      return onFailure(createKeyInUseError(`another process answers as this validator through ${peer}`))
+      return onFailure(createTwinError(`another process answers as this validator through ${peer}`))
 
     if (isStarting) this.#unsignedAt = clock.monotonic()
     const isAgain = this.#recovery !== undefined && !this.#isCleared && this.#watchesTwin
     witnesses.recordTime(peer, status.time)
-    if (!(await consensus.fetchOwnLastVoteFromPeer(peer, signal, isAgain))) return
+    if (!(await consensus.fetchOwnLastVote(peer, signal, isAgain))) return
     if (guards && this.#lastStop !== 'clean') await witnesses.askAboutOutage(peer, guards, signal)
 
     if (status.height >= this.#silentHeight) this.#lowestHead = Math.min(status.height, this.#lowestHead)
@@ -240,7 +240,7 @@ export class Safety {
   }
 
   /** Begins a recovery because of an unknown signature of this key. Returns false if it is too late. */
-  tryRecoverFromUnknownVote(slot: SigningSlot): boolean {
+  tryRecoverFromVote(slot: SigningSlot): boolean {
     const { guards, logger } = this.#dependencies
     if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false
     logger.warn('this home is older than a signature of its key: it recovers as a restored one', { ...slot })
@@ -315,7 +315,7 @@ export class Safety {
 
   get #isBarred(): boolean {
     const { guards, chain } = this.#dependencies
-    return guards !== undefined && this.#seat !== undefined && isVotingBarredByWal(guards.wal, chain.height())
+    return guards !== undefined && this.#seat !== undefined && isVotingBarred(guards.wal, chain.height())
   }
 
   #collectFacts(): NodeFacts {
@@ -324,7 +324,7 @@ export class Safety {
     const known = witnesses.list()
     const copies = witnesses.listCopies(this.#request?.lagged)
     const heard = consensus.highestOwnVote()
-    const recorded = guards?.isLocked ? guards.lastSignedSlotAtLock : guards?.lastSigned.lastSlot()
+    const recorded = guards?.isLocked ? guards.slotAtLock : guards?.lastSigned.lastSlot()
     const { since, growths } = this.#standstill
     const { parameters } = this.#options.validatorSets.currentAmendedGenesis()
 
@@ -391,10 +391,7 @@ export class Safety {
       if (step.type === 'mark') await this.#markTrustee(step.cause)
       else if (step.type === 'unlock') await this.#unlock(guards, step.start)
       else if (step.type === 'lock') this.#lock(guards, 'restored')
-      else
-        throw createKeyInUseError(
-          'blocks become final without this node, although each of them needs its key',
-        )
+      else throw createTwinError('blocks become final without this node, although each of them needs its key')
     }
   }
 
@@ -432,7 +429,7 @@ export class Safety {
   async #unlock(guards: HomeGuards, start: VotingStart): Promise<void> {
     const { consensus, logger, onUnlocked } = this.#dependencies
     const { isOnlyValidator, hasConsent } = this.#collectFacts()
-    await guards.saveGuardsAndUnlockSigning(start)
+    await guards.unlockSigning(start)
     this.#unsignedAt = this.#dependencies.clock.monotonic()
     this.#consent = undefined
     this.#isCleared = isOnlyValidator || (hasConsent && !start.isSilent)

@@ -18,7 +18,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import { signingSlotOf } from '../chain/validators/consensus-message.ts'
-import { decodeWalRecord, hasDoNotVoteWalRecord } from '../chain/validators/wal-record.ts'
+import { decodeWalRecord, hasVotingBar } from '../chain/validators/wal-record.ts'
 
 export interface Signatory {
   readonly networkId: Uint8Array
@@ -55,13 +55,13 @@ export function createSigningBarrier(height: number): SignedSlot {
  * a guess. If a signature in the WAL shows that guess to be wrong, the returned record also forbids
  * signing anything at the WAL's height.
  */
-export function deriveLastSignedFromWal(
+export function deriveLastSigned(
   wal: { readonly height: number; readonly records: readonly Uint8Array[] },
   { networkId, publicKeys, genesisAt, isCertain }: Signatory,
 ): SignedSlot | undefined {
   const { height, records } = wal
   if (height === 0) return undefined
-  if (hasDoNotVoteWalRecord(records)) return createSigningBarrier(height)
+  if (hasVotingBar(records)) return createSigningBarrier(height)
 
   const { validators: seats, parameters: timing } = genesisAt(height)
   const validators: ValidatorSet = { keys: seats.map((seat) => seat.publicKey) }

@@ -62,7 +62,7 @@ import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import { PENALTY_BAD_STATEMENT } from '../chain/limits.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { planVotingAfterSkippingHeight, type VotingStart } from './restored-home.ts'
+import { planSkippedHeight, type VotingStart } from './restored-home.ts'
 import { createSigningBarrier } from './signed-slots.ts'
 
 /** Whether a validator's last signature is at most one height above its last block. */
@@ -97,7 +97,7 @@ export function planVotingAfterProof(node: {
   const n = node.others.length + 1
   const heights = node.others.flatMap(({ height }) => height ?? [])
   const highest = Math.max(node.height, ...heights)
-  if (heights.length >= quorum(n)) return planVotingAfterSkippingHeight(createSigningBarrier(highest + 2))
+  if (heights.length >= quorum(n)) return planSkippedHeight(createSigningBarrier(highest + 2))
 
   const isEnough = n === 2 && heights.length === 1
   const isAhead = node.signed.some(({ height, round }) => height + Number(round === MAX_ROUND) > highest + 1)

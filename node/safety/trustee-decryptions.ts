@@ -259,7 +259,7 @@ export class DecryptionRecords {
   /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */
   async loadCeremonyRecord(file: number, subject: ElectionOf): Promise<CeremonyRecord | undefined> {
     const content = await this.#readJsonFile(ceremonyRecordPath(file), CEREMONIES)
-    return content?.elections.find((entry) => isSameElectionAndTrustee(entry, subject))
+    return content?.elections.find((entry) => isSameDecryption(entry, subject))
   }
 
   /** Returns the uuids of all elections whose key ceremony this trustee has recorded. */
@@ -276,7 +276,7 @@ export class DecryptionRecords {
     return this.#changes.runExclusive(async () => {
       const path = ceremonyRecordPath(file)
       const content = (await this.#readJsonFile(path, CEREMONIES)) ?? { version: 1, elections: [] }
-      const others = content.elections.filter((entry) => !isSameElectionAndTrustee(entry, answers))
+      const others = content.elections.filter((entry) => !isSameDecryption(entry, answers))
       await this.#writeJsonFile(path, { ...content, elections: [...others, answers] })
     })
   }
@@ -353,9 +353,7 @@ export class DecryptionRecords {
   }
 
   async isAllowed(subject: DecryptionOf, hash: string): Promise<boolean> {
-    return (await this.#loadPermissions()).some(
-      (entry) => isSameElectionAndKind(entry, subject) && entry.hash === hash,
-    )
+    return (await this.#loadPermissions()).some((entry) => isSameCount(entry, subject) && entry.hash === hash)
   }
 
   async allow({ network, election, trustee, kind }: DecryptionOf, hash: string): Promise<void> {
@@ -373,7 +371,7 @@ export class DecryptionRecords {
       await this.#loadDecryptionsFile(electionDecryptionsPath(subject)),
     ]
     const entries = [...shared.decryptions, ...separate.decryptions]
-    return entries.filter((entry) => isSameElectionAndKind(entry, subject)) as RecordedDecryption[]
+    return entries.filter((entry) => isSameCount(entry, subject)) as RecordedDecryption[]
   }
 
   /** Adds a decryption to `decrypted.json` or, once that file is full, to the election's own file. */
@@ -443,10 +441,10 @@ function electionDecryptionsPath({ election }: ElectionOf): string {
 
 type StoredOf = Readonly<Record<keyof DecryptionOf, string>>
 
-function isSameElectionAndKind(a: StoredOf, b: StoredOf): boolean {
-  return isSameElectionAndTrustee(a, b) && a.kind === b.kind
+function isSameCount(a: StoredOf, b: StoredOf): boolean {
+  return isSameDecryption(a, b) && a.kind === b.kind
 }
 
-function isSameElectionAndTrustee(a: ElectionOf, b: ElectionOf): boolean {
+function isSameDecryption(a: ElectionOf, b: ElectionOf): boolean {
   return a.network === b.network && a.election === b.election && a.trustee === b.trustee
 }

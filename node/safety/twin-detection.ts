@@ -55,7 +55,7 @@ export class TwinDetector {
    * Whether a statement would show that another process uses our key, assuming that its signature is valid.
    */
   isSuspectedTwinStatement(signed: Signed): boolean {
-    return this.#hasOurValidatorIndex(signed) && this.#isUnknownToLastSigned(signed.statement)
+    return this.#hasOurValidatorIndex(signed) && this.#isUnrecorded(signed.statement)
   }
 
   #hasOurValidatorIndex({ validator, statement }: Signed): boolean {
@@ -66,7 +66,7 @@ export class TwinDetector {
    * Given a statement signed with our key, returns true if it cannot have come from this node's home
    * directory.
    */
-  #isUnknownToLastSigned(statement: Statement): boolean {
+  #isUnrecorded(statement: Statement): boolean {
     const bytes = statementBytes(this.#options.networkId, statement)
     return !this.#dependencies.lastSigned.mayHaveSigned(signingSlotOf(statement), bytes)
   }
@@ -81,8 +81,7 @@ export class TwinDetector {
     if (highest === undefined || compareSlots(slot, signingSlotOf(highest)) > 0)
       this.#highestHeard = statement
 
-    if (this.#isUnknownToLastSigned(statement) && !this.#dependencies.tryRecoverFrom(slot))
-      this.#stopNode(slot)
+    if (this.#isUnrecorded(statement) && !this.#dependencies.tryRecoverFrom(slot)) this.#stopNode(slot)
   }
 
   /**
@@ -98,7 +97,7 @@ export class TwinDetector {
    * already blocked signing at the evidence's height, because that means an operator has dealt with the
    * cause.
    */
-  stopIfEvidenceAgainstUs({ first }: Evidence): void {
+  checkOwnEvidence({ first }: Evidence): void {
     if (!this.#hasOurValidatorIndex(first)) return
 
     const last = this.#dependencies.lastSigned.lastSlot()
@@ -111,7 +110,7 @@ export class TwinDetector {
    * Asks a peer for the last statement that it has received from this validator, unless the peer has answered
    * before and `isAgain` is false. Returns whether it has an answer. Gives up when the signal is aborted.
    */
-  async fetchOwnLastVoteFromPeer(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
+  async fetchOwnLastVote(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
     const { transport, logger } = this.#dependencies
     if (this.#answeredPeers.has(peer) && !isAgain) return true
 
@@ -161,14 +160,12 @@ export class TwinDetector {
     logger.error('another process signs with the key of this validator', fields)
 
     const heard = `the key of this validator has signed ${describeSigningSlot(slot)}`
-    onFailure(
-      createKeyInUseError(`${heard}, and the last that this home signed is ${describeSigningSlot(last)}`),
-    )
+    onFailure(createTwinError(`${heard}, and the last that this home signed is ${describeSigningSlot(last)}`))
   }
 }
 
-/** Creates the error that stops a validator with a twin. `toNodeErrorWithAdvice` adds the command that comes next. */
-export function createKeyInUseError(finding: string): NodeError {
+/** Creates the error that stops a validator with a twin. `toAdvisedError` adds the command that comes next. */
+export function createTwinError(finding: string): NodeError {
   const advice = 'If a copy of this home runs on another machine, keep only one of them for good'
   return new NodeError('key-in-use', `${finding}. ${advice}`)
 }

@@ -115,10 +115,10 @@ export function hashTallyCheckInputs(networkId: Uint8Array, election: ElectionWi
 }
 
 const tallyViews = memoize((networkId: Uint8Array) =>
-  memoizeByElection((election) => hashTallyCheckInputsUncached(networkId, election)),
+  memoizeByElection((election) => computeTallyCheckHash(networkId, election)),
 )
 
-function hashTallyCheckInputsUncached(networkId: Uint8Array, election: ElectionWithCeremony): string {
+function computeTallyCheckHash(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const {
     safeguards,
     electionKey,

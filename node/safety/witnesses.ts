@@ -192,7 +192,7 @@ export class Witnesses {
       if (claim === undefined || claim.height > this.#dependencies.chain.height()) continue
 
       witness.claim = undefined
-      witness.hasOtherChain = !(await this.#isHeadInOwnChain(claim))
+      witness.hasOtherChain = !(await this.#isKnownHead(claim))
       const height = witness.hasOtherChain ? undefined : claim.height
       hasGrown ||= (height ?? 0) > (witness.height ?? 0)
       witness.height = height
@@ -200,7 +200,7 @@ export class Witnesses {
     return hasGrown
   }
 
-  async #isHeadInOwnChain({ height, blockId: id }: PeerHead): Promise<boolean> {
+  async #isKnownHead({ height, blockId: id }: PeerHead): Promise<boolean> {
     const { chain, store } = this.#dependencies
     if (height === chain.height()) return equalBytes(id, chain.state().head.id)
     if (height === 0) return true

@@ -13,7 +13,7 @@ export {
   syncDirectory,
   TEMPORARY_NAME,
   writeAtomically,
-  writeNewFileInPlace,
+  writeFileInPlace,
 } from './files/durable-writes.ts'
 export { JobLanes } from './job-lanes.ts'
 export { parseListenAddress } from './listen-address.ts'
@@ -26,13 +26,13 @@ export {
   type RootLogger,
   SILENT,
 } from './log/logger.ts'
-export { collectGarbageIfCountLarge, keepHeapSmall } from './process/garbage-collection.ts'
+export { collectAfterLargeCount, keepHeapSmall } from './process/garbage-collection.ts'
 export {
   createServiceStopHandle,
   rethrowAsNodeError,
   type ServiceLifetime,
   stopOnAbort,
-  toNodeErrorWithAdvice,
+  toAdvisedError,
 } from './process/lifetime.ts'
 export { tryEnableNativeHasher } from './process/native-hasher.ts'
 export { listRuntimeWarnings } from './process/runtime-warnings.ts'
@@ -41,4 +41,4 @@ export { startThread } from './threads/start-thread.ts'
 export { runOnThreads } from './threads/thread-pool.ts'
 export { type Clock, sleep, systemClock, type Timer } from './time/clock.ts'
 export { fetchNtpState, hasSystemd, type NtpState } from './time/machine-time.ts'
-export { computeIntlZoneOffset, loadTimeZoneDataOnce } from './time/time-zones.ts'
+export { computeIntlZoneOffset, loadTimeZoneData } from './time/time-zones.ts'

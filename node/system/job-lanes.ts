@@ -17,7 +17,7 @@ export class JobLanes {
 
   /** Runs `work` after all earlier work of the same lane has ended. */
   run<T>(lane: string, work: () => Promise<T>): Promise<T> {
-    const result = (this.#ends.get(lane) ?? Promise.resolve()).then(() => this.#runWhenSlotIsFree(work))
+    const result = (this.#ends.get(lane) ?? Promise.resolve()).then(() => this.#runInSlot(work))
     const leave = (): void => {
       if (this.#ends.get(lane) === end) this.#ends.delete(lane)
     }
@@ -35,7 +35,7 @@ export class JobLanes {
     await Promise.all(this.#ends.values())
   }
 
-  async #runWhenSlotIsFree<T>(work: () => Promise<T>): Promise<T> {
+  async #runInSlot<T>(work: () => Promise<T>): Promise<T> {
     if (this.#running < this.#maxRunning) this.#running++
     else await new Promise<void>((start) => this.#waiting.push(start))
 

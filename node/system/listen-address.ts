@@ -24,7 +24,7 @@ export function parseListenAddress(text: string): HttpAddress | undefined {
 }
 
 /** Splits a `HOST:PORT` that the schema of the settings has already accepted. */
-export function parseListenAddressOrThrow(text: string): HttpAddress {
+export function requireListenAddress(text: string): HttpAddress {
   const address = parseListenAddress(text)
   assert(address !== undefined, 'an address in the settings has the form HOST:PORT')
   return address

@@ -12,7 +12,6 @@ import {
   type ElectionStatus,
   electionCeremony,
   electionRecord,
-  findElectionAndRequireLists,
   flatRows,
   hasEnded,
   hasLeftOffice,
@@ -20,6 +19,7 @@ import {
   listActiveElections,
   listWeightsThatCount,
   liveElections,
+  requireElectionLists,
   rowsToShuffle,
   statusOf,
   type Transaction,
@@ -128,7 +128,7 @@ export function createLocalTrusteeBoard({
       return rows === undefined ? refuse('later', 'not all shuffles are verified yet') : ok(rows)
     },
     loadWeightFacts: async ({ draft: { uuid }, ending }) => {
-      const election = findElectionAndRequireLists(chain.state(), uuid)
+      const election = requireElectionLists(chain.state(), uuid)
       assert(election !== undefined, 'an election that is being decrypted exists')
       const weights = listWeightsThatCount(election)
       return { weights, releaseReason: ending?.release && (await ballots.loadReleaseReason(uuid)) }

@@ -73,7 +73,7 @@ export class DkgGuard {
   }
 
   /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
-  async checkKeyAndRecordDraft(index: number, election: ElectionWithCeremony): Promise<Verdict> {
+  async admitDraft(index: number, election: ElectionWithCeremony): Promise<Verdict> {
     const view = hashCeremonyStepInputs(this.#actor.networkId, 'decryption', election)
     const secrets = this.#ownCeremonies.has(view)
       ? undefined
@@ -104,7 +104,7 @@ export class DkgGuard {
     const isEarlier = secrets?.ok === true && secrets.value.isEarlier[isComplaint ? 'keys' : 'secret']
 
     const recorded = await this.#updateCeremonyRecord(record, async (known) => {
-      const next = addStepToCeremonyRecord(known, ceremony.attempt, duty.kind, view)
+      const next = recordCeremonyStep(known, ceremony.attempt, duty.kind, view)
       return next.ok && isEarlier ? await this.#checkLegacySecretsAllowed(record, view, next.value) : next
     })
     if (recorded.ok) return ok(answer)
@@ -163,7 +163,7 @@ export class DkgGuard {
   }
 }
 
-function addStepToCeremonyRecord(
+function recordCeremonyStep(
   known: CeremonyRecord,
   attempt: number,
   step: TrusteeDuty['kind'],

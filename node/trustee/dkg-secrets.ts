@@ -72,7 +72,7 @@ export function buildDealingKeyContext(
 }
 
 /** Whether the trustee with this `index` has a certificate, commitment or key in the current attempt. */
-export function hasTrusteePublishedInCeremony({ ceremony }: ElectionWithCeremony, index: number): boolean {
+export function hasPublishedStep({ ceremony }: ElectionWithCeremony, index: number): boolean {
   const mandatory = ceremony.mandatory[index]
   const member = ceremony.members.find(({ place }) => place === index)
   return (mandatory?.commitment ?? mandatory?.key ?? member?.certificate) !== undefined
@@ -95,12 +95,10 @@ export function deriveCeremonySecrets(
   const roots = { seed, month: months && deriveMonthKey(months, month) }
 
   const firstSource = months?.isBackedUp ? 'month' : 'seed'
-  const sources = hasTrusteePublishedInCeremony(election, index)
-    ? (['month', 'seed'] as const)
-    : ([firstSource] as const)
+  const sources = hasPublishedStep(election, index) ? (['month', 'seed'] as const) : ([firstSource] as const)
   for (const source of sources) {
     const root = roots[source]
-    const secrets = root && deriveCeremonySecretsFromRoot(holder, { source, root }, index, election)
+    const secrets = root && deriveSecretsFromRoot(holder, { source, root }, index, election)
     if (secrets !== undefined) return ok(secrets)
   }
 
@@ -124,7 +122,7 @@ const OLD_BACKUP =
  * public key or commitment that is already final. Only an older release can have published such a value, so
  * new elections never use the old derivation.
  */
-function deriveCeremonySecretsFromRoot(
+function deriveSecretsFromRoot(
   holder: SecretHolder,
   { source, root }: { readonly source: AttemptSecrets['source']; readonly root: Uint8Array },
   index: number,
@@ -139,9 +137,9 @@ function deriveCeremonySecretsFromRoot(
   const commitment = (mandatory ?? member)?.commitment
   const [bound, earlier] = [buildCeremonyKeyContext(networkId, election), { networkId, uuid }]
 
-  const keys = deriveCurrentOrLegacySecret(
+  const keys = deriveMatchingSecret(
     (isEarlier) => ceremonyKeys(deriveCeremonySeed(root, isEarlier ? earlier : bound, attempt)),
-    ({ signing, decryption }) => beginsWithPublicKeysOf(member?.certificate, [signing, decryption]),
+    ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
   )
   if (keys === undefined) return undefined
 
@@ -154,10 +152,10 @@ function deriveCeremonySecretsFromRoot(
           trusteeThreshold,
         )
       : [deriveMandatoryTrusteeKey(root, isEarlier ? earlier : bound, attempt)]
-  const secret = deriveCurrentOrLegacySecret(
+  const secret = deriveMatchingSecret(
     deriveSecret,
     (candidate) =>
-      beginsWithPublicKeysOf(mandatory?.key, candidate) &&
+      beginsWithKeys(mandatory?.key, candidate) &&
       (commitment === undefined ||
         equalBytes(commitment, computeTrusteeKeyCommitment(holder, election, candidate))),
   )
@@ -187,7 +185,7 @@ export function computeTrusteeKeyCommitment(
  * Derives a secret in the current way. If `matches` rejects it, derives it as older releases did.
  * Returns undefined if `matches` rejects both secrets.
  */
-function deriveCurrentOrLegacySecret<T>(
+function deriveMatchingSecret<T>(
   derive: (isEarlier: boolean) => T,
   matches: (value: T) => boolean,
 ): { readonly value: T; readonly isEarlier: boolean } | undefined {
@@ -199,7 +197,7 @@ function deriveCurrentOrLegacySecret<T>(
 }
 
 /** Whether `bytes` begin with the public keys of these private keys. True if `bytes` is undefined. */
-function beginsWithPublicKeysOf(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
+function beginsWithKeys(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
   if (bytes === undefined) return true
   const keys = concat(...privateKeys.map((key) => encodePoint(multiplySecret(GENERATOR, key))))
   return equalBytes(bytes.subarray(0, keys.length), keys)

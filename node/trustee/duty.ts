@@ -33,7 +33,7 @@ export function findDueTrusteeDuty(
   election: ElectionWithCeremony,
   publicKey: Uint8Array,
 ): TrusteeDuty | undefined {
-  const duty = findDueOrUpcomingDuty(election, publicKey)
+  const duty = findNextDuty(election, publicKey)
   if (duty?.mixing === undefined) return duty
 
   const { record, ceremony } = election
@@ -47,7 +47,7 @@ export function findDueTrusteeDuty(
  * Returns the trustee's duty like {@link findDueTrusteeDuty}, but also returns a shuffle duty if it is not yet this
  * trustee's turn to shuffle, and any duty that waits for the validators' findings.
  */
-export function findDueOrUpcomingDuty(
+export function findNextDuty(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,
 ): TrusteeDuty | undefined {

@@ -154,12 +154,12 @@ export class EnvelopeHandler {
 
     const administrator = toHex(record.administrator)
     const latest = this.#latest.get(administrator)?.get(toHex(id))
-    if (latest === undefined) return this.#sealUncachedForOldBallot(seal, host, signal)
-    return latest.answer ?? this.#sealCachedForRecentBallot(seal, latest, administrator, signal)
+    if (latest === undefined) return this.#sealOldBallot(seal, host, signal)
+    return latest.answer ?? this.#sealRecentBallot(seal, latest, administrator, signal)
   }
 
   /** Queues each request, also a second one for the same ballot, because each holds a slot of a port. */
-  async #sealCachedForRecentBallot(
+  async #sealRecentBallot(
     seal: Seal,
     latest: LatestBallot,
     administrator: string,
@@ -179,7 +179,7 @@ export class EnvelopeHandler {
     }
   }
 
-  async #sealUncachedForOldBallot(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {
+  async #sealOldBallot(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {
     const hosts = this.#olderHosts
     const waitingOfHost = hosts.filter((other) => other === host).length
     if (hosts.length >= limits.MAX_OLDER_REQUESTS || waitingOfHost >= limits.MAX_OLDER_HOST_REQUESTS)

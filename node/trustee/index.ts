@@ -3,7 +3,7 @@
 export type { OpenBatch } from '../safety/gate-board.ts'
 export { MAX_TRUSTEE_LANES } from '../safety/limits.ts'
 export type { TrusteeBoard } from './board.ts'
-export { deriveCeremonySecrets, hasTrusteePublishedInCeremony, type SecretHolder } from './dkg-secrets.ts'
+export { deriveCeremonySecrets, hasPublishedStep, type SecretHolder } from './dkg-secrets.ts'
 export {
   LIGHT_SYNC_MS,
   MAX_KNOWN_EXCHANGES,
@@ -14,7 +14,7 @@ export {
   TRUSTEE_READ_WAIT_MS,
   WHOLE_LIST_PASSES,
 } from './limits.ts'
-export { createShuffleVerifier, runMixJobOnThread } from './mixer.ts'
+export { createShuffleVerifier, runMixThread } from './mixer.ts'
 export { interleaveByGroup } from './round-robin.ts'
 export * from './standalone/standalone.ts'
 export { Trustee } from './trustee.ts'

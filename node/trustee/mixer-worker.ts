@@ -4,7 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { adoptGenerators, knownGenerators } from '../../core/election/internal.ts'
 import { type MixJob, mix } from '../../core/ledger/index.ts'
 import { WORKER_NICENESS } from '../chain/verifier/limits.ts'
-import { reviveScratchBytesInWorker } from '../system/files/scratch.ts'
+import { reviveScratchBytes } from '../system/files/scratch.ts'
 import { systemRandom } from '../system/random.ts'
 
 export interface MixerInput {
@@ -24,10 +24,7 @@ if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NI
 
 const { job, generators } = workerData as MixerInput
 adoptGenerators(generators)
-const made = mix(
-  job.kind === 'review' ? { ...job, input: reviveScratchBytesInWorker(job.input) } : job,
-  systemRandom,
-)
+const made = mix(job.kind === 'review' ? { ...job, input: reviveScratchBytes(job.input) } : job, systemRandom)
 
 const output: MixerOutput = { made, generators: knownGenerators() }
 const buffers = [made, output.generators].map(({ buffer }) => buffer)

@@ -9,7 +9,7 @@ import type { Worker } from 'node:worker_threads'
 import type { ShuffleVerifier } from '../../client/index.ts'
 import { CIPHERTEXT_BYTES, flatRows } from '../../core/ledger/index.ts'
 import type { Mixer } from '../chain/verifier/verifier.ts'
-import { collectGarbageIfMemoryTight } from '../system/process/garbage-collection.ts'
+import { collectUnderPressure } from '../system/process/garbage-collection.ts'
 import { startThread } from '../system/threads/start-thread.ts'
 import { MIXER_YOUNG_MIB } from './limits.ts'
 import type { MixerInput, MixerOutput } from './mixer-worker.ts'
@@ -20,9 +20,9 @@ import type { MixerInput, MixerOutput } from './mixer-worker.ts'
  */
 let generators: Uint8Array = new Uint8Array()
 
-export const runMixJobOnThread: Mixer = async (job, signal) => {
+export const runMixThread: Mixer = async (job, signal) => {
   const bytes = flatRows(job.rows).reduce((sum, { length }) => sum + length, 0)
-  await collectGarbageIfMemoryTight(bytes / CIPHERTEXT_BYTES)
+  await collectUnderPressure(bytes / CIPHERTEXT_BYTES)
   signal.throwIfAborted()
 
   const worker = startThread('mixer-worker', import.meta.url, { job, generators } satisfies MixerInput, {
@@ -33,7 +33,7 @@ export const runMixJobOnThread: Mixer = async (job, signal) => {
   const stop = (): void => void worker.terminate()
   signal.addEventListener('abort', stop)
   try {
-    const output = await waitForWorkerOutputAndExit(worker)
+    const output = await awaitWorkerOutput(worker)
     if (output.generators.length > generators.length) generators = copyToSharedMemory(output.generators)
     // A review returns the ciphertexts for the next jobs.
     return job.kind === 'review' ? copyToSharedMemory(output.made) : output.made
@@ -43,7 +43,7 @@ export const runMixJobOnThread: Mixer = async (job, signal) => {
 }
 
 /** Resolves only when the thread has ended, so that its memory is free for the next job. */
-async function waitForWorkerOutputAndExit(worker: Worker): Promise<MixerOutput> {
+async function awaitWorkerOutput(worker: Worker): Promise<MixerOutput> {
   let output: MixerOutput | undefined
   worker.once('message', (message: MixerOutput) => {
     output = message

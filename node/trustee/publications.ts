@@ -125,7 +125,7 @@ export class MixnetPublications {
   }
 
   /** Returns the next part of a shuffle or decryption to publish, or undefined while it is being computed. */
-  findNextPartToPublish(key: string, before: Publication | undefined): Part | undefined {
+  findNextPart(key: string, before: Publication | undefined): Part | undefined {
     const parts = this.#works.get(key)?.parts
     const isContinued =
       before !== undefined && parts?.[0] !== undefined && equalBytes(before.hash, parts[0].hash)
@@ -165,7 +165,7 @@ export class MixnetPublications {
 }
 
 /** Creates the mixer's job that shuffles or decrypts these ciphertexts. */
-export async function createShuffleOrDecryptionJob(
+export async function createMixJob(
   actor: TrusteeIdentity,
   duty: TrusteeDuty,
   election: ElectionWithCeremony,

@@ -15,13 +15,13 @@ import type { Logger } from '../system/log/logger.ts'
 import type { TrusteeBoard } from './board.ts'
 import type { DkgGuard } from './dkg-guard.ts'
 import {
-  findDueOrUpcomingDuty,
   findDueTrusteeDuty,
+  findNextDuty,
   isAwaitingValidatorReview,
   isDecryptionWithoutShuffles,
   isStandbyDecryption,
 } from './duty.ts'
-import { createShuffleOrDecryptionJob, type MixnetPublications } from './publications.ts'
+import { createMixJob, type MixnetPublications } from './publications.ts'
 import { createTicketTransaction, findTicketDuty, type TicketDependencies } from './tickets.ts'
 import {
   createDutyTransaction,
@@ -91,8 +91,7 @@ export class TrusteeTasks {
 
   /** Lists the shuffle or decryption that the trustee owes, if any. */
   readonly #owedWork = memoizeByElection((election) => {
-    const duty =
-      statusOf(election.record) === 'decrypting' && findDueOrUpcomingDuty(election, this.#publicKey)
+    const duty = statusOf(election.record) === 'decrypting' && findNextDuty(election, this.#publicKey)
     if (!duty) return []
 
     const work = hashDutyInputs(this.#actor.networkId, duty, election)
@@ -184,7 +183,7 @@ export class TrusteeTasks {
     logger: Logger,
   ): Promise<DutyResult | undefined> {
     const { dkgGuard, gate, publications } = this.#dependencies
-    const admitted = await dkgGuard.checkKeyAndRecordDraft(duty.index, election)
+    const admitted = await dkgGuard.admitDraft(duty.index, election)
     if (!admitted.ok) return admitted
 
     if (publications.isRunning(work)) return undefined
@@ -198,7 +197,7 @@ export class TrusteeTasks {
 
     const isReviewed = election.record.review !== undefined
     if (!publications.hasJob(work)) {
-      const job = await createShuffleOrDecryptionJob(actor, duty, election, rows)
+      const job = await createMixJob(actor, duty, election, rows)
       if (!job.ok) return job
       const { draft, administrator } = election.record
       publications.startJob(
@@ -211,7 +210,7 @@ export class TrusteeTasks {
 
     const part = isReviewed
       ? publications.buildOutputAnnouncement(work, election)
-      : publications.findNextPartToPublish(work, duty.mixing.before)
+      : publications.findNextPart(work, duty.mixing.before)
     if (part === undefined) return undefined
 
     return ok(signAsTrustee(actor, withStep(election.record, part)))

@@ -64,7 +64,7 @@ export interface TicketDependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly gate: Pick<DecryptionGate, 'mayDecryptTickets'>
   readonly decryptions: Pick<DecryptionRecords, 'recordTicketBatchDecryption'>
-  readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndRecordDraft' | 'recordDraft'>
+  readonly dkgGuard: Pick<DkgGuard, 'admitDraft' | 'recordDraft'>
   readonly mixer: Mixer
   /** Ends the mixer's work when the trustee stops. */
   readonly stopping: AbortSignal
@@ -122,7 +122,7 @@ export async function createTicketTransaction(
 ): Promise<DutyResult | undefined> {
   const { dkgGuard, gate } = work
   try {
-    const admitted = await dkgGuard.checkKeyAndRecordDraft(duty.index, work.exchange)
+    const admitted = await dkgGuard.admitDraft(duty.index, work.exchange)
     if (!admitted.ok) return admitted
 
     // Also compare the election's draft with the recorded draft, because the draft names the registrars who

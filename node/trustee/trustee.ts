@@ -33,7 +33,7 @@ import type { TrusteeBoard } from './board.ts'
 import { DkgGuard } from './dkg-guard.ts'
 import { DownloadCache } from './download-cache.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR } from './limits.ts'
-import { runMixJobOnThread } from './mixer.ts'
+import { runMixThread } from './mixer.ts'
 import { MixnetPublications } from './publications.ts'
 import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
 import type { TrusteeIdentity } from './transactions.ts'
@@ -96,7 +96,7 @@ export class Trustee {
   #isStopped = false
 
   constructor({ networkId, seed, months, minVoters = 0 }: Options, dependencies: TrusteeDependencies) {
-    const { random, clock, board, mixer = runMixJobOnThread } = dependencies
+    const { random, clock, board, mixer = runMixThread } = dependencies
     const publicKey = deriveTrusteePublicKey(seed)
     this.#dependencies = dependencies
 
@@ -153,7 +153,7 @@ export class Trustee {
     void this.#refreshLock.runExclusive(async () => {
       this.#isRefreshQueued = false
       try {
-        await this.#readTasksAndStartPasses()
+        await this.#startDuePasses()
       } catch (error) {
         this.#stopOnFatalError(error)
       }
@@ -184,7 +184,7 @@ export class Trustee {
    * Reads the duties, forgets the finished ones, and starts a pass through each administrator's tasks. Does
    * not wait for these passes.
    */
-  async #readTasksAndStartPasses(): Promise<void> {
+  async #startDuePasses(): Promise<void> {
     if (!this.#isActive()) return
     const tasks = await this.#tasks.readTasks()
 
@@ -255,7 +255,7 @@ export class Trustee {
         administrator,
         async () => this.#isTaskStillNeeded(task) && this.#submit(task, submission),
       )
-    await this.#gate.finishAndSaveWaitingList(administrator)
+    await this.#gate.finishWaitingList(administrator)
   }
 
   #isTaskStillNeeded({ key }: TrusteeTask): boolean {

@@ -7,7 +7,7 @@ import {
   type CertificateError,
   type CertificateSettings,
   type DatedCertificate,
-  readAndCheckTlsCertificate,
+  readTlsCertificate,
 } from './tls-certificate.ts'
 
 const DAY_MS = 24 * 3_600_000
@@ -43,7 +43,7 @@ export async function watchTlsCertificateFiles(
   log: CertificateLog,
   everyMs: number = CERTIFICATE_CHECK_MS,
 ): Promise<Result<WatchedCertificate | undefined, CertificateError>> {
-  const first = await readAndCheckTlsCertificate(directory, settings)
+  const first = await readTlsCertificate(directory, settings)
   if (!first.ok) return first
   if (first.value === undefined) return ok(undefined)
   let current = first.value
@@ -70,7 +70,7 @@ export async function watchTlsCertificateFiles(
     seenTimes = times
     if (times === usedTimes || !isSettled) return
 
-    const next = await readAndCheckTlsCertificate(directory, settings)
+    const next = await readTlsCertificate(directory, settings)
     if (!next.ok) {
       // The next check tries again, because the files may become readable or valid without being modified.
       if (times !== refusedTimes) log.refused(next.error)

@@ -121,18 +121,18 @@ async function readFilesInDirectory(directory: string): Promise<ReadonlyMap<stri
 
 /** Returns SHA-256 hashes in Base64. */
 function hashInlineStyles(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
-  const styles = findRegexMatchesInFiles(files, '.html', /<style[^>]*>(.*?)<\/style>/gs)
+  const styles = searchFiles(files, '.html', /<style[^>]*>(.*?)<\/style>/gs)
   return styles.map((style) => hash('sha256', style, 'base64'))
 }
 
 /** Returns the names of the policies that the scripts create. */
 function findTrustedTypesPolicies(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
-  const names = findRegexMatchesInFiles(files, '.js', /\.createPolicy\(["'`]([\w#=/@.%-]+)["'`]/g)
+  const names = searchFiles(files, '.js', /\.createPolicy\(["'`]([\w#=/@.%-]+)["'`]/g)
   return [...new Set(names)].sort()
 }
 
 /** Returns the first group of each match in the files that have this extension. */
-function findRegexMatchesInFiles(
+function searchFiles(
   files: ReadonlyMap<string, Uint8Array>,
   extension: string,
   pattern: RegExp,

@@ -54,7 +54,7 @@ export function buildSiteHeaders({
     'permissions-policy': DENIED_FEATURES.map((name) => `${name}=()`).join(', '),
     'referrer-policy': 'no-referrer',
   }
-  if (isRootOfHttpsHost(address)) headers['strict-transport-security'] = `max-age=${YEAR_S}`
+  if (isHttpsRoot(address)) headers['strict-transport-security'] = `max-age=${YEAR_S}`
   headers['x-content-type-options'] = 'nosniff'
   return headers
 }
@@ -95,7 +95,7 @@ function buildContentSecurityPolicy(
 }
 
 /** Pages under a subpath send no `strict-transport-security`, which would affect the host's other pages. */
-function isRootOfHttpsHost(address: string | undefined): boolean {
+function isHttpsRoot(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)
 }
 

@@ -6,7 +6,7 @@ import { MAX_HOSTS } from '../home/limits.ts'
 import type { PagesSettings } from '../home/pages-settings.ts'
 
 /** Returns the setting `hosts`, or by default the web addresses on the other validators' cards. */
-export function chooseOtherNodeWebAddresses(
+export function chooseOtherHosts(
   { hosts, address = '' }: Pick<PagesSettings, 'hosts' | 'address'>,
   { validators }: { readonly validators: readonly Pick<GenesisValidator, 'addresses'>[] },
 ): readonly string[] {

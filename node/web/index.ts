@@ -23,5 +23,5 @@ export { GENESIS_FILE, loadSiteFiles, type SiteFile, type SiteOptions } from './
 export * from './hosts.ts'
 export * from './server.ts'
 export { ServerCloser } from './server-closer.ts'
-export { loadAcmeRootCertificates, readAndCheckTlsCertificate } from './tls-certificate.ts'
+export { loadAcmeRootCertificates, readTlsCertificate } from './tls-certificate.ts'
 export { createTlsServer } from './tls-server.ts'

@@ -7,7 +7,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { assert } from '../../core/base/index.ts'
 import { limitHttpPipeliningAndChunks } from '../../network/index.ts'
-import { parseListenAddressOrThrow } from '../system/listen-address.ts'
+import { requireListenAddress } from '../system/listen-address.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
 import { Http2Control } from './connections/http2.ts'
@@ -49,7 +49,7 @@ export async function startHttpListener(
   // Without TLS, a connection is cheap, and belongs to a proxy that uses it again.
   const maxSpent = certificate === undefined ? Number.POSITIVE_INFINITY : CONNECTION_LIMITS.maxSpent
   const limits = { ...CONNECTION_LIMITS, maxSpent, ...overrides }
-  const { host, port } = parseListenAddressOrThrow(address)
+  const { host, port } = requireListenAddress(address)
   const options = {
     maxHeaderSize: MAX_HEADER_BYTES,
     headersTimeout: Math.min(limits.headersMs, limits.requestMs),
@@ -64,7 +64,7 @@ export async function startHttpListener(
       ALPNProtocols: ['h2', 'http/1.1', 'http/1.0'],
       handshakeTimeout: HANDSHAKE_MS,
     })
-  if (tls !== undefined) deferTlsUntilClientHello(tls.server)
+  if (tls !== undefined) deferTls(tls.server)
   const server: Server = tls?.server ?? createServer(options)
 
   const table = new ConnectionTable(limits, handler)
@@ -119,7 +119,7 @@ export async function startHttpListener(
  * Begins TLS on a socket only when its first bytes have arrived. Node.js then sizes the connection's input
  * buffer by these bytes. Otherwise each connection would keep 64 KiB.
  */
-function deferTlsUntilClientHello(server: Server): void {
+function deferTls(server: Server): void {
   const beginTls = server.listeners('connection')
   server.removeAllListeners('connection').on('connection', (socket: Socket) => {
     const destroy = (): void => void socket.destroy()

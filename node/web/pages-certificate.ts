@@ -61,7 +61,7 @@ export function keepTlsCertificateCurrent(
     }
 
     const { acme, address } = settings
-    if (acme === undefined) return void awaitAndWatchTlsFiles(options, dependencies, reportState)
+    if (acme === undefined) return void followTlsFiles(options, dependencies, reportState)
 
     assert(address !== undefined, 'settings with acme have an address')
     const renewal = new CertificateRenewal({ ...settings, home, address, acme, socketShare }, dependencies)
@@ -70,7 +70,7 @@ export function keepTlsCertificateCurrent(
 }
 
 /** Waits until the operator's files are usable, and then watches them. */
-async function awaitAndWatchTlsFiles(
+async function followTlsFiles(
   { home, settings, everyMs = CERTIFICATE_CHECK_MS }: CertificateOptions,
   { clock, log, signal }: Dependencies,
   reportState: ReportState,

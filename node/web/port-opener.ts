@@ -1,6 +1,6 @@
 /** Opens the ports for pages, ACME and metrics. A validator needs none of them, so no failure stops it. */
 import { reasonOf } from '../../core/base/index.ts'
-import { parseListenAddressOrThrow } from '../system/listen-address.ts'
+import { requireListenAddress } from '../system/listen-address.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
 import { type ClosedPort, describeClosedPort } from './closed-port.ts'
 import { PORT_RETRY_MS } from './limits.ts'
@@ -28,7 +28,7 @@ export class PortOpener {
   /** Calls `listen` until it succeeds at `address` (HOST:PORT). Resolves after the first attempt. */
   async open(setting: Setting, address: string, listen: () => Promise<void>): Promise<void> {
     const { signal } = this.#stopping
-    const { port } = parseListenAddressOrThrow(address)
+    const { port } = requireListenAddress(address)
     const tryListen = async (): Promise<void> => {
       try {
         await listen()

@@ -9,7 +9,7 @@ type Received = Uint8Array | 'too-long' | 'no-room'
 type ReserveMemory = (bytes: number) => boolean
 
 /** Returns a request of at most `maxBytes`. Rejects if the client leaves. */
-export async function readAndDecodeRpcBody(
+export async function readRpcBody(
   call: HttpCall,
   maxBytes: number,
   reserve: ReserveMemory,

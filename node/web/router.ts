@@ -10,7 +10,7 @@ import type { EventStreams } from './api/events.ts'
 import type { Api } from './api/routes.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import { type HttpHeaders, PREFLIGHT_HEADERS } from './headers.ts'
-import { awaitOrSendBusyOnTimeout, type RpcOutcome, sendBusyResponse, type WebRpc } from './rpc.ts'
+import { awaitInTime, type RpcOutcome, sendBusyResponse, type WebRpc } from './rpc.ts'
 import { type ReadyFile, sendFile } from './static.ts'
 import { loadTranslationFile } from './translations.ts'
 
@@ -71,7 +71,7 @@ export function createRouter(site: ServedSite): CallHandler {
       return countRequest('file', 'invalid')
     }
 
-    const path = stripBasePathAndQuery(basePath, call.url)
+    const path = extractRoute(basePath, call.url)
     const protocol = protocols.get(path)
     if (protocol !== undefined)
       return countWhenDone(
@@ -81,8 +81,7 @@ export function createRouter(site: ServedSite): CallHandler {
       )
 
     if (path.startsWith(API_PREFIX)) {
-      if (!isPreflight(call))
-        return countWhenDone('api', call, awaitOrSendBusyOnTimeout(call, serveApi(site, path, call)))
+      if (!isPreflight(call)) return countWhenDone('api', call, awaitInTime(call, serveApi(site, path, call)))
       call.send(204, PREFLIGHT_HEADERS)
       return countRequest('api', 'done')
     }
@@ -118,7 +117,7 @@ function isGetOrHead({ method }: HttpCall): boolean {
 }
 
 /** Removes the query from a URL, and the base path unless a proxy has already done so. */
-function stripBasePathAndQuery(basePath: string, url: string): string {
+function extractRoute(basePath: string, url: string): string {
   const path = url.replace(/[?#].*$/s, '')
   return path.startsWith(basePath) ? path.slice(basePath.length) : path.replace(/^\//, '')
 }

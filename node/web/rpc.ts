@@ -29,7 +29,7 @@ import {
   RPC_QUEUES,
   SHARED_MS,
 } from './limits.ts'
-import { readAndDecodeRpcBody } from './request-body.ts'
+import { readRpcBody } from './request-body.ts'
 import { ResponseCache } from './response-cache.ts'
 import type { BridgeClient } from './thread-bridge.ts'
 import { UnreadResponses } from './unread-responses.ts'
@@ -126,7 +126,7 @@ export class WebRpc {
     const reserve = (bytes: number): boolean => !isDisplaced && this.#requestMemory.tryReserve(held, bytes)
 
     try {
-      const body = await readAndDecodeRpcBody(call, PROTOCOL_LIMITS[protocol].requestBytes, reserve)
+      const body = await readRpcBody(call, PROTOCOL_LIMITS[protocol].requestBytes, reserve)
       if (body === 'too-long' || body === 'malformed') {
         call.send(body === 'too-long' ? 413 : 400, HEADERS)
         return 'invalid'
@@ -135,7 +135,7 @@ export class WebRpc {
 
       const outcome = this.#answerQuery({ protocol, host, body, call })
       // The node ends a watch in time by itself. If it is late, a refusal would make its clients poll.
-      return await (call.isWatch ? outcome : awaitOrSendBusyOnTimeout(call, outcome))
+      return await (call.isWatch ? outcome : awaitInTime(call, outcome))
     } catch (error) {
       if (isDisplaced) return 'busy'
       throw error
@@ -286,10 +286,7 @@ export function sendBusyResponse(call: HttpCall): RpcOutcome {
 }
 
 /** Waits for the work on a call, but refuses the call as busy if its response has not begun in time. */
-export async function awaitOrSendBusyOnTimeout(
-  call: HttpCall,
-  work: Promise<RpcOutcome>,
-): Promise<RpcOutcome> {
+export async function awaitInTime(call: HttpCall, work: Promise<RpcOutcome>): Promise<RpcOutcome> {
   let isLate = false
   const timer = setTimeout(() => {
     isLate = !call.hasResponseBegun

@@ -8,7 +8,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Registry } from 'prom-client'
 import type { HttpResponder } from '../../network/index.ts'
-import { parseListenAddressOrThrow } from '../system/listen-address.ts'
+import { requireListenAddress } from '../system/listen-address.ts'
 import type { startThread } from '../system/threads/start-thread.ts'
 import type { ClosedPort } from './closed-port.ts'
 import {
@@ -91,7 +91,7 @@ export async function startWebServer(options: WebOptions): Promise<RunningWeb> {
   }
   let thread = await tryStartThread(settings.listen)
 
-  const { port } = thread ?? parseListenAddressOrThrow(settings.listen)
+  const { port } = thread ?? requireListenAddress(settings.listen)
   // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
   const listen = settings.listen.replace(/\d+$/, String(port))
   const url = settings.address ?? `http://${listen}/`
@@ -133,7 +133,7 @@ export async function startWebServer(options: WebOptions): Promise<RunningWeb> {
     countRefusedConnections: () => refusedCount,
     countCertificateFailures: () => latest?.certificateFailures,
     setValidators: (next) => {
-      if (!hasSameHostsAndCheckpoint(next, validators)) thread?.send({ kind: 'validators', ...next })
+      if (!areSameValidators(next, validators)) thread?.send({ kind: 'validators', ...next })
       validators = next
     },
     afterCommit: (isBusy) => thread?.send({ kind: 'block', isBusy }),
@@ -145,7 +145,7 @@ export async function startWebServer(options: WebOptions): Promise<RunningWeb> {
   }
 }
 
-function hasSameHostsAndCheckpoint(a: SiteValidators, b: SiteValidators): boolean {
+function areSameValidators(a: SiteValidators, b: SiteValidators): boolean {
   return a.hosts.join() === b.hosts.join() && a.checkpoint?.join() === b.checkpoint?.join()
 }
 

@@ -16,13 +16,11 @@ export interface ReadyFile extends SiteFile {
 }
 
 /** Gives each file a `gzip` content, which is made when a client first needs it. */
-export function addLazyGzipAndCorsToFiles(
-  files: ReadonlyMap<string, SiteFile>,
-): ReadonlyMap<string, ReadyFile> {
-  return new Map([...files].map(([name, file]) => [name, addLazyGzipAndCors(file)]))
+export function prepareStaticFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<string, ReadyFile> {
+  return new Map([...files].map(([name, file]) => [name, prepareStaticFile(file)]))
 }
 
-function addLazyGzipAndCors(file: SiteFile): ReadyFile {
+function prepareStaticFile(file: SiteFile): ReadyFile {
   const isOpenToOtherSites = OPEN_FILES.test(file.name)
   const headers = isOpenToOtherSites ? { ...file.headers, 'access-control-allow-origin': '*' } : file.headers
 

@@ -194,7 +194,7 @@ export function createThreadBridgeClient(
         if (piece === undefined) throw signal.reason
         yield* unpackResponseChunks(piece)
         if (piece.end === 'done') return
-        if (piece.end !== undefined) throw toRefusalOrFailureError(piece.end)
+        if (piece.end !== undefined) throw toBridgeError(piece.end)
 
         signal.throwIfAborted()
         outbox.send({ kind: 'more', id })
@@ -217,7 +217,7 @@ export function createThreadBridgeClient(
         chunks.push(...unpackResponseChunks(piece))
         length += piece.bytes.length
         if (piece.end === 'done') return resolve({ chunks })
-        if (piece.end !== undefined) return resolve({ chunks, error: toRefusalOrFailureError(piece.end) })
+        if (piece.end !== undefined) return resolve({ chunks, error: toBridgeError(piece.end) })
 
         const isWithinLimits = length <= limits.responseBytes && chunks.length <= limits.chunks
         if (isWithinLimits) return outbox.send({ kind: 'more', id })
@@ -248,6 +248,6 @@ function unpackResponseChunks({ bytes, lengths }: BridgeResponse): readonly Uint
   return chunks
 }
 
-function toRefusalOrFailureError(end: 'failed' | { readonly refused: string }): Error {
+function toBridgeError(end: 'failed' | { readonly refused: string }): Error {
   return end === 'failed' ? new Error('the node failed to answer') : new NetworkError('refused', end.refused)
 }

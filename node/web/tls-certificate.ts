@@ -44,7 +44,7 @@ export type CertificateError = CodedError<'certificate' | 'key'>
  * `directory`. The result is undefined if the settings specify no certificate, in which case a proxy provides
  * TLS.
  */
-export async function readAndCheckTlsCertificate(
+export async function readTlsCertificate(
   directory: string,
   { certificate, key, address }: CertificateSettings,
   now: number = Date.now(),

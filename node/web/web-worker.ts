@@ -8,7 +8,7 @@ import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
 import { addTo, assert, ok, present, reasonOf, toHex } from '../../core/base/index.ts'
-import { parseListenAddressOrThrow } from '../system/listen-address.ts'
+import { requireListenAddress } from '../system/listen-address.ts'
 import { systemClock } from '../system/time/clock.ts'
 import { openApiReader } from './api/chain-reader.ts'
 import { EventStreams } from './api/events.ts'
@@ -22,7 +22,7 @@ import { keepTlsCertificateCurrent } from './pages-certificate.ts'
 import { PortOpener } from './port-opener.ts'
 import { createRouter, type ServedSite } from './router.ts'
 import { WebRpc } from './rpc.ts'
-import { addLazyGzipAndCorsToFiles } from './static.ts'
+import { prepareStaticFiles } from './static.ts'
 import { createThreadBridgeClient } from './thread-bridge.ts'
 import type {
   SiteValidators,
@@ -64,7 +64,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
   )
   const site: ServedSite = {
     networkId,
-    ...(await loadSiteFilesAndHeaders(options, { hosts: settings.hosts ?? [], checkpoint })),
+    ...(await loadServedFiles(options, { hosts: settings.hosts ?? [], checkpoint })),
     address: settings.address,
     isProxied,
     rpc,
@@ -79,7 +79,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
   let lastReload = Promise.resolve()
   const reloadPages = (validators: SiteValidators): void => {
     lastReload = lastReload.then(async () => {
-      route = createRouter({ ...site, ...(await loadSiteFilesAndHeaders(options, validators)) })
+      route = createRouter({ ...site, ...(await loadServedFiles(options, validators)) })
     })
   }
   handleMessage = (message) => {
@@ -108,7 +108,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
   outbox.send({ kind: 'ready', port: ports.port })
 }
 
-async function closePortsAndEndThread(graceMs: number): Promise<void> {
+async function shutDown(graceMs: number): Promise<void> {
   stopping.abort()
   await listener?.close(graceMs)
 
@@ -117,7 +117,7 @@ async function closePortsAndEndThread(graceMs: number): Promise<void> {
   process.exit()
 }
 
-async function loadSiteFilesAndHeaders(
+async function loadServedFiles(
   { settings, networkId, genesis, pages }: WebThreadOptions,
   { hosts, checkpoint }: SiteValidators,
 ): Promise<Pick<ServedSite, 'files' | 'headers'>> {
@@ -129,7 +129,7 @@ async function loadSiteFilesAndHeaders(
   }
 
   const files = await loadSiteFiles({ site, genesis, checkpoint, address, directory: pages })
-  return { files: addLazyGzipAndCorsToFiles(files), headers: buildSiteHeaders({ site, address }) }
+  return { files: prepareStaticFiles(files), headers: buildSiteHeaders({ site, address }) }
 }
 
 interface OpenedPorts {
@@ -169,7 +169,7 @@ async function openWebPorts(
       )
 
   return {
-    port: (listener ?? parseListenAddressOrThrow(settings.listen)).port,
+    port: (listener ?? requireListenAddress(settings.listen)).port,
     takeMeasurements: () => {
       const state = getCertificateState?.()
       return {
@@ -185,7 +185,7 @@ async function openWebPorts(
 
 nodePort.on('message', (messages: readonly ToThread[]) => {
   for (const message of messages) {
-    if (message.kind === 'stop') void closePortsAndEndThread(message.graceMs)
+    if (message.kind === 'stop') void shutDown(message.graceMs)
     else handleMessage(message)
   }
 })

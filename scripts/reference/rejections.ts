@@ -43,7 +43,7 @@ const BY_ACT = 'change-invalid roll-invalid totals-invalid wrong-phase'
 /** The codes that callers give to the sentences of a rule. */
 const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/-ssz#|^state\/measure|#decodePiles|^blocks\/block#/, 'malformed'],
-  [/#checkKeyNotRemovedFromOffice/, 'unknown-administrator unknown-registrar unknown-trustee'],
+  [/#checkKeyNotRemoved/, 'unknown-administrator unknown-registrar unknown-trustee'],
   [/#findCopyError$/, 'draft-invalid roll-invalid'],
   [/#findCompanionVersionError$/, 'wrong-version'],
   [/^drafts\/|^record\/(companion|series)|^changes\/copy/, 'draft-invalid'],
@@ -58,7 +58,7 @@ const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/#findNewTotalsError|(paper|budget)-totals|paper-details|piles#/, 'totals-invalid'],
   [/^(requests|changes)\/|#find\w+UnstrikeError/, 'change-invalid'],
   [/#NO_FACTOR_PROOF/, 'decryption-invalid'],
-  [/#verifyTicketShuffleOrDecryption/, 'shuffle-invalid decryption-invalid'],
+  [/#verifyTicketWork/, 'shuffle-invalid decryption-invalid'],
   [/^governance\//, 'measure-invalid'],
   [/^genesis#/, 'genesis-invalid'],
 ]

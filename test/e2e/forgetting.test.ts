@@ -13,7 +13,7 @@ import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import {
-  decodeSeedAndMonthKey,
+  decodeTrusteeRoots,
   deriveMonthKey,
   formatMonth,
   type TrusteeKeys,
@@ -266,7 +266,7 @@ async function killAfter(changes: number, args: readonly string[]): Promise<void
 }
 
 async function keysOfBackup(path: string): Promise<TrusteeKeys> {
-  return decodeSeedAndMonthKey(
+  return decodeTrusteeRoots(
     unwrap(
       await decryptTrusteeBackup(unwrap(decodeTrusteeBackup(readFileSync(path))), PROTECTION.passphrase),
     ),

@@ -8,7 +8,7 @@ import { loadArchiveStatus } from '../../apps/office/audit/archive-status.ts'
 import { trustOf } from '../../apps/office/network/connection.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { loadHomeNote } from '../../node/home/notes.ts'
-import { hashAndCompareChainHistory } from '../../node/offline/verified-history.ts'
+import { compareHistory } from '../../node/offline/verified-history.ts'
 import { loadCleanStopRecord } from '../../node/safety/clean-stop.ts'
 import { openChainStore, openLevelDatabase, systemFiles } from '../../storage/index.ts'
 import { filesWithText } from '../support/desk/plain-codes.ts'
@@ -122,7 +122,7 @@ function filesOf(release: ReleaseName): void {
         const height = store.height()
         assert.equal((await loadCleanStopRecord(cleanStop, systemFiles))?.height, height)
         assert.equal((await loadHomeNote(home, 'backup'))?.good?.height, height)
-        assert.equal((await hashAndCompareChainHistory(database, height, undefined)).isVerified, true)
+        assert.equal((await compareHistory(database, height, undefined)).isVerified, true)
       } finally {
         await store.close()
       }

@@ -12,7 +12,7 @@ import { credentialSecret, publicCredential } from '../../core/election/index.ts
 import { electionRecord } from '../../core/ledger/index.ts'
 import { createBallotArchive } from '../../node/chain/ballot-archive.ts'
 import { Chain } from '../../node/chain/chain.ts'
-import { openAndMigrateChainStore } from '../../node/chain/migration.ts'
+import { openMigratedStore } from '../../node/chain/migration.ts'
 import { decodeWalRecord } from '../../node/chain/validators/wal-record.ts'
 import { dataPaths, loadHomeWithKeys, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/home/keys/keys.ts'
@@ -49,7 +49,7 @@ describe('what the released version wrote', () => {
     const { height } = await run<{ height: number }>('db check --home ./town/node-1')
 
     const paths = dataPaths(home)
-    const store = await openAndMigrateChainStore(await openLevelDatabase(paths.database), networkId)
+    const store = await openMigratedStore(await openLevelDatabase(paths.database), networkId)
     const clock = createManualClock(genesis.time)
     const verifier = createInlineVerifier({ clock })
     const ballots = createBallotArchive(store)

@@ -1,6 +1,6 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { decodeOrDecryptKeyFile, isKeystore, readKeyFile } from '../../../node/home/index.ts'
+import { decodeKeyFile, isKeystore, readKeyFile } from '../../../node/home/index.ts'
 import type { Wording } from '../../office/base/index.ts'
 import type { SigningKey } from '../../office/network/index.ts'
 import { isEncrypted, loadReturnSecrets } from '../../office/register/index.ts'
@@ -18,7 +18,7 @@ export async function loadPrintersKey(
   if (path === undefined) return undefined
 
   const file = await readKeyFile(path)
-  const privateKey = await decodeOrDecryptKeyFile(path, file, 'registrar', prompter.passphrase(path))
+  const privateKey = await decodeKeyFile(path, file, 'registrar', prompter.passphrase(path))
   return { privateKey, publicKey: publicKeyOf(privateKey), isEncrypted: isKeystore(file) }
 }
 

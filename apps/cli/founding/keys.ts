@@ -13,7 +13,7 @@ import {
   loadKey,
   type OfficeCard,
   type ProtectedKeys,
-  readHomeWithOptionalGenesis,
+  readPartialHome,
   setHomeKeysPassphrase,
   setKeyFilePassphrase,
 } from '../../../node/home/index.ts'
@@ -91,7 +91,7 @@ export async function runKeysProtect(
   const { home, newPassphraseFile } = options
   requireOneStdin(options.passphraseFile, newPassphraseFile)
   // Check the home directory first, so that the user does not type a passphrase only to get an error.
-  if (home !== undefined) await readHomeWithOptionalGenesis(home)
+  if (home !== undefined) await readPartialHome(home)
 
   const protection = await loadNewPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
   const { changed, unchanged } = await changePassphrase(options, protection, context)

@@ -14,7 +14,7 @@ import { compact, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
   applies,
-  canMeasureTakeEffectEarly,
+  canTakeEffectEarly,
   type GenesisValidator,
   type Measure,
   noticeBlocks,
@@ -31,7 +31,7 @@ import {
   generateNodeKeys,
   homeKeyFiles,
   type KeySet,
-  loadBackupFolderFromSetup,
+  loadBackupFolder,
   loadHomeNote,
   MAX_KEY_SETS,
   readKeyFile,
@@ -154,7 +154,7 @@ function judgeByOwnMotions(
   // An urgent change does not wait for a routine one.
   const own = now.read.governance.motions.filter(
     ({ measure }) =>
-      (opened.options.at === undefined || !canMeasureTakeEffectEarly(measure)) &&
+      (opened.options.at === undefined || !canTakeEffectEarly(measure)) &&
       wishes.some((changes) => isSameChange(measure, { kind: 'offices', changes })),
   )
   return judgeKeySet(set, now, own)
@@ -261,7 +261,7 @@ function buildMeasure(
 
 async function findBackupFolder({ home, backup }: RotateOptions): Promise<string> {
   const last = (await loadHomeNote(home, 'backup'))?.good?.place
-  const folder = backup ?? (await loadBackupFolderFromSetup(home)) ?? (last && dirname(last))
+  const folder = backup ?? (await loadBackupFolder(home)) ?? (last && dirname(last))
   if (folder === undefined)
     throw usageError('the new keys need a backup: give --backup FOLDER, on another disk than the home')
   return folder

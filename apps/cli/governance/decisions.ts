@@ -29,7 +29,7 @@ import {
   APPROVAL_NOTICES,
   amendedAt,
   type Conviction,
-  canMeasureTakeEffectEarly,
+  canTakeEffectEarly,
   changesValidators,
   findOvertakenAmendments,
   holdersOf,
@@ -162,7 +162,7 @@ function measureView(measure: Measure, state: GovernanceState) {
     what: measure.kind,
     measure: measureText(measure, state),
     from: measure.from,
-    isLatest: canMeasureTakeEffectEarly(measure) || undefined,
+    isLatest: canTakeEffectEarly(measure) || undefined,
     changes:
       measure.kind === 'offices' ? measure.changes.map((change) => changeView(change, state)) : undefined,
   }

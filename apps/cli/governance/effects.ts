@@ -1,6 +1,6 @@
 /** Checks what a measure does to other decisions and to elections, before a validator signs it. */
 
-import { checkMaxOfficeChangeLead, type Measure } from '../../../core/ledger/index.ts'
+import { checkOfficeLead, type Measure } from '../../../core/ledger/index.ts'
 import type { Home } from '../../../node/home/index.ts'
 import { orFail } from '../../office/base/index.ts'
 import {
@@ -43,7 +43,7 @@ export async function confirmEffects(
 ): Promise<void> {
   const lines = [...noticeLines(measure, state)]
   if (measure.kind === 'offices') {
-    orFail(checkMaxOfficeChangeLead(state.network, measure, state.read.height + 1))
+    orFail(checkOfficeLead(state.network, measure, state.read.height + 1))
     if (isTooOld(versionIn(state.read))) context.warn(UNCHECKED)
     else lines.push(...overtakenLines(measure, state))
     const preview = await previewTolerance(measure, state, options, context)

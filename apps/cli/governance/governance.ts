@@ -6,7 +6,7 @@
 import { defaultHeight } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { canMeasureTakeEffectEarly, type Measure, type OpenMotion } from '../../../core/ledger/index.ts'
+import { canTakeEffectEarly, type Measure, type OpenMotion } from '../../../core/ledger/index.ts'
 import { listKeySets, loadHomeWithKeys } from '../../../node/home/index.ts'
 import { includesBytes, OfficeError, usageError } from '../../office/base/index.ts'
 import { type ConnectionOptions, pollUntil } from '../../office/network/index.ts'
@@ -94,7 +94,7 @@ export async function runGovernanceApprove(
 /** Repeats the check of `keys rotate`, because a key ceremony may have begun since the motion. */
 async function requireHarmlessNewKeys(session: ValidatorSession, measure: Measure): Promise<void> {
   // Only `keys rotate` replaces a validator without an exact height.
-  const changes = canMeasureTakeEffectEarly(measure) ? changesIn({ measure }) : []
+  const changes = canTakeEffectEarly(measure) ? changesIn({ measure }) : []
   if (!changes.some(({ office, leaving, joining }) => office === 'validator' && leaving && joining)) return
 
   const remedy = 'their operator must run psephos keys rotate with --at'

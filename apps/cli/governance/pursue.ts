@@ -12,7 +12,7 @@ import { isSameChange } from '../../../client/index.ts'
 import { equalBytes, quorum } from '../../../core/base/index.ts'
 import {
   atStep,
-  canMeasureTakeEffectEarly,
+  canTakeEffectEarly,
   findOvertakenAmendments,
   isSame,
   type Measure,
@@ -56,8 +56,8 @@ export function findLeader(wish: Wish, seen: GovernanceState, now = seen): OpenM
     ({ measure, height }) =>
       fits(measure, wish, seen, now) && (wish.timing !== 'usual' || measure.from - height >= lead / 2),
   )
-  const isEarly = canMeasureTakeEffectEarly(wish.measure)
-  return fitting.find(({ measure }) => canMeasureTakeEffectEarly(measure) === isEarly) ?? fitting[0]
+  const isEarly = canTakeEffectEarly(wish.measure)
+  return fitting.find(({ measure }) => canTakeEffectEarly(measure) === isEarly) ?? fitting[0]
 }
 
 function fits(measure: Measure, wish: Wish, seen: GovernanceState, now: GovernanceState): boolean {
@@ -176,7 +176,7 @@ function findDecided(wish: Wish, seen: GovernanceState, now: GovernanceState): M
   const upgrades = upgrade
     ? [{ decided: upgrade.decided, measure: { kind: 'upgrade', ...upgrade } as const }]
     : []
-  const isMoved = wished.kind === 'addresses' || canMeasureTakeEffectEarly(wished)
+  const isMoved = wished.kind === 'addresses' || canTakeEffectEarly(wished)
   return [...amendments, ...upgrades].find(
     ({ measure, decided }) =>
       decided > seen.read.height &&

@@ -9,7 +9,7 @@ import {
   type BlockHeader,
   DEFAULT_PARAMETERS,
   decodeHeader,
-  longestAwakeBlockGapMs,
+  maxAwakeGapMs,
 } from '../../../core/ledger/index.ts'
 import {
   buildProtocolUrlPath,
@@ -69,7 +69,7 @@ export class PageSession {
    */
   async compare(node: URL, answer: Buffer): Promise<void> {
     const { height, time, version } = headerIn(answer)
-    const freshMs = longestAwakeBlockGapMs(DEFAULT_PARAMETERS, version) + DEFAULT_PARAMETERS.roundTimeoutMs
+    const freshMs = maxAwakeGapMs(DEFAULT_PARAMETERS, version) + DEFAULT_PARAMETERS.roundTimeoutMs
     this.#freshUntil = Math.max(this.#freshUntil, time + freshMs)
     this.#shown.add(`${node.host} ${height}`)
 

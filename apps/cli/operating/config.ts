@@ -14,7 +14,7 @@ import {
   settingsPath,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
-import { loadAcmeRootCertificates, readAndCheckTlsCertificate } from '../../../node/web/index.ts'
+import { loadAcmeRootCertificates, readTlsCertificate } from '../../../node/web/index.ts'
 import { indent, OfficeError, oneLine, readInput, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { countInWords } from '../wording.ts'
@@ -62,7 +62,7 @@ async function checkNamedFiles(
   if (settings === undefined) return []
 
   const { pages } = settings
-  const certificate = pages && (await readAndCheckTlsCertificate(directory, pages))
+  const certificate = pages && (await readTlsCertificate(directory, pages))
   const faults =
     certificate?.ok === false ? [faultAt(['pages', certificate.error.code], certificate.error.detail)] : []
   const roots = pages?.acme && (await loadAcmeRootCertificates(directory, pages.acme))

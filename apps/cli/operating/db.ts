@@ -7,7 +7,7 @@ import {
   checkHome,
   compactDatabase,
   type DatabaseFigures,
-  inferFinalHeightFromGuards,
+  inferGuardedHeight,
   isNewHome,
   loadDatabaseStats,
 } from '../../../node/offline/index.ts'
@@ -55,7 +55,7 @@ function listGuardFaults({ findings, members }: CheckedHome): readonly string[] 
   if (!areSigningGuardsSound(database, guards))
     return ['the journal or the last-signed record is missing or damaged']
 
-  const final = inferFinalHeightFromGuards(database, guards) ?? 0
+  const final = inferGuardedHeight(database, guards) ?? 0
   // LevelDB drops the rest of a damaged log without a word. Other validators would have those blocks.
   const isShort = members.isLone && database.is === 'sound' && final > database.height
   return isShort ? [`blocks ${database.height + 1} to ${final} are missing`] : []

@@ -7,8 +7,8 @@ import { promisify } from 'node:util'
 import { ignoreError, mapAsync } from '../../../core/base/index.ts'
 import {
   type HomeOwner,
-  isInSystemdHomesFolder,
   isPathInFolder,
+  isSystemdHome,
   runAsHomeOwner,
   SERVICE_HOMES,
   settingsPath,
@@ -25,7 +25,7 @@ export async function findOtherOwner(home: string): Promise<HomeOwner | undefine
   if (process.geteuid?.() !== 0) return undefined
   // A link's owner comes first, because that user chooses where it leads.
   const stats = await mapAsync([lstat, stat], (look) => look(resolve(home)).catch(ignoreError))
-  if (stats[0] === undefined && isInSystemdHomesFolder(home)) return findOtherOwner(SERVICE_HOMES)
+  if (stats[0] === undefined && isSystemdHome(home)) return findOtherOwner(SERVICE_HOMES)
   return stats.find((about) => about !== undefined && about.uid !== 0)
 }
 
@@ -45,7 +45,7 @@ export async function asHomeOwner<T>(
   const named = [
     ...files,
     ...Object.entries(options).flatMap(([name, value]) => (FILE_OPTIONS.test(name) ? value : [])),
-    ...(isInSystemdHomesFolder(home) ? passphraseFiles(home, 'systemd') : []),
+    ...(isSystemdHome(home) ? passphraseFiles(home, 'systemd') : []),
   ].filter((path) => !isPathInFolder(path, home) && !isPathInFolder(home, path))
   return runAsHomeOwner(owner, named, async () => {
     await readFile(PROGRAM).catch((error: unknown) => {

@@ -18,7 +18,7 @@ import {
   type RepairAdvice,
   type RepairChoices,
   type RepairOptions,
-  requireOperatorNamedLastBlock,
+  requireNamedLastBlock,
   restoreBlocksFromBackup,
 } from '../../../node/offline/index.ts'
 import { type ConsentWait, OperatorConsent } from '../../../node/safety/index.ts'
@@ -47,7 +47,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
   const asking = peerCheckOptions(options, context)
   const wait = confirmBlock === undefined ? undefined : await loadPendingConsentRequest(home)
   if (confirmBlock !== undefined && wait !== undefined) {
-    requireOperatorNamedLastBlock(confirmBlock, wait.block)
+    requireNamedLastBlock(confirmBlock, wait.block)
     return giveConsent(home, wait, context)
   }
 

@@ -7,7 +7,7 @@
  */
 import { get, type IncomingMessage } from 'node:http'
 import { ignoreError, toHex } from '../../../core/base/index.ts'
-import { loadCheckpointIntoTrustRoot, type PublicHome, readHome } from '../../../node/home/index.ts'
+import { loadCheckpointRoot, type PublicHome, readHome } from '../../../node/home/index.ts'
 import {
   listOperatorTasks,
   loadHomeFacts,
@@ -67,7 +67,7 @@ async function fetchOverHttp(home: PublicHome): Promise<StatusReport | undefined
   const address = parseListenAddress(httpListen)
   if (address === undefined || httpTokenFile !== undefined) return undefined
   // A damaged checkpoint is an error of the command, which the other way reports.
-  await loadCheckpointIntoTrustRoot(home.directory, home)
+  await loadCheckpointRoot(home.directory, home)
 
   const { host, port } = address
   const request = { host, port, path: '/status', agent: false, signal: AbortSignal.timeout(HTTP_TIMEOUT_MS) }

@@ -7,7 +7,7 @@ import { buildJoining, isSameChange, isVacancy, scheduleMeasure, vacancy } from 
 import { quorum } from '../../../consensus/index.ts'
 import { equalBytes, flatMapAsync, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
-  canMeasureTakeEffectEarly,
+  canTakeEffectEarly,
   findBlockingAmendmentHeight,
   type Genesis,
   holdersOf,
@@ -156,7 +156,7 @@ function commandLine(files: readonly string[], cards: readonly Card[], options: 
 /** Says when an admission applies. `time` is the time until its height. */
 function whenText(measure: Measure, time: string, state: GovernanceState): string {
   const { read, genesis } = state
-  if (measure.kind !== 'offices' || !canMeasureTakeEffectEarly(measure)) return `in about ${time}`
+  if (measure.kind !== 'offices' || !canTakeEffectEarly(measure)) return `in about ${time}`
 
   const notice = noticeBlocks(genesis.next)
   const accepted = measure.changes.some(({ office }) => office === 'validator')

@@ -14,19 +14,15 @@ import {
   parseGenesisOrThrow,
   pathExists,
   readHome,
-  readHomeWithOptionalGenesis,
   readHttpToken,
+  readPartialHome,
   requireHttpToken,
   SERVICE_HOMES,
   settingsPath,
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
 import { hasSystemd, requireNoEmptyDisk } from '../../../node/system/index.ts'
-import {
-  acmeListenAddressOf,
-  type PagesSettings,
-  readAndCheckTlsCertificate,
-} from '../../../node/web/index.ts'
+import { acmeListenAddressOf, type PagesSettings, readTlsCertificate } from '../../../node/web/index.ts'
 import {
   INVITATION_BYTES_MAX,
   indent,
@@ -119,9 +115,7 @@ export async function promptPlan(
   const usual = options.service ?? (hasSystemd() ? 'systemd' : 'background')
   const home = resolve(options.home ?? (usual === 'systemd' ? join(SERVICE_HOMES, 'node') : 'node'))
   await requireNoEmptyDisk(home, 'home-exists')
-  const existing = (await pathExists(settingsPath(home)))
-    ? await readHomeWithOptionalGenesis(home)
-    : undefined
+  const existing = (await pathExists(settingsPath(home))) ? await readPartialHome(home) : undefined
   if (existing === undefined && (await readdir(home).catch(() => [])).length > 0)
     throw new OfficeError('home-exists', `${home} has other files; name a new directory with --home`)
 
@@ -196,7 +190,7 @@ async function requireCertificate(
 ): Promise<void> {
   if (pages === undefined) return
   const { certificate, key, acme } = pages
-  orFail(await readAndCheckTlsCertificate(home, pages))
+  orFail(await readTlsCertificate(home, pages))
   const files = [certificate, key, acme?.trust].flatMap((file) => (file ? resolve(home, file) : []))
   for (const file of files) if (!(await pathExists(file))) throw usageError(`there is no file ${file}`)
   if (service === 'systemd') await requireSystemd(home, self, files)

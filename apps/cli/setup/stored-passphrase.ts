@@ -6,13 +6,13 @@ import { basename, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { compact, durationText, shell } from '../../../core/base/index.ts'
 import {
+  accessNamedPath,
   homeKeyFiles,
-  isInSystemdHomesFolder,
   isKeystore,
+  isSystemdHome,
   loadKey,
   type PassphraseProvider,
   pathExists,
-  runAsRootIfPathNamed,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError, replaceFile } from '../../office/base/index.ts'
@@ -142,7 +142,7 @@ export async function updatePassphrase(
     if (isCommandFile(path))
       context.warn(`the node starts only if the command in ${path} gives the new passphrase`)
     else
-      await runAsRootIfPathNamed(path, () =>
+      await accessNamedPath(path, () =>
         replaceFile(path, isTpmFile(path) ? encryptWithTpm(passphrase) : `${passphrase}\n`, 0o600),
       ).then(
         () => context.say(`${path} has the new passphrase. Keep a copy of the passphrase elsewhere.`),
@@ -182,7 +182,7 @@ async function findReadableFiles(home: string): Promise<readonly string[]> {
   try {
     const choices = await loadChoices(home)
     // Another user's home with the same name must not get the service's passphrase.
-    if (choices === undefined || (choices.service === 'systemd' && !isInSystemdHomesFolder(home))) return []
+    if (choices === undefined || (choices.service === 'systemd' && !isSystemdHome(home))) return []
     const paths = passphraseFiles(home, choices.service).filter(existsSync)
     for (const path of paths) await access(path, constants.R_OK)
     return paths

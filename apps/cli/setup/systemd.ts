@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import * as z from 'zod'
 import { ignoreError, jsonOf, mapAsync, reasonOf, shell } from '../../../core/base/index.ts'
 import {
-  isInSystemdHomesFolder,
+  isSystemdHome,
   LOCAL_UNITS,
   normalisePassphrase,
   SERVICE_HOMES,
@@ -72,7 +72,7 @@ export async function requireSystemd(
     throw usageError('only root can install a service; use sudo, or give --service background')
   requireVersion(await run('systemctl', '--version'))
 
-  if (!isInSystemdHomesFolder(home) || !/^\w[\w-]*$/.test(basename(home)))
+  if (!isSystemdHome(home) || !/^\w[\w-]*$/.test(basename(home)))
     throw usageError(`the service needs a home like ${SERVICE_HOMES}/node; leave out --home`)
   const paths = await mapAsync([...self, ...files], (path) => realpath(path).catch(() => path))
   const hidden = paths.find(isHidden)

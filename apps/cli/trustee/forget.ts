@@ -16,7 +16,7 @@ import {
   pathExists,
 } from '../../../node/home/index.ts'
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
-import { systemClock, toNodeErrorWithAdvice } from '../../../node/system/index.ts'
+import { systemClock, toAdvisedError } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/base/index.ts'
 import {
@@ -131,7 +131,7 @@ async function previewForgetting(options: ForgetOptions, context: CommandContext
 }
 
 function unlessInUse(cause: unknown): undefined {
-  const error = toNodeErrorWithAdvice(cause)
+  const error = toAdvisedError(cause)
   if (error.code !== 'home-in-use') throw error
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { shell, toHex } from '../../../core/base/index.ts'
-import { createSettingsReloader, readHomeWithOptionalGenesis } from '../../../node/home/index.ts'
+import { createSettingsReloader, readPartialHome } from '../../../node/home/index.ts'
 import {
   DISCLOSURE_WARNING,
   describeCountPatience,
@@ -52,7 +52,7 @@ export async function runAllow(
   { home }: { readonly home: string },
   context: CommandContext,
 ): Promise<void> {
-  await readHomeWithOptionalGenesis(home)
+  await readPartialHome(home)
   const decryptions = openDecryptionRecords(home)
   const awaiting = await decryptions.loadAwaitingPermission()
   const { isForPerson, time } = context

@@ -2,8 +2,8 @@
 
 import { present, shell, toHex } from '../../../core/base/index.ts'
 import {
-  decodeSeedAndMonthKey,
   decodeTrusteeBackup,
+  decodeTrusteeRoots,
   decryptTrusteeBackup,
   formatMonth,
   type KeyProtection,
@@ -153,7 +153,7 @@ export async function runRestore(
     context,
     FILE_OPTION,
   )
-  const keys = decodeSeedAndMonthKey(ofFile(file, await decryptTrusteeBackup(backup, passphrase)))
+  const keys = decodeTrusteeRoots(ofFile(file, await decryptTrusteeBackup(backup, passphrase)))
   const protection = await chooseSeedProtection(target, options, context)
   const card = await restoreTrustee(target, { name: backup.name, ...keys, peers }, protection)
   if (trust !== undefined) await giveCheckpoint(home, trust)

@@ -20,7 +20,7 @@ import {
   hasEnded,
   hasEndedWithoutResult,
   isRoster,
-  listOriginalsOfElectionCopy,
+  listOriginals,
   provisionsOf,
   registrarsOf,
   statusOf,
@@ -161,7 +161,7 @@ export function originalsIn(
   { lineage }: Pick<PublishedElection, 'lineage'>,
   copy: ElectionRecord,
 ): readonly ElectionRecord[] {
-  return listOriginalsOfElectionCopy(copy, (uuid) => lineage.find(hasUuid(uuid)))
+  return listOriginals(copy, (uuid) => lineage.find(hasUuid(uuid)))
 }
 
 export function singleMember<E extends ElectionWithCeremony>(election?: E): GroupSelection<E> {

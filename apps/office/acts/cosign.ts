@@ -4,7 +4,7 @@ import { currentRecords, type ElectionGroup } from '../../../client/index.ts'
 import {
   canResultBeVoided,
   type ElectionRecord,
-  hasUnmatchedOrSealedBallots,
+  hasUncertainBallots,
   isDeclarationAcceptingDifference,
   type WholeAct,
 } from '../../../core/ledger/index.ts'
@@ -86,7 +86,7 @@ export function planSignature(
   ])
   // The declaration itself accepts the ballots of revoked codes.
   const needsAcceptance = (record: ElectionRecord): boolean =>
-    group.kind === 'poll' || hasUnmatchedOrSealedBallots(record)
+    group.kind === 'poll' || hasUncertainBallots(record)
   const accepted = parts.flatMap(({ record, request }) =>
     isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
   )

@@ -4,23 +4,23 @@ import { equalBytes, groupBy, toHex, without } from '../../../core/base/index.ts
 import {
   type Amended,
   administratorOf,
-  computeGenesisAfterAllDecisions,
+  computeDecidedGenesis,
   type ElectionOffice,
   type ElectionRecord,
   findActStatusError,
   findRegistrarActError,
   findSeatSuccessionError,
-  findVacantRegistrarSeatsAt,
   hasEndedWithoutResult,
   hasLeftOffice,
   holdersOf,
-  isAdminStandInForRegistrars,
   isDraft,
   isMeetingMotion,
   isNamedCodeMaker,
   listOfficeSeatHolders,
+  listVacantSeatsAt,
   type Party,
   type SuccessionAct,
+  standsInForRegistrars,
 } from '../../../core/ledger/index.ts'
 import { say } from '../base/diagnostics/message.ts'
 import type { Problem } from '../base/diagnostics/problem.ts'
@@ -91,11 +91,8 @@ export function vacanciesOf(
   return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((alike) => {
     const { office, leaving } = alike[0]!
     const records = recordsIn(alike)
-    const successors = holdersOf(computeGenesisAfterAllDecisions(decisions), office).filter(
-      ({ publicKey: joining }) =>
-        records.every(
-          (record) => !findFault(record, { kind: 'succeed', office, leaving, joining }, decisions),
-        ),
+    const successors = holdersOf(computeDecidedGenesis(decisions), office).filter(({ publicKey: joining }) =>
+      records.every((record) => !findFault(record, { kind: 'succeed', office, leaving, joining }, decisions)),
     )
     const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
     return { office, leaving, records, successors, orphans }
@@ -104,7 +101,7 @@ export function vacanciesOf(
 
 /** Returns the seats without which a registrar's succession is made. */
 function findVacantSeats(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
-  return findVacantRegistrarSeatsAt(decisions, record, decisions.height ?? Infinity)
+  return listVacantSeatsAt(decisions, record, decisions.height ?? Infinity)
 }
 
 function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {
@@ -152,7 +149,7 @@ export function planSuccession(
   }
 
   const orphans = records.filter((record) =>
-    isAdminStandInForRegistrars(record, change, findVacantSeats(record, decisions), signer.publicKey),
+    standsInForRegistrars(record, change, findVacantSeats(record, decisions), signer.publicKey),
   )
   const isAdministrator = orphans.length > 0
   const signed = isAdministrator ? orphans : records.filter((record) => !isOrphan(record, decisions))

@@ -18,7 +18,7 @@ import {
 } from '../../../client/index.ts'
 import { equalBytes, ignoreError, toHex } from '../../../core/base/index.ts'
 import { type Genesis, validatorsRoot } from '../../../core/ledger/index.ts'
-import { checkpointPath, loadCheckpointIntoTrustRoot } from '../../../node/home/index.ts'
+import { checkpointPath, loadCheckpointRoot } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { changeFile } from '../base/files/change-file.ts'
 import { idText, indent } from '../base/format/text.ts'
@@ -87,7 +87,7 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
   if (checkpoint === undefined || checkpoint.changes.length === 0) return
 
   const encodeIfNewer = async (): Promise<Uint8Array | undefined> => {
-    const stored = await loadCheckpointIntoTrustRoot(home, trust).catch(ignoreError)
+    const stored = await loadCheckpointRoot(home, trust).catch(ignoreError)
     const relation = classifyCheckpointRelation(checkpoint, stored?.checkpoint ?? NO_CHANGES)
     if (relation === 'conflicting')
       throw new NodeError(

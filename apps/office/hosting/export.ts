@@ -20,7 +20,7 @@ import {
 } from '../../../core/base/index.ts'
 import { genesisPath, readHome } from '../../../node/home/index.ts'
 import {
-  chooseOtherNodeWebAddresses,
+  chooseOtherHosts,
   findPagesSettingErrors,
   PAGES_SETTINGS,
   type PagesSettings,
@@ -146,9 +146,7 @@ async function loadSite(
 
   const ownHosts = compact([
     nodePages?.address,
-    ...(nodePages
-      ? chooseOtherNodeWebAddresses(nodePages, { validators: checkpointOrGenesisValidators(trust) })
-      : []),
+    ...(nodePages ? chooseOtherHosts(nodePages, { validators: checkpointOrGenesisValidators(trust) }) : []),
   ])
   const settings = {
     listen: '127.0.0.1:0',

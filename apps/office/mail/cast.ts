@@ -7,7 +7,7 @@
 import { type Client, currentRecords } from '../../../client/index.ts'
 import { countWhere } from '../../../core/base/index.ts'
 import {
-  currentOrFormerRegistrarSeatOf,
+  anyRegistrarSeatOf,
   type ElectionRecord,
   hasCountBegun,
   hasEndedWithoutResult,
@@ -36,8 +36,7 @@ export function isOtherThanMaker(
   publisher: Uint8Array,
 ): boolean {
   return records.every(
-    (record) =>
-      ![-1, currentOrFormerRegistrarSeatOf(record, publisher)].includes(registrarSeatOf(record, registrar)),
+    (record) => ![-1, anyRegistrarSeatOf(record, publisher)].includes(registrarSeatOf(record, registrar)),
   )
 }
 

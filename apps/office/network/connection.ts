@@ -17,13 +17,13 @@ import {
 import type { Transport } from '../../../network/index.ts'
 import { omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
 import {
+  accessNamedPath,
   loadCheckpoint,
-  loadCheckpointIntoTrustRoot,
+  loadCheckpointRoot,
   OTHER_LINE_ENDS,
   parseGenesisOrThrow,
   readHome,
-  runAsRootIfPathNamed,
-  stripTrustRootToGenesis,
+  toGenesisRoot,
 } from '../../../node/home/index.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'
@@ -60,14 +60,14 @@ export async function trustOf({ home, genesis, checkpoint }: ConnectionOptions):
  */
 export async function readTrust(path: string, checkpoint?: string): Promise<TrustRoot> {
   const trust = parseGenesisOrThrow(await readInput(path, GENESIS_BYTES_MAX), path)
-  return runAsRootIfPathNamed(path, () => withCheckpoint(trust, dirname(path), checkpoint))
+  return accessNamedPath(path, () => withCheckpoint(trust, dirname(path), checkpoint))
 }
 
 async function withCheckpoint(root: TrustRoot, directory: string, named?: string): Promise<TrustRoot> {
-  const trust = stripTrustRootToGenesis(root)
+  const trust = toGenesisRoot(root)
   return named === undefined
-    ? loadCheckpointIntoTrustRoot(directory, trust)
-    : { ...trust, checkpoint: await runAsRootIfPathNamed(named, () => loadCheckpoint(named, trust)) }
+    ? loadCheckpointRoot(directory, trust)
+    : { ...trust, checkpoint: await accessNamedPath(named, () => loadCheckpoint(named, trust)) }
 }
 
 export type MoreOptions = Partial<

@@ -1,7 +1,7 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
 import type { Client, ElectionWithCeremony, TrustRoot } from '../../../client/index.ts'
 import { electionCeremony, elections } from '../../../core/ledger/index.ts'
-import { loadCheckedState, openAndMigrateChainStore } from '../../../node/offline/index.ts'
+import { loadCheckedState, openMigratedStore } from '../../../node/offline/index.ts'
 import type { Database } from '../../../storage/index.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 
@@ -15,7 +15,7 @@ export interface ChainView {
 
 /** Returns the view of a stopped node's database; undefined if it has no block. */
 export async function loadChainView(database: Database, trust: TrustRoot): Promise<ChainView | undefined> {
-  const store = await openAndMigrateChainStore(database, trust.networkId)
+  const store = await openMigratedStore(database, trust.networkId)
   if (store.height() === 0) return undefined
 
   const state = await loadCheckedState(store, trust)

@@ -27,11 +27,7 @@ import {
   type MonthKey,
   timeToMonthNumber,
 } from '../../../node/home/index.ts'
-import {
-  deriveCeremonySecrets,
-  hasTrusteePublishedInCeremony,
-  type SecretHolder,
-} from '../../../node/trustee/index.ts'
+import { deriveCeremonySecrets, hasPublishedStep, type SecretHolder } from '../../../node/trustee/index.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -180,7 +176,7 @@ function findSource(
   index: number,
   election: ElectionWithCeremony,
 ): Share['source'] | undefined {
-  const secrets = hasTrusteePublishedInCeremony(election, index)
+  const secrets = hasPublishedStep(election, index)
     ? deriveCeremonySecrets(holder, index, election)
     : undefined
   if (secrets?.ok === false && secrets.error.code !== 'forgotten') return 'unknown'

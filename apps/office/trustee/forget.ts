@@ -13,6 +13,7 @@ import { dirname, resolve } from 'node:path'
 import { assert, equalBytes, ignoreError, isoTime, toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import {
+  accessNamedPath,
   dataPaths,
   decodeKeystore,
   decodeTrusteeBackup,
@@ -20,7 +21,7 @@ import {
   deleteTemporaryKeyFiles,
   deriveMonthKey,
   encodeKeyFile,
-  encodeSeedAndMonthKey,
+  encodeTrusteeRoots,
   type ForgettingRecord,
   formatMonth,
   type Home,
@@ -33,7 +34,6 @@ import {
   type PassphraseProvider,
   readHome,
   readKeyFile,
-  runAsRootIfPathNamed,
   savePendingForgettingRecord,
   settlePendingForgettingRecords,
   type TrusteeCard,
@@ -45,7 +45,7 @@ import {
   replaceFileAtomically,
   syncDirectory,
   systemRandom,
-  toNodeErrorWithAdvice,
+  toAdvisedError,
 } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { readInput, requireFree, writeNewFile } from '../base/files/read-write.ts'
@@ -78,7 +78,7 @@ export async function withStoppedHome<T>(
   await readHome(directory)
   return withKeyFilesLock(directory, async () => {
     const database = await openLevelDatabase(dataPaths(directory).database).catch((cause: unknown) => {
-      const error = toNodeErrorWithAdvice(cause)
+      const error = toAdvisedError(cause)
       throw error.code === 'home-in-use' ? new NodeError(error.code, stopFirst(directory), cause) : error
     })
     try {
@@ -98,7 +98,7 @@ export async function withStoppedHome<T>(
       const store = async (months: MonthKey): Promise<void> =>
         replaceFileAtomically(
           path,
-          await encodeKeyFile(encodeSeedAndMonthKey({ seed, months }), purpose, protection),
+          await encodeKeyFile(encodeTrusteeRoots({ seed, months }), purpose, protection),
           0o600,
         )
       return await use({ home, database, store })
@@ -133,7 +133,7 @@ export async function beginMonthKeys(
   }
 
   const backedUp = { ...months, isBackedUp: true }
-  const card = await runAsRootIfPathNamed(target.out, () => saveBackup(home, backedUp, target))
+  const card = await accessNamedPath(target.out, () => saveBackup(home, backedUp, target))
   if (!months.isBackedUp) await store(backedUp)
   return { card, months: backedUp }
 }
@@ -150,7 +150,7 @@ export async function forget(
   assert(key !== undefined && plan.obstacles.length === 0, 'the plan is for this key, and is allowed')
 
   const months = { month: plan.before, key, isBackedUp: true }
-  const { name, publicKey } = await runAsRootIfPathNamed(target.out, () => saveBackup(home, months, target))
+  const { name, publicKey } = await accessNamedPath(target.out, () => saveBackup(home, months, target))
 
   const before = formatMonth(plan.before)
   const named = (wanted: ShareOutcome): ForgettingRecord['forgotten'] =>
@@ -183,7 +183,7 @@ export async function forget(
  */
 async function saveBackup(home: Home, months: MonthKey, target: BackupTarget): Promise<TrusteeCard> {
   const { out, protection } = target
-  const secret = encodeSeedAndMonthKey({ seed: requireSeed(home), months })
+  const secret = encodeTrusteeRoots({ seed: requireSeed(home), months })
   const keys = { ...home.keys, trusteeMonths: months }
   const { file, card } = await backupTrustee({ ...home, keys }, protection)
 

@@ -14,7 +14,7 @@ import {
   createUnsignedTrusteeCard,
   decodeTrusteeCard,
   encodeCard,
-  encodeSeedAndMonthKey,
+  encodeTrusteeRoots,
   encryptTrusteeBackup,
   generateNodeKeys,
   genesisPath,
@@ -166,7 +166,7 @@ export async function restoreTrustee(
   // Replace any existing card. The home has no seed, so such a card can only be left over from an earlier
   // trustee or an interrupted restore.
   await replaceFileAtomically(cardPath(directory), encodeCard(card), 0o644)
-  await saveKey(path, encodeSeedAndMonthKey(trustee), purpose, protection)
+  await saveKey(path, encodeTrusteeRoots(trustee), purpose, protection)
   return card
 }
 

@@ -17,7 +17,7 @@ import {
 
 /** The number of hosts that get the early request. An election is first read from the own node alone. */
 const HOSTS = 2
-/** The request body that asks for the current elections: `encodeListingFilterAsOffset(0)` in SSZ. */
+/** The request body that asks for the current elections: `encodeListingFilter(0)` in SSZ. */
 const CURRENT_ELECTIONS = Uint8Array.of(0, 0, 0, 0, 2, 0, 0, 0)
 
 /** A request that was sent early, with its answer and the controller that aborts it. */

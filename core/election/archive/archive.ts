@@ -208,7 +208,7 @@ export function nameOf({ hash, kind }: Pick<ArchiveFile, 'hash' | 'kind'>): stri
   return `${hash}.${kind}.json`
 }
 
-export function isNamedByItsHash(file: ArchiveFile): boolean {
+export function isNamedByHash(file: ArchiveFile): boolean {
   return sha256Hex(file.content) === file.hash
 }
 
@@ -228,7 +228,7 @@ export function readArchive(
   const entries: ArchiveEntry[] = []
   for (const file of directory.value.files) {
     const name = nameOf(file)
-    if (!isNamedByItsHash(file)) return refuse('archive-malformed', `${name}: not the hash of its content`)
+    if (!isNamedByHash(file)) return refuse('archive-malformed', `${name}: not the hash of its content`)
     const json = fromUtf8(file.content)
     if (json === undefined) return refuse('archive-malformed', `${name}: not UTF-8`)
     entries.push({ kind: file.kind, json })

@@ -6,7 +6,7 @@
  */
 import { type CodedError, fromUtf8, ok, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
 import { MAX_ARCHIVE_TEXT_BYTES, MAX_COMPARISON_LINES } from '../limits.ts'
-import { type ArchiveFile, archiveParts, isNamedByItsHash } from './archive.ts'
+import { type ArchiveFile, archiveParts, isNamedByHash } from './archive.ts'
 import { type BoardEvent, type OwnedPayload, parseEvent, parseOwned } from './events.ts'
 import { type ByteSource, sourceOf } from './tar.ts'
 
@@ -77,7 +77,7 @@ function* readParts(
     const name = `${hash}.${kind}`
     // A long shuffle does not fit into a string, and only its hash is compared.
     const text = content.length > MAX_ARCHIVE_TEXT_BYTES ? '' : fromUtf8(content)
-    const json = isNamedByItsHash(part.value) ? text : undefined
+    const json = isNamedByHash(part.value) ? text : undefined
     if (json === undefined) return void fail(`${name}.json: not a text whose hash is its name`)
 
     const event = kind === 'event' ? parseEvent(json) : undefined

@@ -23,12 +23,12 @@ import { provedLimitsOf } from '../record/ballot-limits.ts'
 import { isUnusedSpare, revocationOf } from '../record/course.ts'
 import { hasBit } from '../state/bit-set.ts'
 import {
+  appendToBoard,
   type ElectionState,
-  findBallotPositionOnBoard,
-  findIdOfBallotThatCounts,
+  findBoardPosition,
+  findCountingId,
   isStruckOff,
   requireElectionListsLoaded,
-  withBallotsAppendedToBoard,
   withElectionRecordFields,
 } from '../state/election-state.ts'
 import { encodeBoardDbKey, packBoardEntries } from '../state/image.ts'
@@ -45,7 +45,7 @@ import type {
   StateContext,
 } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
-import { ballotRatePeriodBoundsAt, checkFurtherBallot } from './further-ballot.ts'
+import { checkFurtherBallot, ratePeriodAt } from './further-ballot.ts'
 
 assert(
   MAX_BALLOT_BYTES + MAX_LIMIT_PROOF_BYTES + 256 < MAX_TRANSACTION_BYTES,
@@ -99,7 +99,7 @@ function checkBallot(
   // has voted before.
   if (hasBit(election.voted, rollIndex)) {
     const id = ballotId(ballot)
-    if (findBallotPositionOnBoard(election, id) !== undefined)
+    if (findBoardPosition(election, id) !== undefined)
       return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
     const further = checkFurtherBallot(election, rollIndex, replacement, at)
     if (!further.ok) return further
@@ -181,10 +181,10 @@ function listReplacedBallotIds(
   { ballot }: TransactionOf<'ballot'>,
 ): readonly Uint8Array[] {
   const rollIndex = election.roll && findBallotRollIndex(election.roll, ballot)
-  const id = rollIndex === undefined ? undefined : findIdOfBallotThatCounts(election, rollIndex)
+  const id = rollIndex === undefined ? undefined : findCountingId(election, rollIndex)
   // A ballot that is already on the board will be refused, so it needs nothing loaded. Without this check,
   // a proposer could make validators read many ballots from disk needlessly.
-  return id === undefined || findBallotPositionOnBoard(election, ballotId(ballot)) !== undefined ? [] : [id]
+  return id === undefined || findBoardPosition(election, ballotId(ballot)) !== undefined ? [] : [id]
 }
 
 /**
@@ -205,7 +205,7 @@ export function applyBallots(
 
   const { time } = moment
   const recentCounts = applies('replacements', record) ? undefined : counts
-  const since = ballotRatePeriodBoundsAt(record, time).from
+  const since = ratePeriodAt(record, time).from
   const recent = withRecentBallotsAdded(election.recent, recentCounts, election.ballots.length, {
     time,
     since,
@@ -215,7 +215,7 @@ export function applyBallots(
   let { voted, votedWeight } = record
   for (const [rollIndex, { ballot, accelerator }] of lastBallots) {
     const weight = record.roll?.isWeighted === false ? 1n : voterWeightAt(roll, rollIndex)
-    const replaced = findIdOfBallotThatCounts(election, rollIndex)
+    const replaced = findCountingId(election, rollIndex)
     if (replaced === undefined) {
       voted += 1
       votedWeight += weight
@@ -230,7 +230,7 @@ export function applyBallots(
     ballots.map(({ id }) => id),
   )
   log.put(encodeBoardDbKey(election.index, election.ballots.length), packBoardEntries(ids, rollIndexes))
-  return withElectionRecordFields(withBallotsAppendedToBoard(next, ids, rollIndexes), {
+  return withElectionRecordFields(appendToBoard(next, ids, rollIndexes), {
     board,
     voted,
     votedWeight,

@@ -21,13 +21,9 @@ import { PASSED } from '../checks.ts'
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
-import {
-  type ElectionState,
-  findBallotPositionOnBoard,
-  findIdOfBallotThatCounts,
-} from '../state/election-state.ts'
+import { type ElectionState, findBoardPosition, findCountingId } from '../state/election-state.ts'
 import { countRevotesOfVoter } from '../state/further-ballots.ts'
-import { countVoterBallotsThisMinute, isBallotInRateLimitPeriod, MINUTE_MS } from '../state/recent-ballots.ts'
+import { countRecentBallots, isInRatePeriod, MINUTE_MS } from '../state/recent-ballots.ts'
 import type { BlockBallots, CheckContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -51,15 +47,15 @@ export function checkFurtherBallot(
   const furtherTotal = election.further.total + (cast?.further ?? 0)
   if (!applies('replacements', election.record)) {
     const room = applies('auditableBoards', at)
-      ? checkRoomForFurtherBallot(furtherTotal, maxFurtherBallotsOf(election))
+      ? checkBallotRoom(furtherTotal, maxFurtherBallotsOf(election))
       : PASSED
     return room.ok
-      ? checkMinuteLimit(ballotsInBlock + countVoterBallotsThisMinute(election.recent, rollIndex, at.time))
+      ? checkMinuteLimit(ballotsInBlock + countRecentBallots(election.recent, rollIndex, at.time))
       : room
   }
 
   if (ballotsInBlock > 0) return refuse('other-ballot', 'the block has another ballot of this credential')
-  const counting = findIdOfBallotThatCounts(election, rollIndex)
+  const counting = findCountingId(election, rollIndex)
   assert(counting !== undefined, 'a voter with a further ballot has a ballot that counts')
   if (replacement === undefined || !equalBytes(replacement.replaced, counting))
     return refuse(
@@ -69,9 +65,9 @@ export function checkFurtherBallot(
     )
 
   if (1 + countRevotesOfVoter(election.further, rollIndex) < FREE_BALLOTS)
-    return checkRoomForFurtherBallot(furtherTotal, maxFurtherBallotsOf(election))
-  const room = checkRoomForFurtherBallot(furtherTotal, maxFurtherBallotsOf(election) / 2)
-  return room.ok ? checkOneBallotPerPeriod(election, counting, at.time) : room
+    return checkBallotRoom(furtherTotal, maxFurtherBallotsOf(election))
+  const room = checkBallotRoom(furtherTotal, maxFurtherBallotsOf(election) / 2)
+  return room.ok ? checkBallotRate(election, counting, at.time) : room
 }
 
 /** Returns how many further ballots fit. The roll includes its spares, so no first ballot lacks room. */
@@ -79,7 +75,7 @@ function maxFurtherBallotsOf({ roll }: ElectionState): number {
   return MAX_ARCHIVE_BALLOTS - (roll?.voters ?? 0)
 }
 
-function checkRoomForFurtherBallot(furtherTotal: number, room: number): Checked {
+function checkBallotRoom(furtherTotal: number, room: number): Checked {
   return furtherTotal < room
     ? PASSED
     : refuse(
@@ -96,11 +92,11 @@ function checkMinuteLimit(recent: number): Checked {
   )
 }
 
-function checkOneBallotPerPeriod(election: ElectionState, counting: Uint8Array, time: number): Checked {
-  const { from, to } = ballotRatePeriodBoundsAt(election.record, time)
-  const position = findBallotPositionOnBoard(election, counting)
+function checkBallotRate(election: ElectionState, counting: Uint8Array, time: number): Checked {
+  const { from, to } = ratePeriodAt(election.record, time)
+  const position = findBoardPosition(election, counting)
   assert(position !== undefined, 'a ballot that counts is on the board')
-  if (!isBallotInRateLimitPeriod(election.recent, position, from)) return PASSED
+  if (!isInRatePeriod(election.recent, position, from)) return PASSED
 
   const next = to < closingOf(election.record) ? `from ${isoTime(to)} on` : 'only if the closing is moved'
   return refuse(
@@ -114,7 +110,7 @@ function checkOneBallotPerPeriod(election: ElectionState, counting: Uint8Array, 
  * closing, so that a thief or coercer cannot have the last word ten minutes early. In older elections, all
  * last a minute.
  */
-export function ballotRatePeriodBoundsAt(
+export function ratePeriodAt(
   record: ElectionRecord,
   time: number,
 ): { readonly from: number; readonly to: number } {

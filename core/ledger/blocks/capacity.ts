@@ -4,7 +4,7 @@ import { addTo, ok, type Result, refuse } from '../../base/index.ts'
 import { rulesOfKind } from '../kinds/kinds.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { findElectionEntry, nextBlockRulesOf, nextBlockVersionContextOf, type State } from '../state/state.ts'
+import { findElectionEntry, nextBlockRulesOf, nextVersionContextOf, type State } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { CeremonySize, CostFactors } from '../transactions/kind.ts'
 import type { Transaction } from '../transactions/transaction.ts'
@@ -22,8 +22,8 @@ export interface BlockRoom {
 }
 
 /** Returns the room in an empty block that follows `state`, under that block's protocol version. */
-export function createNextBlockCapacityTracker(state: State): BlockRoom {
-  return blockRoom(applies('ceremonyCosts', nextBlockVersionContextOf(state)) ? state : undefined)
+export function createCapacityTracker(state: State): BlockRoom {
+  return blockRoom(applies('ceremonyCosts', nextVersionContextOf(state)) ? state : undefined)
 }
 
 /**
@@ -36,7 +36,7 @@ export function blockRoom(state?: State): BlockRoom {
   const { rollEntriesPerPoint = 1 } = (state && nextBlockRulesOf(state)) ?? {}
   const prices: CostFactors = {
     rollEntriesPerPoint,
-    ceremonyOf: (uuid) => state && countCeremonyMembersAndKeys(state, uuid, ceremonyKeyCounts.get(uuid) ?? 0),
+    ceremonyOf: (uuid) => state && measureCeremony(state, uuid, ceremonyKeyCounts.get(uuid) ?? 0),
   }
   const costOf = (transaction: Transaction): number => {
     const { cost } = rulesOfKind(transaction.kind)
@@ -68,7 +68,7 @@ export function blockRoom(state?: State): BlockRoom {
  * If an attempt begins in this same block, `state` does not contain it yet, so its keys cost too little. That
  * does no harm: the block must then also contain the attempt's dealings, which cost more than the difference.
  */
-function countCeremonyMembersAndKeys(state: State, uuid: string, keysInBlock: number): CeremonySize {
+function measureCeremony(state: State, uuid: string, keysInBlock: number): CeremonySize {
   const election = findElectionEntry(state, uuid)
   const members = election?.ceremony.members ?? []
   return {
@@ -83,18 +83,18 @@ export function checkArrangement(
   state: State,
   transactions: readonly Decoded[],
 ): Result<void, BlockRejection> {
-  const room = createNextBlockCapacityTracker(state)
+  const room = createCapacityTracker(state)
   for (const [i, current] of transactions.entries()) {
     if (!room.takes(current.transaction, current.bytes))
       return refuse('too-large', `transaction ${i} is one more than a block may hold`)
     const previous = transactions[i - 1]
-    if (previous !== undefined && !isTransactionPairInOrder(previous, current))
+    if (previous !== undefined && !isPairInOrder(previous, current))
       return refuse('wrong-order', `transaction ${i}: ballots come last, strictly ascending by id`)
   }
   return ok(undefined)
 }
 
-function isTransactionPairInOrder(previous: Decoded, next: Decoded): boolean {
+function isPairInOrder(previous: Decoded, next: Decoded): boolean {
   if (previous.transaction.kind !== 'ballot') return true
   return next.transaction.kind === 'ballot' && previous.id < next.id
 }

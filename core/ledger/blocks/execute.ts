@@ -17,7 +17,7 @@ import {
 import { addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
 import { applyBallots } from '../ballots/ballot.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
-import { updateGovernanceAtBlockStart } from '../governance/governance.ts'
+import { advanceGovernance } from '../governance/governance.ts'
 import { checkTransactionInContext, verifyTransactionInContext } from '../kinds/check.ts'
 import { dependsOnState, electionUuidOf, rulesOfKind } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
@@ -49,18 +49,18 @@ import {
   type State,
   stateRoot,
   withChangedElections,
-  withOfficerKeyRootsAt,
+  withOfficerRoots,
 } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import { type ApplyContext, isRecordOnlyTransactionKind } from '../transactions/kind.ts'
+import { type ApplyContext, isRecordOnlyKind } from '../transactions/kind.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { computeMerkleListRoots } from '../trees/list-tree.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
 import { checkArrangement } from './capacity.ts'
-import { advanceElectionsToBlockTime, computeBlockMomentAndStall } from './clock.ts'
-import { decodeTransactionsToWholeBlock, type WholeBlock } from './whole-block.ts'
+import { advanceElections, computeMoment } from './clock.ts'
+import { decodeTransactions, type WholeBlock } from './whole-block.ts'
 
 export interface Execution {
   readonly state: State
@@ -81,11 +81,11 @@ export interface BlockWorkspace extends ApplyContext {
 /** Begins the execution of a block at `time` and makes all changes that depend on time alone. */
 export function openBlockWorkspace(state: State, time: number, inputs: ExecutionInputs): BlockWorkspace {
   const log = createChangeLog()
-  const moment = computeBlockMomentAndStall(state, time)
+  const moment = computeMoment(state, time)
   // This block's state root commits to the keys of the validators, administrators and registrars for the
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
-  const governed = withOfficerKeyRootsAt(updateGovernanceAtBlockStart(state, log), state.head.height + 2)
-  const touched: BlockWorkspace['touched'] = advanceElectionsToBlockTime(state, moment, log)
+  const governed = withOfficerRoots(advanceGovernance(state, log), state.head.height + 2)
+  const touched: BlockWorkspace['touched'] = advanceElections(state, moment, log)
 
   const workspace: BlockWorkspace = {
     state: governed,
@@ -132,7 +132,7 @@ function applyTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked 
   const election = workspace.find(electionUuidOf(transaction))
   assert(election !== undefined, 'a checked transaction belongs to an election')
   const current = addSafeguardsIfMissing(election, workspace)
-  const applied = isRecordOnlyTransactionKind(kind)
+  const applied = isRecordOnlyKind(kind)
     ? kind.apply(current, transaction, workspace, decoded)
     : kind.apply(requireLiveElection(current), transaction, workspace, decoded)
   if (!applied.ok) return applied
@@ -186,12 +186,12 @@ export function closeBlockWorkspace(workspace: BlockWorkspace): State {
   const updated = changed.map(updateRoots)
 
   for (const election of updated)
-    writeElectionToChangeLog(elementAt(state.inside.elections, election.index), election, log)
+    logElectionChange(elementAt(state.inside.elections, election.index), election, log)
   return withChangedElections(state, updated)
 }
 
 /** Stores the new version of an election. If only its turnout has changed, it stores only that. */
-function writeElectionToChangeLog(
+function logElectionChange(
   before: ElectionEntry,
   { index, record, ceremony }: ElectionEntry,
   log: ChangeLog,
@@ -235,7 +235,7 @@ export function executeBlock(
   block: Block,
   inputs: ExecutionInputs,
 ): Result<Execution, BlockRejection> {
-  const whole = decodeTransactionsToWholeBlock(block)
+  const whole = decodeTransactions(block)
   return whole.ok ? executeWholeBlock(state, whole.value, inputs) : whole
 }
 
@@ -275,12 +275,12 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
   const needed = new Map<string, Uint8Array>()
   const find = createElectionFinder(state)
   for (const transaction of transactions) {
-    for (const id of listBallotIdsToLoad(transaction, find)) needed.set(toHex(id), id)
+    for (const id of listNeededBallots(transaction, find)) needed.set(toHex(id), id)
   }
   return [...needed.values()]
 }
 
-function listBallotIdsToLoad(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
+function listNeededBallots(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
   const kind = rulesOfKind(transaction.kind)
   if (kind.withdraws === undefined) return []
   if (kind.phases === 'none') return kind.withdraws(find, transaction)

@@ -11,8 +11,8 @@
  */
 import { openRequests } from '../changes/allowed.ts'
 import { createCountWaitFinder } from '../count/closed.ts'
-import { maxOfficeChangeLeadBlocks } from '../governance/measure-rules.ts'
-import { applies, longestAwakeBlockGapMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
+import { maxOfficeLeadBlocks } from '../governance/measure-rules.ts'
+import { applies, maxAwakeGapMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
@@ -29,9 +29,9 @@ import {
   governance,
   listActiveElections,
   nextBlockRulesOf,
-  nextBlockVersionContextOf,
   nextGenesisOf,
   nextHeightOf,
+  nextVersionContextOf,
   sumLiveElectionAgendas,
 } from '../state/state.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -44,7 +44,7 @@ export function restTimesOf(state: State): RestTimes | undefined {
 /** Returns the time at which the next block is due, or undefined if it is due after a heartbeat. */
 export function restsUntil(state: State): number | undefined {
   const times = restTimesOf(state)
-  if (times === undefined || isGoverning(state) || hasOutdatedCountWaitReason(state)) return undefined
+  if (times === undefined || isGoverning(state) || hasOutdatedWait(state)) return undefined
 
   const { head } = state
   const agenda = sumLiveElectionAgendas(state)
@@ -53,8 +53,7 @@ export function restsUntil(state: State): number | undefined {
   // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
   let until = Math.min(head.time + times.restMs, agenda.turnAt - times.restMs)
   for (const election of listActiveElections(state).map(requireLiveElection)) {
-    if (isElectionKeepingNetworkAwake(election, head.time) || expectsBallots(election, head.time, times))
-      return undefined
+    if (keepsNetworkAwake(election, head.time) || expectsBallots(election, head.time, times)) return undefined
     until = Math.min(until, computeNextElectionDeadline(election) - times.restMs)
   }
   return until > head.time + nextGenesisOf(state).parameters.heartbeatMs ? until : undefined
@@ -68,16 +67,16 @@ export function computeHeartbeatMs(state: State): number {
   const { head } = state
   const { parameters } = nextGenesisOf(state)
   const times = restTimesOf(state)
-  if (times === undefined || !applies('slowHeartbeat', nextBlockVersionContextOf(state)))
+  if (times === undefined || !applies('slowHeartbeat', nextVersionContextOf(state)))
     return parameters.heartbeatMs
 
   const soon = head.time + times.quietMs
   const isUrgent = (election: ElectionEntry): boolean =>
-    computeNextElectionDeadline(election) <= soon || isElectionKeepingNetworkAwake(election, head.time)
+    computeNextElectionDeadline(election) <= soon || keepsNetworkAwake(election, head.time)
   const isAnyUrgent =
     sumLiveElectionAgendas(state).turnAt <= soon || listActiveElections(state).some(isUrgent)
-  const needsUsualHeartbeat = isGoverning(state) || isAnyUrgent || hasOutdatedCountWaitReason(state)
-  return needsUsualHeartbeat ? parameters.heartbeatMs : longestAwakeBlockGapMs(parameters, NEWEST_VERSION)
+  const needsUsualHeartbeat = isGoverning(state) || isAnyUrgent || hasOutdatedWait(state)
+  return needsUsualHeartbeat ? parameters.heartbeatMs : maxAwakeGapMs(parameters, NEWEST_VERSION)
 }
 
 /**
@@ -91,14 +90,14 @@ export function isGoverning(state: State): boolean {
   const hasWaitingMotion = motions.some(
     ({ measure, approvals }) =>
       approvals.length > 1 ||
-      !applies('overtaking', nextBlockVersionContextOf(state)) ||
-      measure.from <= nextHeight + maxOfficeChangeLeadBlocks(genesisAt(state, nextHeight)),
+      !applies('overtaking', nextVersionContextOf(state)) ||
+      measure.from <= nextHeight + maxOfficeLeadBlocks(genesisAt(state, nextHeight)),
   )
   return hasWaitingMotion || upgrade !== undefined || hasPendingAmendment
 }
 
 /** Whether the last block has changed why a count waits, so that the next block must note that or count. */
-export function hasOutdatedCountWaitReason(state: State): boolean {
+export function hasOutdatedWait(state: State): boolean {
   const waitOf = createCountWaitFinder(createRecordFinder(createElectionFinder(state)), {
     time: state.head.time,
     stalledMs: 0,
@@ -108,7 +107,7 @@ export function hasOutdatedCountWaitReason(state: State): boolean {
   )
 }
 
-function isElectionKeepingNetworkAwake({ record }: ElectionEntry, time: number): boolean {
+function keepsNetworkAwake({ record }: ElectionEntry, time: number): boolean {
   const { phase, mixing } = record
   if (phase === 'sorting') return true
   if (phase === 'decrypting') return mixing !== undefined

@@ -10,14 +10,8 @@
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { appendTo, assert, splitBytes } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
-import { buildListBranch, buildMerkleListFromValues } from '../trees/list-tree.ts'
-import {
-  encodeSszLengthChunk,
-  hashLevel,
-  hashPair,
-  isProvedInMerkleList,
-  ROOT_BYTES,
-} from '../trees/merkle.ts'
+import { buildListBranch, buildListFromValues } from '../trees/list-tree.ts'
+import { encodeSszLengthChunk, hashLevel, hashPair, isProvedInList, ROOT_BYTES } from '../trees/merkle.ts'
 
 /** The depth of one transaction's Merkle tree, and the depth of the tree of a block's transactions. */
 const TRANSACTION_DEPTH = Math.log2(MAX_TRANSACTION_BYTES / ROOT_BYTES)
@@ -27,7 +21,7 @@ assert(Number.isInteger(TRANSACTION_DEPTH) && Number.isInteger(LIST_DEPTH), 'bot
 export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Array {
   assert(transactions.length <= MAX_BLOCK_TRANSACTIONS, 'a block holds so many transactions')
 
-  let nodes = computeRootOfEachTransaction(transactions)
+  let nodes = computeTransactionRoots(transactions)
   for (let level = 0; level < LIST_DEPTH; level++) nodes = hashLevel(nodes, level)
   const root = transactions.length === 0 ? zeroHash(LIST_DEPTH) : nodes
   return hashPair(root, encodeSszLengthChunk(transactions.length))
@@ -41,8 +35,8 @@ export interface TransactionProof {
 }
 
 export function proveTransaction(transactions: readonly Uint8Array[], index: number): TransactionProof {
-  const roots = splitBytes(computeRootOfEachTransaction(transactions), ROOT_BYTES)
-  const branch = buildListBranch(buildMerkleListFromValues(LIST_DEPTH, roots), index)
+  const roots = splitBytes(computeTransactionRoots(transactions), ROOT_BYTES)
+  const branch = buildListBranch(buildListFromValues(LIST_DEPTH, roots), index)
   return { transaction: transactions[index]!, index, branch }
 }
 
@@ -51,14 +45,14 @@ export function isTransactionProved(
   root: Uint8Array,
   { transaction, index, branch }: TransactionProof,
 ): boolean {
-  return isProvedInMerkleList(root, LIST_DEPTH, index, computeRootOfEachTransaction([transaction]), branch)
+  return isProvedInList(root, LIST_DEPTH, index, computeTransactionRoots([transaction]), branch)
 }
 
 /**
  * Computes the root of each transaction. Transactions of equal length, such as the ballots of one election,
  * are hashed together.
  */
-function computeRootOfEachTransaction(transactions: readonly Uint8Array[]): Uint8Array {
+function computeTransactionRoots(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
   for (const [index, { length }] of transactions.entries()) {
     appendTo(byLength, length, index)
@@ -93,7 +87,7 @@ function hashEqualLengthTransactions(transactions: readonly Uint8Array[], length
    * appended first.
    */
   const hashRows = (neighbour: Uint8Array): void => {
-    if (width % 2 === 1) appendMerkleNodeToEachRow(nodes, rows, width, neighbour)
+    if (width % 2 === 1) appendToRows(nodes, rows, width, neighbour)
     width = Math.ceil(width / 2)
     const parentBytes = rows * width * ROOT_BYTES
     hashInto(nodes.subarray(0, 2 * parentBytes), nodes.subarray(0, parentBytes))
@@ -105,7 +99,7 @@ function hashEqualLengthTransactions(transactions: readonly Uint8Array[], length
 }
 
 /** Copies 32-bit words in a loop, which is faster than a copy method for so few bytes. */
-function appendMerkleNodeToEachRow(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
+function appendToRows(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
   const words = new Uint32Array(nodes.buffer)
   const appended = new Uint32Array(node.slice().buffer)
   const rowWords = width * appended.length

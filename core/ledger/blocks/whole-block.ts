@@ -31,15 +31,15 @@ export function wholeBlock(
   // Check the size before hashing, because a short message can repeat the id of one large transaction
   // thousands of times.
   const contentBytes = sumOf(encoded, ({ length }) => length)
-  if (contentBytes > MAX_BLOCK_BYTES) return createBlockTooLargeRefusal(contentBytes)
+  if (contentBytes > MAX_BLOCK_BYTES) return refuseLargeBlock(contentBytes)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
     return refuse('wrong-transactions-root', 'it has not the transactions of its header')
 
   const block = assembleUncheckedBlock(header, transactions)
-  return block.bytes.length > MAX_BLOCK_BYTES ? createBlockTooLargeRefusal(block.bytes.length) : ok(block)
+  return block.bytes.length > MAX_BLOCK_BYTES ? refuseLargeBlock(block.bytes.length) : ok(block)
 }
 
-function createBlockTooLargeRefusal(bytes: number): Result<never, BlockRejection> {
+function refuseLargeBlock(bytes: number): Result<never, BlockRejection> {
   return refuse('too-large', `${bytes} bytes, at most ${MAX_BLOCK_BYTES}`)
 }
 
@@ -74,10 +74,10 @@ export function decodeWholeBlock(
   decode: typeof decodeWithId = decodeWithId,
 ): Result<WholeBlock, BlockRejection> {
   const block = decodeBlock(bytes)
-  return block.ok ? decodeTransactionsToWholeBlock(block.value, findElection, decode) : block
+  return block.ok ? decodeTransactions(block.value, findElection, decode) : block
 }
 
-export function decodeTransactionsToWholeBlock(
+export function decodeTransactions(
   block: Block,
   findElection?: FindBelenios,
   decode: typeof decodeWithId = decodeWithId,

@@ -91,9 +91,9 @@ function findVersion4PhaseError(record: ElectionRecord, { kind }: PlanChange): s
 /**
  * Returns the time from which registrars can give up a count; undefined if the election is not being counted.
  */
-export function earliestTimeToGiveUpCount(record: ElectionRecord): number | undefined {
+export function earliestGiveUpTime(record: ElectionRecord): number | undefined {
   const count = COUNTING.includes(statusOf(record)) ? record.ending?.count : undefined
-  return count && count.failsAt - Math.max(0, course.maxCountDurationMsOf(record) - limits.GIVE_UP_MS)
+  return count && count.failsAt - Math.max(0, course.maxCountDurationMs(record) - limits.GIVE_UP_MS)
 }
 
 /** Describes why a change cannot be made at `time`; undefined if the record allows it. */
@@ -110,7 +110,7 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   if (phaseError !== undefined) return phaseError
 
   if (change.kind === 'cancel')
-    return time < (earliestTimeToGiveUpCount(record) ?? 0)
+    return time < (earliestGiveUpTime(record) ?? 0)
       ? 'the count has begun, and can be given up only after a day'
       : undefined
 
@@ -156,7 +156,7 @@ export function isVoterChange(change: Act): change is VoterChange {
 }
 
 /** Counts the changes of one kind that were made. */
-export function countPlanChangesOfKind(record: ElectionRecord, kind: PlanChange['kind']): number {
+export function countPlanChanges(record: ElectionRecord, kind: PlanChange['kind']): number {
   return course.madeChanges(record).filter(({ request }) => request.change.kind === kind).length
 }
 
@@ -195,7 +195,7 @@ function findClosingMoveError(
   if (from !== course.closingOf(record)) return 'the closing has moved since this request'
   if (to === from) return 'the election closes at that time already'
   if (to < time + limits.CLOSING_NOTICE_MS) return 'the new closing has passed'
-  if (countPlanChangesOfKind(record, 'move') >= limits.MAX_MOVES)
+  if (countPlanChanges(record, 'move') >= limits.MAX_MOVES)
     return `the closing has moved ${limits.MAX_MOVES} times`
   return findNewClosingError(record, closing, to)
 }
@@ -267,7 +267,7 @@ function findVoterChangeError(record: ElectionRecord, change: VoterChange, time:
 
   if (change.kind !== 'remove') return undefined
   if (course.eligibleOf(record)?.voters === 1) return 'this is the last voter; cancel the election instead'
-  return countPlanChangesOfKind(record, 'remove') < max
+  return countPlanChanges(record, 'remove') < max
     ? undefined
     : `the draft allows no more than ${max} removals`
 }

@@ -12,12 +12,12 @@ import { anyQuestionsJson } from '../../election/index.ts'
 import { encodeCompanion, listQuestionTexts, splitDescription } from '../../election/rules/index.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
-import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
+import { isInIncompletePoll } from '../record/electorate.ts'
 import {
   findCorrectedElection,
   findFirstOriginalElection,
   INCOMPLETE_POLL,
-  listElectoratesOfSamePoll,
+  listPollElectorates,
 } from '../record/group.ts'
 import { isCancelledAfterCount, statusOf } from '../record/status.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
@@ -44,7 +44,7 @@ export function findCopyError(copy: WithCompanion, find: FindElection): string |
   const successor = original.course?.successor
   if (successor !== undefined) return `election ${successor} corrects election ${corrects} already`
 
-  const electorates = listElectoratesOfSamePoll(original, createRecordFinder(find))
+  const electorates = listPollElectorates(original, createRecordFinder(find))
   if (electorates.some((electorate) => statusOf(electorate) === 'declared'))
     return 'the result of this poll is declared, so no electorate can vote again'
   return electorates.length === 0 || encodeQuestionsAndRules(copy) === encodeQuestionsAndRules(original)
@@ -56,7 +56,7 @@ export function findCopyError(copy: WithCompanion, find: FindElection): string |
  * Refuses the copy of a copy that never had a roll, from protocol version 5 on. That one never took its
  * original's place, so a poll or series would not find the new copy.
  */
-export function findCopyOfUnusedCopyError(copy: WithCompanion, find: FindElection): string | undefined {
+export function findUnusedCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const original = findCorrectedElection(copy, find)?.record
   if (original === undefined || original.roll !== undefined) return undefined
 
@@ -73,7 +73,7 @@ export function findElectorateCopyError(copy: WithCompanion, find: FindElection)
   if (original === undefined) return undefined
 
   const origin = findFirstOriginalElection(original, createRecordFinder(find))
-  if (isElectorateOfIncompletePoll(origin)) return INCOMPLETE_POLL
+  if (isInIncompletePoll(origin)) return INCOMPLETE_POLL
   return origin.ending?.electorates === undefined || haveSameTexts(copy, original)
     ? undefined
     : 'the copy of an electorate must keep its description, translations, statements, pictures and documents'
@@ -110,9 +110,7 @@ export function makeCopySucceedOriginal(copy: ElectionState, { find, touch }: Ap
   if (original === undefined) return copy
 
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
-  const withdrawalLists = listElectoratesOfSamePoll(original.record, createRecordFinder(find)).map(
-    withdrawalsOf,
-  )
+  const withdrawalLists = listPollElectorates(original.record, createRecordFinder(find)).map(withdrawalsOf)
   const withdrawals = withdrawalLists.reduce((max, list) => (list.length > max.length ? list : max), [])
   touch(withElectionCourseFields(original, { successor: copy.record.draft.uuid }))
   if (withdrawalLists.length === 0) return copy

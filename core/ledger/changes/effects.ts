@@ -3,25 +3,20 @@ import * as limits from '../limits.ts'
 import { createFailureCause } from '../reasons.ts'
 import { closingOf } from '../record/course.ts'
 import { type ElectionEntry, requireLiveElection } from '../state/election-state.ts'
+import { beginVoting, cancelElection, failOrAbandonElection, reopenHeldElection } from '../state/lifecycle.ts'
 import {
-  beginVoting,
-  cancelElection,
-  failOrAbandonElection,
-  revertHeldElectionToOpen,
-} from '../state/lifecycle.ts'
-import {
-  bumpRevisionAndDropCountRelease,
+  bumpRevision,
   dropPendingRolls,
-  voidSignaturesOfRequestKinds,
+  voidRequestSignatures,
   withElectionCourseFields,
   withPlanChanges,
 } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ChangeRequest } from '../types.ts'
-import { earliestTimeToGiveUpCount, isVoterChange } from './allowed.ts'
+import { earliestGiveUpTime, isVoterChange } from './allowed.ts'
 import { applyVoterChange, weightOfChangedVoter } from './spares.ts'
 
-export function applyAndRecordPlanChange(
+export function applyPlanChange(
   election: ElectionEntry,
   request: ChangeRequest,
   signers: readonly number[],
@@ -39,7 +34,7 @@ export function applyAndRecordPlanChange(
       : 0n,
     hadBallot: next.record.voted < election.record.voted,
   }
-  return withPlanChanges(bumpRevisionAndDropCountRelease(next), ({ made }) => ({
+  return withPlanChanges(bumpRevision(next), ({ made }) => ({
     made: [...made, madeChange],
   }))
 }
@@ -54,7 +49,7 @@ function applyChangeEffect(
   const { time, log } = block
   switch (change.kind) {
     case 'cancel':
-      return earliestTimeToGiveUpCount(election.record) === undefined
+      return earliestGiveUpTime(election.record) === undefined
         ? cancelElection(dropPendingRolls(election, log), reason, time)
         : failOrAbandonElection(election, createFailureCause('countGivenUp', { reason }))
     case 'open':
@@ -64,20 +59,14 @@ function applyChangeEffect(
       })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
-      return withElectionCourseFields(
-        voidSignaturesOfRequestKinds(requireLiveElection(election), CLOSING_CHANGES),
-        {
-          closesAt,
-          reopenUntil: undefined,
-        },
-      )
+      return withElectionCourseFields(voidRequestSignatures(requireLiveElection(election), CLOSING_CHANGES), {
+        closesAt,
+        reopenUntil: undefined,
+      })
     }
     case 'move':
       return withElectionCourseFields(
-        voidSignaturesOfRequestKinds(
-          revertHeldElectionToOpen(requireLiveElection(election)),
-          CLOSING_CHANGES,
-        ),
+        voidRequestSignatures(reopenHeldElection(requireLiveElection(election)), CLOSING_CHANGES),
         {
           reopenUntil: undefined,
           closesAt: change.to,

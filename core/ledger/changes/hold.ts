@@ -18,8 +18,8 @@ import { listElectorateUuids } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
-import { closeVotingAndHoldCount, revertHeldElectionToOpen } from '../state/lifecycle.ts'
-import { voidSignaturesOfRequestKinds, withElectionCourseFields, withPlanChanges } from '../state/update.ts'
+import { closeAndHold, reopenHeldElection } from '../state/lifecycle.ts'
+import { voidRequestSignatures, withElectionCourseFields, withPlanChanges } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 
 /** Returns the elections that are counted together with an election. */
@@ -36,14 +36,12 @@ export function updateHoldOnCount(
   if (time < closingOf(record)) return election
 
   const countableAt = earliestCountTime(record, siblingsOf)
-  return time < countableAt
-    ? closeVotingAndHoldCount(election, countableAt)
-    : revertHeldElectionToOpen(election)
+  return time < countableAt ? closeAndHold(election, countableAt) : reopenHeldElection(election)
 }
 
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
 export function noteStandstillInElection(election: ElectionState, standstill: Standstill): ElectionState {
-  const noted = withPlanChanges(voidSignaturesOfRequestKinds(election, ['close']), (changes) => {
+  const noted = withPlanChanges(voidRequestSignatures(election, ['close']), (changes) => {
     const standstills = [...changes.standstills, standstill]
     if (standstills.length <= MAX_STANDSTILLS) return { standstills }
 

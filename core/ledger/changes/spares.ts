@@ -31,7 +31,7 @@ function hashSpares(spares: Spares = [], fingerprint?: Uint8Array): Uint8Array {
   return spares.length === 0 ? ZERO_ROOT : sha256(spares.join())
 }
 
-function hasSeatSignedSparesHash(record: ElectionRecord, seat: number, hash: Uint8Array): boolean {
+function hasSeatSigned(record: ElectionRecord, seat: number, hash: Uint8Array): boolean {
   const signed = planChangesOrEmpty(record).signedSpares[seat]
   return signed !== undefined && equalBytes(signed, hash)
 }
@@ -43,7 +43,7 @@ export function hasSignedSpares(
   spares: Spares,
   fingerprint?: Uint8Array,
 ): boolean {
-  return hasSeatSignedSparesHash(record, registrarSeatOf(record, registrar), hashSpares(spares, fingerprint))
+  return hasSeatSigned(record, registrarSeatOf(record, registrar), hashSpares(spares, fingerprint))
 }
 
 /** Whether the last signature of the maker's seat named these. It is final once the roll is accepted. */
@@ -52,7 +52,7 @@ export function hasMakerSignedRegister(
   spares: Spares,
   fingerprint: Uint8Array,
 ): boolean {
-  return hasSeatSignedSparesHash(record, MAKER_SEAT, hashSpares(spares, fingerprint))
+  return hasSeatSigned(record, MAKER_SEAT, hashSpares(spares, fingerprint))
 }
 
 /** Whether a registrar has signed the accepted or pending roll with this hash and these spares. */
@@ -114,7 +114,7 @@ export function findChangedCredentialsError(
   change: VoterChange,
 ): string | undefined {
   const { record } = election
-  const { roll, voter, spare } = findVoterAndSpareIndexes(election, change)
+  const { roll, voter, spare } = findSparePair(election, change)
   if ('spare' in change && (spare === undefined || !isUnusedSpare(record, spare)))
     return 'the new code is not an unused spare of this roll'
   if (change.kind === 'add') return undefined
@@ -127,7 +127,7 @@ export function findChangedCredentialsError(
 
 /** Returns the weight of the voter in a checked change. */
 export function weightOfChangedVoter(election: ElectionState, change: VoterChange): bigint {
-  const { roll, voter, spare } = findVoterAndSpareIndexes(election, change)
+  const { roll, voter, spare } = findSparePair(election, change)
   const rollIndex = voter ?? spare
   assert(rollIndex !== undefined, 'a checked change names a credential on the roll')
   return voterWeightAt(roll, rollIndex)
@@ -140,7 +140,7 @@ export function applyVoterChange(
 ): ElectionState {
   const election = change.kind === 'remove' ? withoutWaitingStrike(before, change.credential, log) : before
   const tally = tallyOf(election)
-  const { voter, spare } = findVoterAndSpareIndexes(election, change)
+  const { voter, spare } = findSparePair(election, change)
   const weight = weightOfChangedVoter(election, change)
 
   const revoked =
@@ -160,7 +160,7 @@ interface RollIndexes {
   readonly spare: number | undefined
 }
 
-function findVoterAndSpareIndexes({ roll }: ElectionState, change: VoterChange): RollIndexes {
+function findSparePair({ roll }: ElectionState, change: VoterChange): RollIndexes {
   assert(roll !== undefined, 'voters change only after the roll is accepted')
   return {
     roll,

@@ -9,18 +9,18 @@ import * as belenios from '../../election/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { formatUnshuffledTally } from '../mixing/mixnet.ts'
-import { loadReviewedCountArchiveFiles } from '../mixing/review-files.ts'
+import { loadReviewedFiles } from '../mixing/review-files.ts'
 import type { LoadPiece } from '../mixing/review-job.ts'
 import { countLeftOutBallots, hasFinalTally } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
-import { type ElectionState, isVoterLeftOutOfCount } from '../state/election-state.ts'
+import { type ElectionState, isVoterLeftOut } from '../state/election-state.ts'
 import { iterateRollJsonChunks, measureRollJsonLength } from '../state/roll.ts'
-import { findElectionAndRequireLists, type State } from '../state/state.ts'
-import { voterIndexAtBoardPosition } from '../state/voter-indexes.ts'
+import { requireElectionLists, type State } from '../state/state.ts'
+import { voterIndexAt } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE } from '../trees/id-trie.ts'
 import {
-  buildMerkleListFromGetter,
+  buildListFromGetter,
   computeMerkleListRoot,
   copyListValueAt,
   createZeroMerkleList,
@@ -43,19 +43,17 @@ export function* leftOutBallots(
   from = 0,
   to: number = Number.POSITIVE_INFINITY,
 ): Iterable<{ readonly position: number; readonly id: Uint8Array }> {
-  const election = findElectionAndRequireLists(state, uuid)
+  const election = requireElectionLists(state, uuid)
   if (election === undefined || countLeftOutBallots(election.record) === 0) return
 
   const end = Math.min(to, countBoardRebuildProgress(election.record))
   for (let position = from; position < end; position++)
-    if (isVoterLeftOutOfCount(election, voterIndexAtBoardPosition(election.voters, position)))
+    if (isVoterLeftOut(election, voterIndexAt(election.voters, position)))
       yield { position, id: copyListValueAt(election.ballots, position) }
 }
 
 export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>): Uint8Array {
-  return computeMerkleListRoot(
-    buildMerkleListFromGetter(BOARD_DEPTH, ids.length, (position) => ids.at(position)),
-  )
+  return computeMerkleListRoot(buildListFromGetter(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
 }
 
 /**
@@ -68,7 +66,7 @@ export function boardStream(
   text: (id: Uint8Array) => Promise<string>,
   piece?: LoadPiece,
 ): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
-  const election = findElectionAndRequireLists(state, uuid)
+  const election = requireElectionLists(state, uuid)
   return election?.record.board === undefined
     ? streamNothing()
     : streamBoardEntries(withoutBallotLookupTables(election), text, piece)
@@ -121,7 +119,7 @@ function* iterateArchiveBallotIds(election: ElectionState): Iterable<Uint8Array>
   const isWhole = countLeftOutBallots(record) === 0
   const length = countBoardRebuildProgress(record)
   for (let position = 0; position < length; position++)
-    if (isWhole || !isVoterLeftOutOfCount(election, voterIndexAtBoardPosition(voters, position)))
+    if (isWhole || !isVoterLeftOut(election, voterIndexAt(voters, position)))
       yield copyListValueAt(ballots, position)
 }
 
@@ -184,20 +182,18 @@ async function* streamTallyingEntries(
   const { record } = election
   const files =
     record.review === undefined
-      ? iterateTallyingFilesInState(election)
-      : loadPiece && loadReviewedCountArchiveFiles(election, loadPiece)
+      ? iterateTallyingFiles(election)
+      : loadPiece && loadReviewedFiles(election, loadPiece)
   assert(files !== undefined, 'the board of a large count is read with a loader for its pieces')
 
   for await (const [work, file] of files) {
     if (work.kind === 'tally') yield chain.event('EndBallots')
     yield file
-    yield* appendEventsForTallyingFile(record, work, file.hash, chain)
+    yield* appendTallyingEvents(record, work, file.hash, chain)
   }
 }
 
-function* iterateTallyingFilesInState(
-  election: ElectionState,
-): Iterable<readonly [Work, belenios.HashedEntry]> {
+function* iterateTallyingFiles(election: ElectionState): Iterable<readonly [Work, belenios.HashedEntry]> {
   const { record, mixnet } = election
   const { questions } = record.draft
   yield [{ kind: 'tally', owner: 0 }, createDataEntry(formatUnshuffledTally(election))]
@@ -221,7 +217,7 @@ function* iterateTallyingFilesInState(
 const EVENT_OF = { tally: 'EncryptedTally', shuffle: 'Shuffle', decryption: 'PartialDecryption' } as const
 
 /** Extends `chain`, and returns the entries that follow a work's file: its payload and its events. */
-function appendEventsForTallyingFile(
+function appendTallyingEvents(
   { voted, votedWeight, mixing }: ElectionRecord,
   { kind, owner }: Work,
   file: Uint8Array,
@@ -247,6 +243,6 @@ export function headAfterReview(
 ): belenios.BoardHead {
   const chain = createEventChain(endOfBallots)
   for (const work of record.review?.accepted ?? [])
-    if (work.outcome !== undefined) appendEventsForTallyingFile(record, work, work.outcome.hash, chain)
+    if (work.outcome !== undefined) appendTallyingEvents(record, work, work.outcome.hash, chain)
   return chain.head() ?? endOfBallots
 }

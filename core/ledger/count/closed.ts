@@ -4,7 +4,7 @@
  *
  *   C1  A closed election has a deadline. Time in which the network stalls does not count towards it, and it
  *       runs only once no other member of the election's poll or series can get ballots.
- *   C2  The election is *due* at its deadline, or if it has no reason to wait (`findReasonToDelayCount`). So one
+ *   C2  The election is *due* at its deadline, or if it has no reason to wait (`findCountDelay`). So one
  *       registrar can delay a count, but not block it. A draft that says nothing is due at its closing.
  *   C3  The counts of a poll or series begin in one block, when all members are due.
  *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
@@ -16,7 +16,7 @@ import { applies } from '../protocol-version.ts'
 import {
   closingOf,
   countFullySignedStrikes,
-  maxWaitBeforeCountMsOf,
+  maxCountWaitMs,
   provisionsOf,
   supportersOf,
 } from '../record/course.ts'
@@ -24,14 +24,14 @@ import {
   type FindRecord,
   isCorrectedElectionCopy,
   listElectionsCountedWith,
-  listOriginalsOfElectionCopy,
+  listOriginals,
 } from '../record/group.ts'
-import { canKeepTooFewBallotsSealed, findBallotShortage } from '../record/preconditions.ts'
+import { canSealFewBallots, findBallotShortage } from '../record/preconditions.ts'
 import { isMeetingMotion } from '../record/series.ts'
 import { isBeforeCount } from '../record/status.ts'
 import { waitingRequestsOf } from '../requests/waiting.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import { closeVotingAndHoldCount } from '../state/lifecycle.ts'
+import { closeAndHold } from '../state/lifecycle.ts'
 import { withElectionEndingFields } from '../state/update.ts'
 import { undecidedStrikes } from '../tickets/tickets.ts'
 import type { CountAwaits, ElectionRecord, Standstill } from '../types.ts'
@@ -119,7 +119,7 @@ function computeElectionCountWait(
   at: ElapsedTime,
 ): CountWait {
   const { time, stalledMs, standstill } = at
-  const releaseMs = maxWaitBeforeCountMsOf(record)
+  const releaseMs = maxCountWaitMs(record)
   const before = record.course?.heldUntil
   const copyUntil = Math.min(groupTimes.copyVotesUntil, closingOf(record) + MAX_COPY_WAIT_MS)
   const ownDeadline = before === undefined ? time + releaseMs : before + stalledMs
@@ -141,11 +141,11 @@ function computeElectionCountWait(
   return {
     deadline,
     calmAt,
-    awaits: isDue ? undefined : findReasonToDelayCount(record, groupTimes, find, time, calmAt),
+    awaits: isDue ? undefined : findCountDelay(record, groupTimes, find, time, calmAt),
   }
 }
 
-function findReasonToDelayCount(
+function findCountDelay(
   record: ElectionRecord,
   groupTimes: GroupTimes,
   find: FindRecord,
@@ -153,8 +153,7 @@ function findReasonToDelayCount(
   calmAt = 0,
 ): CountAwaits | undefined {
   if (groupTimes.copyVotesUntil > 0 && !isCountReleased(record)) return 'voting' // [C4]
-  if (findBallotShortage(record) && !(isCountReleased(record) && canKeepTooFewBallotsSealed(record)))
-    return 'ballots'
+  if (findBallotShortage(record) && !(isCountReleased(record) && canSealFewBallots(record))) return 'ballots'
   if (isCountReleased(record)) return undefined
 
   if (provisionsOf(record).release) return 'release'
@@ -163,9 +162,7 @@ function findReasonToDelayCount(
   if (requests.some((request) => supportersOf(request).length > 0)) return 'request'
 
   if (time < Math.max(calmAt, record.course?.reopenUntil ?? 0)) return 'standstill'
-  return groupTimes.cancelledAt > Math.max(0, closingOf(record) - maxWaitBeforeCountMsOf(record))
-    ? 'copy'
-    : undefined
+  return groupTimes.cancelledAt > Math.max(0, closingOf(record) - maxCountWaitMs(record)) ? 'copy' : undefined
 }
 
 /** Whether the registrars have released the count. Closing a motion by hand does, unless it needs totals. */
@@ -183,7 +180,7 @@ function isCountReleased(record: ElectionRecord): boolean {
  * election.
  */
 export function countUnfinishedVoterStrikes(record: ElectionRecord, find: FindRecord): number {
-  const originals = provisionsOf(record).paper === false ? [] : listOriginalsOfElectionCopy(record, find)
+  const originals = provisionsOf(record).paper === false ? [] : listOriginals(record, find)
   return Math.max(
     undecidedStrikes(record),
     ...originals.map(
@@ -198,7 +195,7 @@ export function closeElectionUntilCount(
   election: ElectionState,
   { deadline, calmAt, awaits }: CountWait,
 ): ElectionState {
-  const closed = closeVotingAndHoldCount(election, deadline)
+  const closed = closeAndHold(election, deadline)
   const { ending } = closed.record
   return ending?.awaits === awaits && ending?.calmAt === calmAt
     ? closed

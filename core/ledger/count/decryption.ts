@@ -10,7 +10,7 @@ import {
 import { anyDecryptionJson } from '../../election/internal.ts'
 import { formatPlaceWithinBallot } from '../ballots/ballot.ts'
 import { PASSED } from '../checks.ts'
-import { decryptTallyAndEndElection, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
+import { finishTally, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
 import { noteEmptyResult } from '../mixing/sealing.ts'
 import { acceptDecryption } from '../mixing/turns.ts'
 import { applies } from '../protocol-version.ts'
@@ -25,7 +25,7 @@ import { type ElectionState, requireElectionListsLoaded } from '../state/electio
 import {
   type ApplyContext,
   type ApplyResult,
-  capCostAtBlockLimit,
+  capCost,
   computeDecryptionCheckCost,
   findShareHolder,
   type KindRules,
@@ -44,7 +44,7 @@ export const PARTIAL_DECRYPTION: KindRules<'partialDecryption'> = {
   check: checkDecryption,
   proofs: { verify: verifyDecryption, isLasting: false },
   apply: applyPartialDecryption,
-  cost: ({ decryption }) => capCostAtBlockLimit(computeDecryptionCheckCost(decryption)),
+  cost: ({ decryption }) => capCost(computeDecryptionCheckCost(decryption)),
 }
 
 function checkDecryption(
@@ -126,5 +126,5 @@ function applyPartialDecryption(
 
   assert(next.tally !== undefined, 'an election is decrypted after its tally')
   const partials = next.record.decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
-  return ok(noteEmptyResult(decryptTallyAndEndElection(next, next.tally, partials), time))
+  return ok(noteEmptyResult(finishTally(next, next.tally, partials), time))
 }

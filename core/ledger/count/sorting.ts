@@ -16,7 +16,7 @@ import { isCancelledAfterCount } from '../record/status.ts'
 import { type ElectionState, isStruckOff, withElectionRecordFields } from '../state/election-state.ts'
 import { rollEntryAt } from '../state/roll.ts'
 import { withPlanChanges } from '../state/update.ts'
-import { voterIndexAtBoardPosition } from '../state/voter-indexes.ts'
+import { voterIndexAt } from '../state/voter-indexes.ts'
 import { copyListValueAt } from '../trees/list-tree.ts'
 import type { BlockMoment, ElectionRecord } from '../types.ts'
 
@@ -52,7 +52,7 @@ export function continueRebuildingBoard(
   const end = Math.min(from + maxBallots, ballots.length)
   let revoked = 0
   for (let position = from; position < end; position++) {
-    const rollIndex = voterIndexAtBoardPosition(voters, position)
+    const rollIndex = voterIndexAt(voters, position)
     if (isStruckOff(election, rollIndex)) {
       leftOut += 1
       if (revocationOf(record, rollEntryAt(roll!, rollIndex).credential) !== undefined) revoked += 1

@@ -54,7 +54,7 @@ import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustee
 import type { CeremonyAct } from '../transactions/transaction.ts'
 import {
   buildListBranch,
-  buildMerkleListFromValues,
+  buildListFromValues,
   computeMerkleListRoot,
   type ListTree,
 } from '../trees/list-tree.ts'
@@ -111,7 +111,7 @@ export function newCeremony(draft: ElectionDraft, at: BlockMoment): Ceremony {
 /**
  * Returns an attempt's first step. If all trustees are mandatory (`size` is 0), no certificates are needed.
  */
-function firstStepForMemberCount(size: number): CeremonyStep {
+function firstStepFor(size: number): CeremonyStep {
   return size === 0 ? 'commitments' : 'certificates'
 }
 
@@ -121,7 +121,7 @@ function beginCeremonyAttempt(
   attempt: number,
   at: BlockMoment,
 ): Omit<Ceremony, 'faults'> {
-  const step = firstStepForMemberCount(places.length)
+  const step = firstStepFor(places.length)
   return {
     attempt,
     step,
@@ -234,7 +234,7 @@ export function restartCeremonyWithoutFaulty(
     return failWith(createFailureCause('tooFewTrustees', { ...counts, faults: causes }))
   }
 
-  const steps = countStepsAfter({ step: firstStepForMemberCount(size), size }) + 1
+  const steps = countStepsAfter({ step: firstStepFor(size), size }) + 1
   if (at.bounds !== undefined && !hasTimeForSteps(draft, { steps, size }, at)) {
     const left = Math.ceil((draft.opensAt - at.time) / 1000)
     const least = Math.ceil(leastStepMs(at.bounds, draft, size) / 1000)
@@ -317,7 +317,7 @@ export function commitmentTo(
 }
 
 function buildSharesTree(shares: readonly Uint8Array[]): ListTree {
-  return buildMerkleListFromValues(
+  return buildListFromValues(
     TRUSTEES_DEPTH,
     shares.map((share) => sha256(share)),
   )

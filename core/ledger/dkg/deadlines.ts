@@ -40,7 +40,7 @@ export interface CeremonyStepId {
  * consensus round in case the proposer is down. If a gap is longer, the network counts as stalled, and
  * deadlines are extended by the excess.
  */
-export function maxBlockGapBeforeStallMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
+export function outageThresholdMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
   return heartbeatMs + roundTimeoutMs
 }
 

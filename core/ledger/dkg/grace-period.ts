@@ -18,7 +18,7 @@ import { isMeetingMotion } from '../record/series.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { BlockMoment, ElectionRecord, Parameters } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
-import { hasTimeForSteps, LAST_STEP, leastStepMs, maxBlockGapBeforeStallMs } from './deadlines.ts'
+import { hasTimeForSteps, LAST_STEP, leastStepMs, outageThresholdMs } from './deadlines.ts'
 
 /**
  * The grace period is the time left for enrolment divided by this number. One member can delay at most four
@@ -34,7 +34,7 @@ const GRACE_MIN_STEPS = 3
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
 /** Brings the step's deadline forward to the end of the grace period, once enough trustees have published. */
-export function startCeremonyGraceIfDue(
+export function startDueGracePeriod(
   election: ElectionState,
   find: FindRecord,
   at: BlockMoment,
@@ -64,7 +64,7 @@ function computeCeremonyGraceMs(
   time: number,
   bounds: Parameters,
 ): number | undefined {
-  if (applies('quickMotions', record) && isMeetingMotion(record)) return maxBlockGapBeforeStallMs(bounds)
+  if (applies('quickMotions', record) && isMeetingMotion(record)) return outageThresholdMs(bounds)
 
   const end = findEndOfEnrolment(record, find)
   if (end === undefined) return undefined

@@ -24,14 +24,14 @@ import {
   restartCeremonyWithoutFaulty,
   sharesRoot,
 } from './ceremony.ts'
-import { startCeremonyGraceIfDue } from './grace-period.ts'
+import { startDueGracePeriod } from './grace-period.ts'
 import {
   authorTrusteeIndexOf,
   deriveFaultFromComplaint,
   findComplaintError,
   findDealingError,
+  findKeyShareError,
   findMandatoryKeyError,
-  findPublicKeyShareError,
   findTrusteeCertificateError,
 } from './verify-proofs.ts'
 
@@ -68,11 +68,11 @@ export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
 
 export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
   ...takenInTurn({ by: 'member', step: 'keys', part: 'key', name: 'key share' }),
-  proofs: createCeremonyProofVerifier('ceremony-invalid', findPublicKeyShareError),
+  proofs: createCeremonyProofVerifier('ceremony-invalid', findKeyShareError),
   apply: applyKey,
   cost: costByCeremony((size) => {
     const isFirstOrLast = size.keys === 0 || size.keys + 1 === size.members
-    return estimateMemberKeyCheckCost(size) + (isFirstOrLast ? computePolynomialCombiningCost(size) : 0)
+    return estimateKeyCheckCost(size) + (isFirstOrLast ? computePolynomialCombiningCost(size) : 0)
   }),
 }
 
@@ -82,11 +82,11 @@ export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
   check: checkComplaint,
   proofs: createCeremonyProofVerifier('ceremony-invalid', findComplaintError),
   apply: applyComplaint,
-  cost: costByCeremony(estimateMemberKeyCheckCost),
+  cost: costByCeremony(estimateKeyCheckCost),
 }
 
 /** Returns the cost of checking a member's key or complaint against one polynomial. */
-function estimateMemberKeyCheckCost({ threshold }: CeremonySize): number {
+function estimateKeyCheckCost({ threshold }: CeremonySize): number {
   return 8 + Math.floor(threshold / 4)
 }
 
@@ -189,7 +189,7 @@ function applyCeremonyContribution(
 ): ApplyResult {
   const place = authorTrusteeIndexOf(election, act)
   const ceremony = recordCeremonyContribution(election.record.draft, election.ceremony, place, part, moment)
-  return ok(startCeremonyGraceIfDue(freezeIfReady({ ...election, ceremony }), find, moment))
+  return ok(startDueGracePeriod(freezeIfReady({ ...election, ceremony }), find, moment))
 }
 
 function applyCeremonyCertificate(

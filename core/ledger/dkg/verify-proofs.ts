@@ -13,7 +13,7 @@ import { TRUSTEES_DEPTH } from '../limits.ts'
 import { certificateOf, polynomialOf, trusteePlace } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { CeremonyAct, TransactionOf } from '../transactions/transaction.ts'
-import { isProvedInMerkleList } from '../trees/merkle.ts'
+import { isProvedInList } from '../trees/merkle.ts'
 import type { Ceremony, CeremonyFault, CeremonyMember } from '../types.ts'
 import { commitmentTo, contextOf, memberNumber } from './ceremony.ts'
 
@@ -99,7 +99,7 @@ export function findMandatoryKeyError(
 }
 
 /** Verifies that a member's public key share follows from all dealings. */
-export function findPublicKeyShareError(
+export function findKeyShareError(
   election: ElectionState,
   act: TransactionOf<'ceremonyKey'>,
 ): string | undefined {
@@ -123,7 +123,7 @@ export function findComplaintError(
   const number = authorMemberIndexOf(election, act)
   const dealing = ceremony.members[memberNumber(ceremony, act.dealer) ?? -1]?.dealing
   assert(dealing !== undefined, 'every member has dealt before complaints')
-  if (!isProvedInMerkleList(dealing.sharesRoot, TRUSTEES_DEPTH, number, sha256(act.share), act.branch))
+  if (!isProvedInList(dealing.sharesRoot, TRUSTEES_DEPTH, number, sha256(act.share), act.branch))
     return 'this is not the share that the dealer has dealt to it'
 
   const culprit = judgeComplaint(election, act, number)

@@ -14,7 +14,7 @@ import { withElectionEndingFields } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 
 /** If a new election completes a poll, returns all its electorates, marked. Otherwise returns none. */
-export function markElectoratesIfPollComplete(
+export function markCompletePoll(
   newElection: ElectionEntry,
   { state, find }: ApplyContext,
 ): readonly ElectionEntry[] {

@@ -36,12 +36,12 @@ export function findQuotaError(
     return `this administrator's elections that are under way use its share of the network; wait until some have ended`
 
   const startOfDay = time - (time % DAY_MS)
-  if (measureDraftQuotaUsedSince(state, administrator, startOfDay) + needed > limits.MAX_QUOTA_PER_DAY)
+  if (measureDraftQuota(state, administrator, startOfDay) + needed > limits.MAX_QUOTA_PER_DAY)
     return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
   return undefined
 }
 
-function measureDraftQuotaUsedSince({ inside }: State, administrator: Uint8Array, since: number): number {
+function measureDraftQuota({ inside }: State, administrator: Uint8Array, since: number): number {
   let usage = 0
   for (let index = inside.elections.length - 1; index >= 0; index--) {
     const { record } = elementAt(inside.elections, index)

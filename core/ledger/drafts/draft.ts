@@ -80,7 +80,7 @@ function hasTooDeepExtra(question: AnyQuestion): boolean {
 
 function checkDraftFields(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
   const error =
-    findUuidOrTextsError(draft) ??
+    findIdentityError(draft) ??
     findQuestionsError(questions) ??
     findOfficerKeysError('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
     findRegistrarThresholdError(draft) ??
@@ -90,7 +90,7 @@ function checkDraftFields(draft: ElectionDraft, questions: readonly AnyQuestion[
   return error === undefined ? PASSED : refuse('draft-invalid', error)
 }
 
-function findUuidOrTextsError(draft: ElectionDraft): string | undefined {
+function findIdentityError(draft: ElectionDraft): string | undefined {
   if (draft.uuid.length > limits.MAX_UUID_LENGTH || !isUuid(draft.uuid))
     return `the uuid must be 14 to ${limits.MAX_UUID_LENGTH} base58 characters`
   if (draft.name.length === 0) return 'the name is empty'

@@ -5,7 +5,7 @@ import type { WithCompanion } from '../record/companion.ts'
 import { findNamedCodeMaker, isNamedCodeMaker } from '../record/maker.ts'
 import { isMeetingMotion, membershipOf, memberUuids } from '../record/series.ts'
 import type { ElectionEntry, FindElection } from '../state/election-state.ts'
-import { isKeyRemovedFromOffice } from '../state/offices.ts'
+import { isRemovedFromOffice } from '../state/offices.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 
@@ -14,8 +14,7 @@ export function findCodeMakerError(
   drafted: TransactionOf<'draft'>,
   { find, state }: CheckContext,
 ): string | undefined {
-  if (hasOtherCodeMakerThanSeries(drafted, find))
-    return 'all ballot papers of a series must name the same maker'
+  if (changesCodeMaker(drafted, find)) return 'all ballot papers of a series must name the same maker'
 
   const maker = findNamedCodeMaker(drafted)
   if (maker === undefined) return undefined
@@ -26,13 +25,13 @@ export function findCodeMakerError(
   if (exchange !== undefined && equalBytes(exchange.administrator, drafted.administrator))
     return 'an election with exchanges cannot name a maker'
 
-  return isKeyRemovedFromOffice(state, 'registrar', maker)
+  return isRemovedFromOffice(state, 'registrar', maker)
     ? "the validators have removed the maker's key; name another registrar as the maker"
     : undefined
 }
 
 /** Compares the drafts' first holders. A corrected copy is no member, and can have another maker. */
-function hasOtherCodeMakerThanSeries(drafted: TransactionOf<'draft'>, find: FindElection): boolean {
+function changesCodeMaker(drafted: TransactionOf<'draft'>, find: FindElection): boolean {
   const other = findDraftedPaper(drafted, find)
   if (other === undefined) return false
 

@@ -4,7 +4,7 @@ import { equalBytes, groupBy, memoize, present, refuse, toHex, utf8 } from '../.
 import { findLimitsError } from '../../election/budgets/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { CITY_FIELDS, ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
-import { findCopyError, findCopyOfUnusedCopyError, findElectorateCopyError } from '../changes/copy.ts'
+import { findCopyError, findElectorateCopyError, findUnusedCopyError } from '../changes/copy.ts'
 import { PASSED } from '../checks.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
@@ -24,17 +24,17 @@ import { isKeyAmongParties, nextGenesisOf, type State, withElection } from '../s
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
-import { markElectoratesIfPollComplete } from './complete-poll.ts'
+import { markCompletePoll } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { findQuotaError } from './draft-quota.ts'
 import { findCodeMakerError, findDraftedPaper } from './maker.ts'
 import {
-  checkDraftRegistrarsInOffice,
+  checkRegistrarsInOffice,
   findCopyOfficersError,
   findInstitutionName,
-  findRemovedTrusteeKeyError,
+  findRemovedTrusteeError,
   findRepeatedInstitutionError,
-  findRotatedTrusteeKeyError,
+  findRotatedTrusteeError,
   findSeriesMembershipError,
   listNonInheritedTrustees,
 } from './officers.ts'
@@ -57,7 +57,7 @@ const cachedCheckExtraDepth = memoize(checkExtraDepth)
 const cachedCheckDraftForm = memoize(checkDraftForm)
 const cachedCheckDraft = memoize(checkDraft)
 const cachedExchangeIn = memoize(exchangeIn)
-const cachedQuestionsError = memoize(findMixedExchangeQuestionError)
+const cachedQuestionsError = memoize(findExchangeQuestionError)
 
 function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: CheckContext): Checked {
   const { find, time } = at
@@ -76,7 +76,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const tooNew = findCompanionVersionError(transaction, at)
   if (tooNew !== undefined) return refuse('wrong-version', tooNew)
 
-  const seated = checkDraftRegistrarsInOffice(transaction, at)
+  const seated = checkRegistrarsInOffice(transaction, at)
   if (!seated.ok) return seated
   if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
   if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
@@ -90,26 +90,26 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const error =
     findClosingYearError(draft) ??
     cachedQuestionsError(draft) ??
-    findRemovedTrusteeKeyError(transaction, at) ??
-    findRotatedTrusteeKeyError(transaction, at) ??
+    findRemovedTrusteeError(transaction, at) ??
+    findRotatedTrusteeError(transaction, at) ??
     findRepeatedInstitutionError(transaction, at) ??
-    findMisleadingTrusteeNameError(chosen, genesis) ??
+    findTrusteeNameError(chosen, genesis) ??
     findQuotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
-    findExchangeWithCompanionError(transaction) ??
+    findExchangeCompanionError(transaction) ??
     findCompanionError(transaction) ??
     findLimitsError(provedLimitsOf(transaction)) ??
     findClosingRangeError(transaction) ??
     findReturnCodesError(transaction) ??
     findSeriesMembershipError(transaction, at) ??
-    findMotionNumberGapError(transaction, find) ??
-    findSeriesVotingTimesError(transaction, find) ??
+    findMotionGapError(transaction, find) ??
+    findSeriesTimesError(transaction, find) ??
     findCodeMakerError(transaction, at) ??
     findCopyError(transaction, find) ??
-    (applies('endings', at) ? findCopyOfUnusedCopyError(transaction, find) : undefined) ??
+    (applies('endings', at) ? findUnusedCopyError(transaction, find) : undefined) ??
     (applies('pollCopies', at) ? findElectorateCopyError(transaction, find) : undefined) ??
     findCopyOfficersError(transaction, at) ??
-    findExchangeUuidCollisionError(draft, administrator, find) ??
-    findPollIdCollisionError(draft, find)
+    findExchangeUuidError(draft, administrator, find) ??
+    findPollIdError(draft, find)
   return error === undefined ? PASSED : refuse('draft-invalid', error)
 }
 
@@ -146,7 +146,7 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
 
   if (companion !== undefined) block.log.put(encodeCompanionDbKey(index), utf8(companion))
   block.log.put(encodeCeremonyDbKey(index), encodeCeremony(election.ceremony))
-  for (const changed of [election, ...markElectoratesIfPollComplete(election, block)]) block.touch(changed)
+  for (const changed of [election, ...markCompletePoll(election, block)]) block.touch(changed)
   return withElection(state, election)
 }
 
@@ -170,7 +170,7 @@ function findClosingRangeError(drafted: WithCompanion): string | undefined {
 /**
  * Refuses a ballot paper with other times than the rest, because its result could be known before they end.
  */
-function findSeriesVotingTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
+function findSeriesTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
   if (membershipOf(drafted)?.series.kind !== 'papers') return undefined
   if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
 
@@ -183,7 +183,7 @@ function findSeriesVotingTimesError(drafted: WithCompanion, find: FindElection):
 }
 
 /** Refuses a motion after a gap in the numbers, because voters' devices would not find it. */
-function findMotionNumberGapError(drafted: WithCompanion, find: FindElection): string | undefined {
+function findMotionGapError(drafted: WithCompanion, find: FindElection): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const previous = find(memberUuid(member.id, member.number - 1))?.record
@@ -191,7 +191,7 @@ function findMotionNumberGapError(drafted: WithCompanion, find: FindElection): s
 }
 
 /** Refuses a companion of an exchange, because no page or command would show it. */
-function findExchangeWithCompanionError({ draft, companion }: WithCompanion): string | undefined {
+function findExchangeCompanionError({ draft, companion }: WithCompanion): string | undefined {
   const isAccompanied = companion !== undefined && cachedExchangeIn(draft.questions) !== undefined
   return isAccompanied ? 'an exchange cannot have a companion' : undefined
 }
@@ -200,7 +200,7 @@ function findExchangeWithCompanionError({ draft, companion }: WithCompanion): st
  * Refuses a draft that mixes an exchange's question with other questions, because the election's displayed
  * terms and results would omit the exchange's question.
  */
-function findMixedExchangeQuestionError({ questions }: ElectionDraft): string | undefined {
+function findExchangeQuestionError({ questions }: ElectionDraft): string | undefined {
   const isMixed = questions.length > 1 && questions.some((question) => exchangeIn([question]) !== undefined)
   return isMixed ? 'the question of an exchange must be the only question' : undefined
 }
@@ -211,7 +211,7 @@ function findMixedExchangeQuestionError({ questions }: ElectionDraft): string | 
  * same uuids as `exchangesAmong`. Ignores elections of other administrators, so that no administrator can
  * block another's draft.
  */
-function findExchangeUuidCollisionError(
+function findExchangeUuidError(
   draft: ElectionDraft,
   administrator: Uint8Array,
   find: FindElection,
@@ -229,7 +229,7 @@ function findExchangeUuidCollisionError(
  * Refuses a draft whose uuid could be the id of an existing poll. Otherwise, clients would show the poll
  * under that id, and never this election's result.
  */
-function findPollIdCollisionError({ uuid }: ElectionDraft, find: FindElection): string | undefined {
+function findPollIdError({ uuid }: ElectionDraft, find: FindElection): string | undefined {
   const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
   if (first === undefined) return undefined
   return (
@@ -238,20 +238,20 @@ function findPollIdCollisionError({ uuid }: ElectionDraft, find: FindElection): 
   )
 }
 
-/** Groups the network's validators and trustees by name, normalised with `toLowerAsciiWithoutSpaces`. */
+/** Groups the network's validators and trustees by name, normalised with `foldName`. */
 const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) =>
-  groupBy([...validators, ...trustees], ({ name }) => toLowerAsciiWithoutSpaces(name)),
+  groupBy([...validators, ...trustees], ({ name }) => foldName(name)),
 )
 
 /**
  * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different
  * key.
  */
-function findMisleadingTrusteeNameError(trustees: readonly Party[], genesis: Genesis): string | undefined {
+function findTrusteeNameError(trustees: readonly Party[], genesis: Genesis): string | undefined {
   const institutions = groupInstitutionsByName(genesis)
   for (const { name, publicKey } of trustees) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
-    const namesakes = institutions.get(toLowerAsciiWithoutSpaces(name))
+    const namesakes = institutions.get(foldName(name))
     if (namesakes !== undefined && !isKeyAmongParties(namesakes, publicKey))
       return (
         `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
@@ -266,6 +266,6 @@ function findMisleadingTrusteeNameError(trustees: readonly Party[], genesis: Gen
  * because they differ between releases of Node.js. This simple normalisation is enough, because clients
  * identify trustees from outside the network by key, not by name.
  */
-function toLowerAsciiWithoutSpaces(name: string): string {
+function foldName(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())
 }

@@ -9,11 +9,11 @@ import { applies, type VersionedBlock } from '../protocol-version.ts'
 import { findCorrectedElection } from '../record/group.ts'
 import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
-import { administratorOf, buildDraftWithCurrentOfficers } from '../record/registrars.ts'
+import { administratorOf, buildCurrentDraft } from '../record/registrars.ts'
 import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
 import { hasEnded } from '../record/status.ts'
 import { allTrustees, trusteePlace } from '../record/trustees.ts'
-import { findInstitution, isKeyRemovedFromOffice } from '../state/offices.ts'
+import { findInstitution, isRemovedFromOffice } from '../state/offices.ts'
 import { isKeyAmongParties, nextGenesisOf, nextHeightOf } from '../state/state.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
@@ -24,7 +24,7 @@ type Drafted = TransactionOf<'draft'>
 type Staffed = Pick<Drafted, 'administrator' | 'draft'>
 
 /** Returns the roster of a motion, if the rules let motions follow their roster's successions. */
-function findMeetingRosterOfMotion(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
+function findMeetingRoster(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   const member = applies('successors', at) ? membershipOf(drafted) : undefined
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const roster = at.find(memberUuid(member.id, 0))?.record
@@ -34,12 +34,12 @@ function findMeetingRosterOfMotion(drafted: Drafted, at: CheckContext): Election
 /** Returns the election whose seats a draft takes over, even if some of them are vacant. */
 function findOfficerSourceElection(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   return applies('successors', at)
-    ? (findMeetingRosterOfMotion(drafted, at) ?? findCorrectedElection(drafted, at.find)?.record)
+    ? (findMeetingRoster(drafted, at) ?? findCorrectedElection(drafted, at.find)?.record)
     : undefined
 }
 
 /** Checks that the registrars hold their office. Inherited seats may be vacant if enough others are not. */
-export function checkDraftRegistrarsInOffice(drafted: Drafted, at: CheckContext): Checked {
+export function checkRegistrarsInOffice(drafted: Drafted, at: CheckContext): Checked {
   const { registrars, registrarThreshold } = drafted.draft
   const holders = nextGenesisOf(at.state).registrars
   const unregistered = registrars.filter((key) => !isKeyAmongParties(holders, key))
@@ -54,7 +54,7 @@ export function checkDraftRegistrarsInOffice(drafted: Drafted, at: CheckContext)
 /** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
 export function listNonInheritedTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
   const predecessor = findOfficerSourceElection(drafted, at)
-  const inherited = predecessor === undefined ? [] : allTrustees(buildDraftWithCurrentOfficers(predecessor))
+  const inherited = predecessor === undefined ? [] : allTrustees(buildCurrentDraft(predecessor))
   return allTrustees(drafted.draft).filter(
     ({ name, publicKey }) =>
       !inherited.some((trustee) => trustee.name === name && equalBytes(trustee.publicKey, publicKey)),
@@ -62,10 +62,9 @@ export function listNonInheritedTrustees(drafted: Drafted, at: CheckContext): re
 }
 
 /** Describes why the trustees cannot make a key, because the validators have removed some of them. */
-export function findRemovedTrusteeKeyError(drafted: Drafted, at: CheckContext): string | undefined {
+export function findRemovedTrusteeError(drafted: Drafted, at: CheckContext): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold } = drafted.draft
-  const hasRemovedKey = ({ publicKey }: Party): boolean =>
-    isKeyRemovedFromOffice(at.state, 'trustee', publicKey)
+  const hasRemovedKey = ({ publicKey }: Party): boolean => isRemovedFromOffice(at.state, 'trustee', publicKey)
   const areEnough = trustees.filter((trustee) => !hasRemovedKey(trustee)).length >= trusteeThreshold
 
   const required = [...listNonInheritedTrustees(drafted, at), ...mandatoryTrustees]
@@ -81,12 +80,12 @@ export function findRemovedTrusteeKeyError(drafted: Drafted, at: CheckContext): 
  * Describes why a draft cannot name a key that a rotation has replaced. It can only continue a meeting, series or
  * poll that names the key and has not ended, because the trustee destroys the key after that.
  */
-export function findRotatedTrusteeKeyError(drafted: Drafted, at: CheckContext): string | undefined {
+export function findRotatedTrusteeError(drafted: Drafted, at: CheckContext): string | undefined {
   const poll = pollIdIn(drafted.draft.uuid)
   const first =
-    findMeetingRosterOfMotion(drafted, at) ??
+    findMeetingRoster(drafted, at) ??
     (poll === undefined ? findDraftedPaper(drafted, at.find) : at.find(electorateUuid(poll, 0)))?.record
-  const begun = first && !hasEnded(first) ? buildDraftWithCurrentOfficers(first) : undefined
+  const begun = first && !hasEnded(first) ? buildCurrentDraft(first) : undefined
 
   const rotated = allTrustees(drafted.draft).find(({ publicKey }) => {
     const institution = findInstitution(at.state, publicKey, nextHeightOf(at.state))
@@ -113,7 +112,7 @@ export function findRepeatedInstitutionError({ draft }: Drafted, at: CheckContex
 
 /** Describes why a draft does not fit the series in its uuid or companion; undefined if it does. */
 export function findSeriesMembershipError(drafted: Drafted, at: CheckContext): string | undefined {
-  const roster = findMeetingRosterOfMotion(drafted, at)
+  const roster = findMeetingRoster(drafted, at)
   if (roster === undefined) return faultOfSeries(at.state.networkId, drafted.administrator, drafted)
   // The series' id covers the officers of the roster's draft.
   return (
@@ -142,14 +141,13 @@ export function doesCopyKeepOfficers(
 
   const { registrars, registrarThreshold } = copy.draft
   return hasSameOfficers(
-    { ...copy, draft: { ...buildDraftWithCurrentOfficers(original), registrars, registrarThreshold } },
+    { ...copy, draft: { ...buildCurrentDraft(original), registrars, registrarThreshold } },
     original,
   )
 }
 
 function hasSameOfficers({ administrator, draft }: Staffed, earlier: ElectionRecord): boolean {
   return (
-    officersText(administrator, draft) ===
-    officersText(administratorOf(earlier), buildDraftWithCurrentOfficers(earlier))
+    officersText(administrator, draft) === officersText(administratorOf(earlier), buildCurrentDraft(earlier))
   )
 }

@@ -12,7 +12,7 @@ import { contextOf } from '../dkg/ceremony.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { lacksReturnKey } from '../record/preconditions.ts'
-import { buildDraftWithCurrentOfficers, printerOf } from '../record/registrars.ts'
+import { buildCurrentDraft, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
@@ -36,7 +36,7 @@ function checkReturnCodeKey(
   { registrar }: TransactionOf<'returnKey'>,
 ): Checked {
   if (!lacksReturnKey(record)) return refuse('key-invalid', 'the election has no return codes')
-  if (!equalBytes(registrar, printerOf(buildDraftWithCurrentOfficers(record))))
+  if (!equalBytes(registrar, printerOf(buildCurrentDraft(record))))
     return refuse('key-invalid', "only the draft's first registrar publishes the key of the return codes")
 
   // The printer draws its secret with the voting codes, so a corrected roll can have another one.
@@ -88,5 +88,5 @@ export function returnKeyBody(
   const { uuid, trusteeThreshold: threshold } = record.draft
   const encryptionKeys = ceremony.members.map((member) => certificateOf(member).encryption)
   const key = dealReturnKey(secret, { networkId, uuid, threshold, encryptionKeys }, random)
-  return { kind: 'returnKey', uuid, registrar: printerOf(buildDraftWithCurrentOfficers(record)), key }
+  return { kind: 'returnKey', uuid, registrar: printerOf(buildCurrentDraft(record)), key }
 }

@@ -18,7 +18,7 @@ import {
   type Amendment,
   awaitedSeat,
   encodeAmendments,
-  listValidatorKeysAddedBy,
+  listAddedValidatorKeys,
   SETTLED_AHEAD,
 } from '../state/amendments.ts'
 import { type ChangeLog, encodeAmendmentsDbKey } from '../state/image.ts'
@@ -40,12 +40,12 @@ export const ACCEPTANCE: KindRules<'acceptance'> = {
 
 function checkSeatAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
   const awaited = awaitedSeat(state, validator)
-  if (awaited?.decided !== decided || isTooLateToAcceptSeat(awaited, state))
+  if (awaited?.decided !== decided || isAcceptanceLate(awaited, state))
     return refuse('unknown-validator', `no seat decided at height ${decided} waits for ${toHex(validator)}`)
   return PASSED
 }
 
-function isTooLateToAcceptSeat({ measure }: Amendment, state: State): boolean {
+function isAcceptanceLate({ measure }: Amendment, state: State): boolean {
   return measure.from < nextHeightOf(state) + SETTLED_AHEAD
 }
 
@@ -71,7 +71,7 @@ export function addAmendment(
   const amendment = {
     measure,
     decided: nextHeightOf(state),
-    isAccepted: listValidatorKeysAddedBy(measure).length === 0,
+    isAccepted: listAddedValidatorKeys(measure).length === 0,
   }
   const others = state.inside.amendments.filter((other) => !replaced.includes(other))
   return storeAmendments(
@@ -122,7 +122,7 @@ export function findBlockingAmendmentHeight(amendments: readonly Amendment[], me
 export function dropLapsedAmendments(state: State, log: ChangeLog): State {
   const { amendments } = state.inside
   const remaining = amendments.filter(
-    (amendment) => amendment.isAccepted || !isTooLateToAcceptSeat(amendment, state),
+    (amendment) => amendment.isAccepted || !isAcceptanceLate(amendment, state),
   )
   return remaining.length === amendments.length ? state : storeAmendments(state, remaining, log)
 }

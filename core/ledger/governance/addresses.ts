@@ -14,7 +14,7 @@
  */
 import { assert, equalBytes } from '../../base/index.ts'
 import { PASSED } from '../checks.ts'
-import { isMultiaddrWithPeerId } from '../genesis.ts'
+import { isPeerMultiaddr } from '../genesis.ts'
 import { ADDRESS_INTERVAL_BLOCKS, MAX_MEASURE_BYTES } from '../limits.ts'
 import { type Amendment, genesisAt } from '../state/amendments.ts'
 import type { ChangeLog } from '../state/image.ts'
@@ -67,8 +67,7 @@ function findAddressesError(currentAddress: string | undefined, measure: Publica
     return 'this validator has no address, and so no known peer id; it needs new keys'
 
   const { addresses } = measure
-  if (addresses.length === 0 || !addresses.every(isMultiaddrWithPeerId))
-    return 'give multiaddrs with a peer id'
+  if (addresses.length === 0 || !addresses.every(isPeerMultiaddr)) return 'give multiaddrs with a peer id'
   if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
     return `a measure has at most ${MAX_MEASURE_BYTES} bytes: name fewer addresses`
 

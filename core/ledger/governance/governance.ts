@@ -39,13 +39,13 @@ import {
   type OpenMotion,
 } from '../state/governance-ssz.ts'
 import { type ChangeLog, encodeGovernanceDbKey } from '../state/image.ts'
-import { canMeasureTakeEffectEarly, type Measure } from '../state/measure.ts'
+import { canTakeEffectEarly, type Measure } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
 import {
   governance,
-  nextBlockVersionContextOf,
   nextHeightOf,
   nextValidatorsOf,
+  nextVersionContextOf,
   protocolVersionAt,
   withStateInternals,
 } from '../state/state.ts'
@@ -58,8 +58,8 @@ import { addAmendment, dropLapsedAmendments } from './acceptance.ts'
 import { applyAddressPublication, checkAddressPublication } from './addresses.ts'
 import { convictionOf } from './evidence.ts'
 import {
-  checkMaxOfficeChangeLead,
   checkMeasureContent,
+  checkOfficeLead,
   findOvertakenAmendments,
   isSame,
   noticeBlocks,
@@ -91,8 +91,8 @@ export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measu
 
 /** Checks that the next block may contain this motion, by rules [G1] to [G5]. */
 function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckContext): Checked {
-  const isNewForm = motion.measure.kind === 'addresses' || canMeasureTakeEffectEarly(motion.measure)
-  if (isNewForm && !applies('membership', nextBlockVersionContextOf(state)))
+  const isNewForm = motion.measure.kind === 'addresses' || canTakeEffectEarly(motion.measure)
+  if (isNewForm && !applies('membership', nextVersionContextOf(state)))
     return refuse('wrong-version', 'new addresses and measures with a latest height need protocol version 5')
 
   const index = requireUnconvictedValidator(state, motion.validator)
@@ -111,7 +111,7 @@ function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckCon
     return checkAddressPublication(state, motion.validator, motion.measure)
   const measure = checkGovernanceMeasure(state, motion.measure)
   if (!measure.ok) return measure
-  const near = checkMaxLeadIfRequired(motion.measure, at)
+  const near = checkMeasureLead(motion.measure, at)
   if (!near.ok) return near
 
   const same = motions.find((open) => isSame(open.measure, motion.measure))
@@ -158,17 +158,15 @@ function checkApproval(
   if (open.approvals.includes(index.value))
     return refuse('already-approved', 'this validator has approved this motion already')
 
-  const near = checkMaxLeadIfRequired(open.measure, at)
+  const near = checkMeasureLead(open.measure, at)
   if (!near.ok || open.measure.kind !== 'offices' || !applies('overtaking', at)) return near
   // A change that the motion was to overtake may have moved before it [G7].
   return checkMeasureContent(state, open.measure)
 }
 
-function checkMaxLeadIfRequired(measure: Measure, at: CheckContext): Checked {
+function checkMeasureLead(measure: Measure, at: CheckContext): Checked {
   const { state, isPool } = at
-  return isPool || applies('overtaking', at)
-    ? checkMaxOfficeChangeLead(state, measure, nextHeightOf(state))
-    : PASSED
+  return isPool || applies('overtaking', at) ? checkOfficeLead(state, measure, nextHeightOf(state)) : PASSED
 }
 
 function requireUnconvictedValidator(state: State, key: Uint8Array): Result<number, Rejection> {
@@ -195,7 +193,7 @@ function checkGovernanceMeasure(state: State, measure: Exclude<Measure, { kind: 
 }
 
 /** At the start of a block, activates an upgrade that is due and drops expired motions. */
-export function updateGovernanceAtBlockStart(before: State, log: ChangeLog): State {
+export function advanceGovernance(before: State, log: ChangeLog): State {
   const state = dropLapsedAmendments(before, log)
   const { upgrade, ...rest } = governance(state)
   const height = nextHeightOf(state)
@@ -224,13 +222,7 @@ function applyMotion(
 
   const before = governance(state)
   const motion: OpenMotion = { id: decoded.hash, height: nextHeightOf(state), measure, approvals: [] }
-  return addApprovalAndDecideAtQuorum(
-    state,
-    { ...before, motions: [...before.motions, motion] },
-    motion,
-    validator,
-    log,
-  )
+  return recordApproval(state, { ...before, motions: [...before.motions, motion] }, motion, validator, log)
 }
 
 function applyApproval(
@@ -241,11 +233,11 @@ function applyApproval(
   const before = governance(state)
   const motion = before.motions.find((open) => equalBytes(open.id, id))
   assert(motion !== undefined, 'a checked approval names an open motion')
-  return addApprovalAndDecideAtQuorum(state, before, motion, validator, log)
+  return recordApproval(state, before, motion, validator, log)
 }
 
 /** Counts an approval, and decides the measure if this approval completes a quorum [G3]. */
-function addApprovalAndDecideAtQuorum(
+function recordApproval(
   state: State,
   before: Governance,
   motion: OpenMotion,
@@ -263,7 +255,7 @@ function addApprovalAndDecideAtQuorum(
 
   const { measure } = motion
   const decided = { ...before, decisions: before.decisions + 1, motions: [] }
-  const dropped = applies('overtaking', nextBlockVersionContextOf(state))
+  const dropped = applies('overtaking', nextVersionContextOf(state))
     ? findOvertakenAmendments(state, measure)
     : []
   if (measure.kind !== 'upgrade')

@@ -2,8 +2,8 @@
 import { toHex } from '../../base/index.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_EVER, MAX_QUOTA_EVER } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { computeGenesisAfterAllDecisions } from '../state/offices.ts'
-import { nextBlockVersionContextOf, type State } from '../state/state.ts'
+import { computeDecidedGenesis } from '../state/offices.ts'
+import { nextVersionContextOf, type State } from '../state/state.ts'
 
 /** The use of a limit that a busy network can reach. */
 export interface LifetimeUsage {
@@ -17,13 +17,13 @@ export interface LifetimeUsage {
 
 /** Returns how many amendments the state may have after the next block. */
 export function maxLifetimeAmendments(state: State): number {
-  return applies('moreAmendments', nextBlockVersionContextOf(state)) ? MAX_AMENDMENTS_EVER : MAX_AMENDMENTS
+  return applies('moreAmendments', nextVersionContextOf(state)) ? MAX_AMENDMENTS_EVER : MAX_AMENDMENTS
 }
 
 /** Lists the limits that have a remedy. An administrator whose new key is decided is left out. */
 export function measureNetworkLifetimeUsage(state: State): readonly LifetimeUsage[] {
   const { amendments, usedPlaces } = state.inside
-  const places = computeGenesisAfterAllDecisions(state).administrators.map(
+  const places = computeDecidedGenesis(state).administrators.map(
     ({ name, publicKey }): LifetimeUsage => ({
       limit: 'places',
       name,

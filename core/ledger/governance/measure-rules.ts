@@ -13,7 +13,7 @@
  * - M5: Parameters stay within the limits of a genesis file.
  * - M6: From protocol version 6 on, a change of offices is checked against the offices at its own height. It
  *   *overtakes* the decided changes of later heights: those that then break M2 or M3 are dropped.
- * - M7: A change of offices takes effect within `maxOfficeChangeLeadBlocks`, or together with a decided one, so that it can
+ * - M7: A change of offices takes effect within `maxOfficeLeadBlocks`, or together with a decided one, so that it can
  *   undo an older distant admission. Mempools apply this rule in every protocol version.
  * - M8: A rotation needs protocol version 7. It replaces a trustee's key, and keeps the trustee's name.
  *
@@ -27,7 +27,7 @@
 import { equalBytes, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
 import { PASSED } from '../checks.ts'
-import { isMultiaddrWithPeerId, parametersFault } from '../genesis.ts'
+import { isPeerMultiaddr, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import {
@@ -40,8 +40,8 @@ import {
 } from '../state/amendments.ts'
 import type { Governance } from '../state/governance-ssz.ts'
 import { type Amending, encodeMeasure, type Measure, type OfficeChange } from '../state/measure.ts'
-import { computeGenesisAfterAllDecisions } from '../state/offices.ts'
-import { isKeyAmongParties, nextBlockVersionContextOf, nextHeightOf, type State } from '../state/state.ts'
+import { computeDecidedGenesis } from '../state/offices.ts'
+import { isKeyAmongParties, nextHeightOf, nextVersionContextOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
 import { convictionOf } from './evidence.ts'
@@ -58,15 +58,15 @@ export function noticeBlocks({ parameters }: Pick<Genesis, 'parameters'>): numbe
 }
 
 /** Returns the maximum number of blocks between the motion for a change of offices and its effect [M7]. */
-export function maxOfficeChangeLeadBlocks(genesis: Pick<Genesis, 'parameters'>): number {
+export function maxOfficeLeadBlocks(genesis: Pick<Genesis, 'parameters'>): number {
   const notice = noticeBlocks(genesis)
   const blocksInMaxTime = Math.floor(limits.MAX_OFFICES_AHEAD_MS / genesis.parameters.heartbeatMs)
   return notice + Math.max(blocksInMaxTime, limits.APPROVAL_NOTICES * notice)
 }
 
 /** Checks that a change of offices is not too far ahead of the block at `height` [M7]. */
-export function checkMaxOfficeChangeLead(network: Amended, { kind, from }: Measure, height: number): Checked {
-  const last = height + maxOfficeChangeLeadBlocks(genesisAt(network, height))
+export function checkOfficeLead(network: Amended, { kind, from }: Measure, height: number): Checked {
+  const last = height + maxOfficeLeadBlocks(genesisAt(network, height))
   const joinsDecidedChange = network.inside.amendments.some(
     ({ measure }) => measure.kind === kind && measure.from === from,
   )
@@ -112,7 +112,7 @@ export function checkMeasureContent(state: State, measure: Exclude<Measure, { ki
     return refuseMeasure(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
 
   if (measure.kind === 'offices') return checkOfficesMeasure(state, measure)
-  const error = parametersFault(withMeasure(computeGenesisAfterAllDecisions(state), measure).parameters)
+  const error = parametersFault(withMeasure(computeDecidedGenesis(state), measure).parameters)
   return error === undefined ? PASSED : refuseMeasure(error)
 }
 
@@ -133,13 +133,11 @@ function checkOfficesMeasure(state: State, measure: Offices): Checked {
   if (changes.filter(({ office }) => office === 'validator').length > 1)
     return refuseMeasure('one seat of a validator changes at a time')
 
-  if (changes.some(({ isRotation }) => isRotation) && !applies('rotations', nextBlockVersionContextOf(state)))
+  if (changes.some(({ isRotation }) => isRotation) && !applies('rotations', nextVersionContextOf(state)))
     return refuse('wrong-version', "the rotation of a trustee's key needs protocol version 7")
 
   const nextHeight = nextHeightOf(state)
-  const until = applies('overtaking', nextBlockVersionContextOf(state))
-    ? measure.from
-    : Number.POSITIVE_INFINITY
+  const until = applies('overtaking', nextVersionContextOf(state)) ? measure.from : Number.POSITIVE_INFINITY
   const underway = state.inside.amendments.find(
     ({ measure: other }) => changesValidators(other) && other.from > nextHeight && other.from <= until,
   )
@@ -195,7 +193,7 @@ function findOfficeChangeError(
     return `some ${office} is called "${joining.name}" already`
   if (office === 'validator' && isConvicted(joining.publicKey))
     return 'the key was convicted of contradicting itself'
-  return findNewOfficeHolderError(office === 'validator', joining)
+  return findNewHolderError(office === 'validator', joining)
 }
 
 /** Control characters, invisible characters, and characters that change the direction of a text. */
@@ -210,7 +208,7 @@ export function isReadableName(name: string): boolean {
   return !UNREADABLE.test(name)
 }
 
-function findNewOfficeHolderError(
+function findNewHolderError(
   isValidator: boolean,
   { name, publicKey, addresses }: GenesisValidator,
 ): string | undefined {
@@ -218,5 +216,5 @@ function findNewOfficeHolderError(
     return `a name has 1 to ${limits.MAX_NAME_LENGTH} characters that can be read`
   if (!isStrictPublicKey(publicKey)) return `${toHex(publicKey)} is no key`
   if (!isValidator) return addresses.length === 0 ? undefined : 'only validators have addresses'
-  return addresses.every(isMultiaddrWithPeerId) ? undefined : 'an address is not a multiaddr with a peer id'
+  return addresses.every(isPeerMultiaddr) ? undefined : 'an address is not a multiaddr with a peer id'
 }

@@ -12,11 +12,7 @@ import { predictElectionPhaseAt } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
 import { createElectionFinder, nextBlockRulesOf } from '../state/state.ts'
 import type { CheckContext, ElectionKind, StateContext } from '../transactions/kind.ts'
-import {
-  checkKeyNotRemovedFromOffice,
-  findElectionAndRunCheck,
-  isRecordOnlyTransactionKind,
-} from '../transactions/kind.ts'
+import { checkInElection, checkKeyNotRemoved, isRecordOnlyKind } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { isAuthoredTransaction, needsLongerTransactionEncoding } from '../transactions/transaction-ssz.ts'
@@ -48,7 +44,7 @@ export function checkTransactionInContext(transaction: Transaction, context: Che
 
   const rules = rulesOfKind(transaction.kind)
   if (rules.phases === 'none') return rules.check(context.state, transaction, context)
-  return findElectionAndRunCheck(electionUuidOf(transaction), context, (election) =>
+  return checkInElection(electionUuidOf(transaction), context, (election) =>
     checkTransactionAgainstElection(rules, addSafeguardsIfMissing(election, context), transaction, context),
   )
 }
@@ -92,7 +88,7 @@ function checkTransactionAgainstElection(
     return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)
   }
 
-  return isRecordOnlyTransactionKind(rules)
+  return isRecordOnlyKind(rules)
     ? rules.check(election, transaction, context)
     : rules.check(requireLiveElection(election), transaction, context)
 }
@@ -102,13 +98,10 @@ function checkTransactionAgainstElection(
  * A rotated key is not removed.
  */
 function checkAuthorInOffice(transaction: Transaction, { state }: CheckContext): Checked {
-  if ('registrar' in transaction)
-    return checkKeyNotRemovedFromOffice(state, 'registrar', transaction.registrar)
+  if ('registrar' in transaction) return checkKeyNotRemoved(state, 'registrar', transaction.registrar)
   if ('administrator' in transaction)
-    return checkKeyNotRemovedFromOffice(state, 'administrator', transaction.administrator)
-  return 'attempt' in transaction
-    ? checkKeyNotRemovedFromOffice(state, 'trustee', transaction.trustee)
-    : ok(undefined)
+    return checkKeyNotRemoved(state, 'administrator', transaction.administrator)
+  return 'attempt' in transaction ? checkKeyNotRemoved(state, 'trustee', transaction.trustee) : ok(undefined)
 }
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */

@@ -21,7 +21,7 @@ export function throwDamagedState(detail: string): never {
   throw new DamagedImageError(detail)
 }
 
-export function unwrapOrThrowDamagedState<T>(subject: string, decoded: Result<T, CodedError>): T {
+export function requireUndamaged<T>(subject: string, decoded: Result<T, CodedError>): T {
   return decoded.ok ? decoded.value : throwDamagedState(`${subject}: ${decoded.error.detail}`)
 }
 
@@ -34,22 +34,19 @@ export interface EntryParts {
 }
 
 export function decodeStoredRecord({ record, turnout, companion }: EntryParts): ElectionRecord {
-  const older = unwrapOrThrowDamagedState('record', decodeRecord(record ?? throwDamagedState('no record')))
+  const older = requireUndamaged('record', decodeRecord(record ?? throwDamagedState('no record')))
   if (turnout !== undefined && older.phase !== 'open')
     throwDamagedState('an election that is not open has a turnout')
 
   const stored = turnout
-    ? withTurnoutFields(older, unwrapOrThrowDamagedState('turnout', turnoutCodec.decode(turnout)))
+    ? withTurnoutFields(older, requireUndamaged('turnout', turnoutCodec.decode(turnout)))
     : older
   // The companion is not checked again, because the state root covers it.
   return companion === undefined ? stored : { ...stored, companion }
 }
 
 export function decodeStoredCeremony({ ceremony }: EntryParts): Ceremony {
-  return unwrapOrThrowDamagedState(
-    'the ceremony',
-    decodeCeremony(ceremony ?? throwDamagedState('no ceremony')),
-  )
+  return requireUndamaged('the ceremony', decodeCeremony(ceremony ?? throwDamagedState('no ceremony')))
 }
 
 export interface ElectionParts extends EntryParts {
@@ -179,15 +176,15 @@ export class ImageParts {
       throwDamagedState(`an unknown key ${toHex(key)}`)
 
     const view = new DataView(key.buffer, key.byteOffset, key.length)
-    if (kind === 'h') this.head = unwrapOrThrowDamagedState('the head is malformed', headCodec.decode(value))
+    if (kind === 'h') this.head = requireUndamaged('the head is malformed', headCodec.decode(value))
     else if (kind === 'g') this.governance = value
     else if (kind === 'a') this.amendments = value
     else if (kind === 'v') this.convictions.set(view.getUint32(1), value)
-    else addElectionPart(this.getOrCreateElectionParts(view.getUint32(1)), kind, key, value)
+    else addElectionPart(this.ensureElectionParts(view.getUint32(1)), kind, key, value)
   }
 
   /** Returns the parts of an election that have been read so far. */
-  getOrCreateElectionParts(index: number): ElectionParts {
+  ensureElectionParts(index: number): ElectionParts {
     return getOrInsert(this.elections, index, () => ({
       chunks: new Map(),
       board: new BoardParts(),

@@ -17,10 +17,10 @@ import {
   updateRoots,
 } from '../state/election-state.ts'
 import { NO_FURTHER_BALLOTS, withRevotesCounted } from '../state/further-ballots.ts'
-import { addChunkToPendingRoll, newPendingRoll, type PendingRoll } from '../state/pending-roll.ts'
+import { addPendingChunk, newPendingRoll, type PendingRoll } from '../state/pending-roll.ts'
 import { rebuildRecentBallots } from '../state/recent-ballots.ts'
 import {
-  buildRollChunkMerkleTree,
+  buildChunkTree,
   buildRollFromChunks,
   ENTRY_BYTES,
   findIndexOnRoll,
@@ -35,18 +35,13 @@ import {
   type TicketBook,
   withTicketBookEntries,
 } from '../state/ticket-book.ts'
-import { buildBallotToVoterIndexes } from '../state/voter-indexes.ts'
-import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
+import { buildVoterIndexes } from '../state/voter-indexes.ts'
+import { EMPTY_TRIE, findStoredPosition, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
 import { countBits } from '../trees/list-nodes.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
-import {
-  type BoardParts,
-  type ElectionParts,
-  throwDamagedState,
-  unwrapOrThrowDamagedState,
-} from './image-parts.ts'
+import { type BoardParts, type ElectionParts, requireUndamaged, throwDamagedState } from './image-parts.ts'
 import { rebuildMixnet, rebuildVoterMixnetCiphertexts } from './load-mixnet.ts'
-import { buildMerkleListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
+import { buildListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /** Size of the weight, with which a packed entry of a roll ends. */
 const WEIGHT_BYTES = 8
@@ -57,7 +52,7 @@ export function* rebuildElectionLists(
   parts: ElectionParts,
 ): SlicedWork<ElectionState> {
   const { draft, administrator, tally } = record
-  unwrapOrThrowDamagedState('the draft', checkDraftForm(draft))
+  requireUndamaged('the draft', checkDraftForm(draft))
 
   const rolls = yield* rebuildRolls(record, parts)
   const lists: ElectionState = {
@@ -68,7 +63,7 @@ export function* rebuildElectionLists(
     ...(yield* rebuildVoterMixnetCiphertexts(rolls.roll, parts)),
     tickets: yield* rebuildTicketBook(parts),
   }
-  const decodedTally = tally && unwrapOrThrowDamagedState('the tally', decodeTally(draft.questions, tally))
+  const decodedTally = tally && requireUndamaged('the tally', decodeTally(draft.questions, tally))
   const loaded = withBeleniosElection(decodedTally === undefined ? lists : { ...lists, tally: decodedTally })
 
   if (record.tickets === undefined && parts.tickets.size > 0)
@@ -98,7 +93,7 @@ function* rebuildRolls(
   const hashed: HashedChunk[] = []
   for (const [i, chunk] of ordered.entries()) {
     validateStoredRollChunk(chunk, i, { count: ordered.length, isWeighted })
-    hashed.push(buildRollChunkMerkleTree(chunk))
+    hashed.push(buildChunkTree(chunk))
     yield
   }
 
@@ -136,7 +131,7 @@ function rebuildPendingRoll(progress: RollProgress, parts: ElectionParts): Pendi
   let pending: PendingRoll = { ...newPendingRoll({ registrar, rollHash: hash, isWeighted, count }), signers }
   for (const [index, bytes] of chunks) {
     validateStoredRollChunk(bytes, index, { count, isWeighted })
-    pending = unwrapOrThrowDamagedState('a roll', addChunkToPendingRoll(pending, index, bytes))
+    pending = requireUndamaged('a roll', addPendingChunk(pending, index, bytes))
   }
   return pending
 }
@@ -158,7 +153,7 @@ function* rebuildBoard(
   const lastPositions = new Uint32Array(voters)
   const rollIndexes = new Uint32Array(board.countBallots())
   const repeatVoters: number[] = []
-  const ballots = yield* buildMerkleListInSlices(BOARD_DEPTH, board.countBallots(), (position) => {
+  const ballots = yield* buildListInSlices(BOARD_DEPTH, board.countBallots(), (position) => {
     const ballot = board.findBallotAt(position) ?? throwDamagedState(`ballot ${position} is missing`)
     if (ballot.rollIndex >= voters) throwDamagedState('a ballot has a voter beyond the roll')
     if (lastPositions[ballot.rollIndex] !== 0) repeatVoters.push(ballot.rollIndex)
@@ -173,7 +168,7 @@ function* rebuildBoard(
     throwDamagedState('strikes are stored, but the record has none')
   for (const voter of strikers.keys())
     if (voter >= voters) throwDamagedState('a strike has a voter beyond the roll')
-  const strikes = yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (voter) => {
+  const strikes = yield* buildListInSlices(ROLL_DEPTH, voters, (voter) => {
     const strike = strikers.get(voter)
     return strike && concat(strike, new Uint8Array(32 - strike.length))
   })
@@ -183,7 +178,7 @@ function* rebuildBoard(
     if (struckOff.add(rollIndex).size % SLICE_VALUES === 0) yield
   const lastBallotOf = (voter: number) =>
     lastPositions[voter] === 0 ? undefined : idAt(lastPositions[voter]! - 1)
-  const counting = yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (voter) =>
+  const counting = yield* buildListInSlices(ROLL_DEPTH, voters, (voter) =>
     struckOff.has(voter) ? STRUCK_OFF : lastBallotOf(voter),
   )
 
@@ -192,7 +187,7 @@ function* rebuildBoard(
     ballots,
     seen,
     counting,
-    voters: buildBallotToVoterIndexes(board.countBallots(), voterAt),
+    voters: buildVoterIndexes(board.countBallots(), voterAt),
     recent: rebuildRecentBallots(
       safeguards?.minute ?? 0,
       safeguards?.minuteFrom ?? 0,
@@ -202,7 +197,7 @@ function* rebuildBoard(
     voted: withBits(EMPTY_BIT_SET, iterateVotedIndexes(lastPositions)),
     further: withRevotesCounted(NO_FURTHER_BALLOTS, repeatVoters),
     strikes,
-    withdrawn: yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (voter) =>
+    withdrawn: yield* buildListInSlices(ROLL_DEPTH, voters, (voter) =>
       struckOff.has(voter) ? lastBallotOf(voter) : undefined,
     ),
   }
@@ -223,7 +218,7 @@ function* rebuildIdTrie(board: BoardParts): SlicedWork<IdTrie> {
     if (positions === undefined) continue
     for (const [i, position] of positions.entries()) {
       const { id } = board.findBallotAt(position)!
-      if (findPositionStoredForId(seen, id) !== undefined)
+      if (findStoredPosition(seen, id) !== undefined)
         throwDamagedState(`ballot ${position} is on the board twice`)
       seen = withIdInTrie(seen, id, position)
       if (i % SLICE_VALUES === 0) yield
@@ -261,7 +256,7 @@ function* rebuildTicketBook({ tickets }: ElectionParts): SlicedWork<TicketBook> 
     const entries: [number, NamedTicket][] = []
     for (let number = from; number < Math.min(tickets.size, from + SLICE_VALUES); number++) {
       const bytes = tickets.get(number) ?? throwDamagedState(`named ticket ${number} is missing`)
-      const entry = unwrapOrThrowDamagedState(`named ticket ${number}`, decodeNamedTicket(bytes))
+      const entry = requireUndamaged(`named ticket ${number}`, decodeNamedTicket(bytes))
       const ticketHex = toHex(entry.ticket)
       if (knownTickets.has(ticketHex)) throwDamagedState(`ticket ${number} is there twice`)
       knownTickets.add(ticketHex)

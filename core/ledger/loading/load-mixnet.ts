@@ -8,7 +8,7 @@ import { sha256 } from '../../crypto/index.ts'
 import type { PartialDecryption } from '../../election/index.ts'
 import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
 import { ROLL_DEPTH } from '../limits.ts'
-import { extendMixingPartsHashChain } from '../mixing/mixing.ts'
+import { extendPartsHash } from '../mixing/mixing.ts'
 import { collectSortedCiphertexts } from '../mixing/mixnet.ts'
 import { hasFinalTally } from '../record/course.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
@@ -16,8 +16,8 @@ import { NO_NUMBERS, withVoterCiphertexts } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { StoredRoll } from '../state/roll.ts'
 import type { Mixing } from '../types.ts'
-import { type ElectionParts, throwDamagedState, unwrapOrThrowDamagedState } from './image-parts.ts'
-import { buildMerkleListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
+import { type ElectionParts, requireUndamaged, throwDamagedState } from './image-parts.ts'
+import { buildListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /**
  * Collects the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
@@ -33,7 +33,7 @@ export function* rebuildVoterMixnetCiphertexts(
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
   if (sizes.size > 1) throwDamagedState('the encrypted rankings differ in size')
 
-  const numbersHashes = yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (rollIndex) => {
+  const numbersHashes = yield* buildListInSlices(ROLL_DEPTH, voters, (rollIndex) => {
     const bytes = numbers.get(rollIndex)
     return bytes === undefined ? undefined : sha256(bytes)
   })
@@ -71,14 +71,14 @@ export function* rebuildMixnet(
 
   const shuffles: Shuffle[] = []
   for (const [i, { hash }] of mixing.shuffles.entries()) {
-    shuffles.push(unwrapOrThrowDamagedState('a shuffle', decodeShuffle(requireStored(i, hash), rows, voted)))
+    shuffles.push(requireUndamaged('a shuffle', decodeShuffle(requireStored(i, hash), rows, voted)))
     yield
   }
 
   const decrypted: PartialDecryption[] = []
   for (const [i, { decryption }] of decryptions.entries()) {
     decrypted.push(
-      unwrapOrThrowDamagedState(
+      requireUndamaged(
         'a decryption',
         decodeLongDecryption(requireStored(shuffles.length + i, decryption), lengths),
       ),
@@ -105,7 +105,7 @@ function rebuildPendingMixingParts(
         { length: parts },
         (_, i) => ofTrustee?.get(i) ?? throwDamagedState('a part is missing'),
       )
-      const computedDigest = ordered.reduce<Uint8Array | undefined>(extendMixingPartsHashChain, undefined)
+      const computedDigest = ordered.reduce<Uint8Array | undefined>(extendPartsHash, undefined)
       return computedDigest !== undefined && equalBytes(computedDigest, digest) && ofTrustee?.size === parts
         ? [owner, ordered]
         : throwDamagedState('the parts of a shuffle have another digest')

@@ -15,19 +15,14 @@ import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { canEvictElectionLists, withElectionListsRestored } from '../state/eviction.ts'
 import { decodeConviction } from '../state/evidence-ssz.ts'
 import { decodeGovernance } from '../state/governance-ssz.ts'
-import {
-  buildElectionListDbKeyRanges,
-  buildHeadDbKeyRange,
-  buildNonListDbKeyRanges,
-  type KeyRange,
-} from '../state/image.ts'
+import { buildHeadRange, buildListRanges, buildNonListRanges, type KeyRange } from '../state/image.ts'
 import {
   findElectionEntry,
   type State,
   stateRoot,
   withConviction,
   withElection,
-  withOfficerKeyRootsAt,
+  withOfficerRoots,
   withStateInternals,
 } from '../state/state.ts'
 import { iterateElements } from '../trees/vector.ts'
@@ -38,12 +33,12 @@ import {
   decodeStoredRecord,
   type ElectionParts,
   ImageParts,
+  requireUndamaged,
   throwDamagedState,
-  unwrapOrThrowDamagedState,
 } from './image-parts.ts'
 import { rebuildElectionLists } from './load-lists.ts'
 import { runInSlices } from './slices.ts'
-import { restoreEndedElectionIfCached, type StartCacheItem } from './start-cache.ts'
+import { restoreCachedElection, type StartCacheItem } from './start-cache.ts'
 
 export type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
 
@@ -54,7 +49,7 @@ export type ReadImage = (range: KeyRange) => AsyncIterable<readonly [Uint8Array,
  * Loads the state with its ended elections evicted (state/eviction.ts). It reads and checks every entry
  * except their lists. Errors thrown by `read` are not caught.
  */
-export async function loadStateWithoutEndedLists(
+export async function loadLiveState(
   genesis: Genesis,
   networkId: Uint8Array,
   read: ReadImage,
@@ -62,8 +57,8 @@ export async function loadStateWithoutEndedLists(
   cache: readonly StartCacheItem[] = [],
 ): Promise<Loaded> {
   try {
-    const { head } = await readStoredStateRanges([buildHeadDbKeyRange()], read)
-    const parts = await readStoredStateRanges(buildNonListDbKeyRanges(head?.elections ?? 0), read)
+    const { head } = await readStoredStateRanges([buildHeadRange()], read)
+    const parts = await readStoredStateRanges(buildNonListRanges(head?.elections ?? 0), read)
     let state = rebuildState(
       genesisState(genesis, networkId, release),
       parts,
@@ -80,8 +75,8 @@ export async function loadStateWithoutEndedLists(
   } catch (error) {
     // A fault of the cache must not be taken for one of the database.
     if (error instanceof DamagedImageError && cache.length > 0)
-      return loadStateWithoutEndedLists(genesis, networkId, read, release)
-    return toDamageRefusalOrRethrow(error)
+      return loadLiveState(genesis, networkId, read, release)
+    return toDamageRefusal(error)
   }
 }
 
@@ -98,11 +93,11 @@ export async function loadElectionLists(
   const entry = findElectionEntry(state, uuid)
   assert(entry !== undefined, 'only an existing election has lists')
   try {
-    const parts = await readStoredStateRanges(buildElectionListDbKeyRanges(entry.index), read)
-    const work = rebuildElectionLists(entry, parts.getOrCreateElectionParts(entry.index))
+    const parts = await readStoredStateRanges(buildListRanges(entry.index), read)
+    const work = rebuildElectionLists(entry, parts.ensureElectionParts(entry.index))
     return ok(await runInSlices(work, pause))
   } catch (error) {
-    return toDamageRefusalOrRethrow(prefixErrorWithElectionIndex(entry.index, error))
+    return toDamageRefusal(nameElectionInError(entry.index, error))
   }
 }
 
@@ -113,13 +108,13 @@ async function readStoredStateRanges(ranges: readonly KeyRange[], read: ReadImag
   return parts
 }
 
-function prefixErrorWithElectionIndex(index: number, error: unknown): unknown {
+function nameElectionInError(index: number, error: unknown): unknown {
   return error instanceof DamagedImageError
     ? new DamagedImageError(`election ${index}: ${error.message}`)
     : error
 }
 
-export function toDamageRefusalOrRethrow(error: unknown): Loaded<never> {
+export function toDamageRefusal(error: unknown): Loaded<never> {
   if (error instanceof DamagedImageError) return refuse('state-damaged', error.message)
   throw error
 }
@@ -141,7 +136,7 @@ export function rebuildState(
     try {
       state = addElection(state, index, parts)
     } catch (error) {
-      throw prefixErrorWithElectionIndex(index, error)
+      throw nameElectionInError(index, error)
     }
   }
   if (elections.size !== head.elections)
@@ -150,13 +145,13 @@ export function rebuildState(
   const { height, id, time } = head
   if (amendments !== undefined)
     state = withStateInternals(state, {
-      amendments: unwrapOrThrowDamagedState('amendments', decodeAmendments(amendments)),
+      amendments: requireUndamaged('amendments', decodeAmendments(amendments)),
     })
-  state = restoreConvictions(withOfficerKeyRootsAt(state, height + 1), convictions)
+  state = restoreConvictions(withOfficerRoots(state, height + 1), convictions)
   // Motions and approvals are not checked again, because the state root covers them.
   if (governance !== undefined)
     state = withStateInternals(state, {
-      governance: unwrapOrThrowDamagedState('governance', decodeGovernance(governance)),
+      governance: requireUndamaged('governance', decodeGovernance(governance)),
     })
 
   if (height < 1 || time <= firstState.genesis.time) throwDamagedState('the head is not after the genesis')
@@ -175,7 +170,7 @@ function restoreConvictions(state: State, stored: ReadonlyMap<number, Uint8Array
   let next = state
   for (let index = 0; index < stored.size; index++) {
     const bytes = stored.get(index) ?? throwDamagedState(`conviction ${index} is missing`)
-    const conviction = unwrapOrThrowDamagedState(`conviction ${index}`, decodeConviction(bytes))
+    const conviction = requireUndamaged(`conviction ${index}`, decodeConviction(bytes))
     if (convictionOf(next, conviction.validator) !== undefined)
       throwDamagedState(`conviction ${index} is of a key that is convicted already`)
     next = withConviction(next, conviction)
@@ -198,7 +193,7 @@ function createListlessElectionAdder(cache: readonly StartCacheItem[]): AddElect
   const items = new Map(cache.map((item) => [item.index, item]))
   return (state, index, parts) => {
     const item = items.get(index)
-    const entry = item && restoreEndedElectionIfCached(item, parts)
+    const entry = item && restoreCachedElection(item, parts)
     return item && entry
       ? withElection(state, entry, item.root)
       : withElection(state, decodeStoredElection(index, parts))

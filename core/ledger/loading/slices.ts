@@ -22,8 +22,8 @@ export async function runInSlices<T>(work: SlicedWork<T>, pause?: () => Promise<
   }
 }
 
-/** Makes a list like `buildMerkleListFromGetter`, and hashes it as it grows. */
-export function* buildMerkleListInSlices(
+/** Makes a list like `buildListFromGetter`, and hashes it as it grows. */
+export function* buildListInSlices(
   depth: number,
   length: number,
   getValue: (index: number) => Uint8Array | undefined,

@@ -95,7 +95,7 @@ export function buildStartCache({ inside: { elections, records } }: State): read
 }
 
 /** Returns the election, not yet decoded, if the item was made from these stored entries. */
-export function restoreEndedElectionIfCached(
+export function restoreCachedElection(
   item: StartCacheItem,
   { record, turnout, ceremony, companion }: EntryParts,
 ): ElectionEntry | undefined {

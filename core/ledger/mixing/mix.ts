@@ -22,13 +22,7 @@ import {
 } from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
-import {
-  type FlatRows,
-  flatRows,
-  insertMixedRowsIntoTally,
-  isShuffleOf,
-  splitRowsIntoCiphertexts,
-} from './mixnet.ts'
+import { type FlatRows, flatRows, insertMixedRows, isShuffleOf, splitRowsIntoCiphertexts } from './mixnet.ts'
 import { type ReviewJob, runCountReviewJob } from './review-job.ts'
 
 /**
@@ -100,7 +94,7 @@ function partiallyDecryptMixedTally(
   if (job.kind === 'reviewed-decryption')
     return makeDecryption(election, flatTally(questions, sums.value, rows), key, random)
 
-  const tally = insertMixedRowsIntoTally(questions, sums.value, splitRowsIntoCiphertexts(rows))
+  const tally = insertMixedRows(questions, sums.value, splitRowsIntoCiphertexts(rows))
   const decryption = createPartialDecryption(election, tally, key, random)
   const encoded = encodeLongDecryption(decryption)
   if (job.kind === 'decryption') return encoded

@@ -9,7 +9,7 @@ import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { allTrustees, ownerOf, placeOfOwner, trusteePlace } from '../record/trustees.ts'
 import type { Mixnet } from '../state/election-state.ts'
-import { findElectionAndRequireLists, type State } from '../state/state.ts'
+import { requireElectionLists, type State } from '../state/state.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import { atStep } from '../transactions/steps.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
@@ -26,7 +26,7 @@ export type MixedRows = Mixnet['rows']
  * has not begun, or validators review the count.
  */
 export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined {
-  const mixnet = findElectionAndRequireLists(state, uuid)?.mixnet
+  const mixnet = requireElectionLists(state, uuid)?.mixnet
   return mixnet && lastShuffledCiphertextsOf(mixnet)
 }
 

@@ -28,7 +28,7 @@ import { applies } from '../protocol-version.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { iterateVoterCiphertexts, withVoterCiphertexts } from '../state/cast-numbers.ts'
-import { type ElectionState, isVoterLeftOutOfCount, type Mixnet } from '../state/election-state.ts'
+import { type ElectionState, isVoterLeftOut, type Mixnet } from '../state/election-state.ts'
 import { type ChangeLog, encodeVoterCiphertextsDbKey } from '../state/image.ts'
 import { withListValues } from '../trees/list-tree.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -98,7 +98,7 @@ export function collectRollOrderedCiphertexts(election: ElectionState): FlatRows
   )
   let count = 0
   for (const [rollIndex, bytes] of iterateVoterCiphertexts(election.numbers)) {
-    if (isVoterLeftOutOfCount(election, rollIndex)) continue
+    if (isVoterLeftOut(election, rollIndex)) continue
     assert(count < voted, 'only ballots that count have numbers')
     for (const [i, row] of rows.entries())
       row.set(bytes.subarray(i * CIPHERTEXT_BYTES, (i + 1) * CIPHERTEXT_BYTES), count * CIPHERTEXT_BYTES)
@@ -112,7 +112,7 @@ export function collectRollOrderedCiphertexts(election: ElectionState): FlatRows
  * Inserts `rows` into the tally, one for each ranking or grading question. The `tally` argument has empty
  * rows for these questions.
  */
-export function insertMixedRowsIntoTally(
+export function insertMixedRows(
   questions: readonly AnyQuestion[],
   tally: EncryptedTally,
   rows: Mixnet['rows'],
@@ -132,9 +132,7 @@ export function formatUnshuffledTally(election: ElectionState): string {
   const isMixed = record.mixing !== undefined
   return anyTallyJson(
     questions,
-    isMixed
-      ? insertMixedRowsIntoTally(questions, tally, mixnet?.rows ?? collectSortedCiphertexts(election))
-      : tally,
+    isMixed ? insertMixedRows(questions, tally, mixnet?.rows ?? collectSortedCiphertexts(election)) : tally,
   )
 }
 

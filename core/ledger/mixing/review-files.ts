@@ -12,7 +12,7 @@ import { type LoadPiece, loadWork } from './review-job.ts'
 import { requireCountReview } from './turns.ts'
 
 /** Yields each accepted work with its file. Loads a work only when the file before it has been read. */
-export async function* loadReviewedCountArchiveFiles(
+export async function* loadReviewedFiles(
   found: ElectionState,
   load: LoadPiece,
 ): AsyncGenerator<readonly [ReviewedWork, LongEntry]> {

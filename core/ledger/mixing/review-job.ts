@@ -17,7 +17,7 @@ import * as belenios from '../../election/internal.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { outcomeCodec } from '../record/review-ssz.ts'
 import { buildBeleniosTrustees, computeVerificationKey } from '../record/trustees.ts'
-import { findElectionAndRequireLists, type State } from '../state/state.ts'
+import { requireElectionLists, type State } from '../state/state.ts'
 import { transactionId } from '../transactions/transaction-ssz.ts'
 import type { Ceremony, ElectionRecord, ReviewedWork, WorkOutcome } from '../types.ts'
 import { collectRollOrderedCiphertexts, type FlatRows } from './mixnet.ts'
@@ -89,7 +89,7 @@ export function reviewJob(
   rows: FlatRows,
   input: belenios.StoredBytes,
 ): ReviewJob {
-  const found = findElectionAndRequireLists(state, uuid)
+  const found = requireElectionLists(state, uuid)
   assert(found?.election !== undefined, 'an election under review was opened')
 
   const { draft, decryptions, votedWeight, tally } = found.record
@@ -108,20 +108,20 @@ export function reviewJob(
 
 const INVALID: Reviewed = { output: [] }
 
-function verifyOrComputeTallyingWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
+function runTallyingWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
   const { record, ceremony, work, input } = job
   const { questions } = election
   const rows = work.kind === 'tally' ? job.rows.map(belenios.sortRow) : job.rows
   const tally = belenios.flatTally(questions, unwrap(decodeTally(questions, job.tally)), rows)
   if (work.kind === 'tally')
-    return { outcome: hashFileIntoWorkOutcome(belenios.tallyText(questions, tally)), output: rows }
+    return { outcome: hashWorkOutcome(belenios.tallyText(questions, tally)), output: rows }
   if (work.kind === 'result') return computeResult(election, job, tally)
   if (!matchesAnnouncedHash(work, input)) return INVALID
 
   if (work.kind === 'shuffle') {
     if (belenios.findShuffleError(election, rows, input) !== undefined) return INVALID
     return {
-      outcome: hashFileIntoWorkOutcome(belenios.shuffleText(input, rows.length)),
+      outcome: hashWorkOutcome(belenios.shuffleText(input, rows.length)),
       output: belenios.shuffledRows(input, rows.length),
     }
   }
@@ -129,7 +129,7 @@ function verifyOrComputeTallyingWork(election: AnyElection, job: ReviewJob): Rev
   const key = computeVerificationKey(record.draft, ceremony, work.owner)
   if (belenios.findDecryptionError(election, tally, key, input) !== undefined) return INVALID
   const compact = belenios.compactDecryption(election, key, input)
-  return { outcome: hashFileIntoWorkOutcome(belenios.decryptionText(questions, tally, compact)), output: [] }
+  return { outcome: hashWorkOutcome(belenios.decryptionText(questions, tally, compact)), output: [] }
 }
 
 function computeResult(
@@ -145,7 +145,7 @@ function computeResult(
 
   const { counts, votes } = result.value
   const pieces = mixingPieces(record.draft.uuid, work, votes).map(transactionId)
-  const outcome = { ...hashFileIntoWorkOutcome(belenios.resultText(questions, result.value)), counts, pieces }
+  const outcome = { ...hashWorkOutcome(belenios.resultText(questions, result.value)), counts, pieces }
   return { outcome, output: [votes] }
 }
 
@@ -161,16 +161,16 @@ export function rowsAfter(shuffle: Uint8Array, rows: number): FlatRows {
   return belenios.shuffledRows(shuffle, rows).map(belenios.wholeOf)
 }
 
-function hashFileIntoWorkOutcome(text: Iterable<Uint8Array>): WorkOutcome {
+function hashWorkOutcome(text: Iterable<Uint8Array>): WorkOutcome {
   let length = 0
-  function* yieldChunksAndSumLengths(): Iterable<Uint8Array> {
+  function* measureChunks(): Iterable<Uint8Array> {
     for (const part of text) {
       length += part.length
       yield part
     }
   }
 
-  const hash = fromHex(sha256HexOf(yieldChunksAndSumLengths()))!
+  const hash = fromHex(sha256HexOf(measureChunks()))!
   return { hash, length, counts: [], pieces: [] }
 }
 
@@ -178,7 +178,7 @@ const LENGTH_BYTES = 4
 
 /** Runs a job. The answer is the outcome and the outputs, each after its length; empty for invalid work. */
 export function runCountReviewJob(election: AnyElection, job: ReviewJob): Uint8Array {
-  const { outcome, output } = verifyOrComputeTallyingWork(election, job)
+  const { outcome, output } = runTallyingWork(election, job)
   const parts = outcome === undefined ? [] : [outcomeCodec.encode(outcome), ...output]
   const withLengths = parts.flatMap((part) => [toBigEndian(BigInt(part.length), LENGTH_BYTES), part])
   return belenios.wholeOf(belenios.joined(withLengths))

@@ -15,7 +15,7 @@ import { applies } from '../protocol-version.ts'
 import { findBallotShortage } from '../record/preconditions.ts'
 import { mustStaySealed } from '../record/secrecy.ts'
 import {
-  computeBoardHeadAfterSetup,
+  computeFirstBoardHead,
   type ElectionState,
   listWeightsThatCount,
   withElectionRecordFields,
@@ -38,7 +38,7 @@ export function sealIfDisclosure(election: ElectionState): ElectionState {
   const noted = withReconciliation(kept, () => ({ sealed: { ballots: voted, weight: votedWeight } }))
   const emptied = { ...noted, tally: emptyTally(draft.questions) }
   return withElectionRecordFields(emptied, {
-    board: computeBoardHeadAfterSetup(election),
+    board: computeFirstBoardHead(election),
     voted: 0,
     votedWeight: 0n,
   })

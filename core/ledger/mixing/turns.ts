@@ -80,12 +80,12 @@ export function enforceShuffleDeadline(
   if (mixing === undefined || mixing.turn === 0 || review?.waiting[0] !== undefined) return election
 
   const deadline = mixing.deadline + moment.stalledMs
-  if (moment.time >= deadline) return recordFaultAndSkipShuffler(election, 'silent', moment, log)
+  if (moment.time >= deadline) return skipFaultyShuffler(election, 'silent', moment, log)
   return moment.stalledMs === 0 ? election : withMixingFields(election, { deadline })
 }
 
 /** Notes a fault of the trustee whose turn it is, and begins the next turn. */
-export function recordFaultAndSkipShuffler(
+export function skipFaultyShuffler(
   election: ElectionState,
   kind: MixingFaultKind,
   moment: BlockMoment,

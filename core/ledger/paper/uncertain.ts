@@ -23,7 +23,7 @@ export interface UncertainBallots {
 }
 
 /** Compares one election's agreed paper totals with its strikes. Without totals, there is no difference. */
-export function countUnmatchedAndSealedBallots(record: ElectionRecord): UncertainBallots {
+export function countUncertainBallots(record: ElectionRecord): UncertainBallots {
   const { roll, tickets, reconciliation } = record
   const totals = agreedTotals(record)
   const difference = totals === undefined ? 0 : totals.ballots - countFullySignedStrikes(record)
@@ -62,19 +62,13 @@ function countSealedPaper(
   return { ballots: sealed.ballots, unstruck: { ballots, weight } }
 }
 
-export function hasUnmatchedOrSealedBallots(record: ElectionRecord): boolean {
-  const {
-    surplus,
-    missing,
-    sealed,
-    sealedPaper,
-    weightDifference = 0n,
-  } = countUnmatchedAndSealedBallots(record)
+export function hasUncertainBallots(record: ElectionRecord): boolean {
+  const { surplus, missing, sealed, sealedPaper, weightDifference = 0n } = countUncertainBallots(record)
   return surplus + missing + sealed > 0 || sealedPaper !== undefined || weightDifference !== 0n
 }
 
 /** Whether a record allows voiding its result. For an electorate, `findRequestScopeError` looks at the whole poll. */
 export function canResultBeVoided(record: ElectionRecord): boolean {
   if (!applies('reconciliation', record) || statusOf(record) !== 'tallied') return false
-  return record.ending?.electorates !== undefined || hasUnmatchedOrSealedBallots(record)
+  return record.ending?.electorates !== undefined || hasUncertainBallots(record)
 }

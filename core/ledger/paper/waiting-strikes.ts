@@ -10,7 +10,7 @@
 
 import { addTo } from '../../base/index.ts'
 import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
-import { currentOrFormerRegistrarSeatOf, successionsOf } from '../record/registrars.ts'
+import { anyRegistrarSeatOf, successionsOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withRegistrarRequests } from '../state/update.ts'
 import { countBits } from '../trees/list-nodes.ts'
@@ -41,7 +41,7 @@ export function isSeatInMask(seats: number, seat: number): boolean {
 }
 
 /** Returns the seats whose signatures under a waiting strike still hold, or can be retracted. */
-function computeValidStrikeSignerMask(
+function computeSignerMask(
   record: ElectionRecord,
   waiting: WaitingStrike | undefined,
   by: StrikeSigner,
@@ -51,17 +51,17 @@ function computeValidStrikeSignerMask(
   const laterSuccessions = successionsOf(record).slice(waiting.successions)
   const passedOn = laterSuccessions
     .filter(({ office }) => office === 'registrar')
-    .map((succession) => currentOrFormerRegistrarSeatOf(record, succession.joining))
+    .map((succession) => anyRegistrarSeatOf(record, succession.joining))
   return [...passedOn, ...by.vacant].reduce((seats, seat) => seats & ~(1 << seat), waiting.seats) >>> 0
 }
 
 /** Adds or takes back a signature. Returns undefined if that changes nothing. */
-export function addOrRetractStrikeSignature(
+export function applyStrikeSignature(
   record: ElectionRecord,
   before: WaitingStrike | undefined,
   by: StrikeSigner,
 ): SignedStrike | undefined {
-  const valid = computeValidStrikeSignerMask(record, before, by)
+  const valid = computeSignerMask(record, before, by)
   if (isSeatInMask(valid, by.seat) !== by.isRetraction) return undefined
 
   const seats = (valid ^ (1 << by.seat)) >>> 0
@@ -74,7 +74,7 @@ export function addOrRetractStrikeSignature(
 }
 
 /** Updates the record's numbers of waiting strikes, after the strike of one voter has changed. */
-export function updateStrikeCountsByLapseTime(
+export function updateLapseCounts(
   election: ElectionState,
   before: WaitingStrike | undefined,
   after: WaitingStrike | undefined,
@@ -86,19 +86,19 @@ export function updateStrikeCountsByLapseTime(
       strikes.some((group) => group.lapsesAt === lapsesAt) ? lapsesAt : LAPSED
     const removed = before === undefined ? [] : [{ lapsesAt: groupOf(before), voters: -1 }]
     const added = after === undefined ? [] : [{ lapsesAt: after.lapsesAt, voters: 1 }]
-    return { strikes: sumStrikeCountsByLapseTime([...strikes, ...removed, ...added]) }
+    return { strikes: sumLapseCounts([...strikes, ...removed, ...added]) }
   })
 }
 
 /** Moves the strikes that have lapsed by `time` into their group. Returns the same list if there are none. */
 export function mergeLapsedStrikeCounts(strikes: Requests['strikes'], time: number): Requests['strikes'] {
   if (strikes.every(({ lapsesAt }) => lapsesAt === LAPSED || time < lapsesAt)) return strikes
-  return sumStrikeCountsByLapseTime(
+  return sumLapseCounts(
     strikes.map((group) => (time < group.lapsesAt ? group : { ...group, lapsesAt: LAPSED })),
   )
 }
 
-function sumStrikeCountsByLapseTime(strikes: Requests['strikes']): Requests['strikes'] {
+function sumLapseCounts(strikes: Requests['strikes']): Requests['strikes'] {
   const counts = new Map<number, number>()
   for (const { lapsesAt, voters } of strikes) addTo(counts, lapsesAt, voters)
 

@@ -7,23 +7,18 @@
 import { equalBytes, present } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { isIntegerIn } from '../checks.ts'
-import { findBallotPositionOnBoard } from '../state/election-state.ts'
+import { findBoardPosition } from '../state/election-state.ts'
 import { buildRollBranch, findRollLowerBound, isProvedOnRoll, rollEntryAt } from '../state/roll.ts'
 import {
   buildUuidsBranch,
-  findElectionAndRequireLists,
   findElectionEntry,
   hashUuid,
+  requireElectionLists,
   STATE_DEPTH,
   type State,
   UUIDS_FIELD,
 } from '../state/state.ts'
-import {
-  type AbsenceProof,
-  computeRootFromAbsenceProof,
-  isIdProvedAbsentFromTrie,
-  proveIdAbsentFromTrie,
-} from '../trees/id-trie.ts'
+import { type AbsenceProof, computeAbsenceRoot, isIdProvedAbsent, proveIdAbsent } from '../trees/id-trie.ts'
 import { isValidBranch, type ProofResult, ROOT_BYTES, refuseProof, toProofResult } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -53,7 +48,7 @@ export interface NotOnRollProof {
 export function proveNoElection(state: State, uuid: string): NoElectionProof | undefined {
   if (findElectionEntry(state, uuid) !== undefined) return undefined
   const { places } = state.inside
-  return { ...proveIdAbsentFromTrie(places, hashUuid(uuid)), branch: buildUuidsBranch(state) }
+  return { ...proveIdAbsent(places, hashUuid(uuid)), branch: buildUuidsBranch(state) }
 }
 
 export function verifyNoElection(
@@ -61,7 +56,7 @@ export function verifyNoElection(
   uuid: string,
   { branch, ...path }: NoElectionProof,
 ): ProofResult {
-  const root = computeRootFromAbsenceProof(path, hashUuid(uuid))
+  const root = computeAbsenceRoot(path, hashUuid(uuid))
   return toProofResult(
     root !== undefined && isValidBranch(stateRoot, STATE_DEPTH, UUIDS_FIELD, root, branch),
     'the state root does not commit to the absence of this election',
@@ -79,9 +74,9 @@ export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof)
 }
 
 export function proveNotOnBoard(state: State, uuid: string, ballotId: Uint8Array): AbsenceProof | undefined {
-  const election = findElectionAndRequireLists(state, uuid)
-  if (election === undefined || findBallotPositionOnBoard(election, ballotId) !== undefined) return undefined
-  return proveIdAbsentFromTrie(election.seen, ballotId)
+  const election = requireElectionLists(state, uuid)
+  if (election === undefined || findBoardPosition(election, ballotId) !== undefined) return undefined
+  return proveIdAbsent(election.seen, ballotId)
 }
 
 /** Verifies a proof that this ballot is not on the board. The election's record must already be verified. */
@@ -90,7 +85,7 @@ export function verifyNotOnBoard(
   ballotId: Uint8Array,
   proof: AbsenceProof,
 ): ProofResult {
-  const isProved = isIdProvedAbsentFromTrie(idsRoot, ballotId, proof)
+  const isProved = isIdProvedAbsent(idsRoot, ballotId, proof)
   return toProofResult(isProved, 'the record does not commit to the absence of this ballot')
 }
 
@@ -99,7 +94,7 @@ export function proveNotOnRoll(
   uuid: string,
   credential: Uint8Array,
 ): NotOnRollProof | undefined {
-  const election = findElectionAndRequireLists(state, uuid)
+  const election = requireElectionLists(state, uuid)
   if (election === undefined) return undefined
   const { roll } = election
   if (roll === undefined) return { place: 0 }
@@ -127,12 +122,12 @@ export function verifyNotOnRoll(
 ): ProofResult {
   const { place, before, behind } = proof
   const isEmptyProof = place === 0 && before === undefined && behind === undefined
-  const isProved = roll === undefined ? isEmptyProof : isProvedBetweenRollNeighbours(roll, credential, proof)
+  const isProved = roll === undefined ? isEmptyProof : isBetweenNeighbours(roll, credential, proof)
   return toProofResult(isProved, 'the record does not commit to the absence of this credential')
 }
 
 /** Whether the proof shows adjacent entries of the roll between which the credential would be sorted. */
-function isProvedBetweenRollNeighbours(
+function isBetweenNeighbours(
   { root, voters }: NonNullable<ElectionRecord['roll']>,
   credential: Uint8Array,
   { place, before, behind }: NotOnRollProof,

@@ -11,12 +11,12 @@ import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok } from '../../base/index.ts'
 import { isIntegerIn } from '../checks.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
-import { findElectionAndRequireLists, type State } from '../state/state.ts'
+import { requireElectionLists, type State } from '../state/state.ts'
 import { buildListBranch, copyListValueAt } from '../trees/list-tree.ts'
 import {
   computeBranchRoot,
   encodeSszLengthChunk,
-  isProvedInMerkleList,
+  isProvedInList,
   type ProofResult,
   refuseProof,
   ZERO_ROOT,
@@ -38,7 +38,7 @@ export interface GrowthProof {
  * if the board has not grown since then.
  */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
-  const board = findElectionAndRequireLists(state, uuid)?.ballots
+  const board = requireElectionLists(state, uuid)?.ballots
   if (board === undefined || !isIntegerIn(ballots, 0, board.length - 1)) return undefined
   return { ballotId: copyListValueAt(board, ballots), branch: buildListBranch(board, ballots) }
 }
@@ -59,7 +59,7 @@ export function verifyExtends(
 
   if (
     proof === undefined ||
-    !isProvedInMerkleList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch)
+    !isProvedInList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch)
   )
     return refuseProof('the record does not commit to what would follow the earlier board')
 

@@ -16,7 +16,7 @@ import { elementAt } from '../trees/vector.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
 import type { SummaryProof } from './queries.ts'
-import { selectLiveAndLinkedElections, selectRecentAndLinkedElections } from './selection.ts'
+import { selectLiveElections, selectRecentElections } from './selection.ts'
 
 export interface Listed {
   readonly length: number
@@ -35,7 +35,7 @@ export const LIVE_FROM: number = 2 ** 32
  * Returns the number to add to the start position to ask for a selection (selection.ts): the current
  * elections if `newest` is 0, and otherwise the recent ones. Nodes of earlier releases refuse such a request.
  */
-export function encodeListingFilterAsOffset(newest: number): number {
+export function encodeListingFilter(newest: number): number {
   return (2 + newest) * LIVE_FROM
 }
 
@@ -54,7 +54,7 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
   const absence = elections.length === 0 ? proveNoElection(state, '') : undefined
   if (absence !== undefined) yield { absence }
 
-  for (const index of iterateElectionIndexesToList(state, from)) {
+  for (const index of iterateListedIndexes(state, from)) {
     const outline = proveOutline(state, elementAt(elections, index).record.draft.uuid, SUMMARY_FIELDS)
     if (outline !== undefined) yield { outline }
   }
@@ -64,7 +64,7 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
  * Yields the positions of the elections to list. A selection always ends with the network's last election,
  * even if that election is not selected. This tells the client that the answer ends there.
  */
-function* iterateElectionIndexesToList(state: State, from: number): Generator<number> {
+function* iterateListedIndexes(state: State, from: number): Generator<number> {
   const last = state.inside.elections.length - 1
   const selection = Math.floor(from / LIVE_FROM)
   if (selection === 0) {
@@ -73,19 +73,17 @@ function* iterateElectionIndexesToList(state: State, from: number): Generator<nu
   }
 
   const start = from % LIVE_FROM
-  const beforeLast = selectElectionsByListingFilter(state, selection).filter((index) => index < last)
+  const beforeLast = filterElections(state, selection).filter((index) => index < last)
   yield* [...beforeLast, last].filter((index) => index >= start)
 }
 
 /**
  * `selection` is the multiple of `LIVE_FROM` that the client has added; see
- * {@link encodeListingFilterAsOffset}.
+ * {@link encodeListingFilter}.
  */
-function selectElectionsByListingFilter(state: State, selection: number): readonly number[] {
+function filterElections(state: State, selection: number): readonly number[] {
   if (selection === 1) return state.inside.live
-  return selection === 2
-    ? selectLiveAndLinkedElections(state)
-    : selectRecentAndLinkedElections(state, selection - 2)
+  return selection === 2 ? selectLiveElections(state) : selectRecentElections(state, selection - 2)
 }
 
 /** Verifies a proof of the election at index `index`, or a proof that the state has no elections at all. */

@@ -10,14 +10,14 @@ import { assert, concatAll, equalBytes, memoize, ok, splitBytes } from '../../ba
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, toAnnexedRecord } from '../record/annex.ts'
-import { withReasonTextFromCause } from '../record/ending-ssz.ts'
+import { withReasonText } from '../record/ending-ssz.ts'
 import { computeRecordFieldRoots } from '../record/field-roots.ts'
 import { countEncodedRecordFields, DRAFT_FIELDS, RECORD_FIELDS } from '../record/record.ts'
 import { hashesUpTo } from '../schemas.ts'
 import {
   buildRecordBranch,
   findElectionEntry,
-  isRecordProvedInStateRoot,
+  isRecordProved,
   RECORD_BRANCH_LENGTH,
   type State,
 } from '../state/state.ts'
@@ -83,13 +83,13 @@ interface Field<T> {
   readonly codec: ssz.SszCodec<unknown>
 }
 
-function listSszFieldsWithCodecs<T>(schemas: ssz.SszFields<T>, maxBytes: number): readonly Field<T>[] {
+function listFieldCodecs<T>(schemas: ssz.SszFields<T>, maxBytes: number): readonly Field<T>[] {
   const entries = Object.entries(schemas) as [keyof T & string, ssz.SszSchema<unknown>][]
   return entries.map(([name, schema], index) => ({ name, index, codec: ssz.codecOf(schema, maxBytes) }))
 }
 
-const OF_RECORD = listSszFieldsWithCodecs<AnnexedRecord>(RECORD_FIELDS, MAX_RECORD_BYTES)
-const OF_DRAFT = listSszFieldsWithCodecs<ElectionDraft>(DRAFT_FIELDS, MAX_DRAFT_BYTES)
+const OF_RECORD = listFieldCodecs<AnnexedRecord>(RECORD_FIELDS, MAX_RECORD_BYTES)
+const OF_DRAFT = listFieldCodecs<ElectionDraft>(DRAFT_FIELDS, MAX_DRAFT_BYTES)
 const DRAFT_INDEX = OF_RECORD.findIndex(({ name }) => name === 'draft')
 assert(
   OF_DRAFT.every(({ name }) => !(name in RECORD_FIELDS)),
@@ -152,7 +152,7 @@ export function verifyOutline<F extends OutlineField>(
   const recordFields = selectOutlineFields(OF_RECORD, fields, roots.length)
   const draftFields = selectOutlineFields(OF_DRAFT, fields)
   if (
-    !areFieldRootsWellFormed(roots) ||
+    !areRootsWellFormed(roots) ||
     !isWellFormedBranch(draftRoots, draftFields.length === 0 ? 0 : OF_DRAFT.length) ||
     values.length !== recordFields.length + draftFields.length
   )
@@ -160,17 +160,15 @@ export function verifyOutline<F extends OutlineField>(
 
   if (draftFields.length > 0 && !equalBytes(merkleizeFieldRoots(draftRoots), roots[DRAFT_INDEX]!))
     return refuseProof("the draft's fields do not make the draft")
-  if (!isRecordProvedInStateRoot(stateRoot, merkleizeFieldRoots(roots), proof))
+  if (!isRecordProved(stateRoot, merkleizeFieldRoots(roots), proof))
     return refuseProof('the state root does not commit to this outline')
 
-  const record = decodeAndVerifyOutlineFields(recordFields, roots, values.slice(0, recordFields.length))
+  const record = verifyOutlineFields(recordFields, roots, values.slice(0, recordFields.length))
   if (!record.ok) return record
-  const draft = decodeAndVerifyOutlineFields(draftFields, draftRoots, values.slice(recordFields.length))
+  const draft = verifyOutlineFields(draftFields, draftRoots, values.slice(recordFields.length))
   if (!draft.ok) return draft
 
-  const asked = Object.entries(withReasonTextFromCause(record.value)).filter(([name]) =>
-    fields.includes(name as F),
-  )
+  const asked = Object.entries(withReasonText(record.value)).filter(([name]) => fields.includes(name as F))
   return ok({ ...Object.fromEntries(asked), ...draft.value } as Outline<F>)
 }
 
@@ -178,7 +176,7 @@ export function verifyOutline<F extends OutlineField>(
  * A record omits trailing optional fields that are absent. So if the last root belongs to an optional field,
  * it must not be all zeros.
  */
-function areFieldRootsWellFormed(roots: readonly Uint8Array[]): boolean {
+function areRootsWellFormed(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
   if (length < MIN_FIELDS || length > OF_RECORD.length || !isWellFormedBranch(roots, length)) return false
   return length === MIN_FIELDS || !isZeroRoot(roots[length - 1]!)
@@ -198,7 +196,7 @@ function selectOutlineFields<T>(
 }
 
 /** Decodes one value for each field, and compares it with that field's root. */
-function decodeAndVerifyOutlineFields<T>(
+function verifyOutlineFields<T>(
   fields: readonly Field<T>[],
   roots: readonly Uint8Array[],
   values: readonly Uint8Array[],

@@ -7,7 +7,7 @@ import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../record/ceremony-ssz.ts'
 import { computeElectionRecordRoot, decodeRecord, encodeRecord } from '../record/record.ts'
 import { type Amendment, amendmentsRoot, decodeAmendments, encodeAmendments } from '../state/amendments.ts'
-import { findBallotPositionOnBoard, STRUCK_OFF } from '../state/election-state.ts'
+import { findBoardPosition, STRUCK_OFF } from '../state/election-state.ts'
 import {
   type Conviction,
   convictionsRoot,
@@ -26,11 +26,11 @@ import {
   buildGovernanceBranch,
   buildRecordBranch,
   CONVICTIONS_FIELD,
-  findElectionAndRequireLists,
   findElectionEntry,
   GOVERNANCE_NODE,
-  isRecordProvedInStateRoot,
+  isRecordProved,
   nextValidatorsOf,
+  requireElectionLists,
   STATE_DEPTH,
   type State,
   validatorsRoot,
@@ -38,7 +38,7 @@ import {
 import { buildListBranch, copyListValueAt } from '../trees/list-tree.ts'
 import {
   hashPair,
-  isProvedInMerkleList,
+  isProvedInList,
   isValidBranch,
   isZeroRoot,
   type ProofResult,
@@ -65,7 +65,7 @@ export function proveRecord(state: State, uuid: string): RecordProof | undefined
 export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): ProofResult<ElectionRecord> {
   const record = decodeRecord(proof.record)
   if (!record.ok) return refuseProof('the record is malformed', record.error)
-  return isRecordProvedInStateRoot(stateRoot, computeElectionRecordRoot(record.value), proof)
+  return isRecordProved(stateRoot, computeElectionRecordRoot(record.value), proof)
     ? record
     : refuseProof('the state root does not commit to this record')
 }
@@ -174,8 +174,8 @@ export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Proof
  * ballot is not on the board.
  */
 export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): BoardProof | undefined {
-  const election = findElectionAndRequireLists(state, uuid)
-  const position = election && findBallotPositionOnBoard(election, ballotId)
+  const election = requireElectionLists(state, uuid)
+  const position = election && findBoardPosition(election, ballotId)
   if (election === undefined || position === undefined) return undefined
   return { ballotId, position, branch: buildListBranch(election.ballots, position) }
 }
@@ -189,8 +189,7 @@ export function verifyOnBoard(
 ): ProofResult {
   const { ballotId, position, branch } = proof
   return toProofResult(
-    position < record.ballots &&
-      isProvedInMerkleList(record.ballotsRoot, BOARD_DEPTH, position, ballotId, branch),
+    position < record.ballots && isProvedInList(record.ballotsRoot, BOARD_DEPTH, position, ballotId, branch),
     'the record does not commit to this ballot at this position',
   )
 }
@@ -200,7 +199,7 @@ export function verifyOnBoard(
  * an accepted roll that contains the credential.
  */
 export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
-  const election = findElectionAndRequireLists(state, uuid)
+  const election = requireElectionLists(state, uuid)
   if (election?.roll === undefined) return undefined
   const { roll, counting } = election
   const voterIndex = findIndexOnRoll(roll, credential)
@@ -230,7 +229,7 @@ export function verifyCounting(
   if (!isProvedOnRoll(roll.root, entry, place, rollBranch))
     return refuseProof('the record does not commit to this entry of the roll')
   return toProofResult(
-    isProvedInMerkleList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
+    isProvedInList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
     isZeroRoot(ballotId)
       ? 'some ballot may count for this voter'
       : 'this ballot does not count for this voter',

@@ -200,19 +200,18 @@ export function verifyBallot(
   const election = outline.value
   if (election === undefined) return ok(undefined)
 
-  const onBoard =
-    ballotId === undefined ? ok(undefined) : verifyBallotOnBoardOrAbsent(election, ballotId, proof)
+  const onBoard = ballotId === undefined ? ok(undefined) : verifyBallotStatus(election, ballotId, proof)
   if (!onBoard.ok) return refuseProof('board', onBoard.error)
 
   const counting =
-    credential === undefined ? ok(undefined) : verifyCredentialOnRollOrAbsent(election, credential, proof)
+    credential === undefined ? ok(undefined) : verifyCredentialStatus(election, credential, proof)
   if (!counting.ok) return refuseProof('roll', counting.error)
 
   return ok(present({ election, onBoard: onBoard.value, counting: counting.value }))
 }
 
 /** Returns the ballot's position, or undefined if the proof shows that the ballot is not on the board. */
-function verifyBallotOnBoardOrAbsent(
+function verifyBallotStatus(
   election: Outline<BallotField>,
   ballotId: Uint8Array,
   { onBoard, notOnBoard }: BallotProof,
@@ -228,7 +227,7 @@ function verifyBallotOnBoardOrAbsent(
 }
 
 /** Returns the credential's entry, or undefined if the proof shows that the credential is not on the roll. */
-function verifyCredentialOnRollOrAbsent(
+function verifyCredentialStatus(
   election: Outline<BallotField>,
   credential: Uint8Array,
   { counting, notOnRoll }: CredentialProof,
@@ -270,7 +269,7 @@ export function verifyVoters(
 
   const standings: BallotStanding[] = []
   for (const [i, credential] of credentials.entries()) {
-    const counting = verifyCredentialOnRollOrAbsent(election, credential, proof.voters[i] ?? {})
+    const counting = verifyCredentialStatus(election, credential, proof.voters[i] ?? {})
     if (!counting.ok) return refuseProof('roll', counting.error)
     standings.push(present({ election, counting: counting.value }))
   }

@@ -24,7 +24,7 @@ const RECENT_SCANNED_MAX = 12_288
 export const NEWEST_MAX = 1024
 
 /** Returns the indexes of the live elections, of the originals that they correct, and of their exchanges. */
-export function selectLiveAndLinkedElections(state: State): readonly number[] {
+export function selectLiveElections(state: State): readonly number[] {
   return addRelatedElections(state, state.inside.live, (record) => listLinkedUuids(state, record))
 }
 
@@ -32,7 +32,7 @@ export function selectLiveAndLinkedElections(state: State): readonly number[] {
  * Returns the indexes of the live elections, the last `newest` of the list, and those that have ended lately
  * or await their declaration. A series or poll is never cut.
  */
-export function selectRecentAndLinkedElections(state: State, newest: number): readonly number[] {
+export function selectRecentElections(state: State, newest: number): readonly number[] {
   const { elections, live } = state.inside
   const { length } = elections
   const firstNewest = length <= SHORT_LIST_MAX ? 0 : length - Math.min(newest, NEWEST_MAX)

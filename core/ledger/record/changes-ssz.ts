@@ -11,15 +11,14 @@ import type { Act } from '../types/requests.ts'
 /** Maximum size of a change: its kind and two credentials. */
 const MAX_CHANGE_BYTES = 65
 
-const createPlanChangeBodyCodec = <T extends object>(
-  fields: ssz.SszFields<Omit<T, 'kind'>>,
-): ssz.SszCodec<object> => recordCodec<object>(MAX_CHANGE_BYTES - 1, fields)
+const createChangeCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
+  recordCodec<object>(MAX_CHANGE_BYTES - 1, fields)
 export const WITHDRAWAL_FIELDS: ssz.SszFields<Omit<types.Withdrawal, 'kind'>> = {
   question: ssz.UINT16,
   answer: ssz.UINT16,
   candidate: ssz.optional(ssz.UINT16),
 }
-const REPLACEMENT = createPlanChangeBodyCodec<types.Replacement>({
+const REPLACEMENT = createChangeCodec<types.Replacement>({
   credential: ssz.BYTES32,
   spare: ssz.BYTES32,
 })
@@ -29,15 +28,15 @@ const BODIES: Readonly<Record<types.PlanChange['kind'], ssz.SszCodec<object> | u
   cancel: undefined,
   open: undefined,
   close: undefined,
-  move: createPlanChangeBodyCodec<{ from: number; to: number }>({
+  move: createChangeCodec<{ from: number; to: number }>({
     from: ssz.SAFE_UINT64,
     to: ssz.SAFE_UINT64,
   }),
   replace: REPLACEMENT,
   proxy: REPLACEMENT,
-  add: createPlanChangeBodyCodec<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
-  remove: createPlanChangeBodyCodec<types.Removal>({ credential: ssz.BYTES32 }),
-  withdraw: createPlanChangeBodyCodec<types.Withdrawal>(WITHDRAWAL_FIELDS),
+  add: createChangeCodec<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
+  remove: createChangeCodec<types.Removal>({ credential: ssz.BYTES32 }),
+  withdraw: createChangeCodec<types.Withdrawal>(WITHDRAWAL_FIELDS),
 }
 const KINDS = Object.keys(BODIES) as readonly types.PlanChange['kind'][]
 

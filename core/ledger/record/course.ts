@@ -76,7 +76,7 @@ export function withdrawalsOf(election: Pick<ElectionRecord, 'changes' | 'ending
 }
 
 /** Returns how long the count may wait after the closing. The default never cuts short the time to reopen. */
-export function maxWaitBeforeCountMsOf(election: WithCompanion): number {
+export function maxCountWaitMs(election: WithCompanion): number {
   const { releaseMs, closing } = provisionsOf(election)
   return releaseMs ?? Math.max(DEFAULT_RELEASE_MS, closing?.reopenMs ?? 0)
 }
@@ -109,7 +109,7 @@ export function countLeftOutBallots(
 }
 
 /** Returns how long the count may take, while the network runs. */
-export function maxCountDurationMsOf(election: WithCompanion): number {
+export function maxCountDurationMs(election: WithCompanion): number {
   return provisionsOf(election).countMs ?? DEFAULT_COUNT_MS
 }
 

@@ -124,12 +124,12 @@ export const UNSTRIKES: ssz.SszSchema<readonly MadeUnstrike[]> = recordsUpTo<Mad
 type Ended = Pick<ElectionRecord, 'ending' | 'reason'>
 
 /** Adds the `reason` that follows from the cause of a record or an outline, if it has one. */
-export function withReasonTextFromCause<T extends Ended>(record: T): T {
+export function withReasonText<T extends Ended>(record: T): T {
   const cause = record.ending?.cause
   return cause === undefined ? record : { ...record, reason: truncateReason(formatCauseInEnglish(cause)) }
 }
 
-/** Reverses {@link withReasonTextFromCause}. */
+/** Reverses {@link withReasonText}. */
 export function withoutDerivedReasonText(record: ElectionRecord): ElectionRecord {
   if (record.ending?.cause === undefined) return record
   const { reason: _, ...stored } = record

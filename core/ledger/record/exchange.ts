@@ -29,7 +29,7 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
  * of its time. Its few ballots would hide their voters badly, and a result would keep its reserve from
  * counting.
  */
-export function isExchangeSpoiltByStandstill(record: ElectionRecord): boolean {
+export function isSpoiltByOutage(record: ElectionRecord): boolean {
   const { draft, changes, voted, roll } = record
   if (!applies('stalledExchanges', record) || changes === undefined || voted === roll?.voters) return false
 
@@ -65,9 +65,8 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
     if (terms === undefined || exchangeFault(found.record, election) !== undefined) continue
 
     const exchange = { ...terms, found }
-    if (!hasSameTimesAsEarlierExchanges(exchange, counting) || !hasValidTimesIfReserve(exchange, counting))
-      continue
-    if (isVoterGroupSlotFree(exchange, counting)) counting.push(exchange)
+    if (!matchesEarlierTimes(exchange, counting) || !hasValidReserveTimes(exchange, counting)) continue
+    if (isGroupSlotFree(exchange, counting)) counting.push(exchange)
   }
   return counting
 }
@@ -90,7 +89,7 @@ type Found = ExchangeTerms & { readonly found: { readonly record: Drafted } }
  * rule, the administrator could shut out all voters with a certain weight by keeping their exchange open only
  * briefly. Reserve exchanges are compared only with other reserves.
  */
-function hasSameTimesAsEarlierExchanges({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
+function matchesEarlierTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft
   const first = earlier.find((other) => other.isReserve === isReserve)?.found.record.draft
   return first === undefined || (first.opensAt === opensAt && first.closesAt === closesAt)
@@ -100,7 +99,7 @@ function hasSameTimesAsEarlierExchanges({ isReserve, found }: Found, earlier: re
  * Whether a reserve exchange opens late enough and stays open long enough for its voters. Reserves drafted
  * before protocol version 4 always pass, because earlier releases drafted reserves of any length.
  */
-function hasValidTimesIfReserve(exchange: Found, earlier: readonly Found[]): boolean {
+function hasValidReserveTimes(exchange: Found, earlier: readonly Found[]): boolean {
   const { record } = exchange.found
   const first = earlier.find((other) => isReserveOf(exchange, other))
   if (first === undefined || !applies('strictReserves', record)) return true
@@ -124,7 +123,7 @@ export function reserveFault(reserve: Times, first: Times): string | undefined {
  * have one exchange, followed by one reserve. All exchanges for the same voter weight must state the same
  * number of groups.
  */
-function isVoterGroupSlotFree(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
+function isGroupSlotFree(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
   if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
   const ofGroup = ofWeight.filter(({ group }) => group === exchange.group)
@@ -138,7 +137,7 @@ function isVoterGroupSlotFree(exchange: ExchangeTerms, earlier: readonly Exchang
  * could add voters. {@link countingExchanges} also compares exchanges with each other.
  */
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
-  const error = findExchangeErrorInVersion3(exchange, election)
+  const error = findVersion3ExchangeError(exchange, election)
   if (error !== undefined) return error
 
   // If an exchange could be drafted after the election, the administrator could first see who has enrolled,
@@ -154,7 +153,7 @@ export function exchangeFault(exchange: Drafted, election: Drafted): string | un
  * Runs the subset of the checks in {@link exchangeFault} that protocol version 3 requires. These checks must
  * never change.
  */
-export function findExchangeErrorInVersion3(exchange: Drafted, election: Drafted): string | undefined {
+export function findVersion3ExchangeError(exchange: Drafted, election: Drafted): string | undefined {
   const { questions, closesAt } = exchange.draft
   const { uuid, opensAt } = election.draft
   if (exchangeIn(questions)?.election !== uuid) return 'it is no exchange for this election'

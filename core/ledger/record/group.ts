@@ -17,10 +17,7 @@ export function isCorrectedElectionCopy(election: WithCompanion): boolean {
 }
 
 /** Returns the election that a copy corrects, then the election that this one corrects, and so on. */
-export function listOriginalsOfElectionCopy(
-  record: ElectionRecord,
-  find: FindRecord,
-): readonly ElectionRecord[] {
+export function listOriginals(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
   const originals: ElectionRecord[] = []
   for (;;) {
     const earlier = findCorrectedElection(originals.at(-1) ?? record, find)
@@ -31,7 +28,7 @@ export function listOriginalsOfElectionCopy(
 
 /** Returns the first election in a chain of corrected copies. */
 export function findFirstOriginalElection(record: ElectionRecord, find: FindRecord): ElectionRecord {
-  return listOriginalsOfElectionCopy(record, find).at(-1) ?? record
+  return listOriginals(record, find).at(-1) ?? record
 }
 
 /** Returns the last election in a chain of corrected copies with accepted rolls. */
@@ -47,10 +44,7 @@ export function findLatestElectionCopy(record: ElectionRecord, find: FindRecord)
 /**
  * Returns the members of the complete poll in which an election or its original is; none if there is none.
  */
-export function listElectoratesOfSamePoll(
-  record: ElectionRecord,
-  find: FindRecord,
-): readonly ElectionRecord[] {
+export function listPollElectorates(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
   const { draft, ending } = findFirstOriginalElection(record, find)
   const pollId = pollIdIn(draft.uuid)
   if (pollId === undefined) return []
@@ -71,7 +65,7 @@ export function listElectionsCountedWith(
   const members =
     member?.series.kind === 'papers'
       ? findLatestElectionCopies(memberUuids(member.id, member.series), find)
-      : listElectoratesOfSamePoll(record, find)
+      : listPollElectorates(record, find)
   return members.length > 0 ? members : [record]
 }
 

@@ -21,7 +21,7 @@ export function isNamedCodeMaker(election: Seated, registrar: Uint8Array): boole
 }
 
 /** Whether the draft names a maker whose signature stands under no roll, so that no other can sign. */
-export function lacksCodeMakerRollSignature(record: ElectionRecord): boolean {
+export function lacksMakerSignature(record: ElectionRecord): boolean {
   if (!provisionsOf(record).maker || record.roll !== undefined) return false
   return !record.rolls.some(({ signers }) => signers.some((key) => isNamedCodeMaker(record, key)))
 }

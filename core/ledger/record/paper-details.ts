@@ -35,7 +35,7 @@ export const PAPER_DETAILS: ssz.SszSchema<PaperDetails> = ssz.constant({
 const { encode } = ssz.codecOf(PAPER_DETAILS, MAX_TRANSACTION_BYTES)
 
 /** Whether two statements have the same details, or both have none. */
-export function areSamePaperTotalsDetails(a: PaperDetails | undefined, b: PaperDetails | undefined): boolean {
+export function areSamePaperDetails(a: PaperDetails | undefined, b: PaperDetails | undefined): boolean {
   return a === undefined || b === undefined ? a === b : equalBytes(encode(a), encode(b))
 }
 
@@ -43,7 +43,7 @@ export function areSamePaperTotalsDetails(a: PaperDetails | undefined, b: PaperD
  * Describes the first fault in the details of these totals; undefined if there is none. The counts must have
  * the shape of the election's result.
  */
-export function findPaperTotalsDetailsError(
+export function findPaperDetailsError(
   { draft, roll }: ElectionRecord,
   totals: PaperTotals,
 ): string | undefined {
@@ -92,14 +92,14 @@ export function unbalancedQuestion(
       return sumBigInts(details.numbers[i] ?? [], ({ count }) => BigInt(count)) !== valid
     const row = counts[i] ?? []
     return isLists(question)
-      ? !arePaperListCountsPossible(question, row, valid)
-      : !arePaperAnswerCountsPossible(question, row, valid)
+      ? !areListCountsPossible(question, row, valid)
+      : !areAnswerCountsPossible(question, row, valid)
   })
   return index < 0 ? undefined : index
 }
 
 /** Whether each valid ballot can be blank, or have from `min` to `max` different answers. */
-function arePaperAnswerCountsPossible(
+function areAnswerCountsPossible(
   { blank, min, max }: Question,
   row: readonly bigint[],
   valid: bigint,
@@ -113,11 +113,7 @@ function arePaperAnswerCountsPossible(
 /**
  * Whether each valid ballot can have one list, and only that list's candidates. On paper it may have none.
  */
-function arePaperListCountsPossible(
-  { answers }: ListsQuestion,
-  row: readonly bigint[],
-  valid: bigint,
-): boolean {
+function areListCountsPossible({ answers }: ListsQuestion, row: readonly bigint[], valid: bigint): boolean {
   const rest = [...row]
   let sum = 0n
   for (const { length } of answers) {

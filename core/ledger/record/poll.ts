@@ -55,7 +55,7 @@ export function pollDrafts(
   const [first] = drafts
   assert(first !== undefined && drafts.length === names.electorates.length, 'each electorate has a draft')
   assert(
-    drafts.every((draft) => haveSamePollWideFields(draft, first)),
+    drafts.every((draft) => haveSamePollFields(draft, first)),
     'the elections of a poll have the same questions, times and companion',
   )
 
@@ -157,11 +157,11 @@ export function canSharePoll(record: ElectionRecord, other: ElectionRecord): boo
   return (
     equalBytes(record.administrator, other.administrator) &&
     record.companion === other.companion &&
-    haveSamePollWideFields(record.draft, other.draft)
+    haveSamePollFields(record.draft, other.draft)
   )
 }
 
-function haveSamePollWideFields(draft: Common, other: Common): boolean {
+function haveSamePollFields(draft: Common, other: Common): boolean {
   return (
     draft.opensAt === other.opensAt &&
     draft.closesAt === other.closesAt &&

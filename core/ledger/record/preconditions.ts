@@ -36,7 +36,7 @@ export function findBallotShortage(record: ElectionRecord): Cause | undefined {
  * Whether too few ballots would stay sealed, and not make the count fail. They do if paper ballots or other
  * electorates can still decide.
  */
-export function canKeepTooFewBallotsSealed(record: ElectionRecord): boolean {
+export function canSealFewBallots(record: ElectionRecord): boolean {
   if (!applies('reconciliation', record)) return false
 
   const { paper, ending } = record
@@ -47,7 +47,7 @@ export function canKeepTooFewBallotsSealed(record: ElectionRecord): boolean {
 
 /** Says why a count would fail for lack of ballots; undefined if it can go on. */
 export function findFatalBallotShortage(record: ElectionRecord): Cause | undefined {
-  return canKeepTooFewBallotsSealed(record) ? undefined : findBallotShortage(record)
+  return canSealFewBallots(record) ? undefined : findBallotShortage(record)
 }
 
 /** Counts the ranking and grading questions. */

@@ -38,7 +38,7 @@ const memoryCostOf = memoizeByDraft(({ draft, companion }) => {
 export type QuotaUsage = ReadonlyMap<string, number>
 
 /** Adds the size of a new election to its administrator's total. */
-export function withAdminQuotaUsageAdded(
+export function addQuotaUsage(
   used: QuotaUsage,
   { administrator, places }: { readonly administrator: Uint8Array; readonly places: number },
 ): QuotaUsage {

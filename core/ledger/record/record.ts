@@ -26,7 +26,7 @@ import type {
 } from '../types.ts'
 import { ANNEX, type AnnexedRecord, fromAnnexedRecord, toAnnexedRecord } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
-import { ENDING, RECONCILIATION, SECRECY, UNSTRIKES, withReasonTextFromCause } from './ending-ssz.ts'
+import { ENDING, RECONCILIATION, SECRECY, UNSTRIKES, withReasonText } from './ending-ssz.ts'
 import { COUNTS } from './paper-details.ts'
 import { QUESTIONS } from './questions-ssz.ts'
 import { REQUESTS } from './requests-ssz.ts'
@@ -284,7 +284,7 @@ export const decodeRecord: ssz.SszDecode<ElectionRecord> = (bytes) => {
   if (selectElectionRecordCodec(record.value) !== codec)
     return refuse('malformed', 'a last field that is there and empty')
 
-  return fromAnnexedRecord(withReasonTextFromCause(record.value))
+  return fromAnnexedRecord(withReasonText(record.value))
 }
 
 export function computeElectionRecordRoot(record: ElectionRecord): Uint8Array {

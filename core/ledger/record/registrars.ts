@@ -38,7 +38,7 @@ export function registrarSeatOf(election: Seated, registrar: Uint8Array): number
 }
 
 /** Returns the seat that a registrar holds or once held; -1 if it never had one. */
-export function currentOrFormerRegistrarSeatOf(election: Seated, registrar: Uint8Array): number {
+export function anyRegistrarSeatOf(election: Seated, registrar: Uint8Array): number {
   let key = registrar
   for (const { office, leaving, joining } of successionsOf(election))
     if (office === 'registrar' && equalBytes(leaving, key)) key = joining
@@ -54,7 +54,7 @@ export function administratorOf(election: Seated & Pick<ElectionRecord, 'adminis
  * Returns the draft with the present holders of its seats. A later motion or a copy must name these. The
  * election's own shares stay with the trustees of its draft.
  */
-export function buildDraftWithCurrentOfficers(election: Seated): ElectionDraft {
+export function buildCurrentDraft(election: Seated): ElectionDraft {
   const successorOrSelf = (trustee: Party): Party => {
     const last = findLastSuccession(election, 'trustee', trustee.publicKey)
     return last === undefined ? trustee : { name: last.name, publicKey: last.joining }

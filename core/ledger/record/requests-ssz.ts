@@ -112,7 +112,7 @@ export function isDeclarationAcceptingDifference(act: types.Act): boolean {
 }
 
 /** Whether a request for this act must state a public reason. */
-export function doesActNeedPublicReason(act: types.Act): boolean {
+export function needsPublicReason(act: types.Act): boolean {
   return isPlanChange(act) || act.kind === 'unstrike' || isDeclarationAcceptingDifference(act)
 }
 
@@ -120,7 +120,7 @@ export function isStrikeOffAct(act: types.Act): act is types.Strike {
   return act.kind === 'strike' || act.kind === 'ticketStrike'
 }
 
-export function isActAgreedAsWhole(act: types.Act): act is types.WholeAct {
+export function isAgreedAsWhole(act: types.Act): act is types.WholeAct {
   return !isStrikeOffAct(act) && act.kind !== 'roll'
 }
 
@@ -129,8 +129,7 @@ const WHOLE_ACT = ssz.converted<types.WholeAct, types.Act>(
   ACT,
   (act) => act,
   (act) => {
-    if (!isActAgreedAsWhole(act))
-      throw new ssz.SszDecodeError(`the act "${act.kind}" does not wait in a record`)
+    if (!isAgreedAsWhole(act)) throw new ssz.SszDecodeError(`the act "${act.kind}" does not wait in a record`)
     return act
   },
 )

@@ -8,7 +8,7 @@ import type { Counts } from '../../election/index.ts'
 import { type AnyResult, isNumbers } from '../../election/internal.ts'
 import type { ElectionRecord } from '../types.ts'
 
-export function splitResultIntoCountsAndVotes(result: AnyResult): {
+export function splitResult(result: AnyResult): {
   readonly counts: Counts
   readonly votes: Uint8Array
 } {

@@ -48,13 +48,13 @@ export function seriesId(
   officers: Officers,
   series: ElectionSeries,
 ): string {
-  const members = series.kind === 'papers' ? listBallotPapersWithAudiences(series) : series.motions
+  const members = series.kind === 'papers' ? listPaperAudiences(series) : series.motions
   const facts = JSON.stringify([officersText(administrator, officers), series.name, series.nonce, members])
   const hash = sha256(concat(utf8('psephos/series/1'), networkId, utf8(facts)))
   return PREFIX + base58Digits(bigEndian(hash), HASH_LENGTH)
 }
 
-function listBallotPapersWithAudiences({ papers, audiences }: PaperSeries): readonly unknown[] {
+function listPaperAudiences({ papers, audiences }: PaperSeries): readonly unknown[] {
   return papers.map((name, number) => [name, audiences?.[number]?.column, audiences?.[number]?.values])
 }
 

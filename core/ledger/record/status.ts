@@ -138,7 +138,7 @@ export const hasEnded: StatusTest = testForFact('ended')
  * Returns a text that changes with an election's status, times and successor, and when its roll is accepted.
  * It leaves out the number of voters, because a whole hall would read again for each late arrival.
  */
-export function formatStatusAndTimesKey(
+export function formatStatusKey(
   election: Pick<ElectionRecord, 'phase' | 'course' | 'ending' | 'roll'>,
 ): string {
   const { awaitsOpening, openedAt, closesAt, heldUntil, successor } = election.course ?? {}

@@ -9,7 +9,7 @@ import { includesKey } from '../checks.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { faultOfTotals } from '../paper/budget-totals.ts'
 import { agreedTotals, areSameTotals } from '../paper/paper-totals.ts'
-import { hasUnmatchedOrSealedBallots } from '../paper/uncertain.ts'
+import { hasUncertainBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { shownDraft } from '../record/companion.ts'
@@ -18,12 +18,12 @@ import {
   computeElectionGroupKey,
   type FindRecord,
   listElectionsCountedWith,
-  listElectoratesOfSamePoll,
+  listPollElectorates,
 } from '../record/group.ts'
 import { findFatalBallotShortage } from '../record/preconditions.ts'
-import { administratorOf, buildDraftWithCurrentOfficers, successionsOf } from '../record/registrars.ts'
+import { administratorOf, buildCurrentDraft, successionsOf } from '../record/registrars.ts'
 import {
-  isActAgreedAsWhole,
+  isAgreedAsWhole,
   isDeclarationAcceptingDifference,
   isSameRegistrarAct,
 } from '../record/requests-ssz.ts'
@@ -153,7 +153,7 @@ function findDeclarationError(record: ElectionRecord, act: DeclarationAct): stri
 /** Returns the keys that hold the seats of an office in this election now. */
 export function listOfficeSeatHolders(record: ElectionRecord, office: ElectionOffice): readonly Uint8Array[] {
   if (office === 'administrator') return [administratorOf(record)]
-  const draft = buildDraftWithCurrentOfficers(record)
+  const draft = buildCurrentDraft(record)
   return office === 'registrar' ? draft.registrars : allTrustees(draft).map(({ publicKey }) => publicKey)
 }
 
@@ -183,7 +183,7 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
   if (first === undefined) return 'the request names no election'
 
   const { act } = first
-  if (parts.length > 1 && (!isActAgreedAsWhole(act) || act.kind === 'totals' || act.kind === 'unstrike'))
+  if (parts.length > 1 && (!isAgreedAsWhole(act) || act.kind === 'totals' || act.kind === 'unstrike'))
     return 'this act belongs to one election'
   if (parts.some((part, i) => part.act.kind !== act.kind || part.uuid <= (parts[i - 1]?.uuid ?? '')))
     return 'the parts of a request must have one kind of act, and ascending uuids'
@@ -205,9 +205,9 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
   const isVoiding =
     act.kind === 'cancel' && records.some((record) => hasResult(record) && record.reconciliation)
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
-  const electorates = listElectoratesOfSamePoll(firstRecord, find)
+  const electorates = listPollElectorates(firstRecord, find)
   return (
-    findPollWideRequestError(parts, electorates, find) ??
+    findPollRequestError(parts, electorates, find) ??
     (isVoiding ? findPollVoidingError(electorates) : undefined)
   )
 }
@@ -215,13 +215,13 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
 function findPollVoidingError(electorates: readonly ElectionRecord[]): string | undefined {
   const remaining = electorates.filter((electorate) => !hasEndedWithoutResult(electorate))
   if (!remaining.every(hasResult)) return 'a result can be voided only when all electorates are counted'
-  return remaining.length === 0 || remaining.some(hasUnmatchedOrSealedBallots)
+  return remaining.length === 0 || remaining.some(hasUncertainBallots)
     ? undefined
     : 'the ballots are counted, and none of them is uncertain'
 }
 
 /** A poll's verdict needs the same candidates and lots in all its electorates. */
-function findPollWideRequestError(
+function findPollRequestError(
   parts: readonly RequestPart[],
   electorates: readonly ElectionRecord[],
   find: FindRecord,

@@ -19,38 +19,28 @@
  */
 import { assert, equalBytes, refuse, sumOf, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
-import { applyAndRecordPlanChange } from '../changes/effects.ts'
+import { applyPlanChange } from '../changes/effects.ts'
 import { findConcurrentRequestsError, findReasonError, maxRequestsPerRegistrar } from '../changes/requests.ts'
 import { findChangedCredentialsError } from '../changes/spares.ts'
 import { includesKey, PASSED } from '../checks.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
-import { findBallotIdsToStrike, findWithdrawnBallotId } from '../paper/paper.ts'
+import { findBallotsToStrike, findWithdrawnBallotId } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
-import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
+import { isInIncompletePoll } from '../record/electorate.ts'
 import { INCOMPLETE_POLL, listElectionsCountedWith } from '../record/group.ts'
-import {
-  administratorOf,
-  currentOrFormerRegistrarSeatOf,
-  registrarSeatOf,
-  successionsOf,
-} from '../record/registrars.ts'
-import {
-  doesActNeedPublicReason,
-  isActAgreedAsWhole,
-  isStrikeOffAct,
-  requestId,
-} from '../record/requests-ssz.ts'
+import { administratorOf, anyRegistrarSeatOf, registrarSeatOf, successionsOf } from '../record/registrars.ts'
+import { isAgreedAsWhole, isStrikeOffAct, needsPublicReason, requestId } from '../record/requests-ssz.ts'
 import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutRollSignature } from '../roll/roll-signature.ts'
 import {
   createRecordFinder,
   type ElectionEntry,
   type FindElection,
-  findIdsOfBallotsThatCount,
+  findCountingIds,
   requireLiveElection,
 } from '../state/election-state.ts'
 import { declareResultFinal } from '../state/lifecycle.ts'
@@ -67,8 +57,8 @@ import type { Decoded } from '../transactions/decoded.ts'
 import {
   type ApplyContext,
   type CheckContext,
-  capCostAtBlockLimit,
-  checkKeyNotRemovedFromOffice,
+  capCost,
+  checkKeyNotRemoved,
   computeStrikeOffCost,
   type KindRules,
 } from '../transactions/kind.ts'
@@ -78,13 +68,13 @@ import type { Act, ElectionRecord, Request, RequestPart, WaitingRequest, WholeAc
 import { applyAcceptance } from './acceptance.ts'
 import { findRegistrarActError, findRequestScopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
-import { applySeatSuccession, findSeatSuccessionError, isAdminStandInForRegistrars } from './succession.ts'
+import { applySeatSuccession, findSeatSuccessionError, standsInForRegistrars } from './succession.ts'
 import { applyUnstrike, findIrreversibleStrikeError } from './unstrike.ts'
 import {
   countMissingSignatures,
   dropExpiredRequests,
-  editRequestsAndDropUnsigned,
-  findWaitingRequestById,
+  editRequests,
+  findWaitingRequest,
   isRequestSpent,
   retractSeatSignature,
   voidSignaturesOfSeats,
@@ -99,8 +89,8 @@ export const SIGNED_REQUEST: KindRules<'request'> = {
   hasSlowCheck: true,
   proofs: 'none',
   apply: applyRegistrarRequest,
-  withdraws: findBallotsAffectedByRequest,
-  cost: ({ request }) => capCostAtBlockLimit(sumOf(request.parts, ({ act }) => estimateActCost(act))),
+  withdraws: findAffectedBallots,
+  cost: ({ request }) => capCost(sumOf(request.parts, ({ act }) => estimateActCost(act))),
 }
 
 /** The work of storing one more election's record, in the unit of `MAX_BLOCK_POINTS`. */
@@ -113,16 +103,16 @@ function estimateActCost(act: Act): number {
   return 'credential' in act ? computeStrikeOffCost([act.credential]) : PART_POINTS
 }
 
-function findBallotsAffectedByRequest(find: FindElection, { request }: Signature): readonly Uint8Array[] {
+function findAffectedBallots(find: FindElection, { request }: Signature): readonly Uint8Array[] {
   return request.parts.flatMap(({ uuid, act }) => {
     const entry = find(uuid)
     if (entry === undefined || hasEnded(entry.record)) return []
 
     const election = requireLiveElection(entry)
-    if (act.kind === 'strike') return findBallotIdsToStrike(election, { credentials: act.voters })
+    if (act.kind === 'strike') return findBallotsToStrike(election, { credentials: act.voters })
     if (act.kind === 'unstrike')
       return act.voters.flatMap((voter) => findWithdrawnBallotId(election, voter) ?? [])
-    return 'credential' in act ? findIdsOfBallotsThatCount(election, [act.credential]) : []
+    return 'credential' in act ? findCountingIds(election, [act.credential]) : []
   })
 }
 
@@ -154,12 +144,10 @@ function resolveRequestElections({ request, registrar }: Signature, at: CheckCon
   })
 }
 
-function isAdminStandInForAllElections(parts: readonly Part[], { registrar }: Signature): boolean {
+function standsInForAll(parts: readonly Part[], { registrar }: Signature): boolean {
   return (
     parts.length > 0 &&
-    parts.every(({ election, act, vacant }) =>
-      isAdminStandInForRegistrars(election.record, act, vacant, registrar),
-    )
+    parts.every(({ election, act, vacant }) => standsInForRegistrars(election.record, act, vacant, registrar))
   )
 }
 
@@ -170,21 +158,21 @@ function checkRegistrarRequest(state: State, signature: Signature, at: CheckCont
   const unknown = request.parts.find(({ uuid }) => at.find(uuid) === undefined)
   if (unknown !== undefined) return refuse('unknown-election', `no election ${unknown.uuid}`)
 
-  const office = isSignedByStandInAdmin(signature, at) ? 'administrator' : 'registrar'
+  const office = hasStandInSigned(signature, at) ? 'administrator' : 'registrar'
   const hasSeat = ({ uuid }: RequestPart): boolean =>
     registrarSeatOf(requireRequestElection(at, uuid).record, registrar) >= 0
   if (office === 'registrar' && !request.parts.some(hasSeat))
     return refuse('unknown-registrar', `the election has no registrar with the key ${toHex(registrar)}`)
-  const inOffice = checkKeyNotRemovedFromOffice(state, office, registrar)
+  const inOffice = checkKeyNotRemoved(state, office, registrar)
   if (!inOffice.ok) return inOffice
 
-  const error = findExpiryOrReasonError(request, at.time)
+  const error = findRequestTermsError(request, at.time)
   if (error !== undefined) return refuse('change-invalid', error)
 
   const parts = resolveRequestElections(signature, at)
   const { election, act } = parts[0]!
   // A signature can be retracted even if its act has become impossible.
-  if (signature.isRetraction && isActAgreedAsWhole(act))
+  if (signature.isRetraction && isAgreedAsWhole(act))
     return thenCheckTotalsForm(
       checkRequestSignatureRetraction(parts, requestId(request)),
       parts[0]!,
@@ -196,7 +184,7 @@ function checkRegistrarRequest(state: State, signature: Signature, at: CheckCont
   if (isStrikeOffAct(act)) return checkStrikes(requireLiveElection(election), act, signature, at)
   return act.kind === 'roll'
     ? checkRollSignatureRetraction(parts[0]!, act, signature)
-    : thenCheckTotalsForm(checkRegistrarMaySignRequest(parts, signature), parts[0]!, signature)
+    : thenCheckTotalsForm(checkRequestSigner(parts, signature), parts[0]!, signature)
 }
 
 /** Checks that a signature which has passed the other checks shows paper totals exactly if it must [R6]. */
@@ -212,7 +200,7 @@ function thenCheckTotalsForm(checked: Checked, { act, ...part }: Part, signature
           'the election was drafted before protocol version 7, so its totals have no hash',
         )
 
-  const signed = addOrRetractRequestSignature({ ...part, act }, signature)
+  const signed = applyRequestSignature({ ...part, act }, signature)
   if (!signature.isRetraction && countMissingSignatures(record, signed) === 0)
     return act.totals !== undefined && !isPlain
       ? PASSED
@@ -222,18 +210,18 @@ function thenCheckTotalsForm(checked: Checked, { act, ...part }: Part, signature
     : refuse('totals-invalid', 'too few registrars have signed these totals, so they must stay hidden')
 }
 
-function isSignedByStandInAdmin(signature: Signature, at: CheckContext): boolean {
+function hasStandInSigned(signature: Signature, at: CheckContext): boolean {
   // The comparison of keys comes first, so that a stranger's request costs little.
   const isNamed = signature.request.parts.every(({ uuid }) =>
     equalBytes(administratorOf(requireRequestElection(at, uuid).record), signature.registrar),
   )
-  return isNamed && isAdminStandInForAllElections(resolveRequestElections(signature, at), signature)
+  return isNamed && standsInForAll(resolveRequestElections(signature, at), signature)
 }
 
-function findExpiryOrReasonError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
+function findRequestTermsError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
   if (time >= expiresAt) return 'the request has expired; make a new one'
   if (expiresAt > time + limits.MAX_REQUEST_MS) return 'the request must expire within four days'
-  return reason === '' && !parts.some(({ act }) => doesActNeedPublicReason(act))
+  return reason === '' && !parts.some(({ act }) => needsPublicReason(act))
     ? undefined
     : findReasonError(reason)
 }
@@ -254,9 +242,7 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
   for (const { election, act } of parts) {
     const { record } = election
     const error =
-      (applies('completePolls', record) && isElectorateOfIncompletePoll(record)
-        ? INCOMPLETE_POLL
-        : undefined) ??
+      (applies('completePolls', record) && isInIncompletePoll(record) ? INCOMPLETE_POLL : undefined) ??
       findRegistrarActError(record, act, at.time, request.reason) ??
       (isVoterChange(act) ? findChangedCredentialsError(requireLiveElection(election), act) : undefined) ??
       (act.kind === 'unstrike'
@@ -294,25 +280,25 @@ function checkRequestSignatureRetraction(parts: readonly Part[], id: Uint8Array)
     return refuse('change-invalid', 'the result is declared, and can never change')
 
   const isSupporter = parts.some(({ election, seat }) => {
-    const waiting = findWaitingRequestById(election.record, id)
+    const waiting = findWaitingRequest(election.record, id)
     return waiting !== undefined && supportersOf(waiting).includes(seat)
   })
   return isSupporter ? PASSED : refuse('change-invalid', 'this registrar has no signature to retract')
 }
 
-function checkRegistrarMaySignRequest(parts: readonly Part[], { request, registrar }: Signature): Checked {
+function checkRequestSigner(parts: readonly Part[], { request, registrar }: Signature): Checked {
   const id = requestId(request)
   if (parts.some(({ election }) => isRequestSpent(election.record, id)))
     return refuse('change-invalid', 'this request has been made or retracted')
 
   for (const { election, act, seat } of parts) {
     const { record } = election
-    const waiting = findWaitingRequestById(record, id)
+    const waiting = findWaitingRequest(record, id)
     if (waiting?.signers.includes(seat))
       return refuse('already-signed', 'this registrar has signed this request before')
     const error =
       (seat < 0 ? undefined : findSignatureLimitError(record, seat, act.kind)) ??
-      (waiting === undefined ? findOpenRequestLimitError(record, act, registrar) : undefined)
+      (waiting === undefined ? findRequestLimitError(record, act, registrar) : undefined)
     if (error !== undefined) return refuse('change-invalid', error)
   }
   return PASSED
@@ -328,8 +314,7 @@ function findSignatureLimitError(
 ): string | undefined {
   const formerHolders = successionsOf(record).filter(
     (succession) =>
-      succession.office === 'registrar' &&
-      currentOrFormerRegistrarSeatOf(record, succession.leaving) === seat,
+      succession.office === 'registrar' && anyRegistrarSeatOf(record, succession.leaving) === seat,
   )
   const maxPerHolder =
     maxRequestsPerRegistrar(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
@@ -341,7 +326,7 @@ function findSignatureLimitError(
 }
 
 /** Applies the limit on open requests to the registrar that asks first. */
-function findOpenRequestLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
+function findRequestLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
   const asked = registrarRequestsOrEmpty(record).waiting.filter((waiting) => equalBytes(waiting.asker, asker))
   const openActs = asked.map((waiting) => waiting.act)
   return findConcurrentRequestsError(act, openActs)
@@ -398,11 +383,11 @@ function applySignatureOrRetraction(
   const noted = parts.map((part) => ({
     ...part,
     election: incrementSeatSignatureCount(part.election, part.seat),
-    entry: addOrRetractRequestSignature(part, signature),
+    entry: applyRequestSignature(part, signature),
   }))
   const isMade =
     !signature.isRetraction &&
-    (isAdminStandInForAllElections(parts, signature) ||
+    (standsInForAll(parts, signature) ||
       noted.every(
         ({ election, entry, vacant }) => countMissingSignatures(election.record, entry, vacant) === 0,
       ))
@@ -415,17 +400,17 @@ function applySignatureOrRetraction(
       waiting
         .filter((other) => !equalBytes(other.id, entry.id))
         .map((other) => (displacesTotals && other.act.kind === 'totals' ? displace(other) : other))
-    if (!isMade) return editRequestsAndDropUnsigned(election, (waiting) => [...keepOthers(waiting), entry])
+    if (!isMade) return editRequests(election, (waiting) => [...keepOthers(waiting), entry])
 
     const { id, expiresAt } = entry
-    const done = withRegistrarRequests(editRequestsAndDropUnsigned(election, keepOthers), ({ spent }) => ({
+    const done = withRegistrarRequests(editRequests(election, keepOthers), ({ spent }) => ({
       spent: [...spent, { id, expiresAt }],
     }))
     return applyAcceptance(executeAgreedAct(done, entry, block), entry, block)
   })
 }
 
-function addOrRetractRequestSignature(
+function applyRequestSignature(
   { election, act, seat }: Part<WholeAct>,
   { request, registrar, isRetraction }: Signature,
 ): WaitingRequest {
@@ -442,7 +427,7 @@ function addOrRetractRequestSignature(
     retracted: [],
   }
 
-  const before = findWaitingRequestById(election.record, id) ?? unsigned
+  const before = findWaitingRequest(election.record, id) ?? unsigned
   if (isRetraction) return retractSeatSignature(before, seat)
   return seat < 0 ? before : { ...before, act, signers: [...before.signers, seat] }
 }
@@ -451,7 +436,7 @@ function executeAgreedAct(election: ElectionEntry, made: WaitingRequest, block: 
   const { act, reason, expiresAt } = made
   const agreed = { time: block.time, signers: supportersOf(made) }
   if (isPlanChange(act))
-    return applyAndRecordPlanChange(election, { change: act, reason, expiresAt }, agreed.signers, block)
+    return applyPlanChange(election, { change: act, reason, expiresAt }, agreed.signers, block)
 
   switch (act.kind) {
     case 'unstrike':

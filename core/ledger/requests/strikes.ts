@@ -8,11 +8,7 @@ import { countFullySignedStrikes } from '../record/course.ts'
 import { registrarSeatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { findVacantRegistrarSeats } from '../state/offices.ts'
-import {
-  bumpRevisionAndDropCountRelease,
-  registrarRequestsOrEmpty,
-  withRegistrarRequests,
-} from '../state/update.ts'
+import { bumpRevision, registrarRequestsOrEmpty, withRegistrarRequests } from '../state/update.ts'
 import { applyTicketStrikes, checkTicketStrikes } from '../tickets/tickets.ts'
 import type { ApplyContext, CheckContext } from '../transactions/kind.ts'
 import { checkTransactionStepNumber } from '../transactions/steps.ts'
@@ -84,14 +80,14 @@ export function applyStrikes(
 
   // In protocol version 5, even a list that lacks signatures voids a release.
   const isMade = countFullySignedStrikes(next.record) > countFullySignedStrikes(election.record)
-  return isMade || !applies('reconciliation', next.record) ? bumpRevisionAndDropCountRelease(next) : next
+  return isMade || !applies('reconciliation', next.record) ? bumpRevision(next) : next
 }
 
 /**
  * Splits voters, in any order, into the acts of a registrar's next requests. A retraction advances the step,
  * so retract one list at a time, each with the newest record.
  */
-export function chunkVotersIntoStrikeActs(
+export function buildStrikeActs(
   record: ElectionRecord,
   registrar: Uint8Array,
   kind: Strike['kind'],

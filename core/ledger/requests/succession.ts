@@ -14,20 +14,16 @@
  * - An election that has lost all its registrars and its administrator gets no successors.
  */
 import { assert, equalBytes } from '../../base/index.ts'
-import { administratorOf, buildDraftWithCurrentOfficers, registrarSeatOf } from '../record/registrars.ts'
+import { administratorOf, buildCurrentDraft, registrarSeatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { withoutRollSignature } from '../roll/roll-signature.ts'
 import { type Amended, holdersOf } from '../state/amendments.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import {
-  computeGenesisAfterAllDecisions,
-  findSuccessorOfRemovedTrustee,
-  hasLeftOffice,
-} from '../state/offices.ts'
+import { computeDecidedGenesis, findTrusteeSuccessor, hasLeftOffice } from '../state/offices.ts'
 import { removeStoredRollChunks, withRegistrarRequests } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { Act, ElectionRecord, MadeAct, Party, SuccessionAct } from '../types.ts'
-import { dropSeatFromWaitingRequests } from './waiting.ts'
+import { dropSeatSignatures } from './waiting.ts'
 
 function findAdmittedSeatSuccessor(
   network: Amended,
@@ -36,8 +32,8 @@ function findAdmittedSeatSuccessor(
   // Registrars cannot choose a trustee, because trustees keep the ballots secret from them, too.
   const candidates =
     office === 'trustee'
-      ? [findSuccessorOfRemovedTrustee(network, leaving) ?? []].flat()
-      : holdersOf(computeGenesisAfterAllDecisions(network), office)
+      ? [findTrusteeSuccessor(network, leaving) ?? []].flat()
+      : holdersOf(computeDecidedGenesis(network), office)
   return candidates.find(({ publicKey }) => equalBytes(publicKey, joining))
 }
 
@@ -54,7 +50,7 @@ export function findSeatSuccessionError(
   const successor = findAdmittedSeatSuccessor(network, act)
   if (successor === undefined) return `the validators have not admitted the successor as this ${office}`
 
-  const trustees = office === 'trustee' ? allTrustees(buildDraftWithCurrentOfficers(record)) : []
+  const trustees = office === 'trustee' ? allTrustees(buildCurrentDraft(record)) : []
   const isNamesake = trustees.some(
     ({ name, publicKey }) => name === successor.name && !equalBytes(publicKey, leaving),
   )
@@ -64,7 +60,7 @@ export function findSeatSuccessionError(
 /**
  * Whether the signature of `key` makes this act, because it is the administrator's and no registrar remains.
  */
-export function isAdminStandInForRegistrars(
+export function standsInForRegistrars(
   record: ElectionRecord,
   act: Act,
   vacant: readonly number[],
@@ -85,17 +81,17 @@ export function applySeatSuccession(
   assert(successor !== undefined, 'the validators have admitted a checked successor')
 
   const succession = { office, leaving, joining, name: successor.name, ...agreed }
-  const vacated = office === 'registrar' ? dropRegistrarRollAndSignatures(election, leaving, log) : election
+  const vacated = office === 'registrar' ? dropRegistrarWork(election, leaving, log) : election
   return withRegistrarRequests(vacated, ({ successions }) => ({ successions: [...successions, succession] }))
 }
 
 /** Drops all that a registrar has begun, so that none of it counts for the successor. */
-function dropRegistrarRollAndSignatures(
+function dropRegistrarWork(
   before: ElectionEntry,
   registrar: Uint8Array,
   log: ApplyContext['log'],
 ): ElectionEntry {
-  const election = dropSeatFromWaitingRequests(
+  const election = dropSeatSignatures(
     withoutRollSignature(before, registrar),
     registrarSeatOf(before.record, registrar),
   )

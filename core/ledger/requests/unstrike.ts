@@ -16,7 +16,7 @@ import { firstCredential } from '../record/course.ts'
 import { isSameRegistrarAct } from '../record/requests-ssz.ts'
 import { type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import {
-  bumpRevisionAndDropCountRelease,
+  bumpRevision,
   dropMatchingRequests,
   registrarRequestsOrEmpty,
   withRegistrarRequests,
@@ -26,7 +26,7 @@ import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord, MadeUnstrike, Unstrike } from '../types.ts'
 
 /** Returns the act for these credentials and tickets, in any order: an equal one that waits, or a new one. */
-export function findOrCreateUnstrikeAct(
+export function resolveUnstrikeAct(
   record: ElectionRecord,
   voters: readonly Uint8Array[],
   tickets: readonly Uint8Array[] = [],
@@ -47,7 +47,7 @@ function listWaitingUnstrikes(record: ElectionRecord): readonly Unstrike[] {
 }
 
 /** Identifies the voters of an act, whichever of their credentials it names. */
-function listVoterIdsOfUnstrike(record: ElectionRecord, { voters, tickets }: Unstrike): readonly string[] {
+function listUnstruckVoters(record: ElectionRecord, { voters, tickets }: Unstrike): readonly string[] {
   return [...voters.map((credential) => firstCredential(record, credential)), ...tickets].map(toHex)
 }
 
@@ -56,7 +56,7 @@ export function findUnstrikeError(record: ElectionRecord, act: Unstrike): string
   if (!applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its strikes are final'
 
-  const voterIds = listVoterIdsOfUnstrike(record, act)
+  const voterIds = listUnstruckVoters(record, act)
   if (voterIds.length < 1 || voterIds.length > MAX_STRIKES)
     return `${voterIds.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`
   if (new Set(voterIds).size < voterIds.length) return 'the list names a voter twice'
@@ -91,14 +91,11 @@ export function applyUnstrike(
   for (const credential of act.voters) next = unstrikeVoter(next, credential, block)
 
   next = withRegistrarRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.map((n) => n + 1) })) // [U2]
-  const voterIds = new Set(listVoterIdsOfUnstrike(record, act))
+  const voterIds = new Set(listUnstruckVoters(record, act))
   next = dropMatchingRequests(
     next,
-    (other) =>
-      other.kind === 'unstrike' && listVoterIdsOfUnstrike(record, other).some((id) => voterIds.has(id)), // [U3]
+    (other) => other.kind === 'unstrike' && listUnstruckVoters(record, other).some((id) => voterIds.has(id)), // [U3]
   )
 
-  return bumpRevisionAndDropCountRelease(
-    withElectionRecordFields(next, { unstrikes: [...(record.unstrikes ?? []), made] }),
-  )
+  return bumpRevision(withElectionRecordFields(next, { unstrikes: [...(record.unstrikes ?? []), made] }))
 }

@@ -8,10 +8,7 @@ import { registrarRequestsOrEmpty, withRegistrarRequests } from '../state/update
 import type { ElectionRecord, Request, RequestPart, Requests, WaitingRequest } from '../types.ts'
 import { findRegistrarActError } from './acts.ts'
 
-export function findWaitingRequestById(
-  { requests }: ElectionRecord,
-  id: Uint8Array,
-): WaitingRequest | undefined {
+export function findWaitingRequest({ requests }: ElectionRecord, id: Uint8Array): WaitingRequest | undefined {
   return requests?.waiting.find((waiting) => equalBytes(waiting.id, id))
 }
 
@@ -57,7 +54,7 @@ export function countMissingSignatures(
 /** Puts a request together from the records of its elections; undefined if one of them is missing. */
 export function wholeRequest(records: readonly ElectionRecord[], id: Uint8Array): Request | undefined {
   const found = records.flatMap((record) => {
-    const waiting = findWaitingRequestById(record, id)
+    const waiting = findWaitingRequest(record, id)
     return waiting === undefined ? [] : [{ uuid: record.draft.uuid, waiting }]
   })
   const first = found[0]?.waiting
@@ -88,7 +85,7 @@ export function voidSignaturesOfSeats<E extends ElectionEntry>(election: E, seat
 }
 
 /** Takes a seat out of all waiting requests, so that its successor can sign them. */
-export function dropSeatFromWaitingRequests<E extends ElectionEntry>(election: E, seat: number): E {
+export function dropSeatSignatures<E extends ElectionEntry>(election: E, seat: number): E {
   const isOtherSeat = (other: number): boolean => other !== seat
   return withRegistrarRequests(election, ({ waiting }) => ({
     waiting: waiting.map((request) => ({
@@ -103,7 +100,7 @@ export function dropSeatFromWaitingRequests<E extends ElectionEntry>(election: E
  * Changes the waiting requests. One for this election alone is given up when it loses its last signature, so
  * that a record holds at most one set of paper totals for each registrar.
  */
-export function editRequestsAndDropUnsigned<E extends ElectionEntry>(
+export function editRequests<E extends ElectionEntry>(
   election: E,
   update: (before: Requests['waiting']) => Requests['waiting'],
 ): E {

@@ -17,8 +17,8 @@
 import { equalBytes, refuse } from '../../base/index.ts'
 import { hasSignedSpares } from '../changes/spares.ts'
 import { PASSED } from '../checks.ts'
-import { findNamedCodeMaker, isNamedCodeMaker, lacksCodeMakerRollSignature } from '../record/maker.ts'
-import { isKeyRemovedFromOffice } from '../state/offices.ts'
+import { findNamedCodeMaker, isNamedCodeMaker, lacksMakerSignature } from '../record/maker.ts'
+import { isRemovedFromOffice } from '../state/offices.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -50,9 +50,8 @@ export function checkRegisterFingerprint(
     return refuse('roll-invalid', 'the draft names a maker, so a signature must name the sealed register')
   if (equalBytes(registrar, maker)) return PASSED
 
-  if (lacksCodeMakerRollSignature(record))
-    return refuse('roll-invalid', 'the maker of the codes must sign first')
-  if (isKeyRemovedFromOffice(state, 'registrar', maker))
+  if (lacksMakerSignature(record)) return refuse('roll-invalid', 'the maker of the codes must sign first')
+  if (isRemovedFromOffice(state, 'registrar', maker))
     return refuse('roll-invalid', "the validators have removed the maker's key; its seat needs a successor")
   return hasSignedSpares(record, maker, spares, fingerprint)
     ? PASSED

@@ -5,17 +5,17 @@ import { PASSED } from '../checks.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
-import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
+import { isInIncompletePoll } from '../record/electorate.ts'
 import { INCOMPLETE_POLL } from '../record/group.ts'
 import { isNamedCodeMaker } from '../record/maker.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { encodeRollChunkDbKey } from '../state/image.ts'
 import {
-  addChunkToPendingRoll,
-  checkChunkFitsPendingRoll,
+  addPendingChunk,
+  checkChunkFits,
   checkRollChunkForm,
-  findCompleteRollByHash,
+  findCompleteRoll,
   newPendingRoll,
 } from '../state/pending-roll.ts'
 import { packRollEntries } from '../state/roll.ts'
@@ -38,9 +38,7 @@ export const ROLL_CHUNK: KindRules<'rollChunk'> = {
   explainPhase: (_, election) => checkNoRollAccepted(election),
   check: (election, chunk, at) => {
     const checked = checkRollChunk(election, chunk)
-    return checked.ok && applies('limits', at)
-      ? checkPendingRollChunkLimit(at.state, chunk.registrar)
-      : checked
+    return checked.ok && applies('limits', at) ? checkChunkLimit(at.state, chunk.registrar) : checked
   },
   proofs: { verify: verifyRollChunk, isLasting: true },
   apply: applyRollChunk,
@@ -58,7 +56,7 @@ function checkNoRollAccepted({ record: { roll } }: ElectionEntry): Checked {
 function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk'>): Checked {
   const noRoll = checkNoRollAccepted(election)
   if (!noRoll.ok) return noRoll
-  if (applies('completePolls', election.record) && isElectorateOfIncompletePoll(election.record))
+  if (applies('completePolls', election.record) && isInIncompletePoll(election.record))
     return refuse('roll-invalid', INCOMPLETE_POLL)
   const publisher = checkRollPublisher(election.record, chunk.registrar)
   if (!publisher.ok) return publisher
@@ -68,7 +66,7 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   const mixed = checkRollFitsMixnet(election.record, chunk)
   if (!mixed.ok) return mixed
 
-  if (findCompleteRollByHash(election.rolls, chunk.rollHash) !== undefined)
+  if (findCompleteRoll(election.rolls, chunk.rollHash) !== undefined)
     return refuse('roll-exists', 'this roll is complete')
 
   const step = computeExpectedStepNumber({ ...election.record, rolls: election.rolls }, chunk)
@@ -88,7 +86,7 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   )
   return pending === undefined
     ? checkRollReplacement(election, chunk.registrar)
-    : checkChunkFitsPendingRoll(pending, chunk)
+    : checkChunkFits(pending, chunk)
 }
 
 /**
@@ -141,7 +139,7 @@ const countPendingChunks = memoize(({ elections, live }: StateInternals): Readon
  * Checks that a registrar's pending rolls have room for another chunk. Chunks in the present block are not
  * counted yet. The limit exists because every node keeps a pending roll in memory.
  */
-function checkPendingRollChunkLimit({ inside }: State, registrar: Uint8Array): Checked {
+function checkChunkLimit({ inside }: State, registrar: Uint8Array): Checked {
   if ((countPendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return PASSED
   return refuse(
     'roll-invalid',
@@ -164,9 +162,7 @@ function verifyRollChunk(chunk: TransactionOf<'rollChunk'>): Checked {
   // Otherwise each validator would keep an invalid roll in its mempool until it tried to put the roll into a
   // block.
   const wholeRoll =
-    chunk.count === 1
-      ? addChunkToPendingRoll(newPendingRoll(chunk), index, packRollEntries(entries))
-      : undefined
+    chunk.count === 1 ? addPendingChunk(newPendingRoll(chunk), index, packRollEntries(entries)) : undefined
   return wholeRoll?.ok === false ? wholeRoll : PASSED
 }
 
@@ -186,7 +182,7 @@ function applyRollChunk(
   const earlierRoll = election.rolls.find(({ registrar }) => equalBytes(registrar, chunk.registrar))
   const isSameRoll = earlierRoll !== undefined && equalBytes(earlierRoll.hash, chunk.rollHash)
   const bytes = packRollEntries(chunk.entries)
-  const next = addChunkToPendingRoll(isSameRoll ? earlierRoll : newPendingRoll(chunk), chunk.index, bytes)
+  const next = addPendingChunk(isSameRoll ? earlierRoll : newPendingRoll(chunk), chunk.index, bytes)
   if (!next.ok) {
     if (!isSameRoll || !applies('strictRolls', election.record)) return next
     removeStoredRollChunks(election, earlierRoll, log)

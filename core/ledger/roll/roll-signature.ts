@@ -16,8 +16,8 @@ import { missingPieces } from '../record/preconditions.ts'
 import { registrarSeatOf } from '../record/registrars.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
-import { isKeyRemovedFromOffice } from '../state/offices.ts'
-import { findCompleteRollByHash } from '../state/pending-roll.ts'
+import { isRemovedFromOffice } from '../state/offices.ts'
+import { findCompleteRoll } from '../state/pending-roll.ts'
 import { removeStoredRollChunks, withSecrecy } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
 import { computePolynomialCombiningCost, costByCeremony } from '../transactions/kind.ts'
@@ -56,7 +56,7 @@ function checkRollSignature(
   const { registrar, rollHash, spares, fingerprint, acceptsDisclosure } = signature
   if (acceptsDisclosure && !applies('secrecy', election.record))
     return refuse('wrong-version', 'the election was drafted before protocol version 7')
-  const pending = findCompleteRollByHash(election.rolls, rollHash)
+  const pending = findCompleteRoll(election.rolls, rollHash)
   if (pending?.roll === undefined)
     return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
   if (missingPieces(election.record) > 0)
@@ -91,14 +91,14 @@ function applyRollSignature(
     const others = acceptingSeats.filter((seat) => seat !== seatOf(registrar))
     return { acceptingSeats: acceptsDisclosure ? [...others, seatOf(registrar)] : others }
   })
-  const pending = findCompleteRollByHash(election.rolls, rollHash)
+  const pending = findCompleteRoll(election.rolls, rollHash)
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
 
   const allSigners = [...pending.signers, registrar]
   const signers = allSigners.filter(
     (signer) =>
       hasSignedSpares(election.record, signer, spares, fingerprint) &&
-      !isKeyRemovedFromOffice(state, 'registrar', signer),
+      !isRemovedFromOffice(state, 'registrar', signer),
   )
   if (signers.length < election.record.draft.registrarThreshold) {
     const rolls = election.rolls.map((other) =>

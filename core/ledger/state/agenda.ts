@@ -35,7 +35,7 @@ export const EMPTY_AGENDA: Agenda = {
 /** Returns the agenda of one live election. Its ballots change it at most once a minute. */
 export function computeElectionAgenda(index: number, record: ElectionRecord): Agenda {
   const { phase, draft, safeguards } = record
-  const isActive = !hasNoWorkUntilNextTurn(record)
+  const isActive = !isIdleUntilTurn(record)
   const isOpen = !isActive && phase === 'open'
   return {
     active: isActive ? [index] : EMPTY_AGENDA.active,
@@ -45,7 +45,7 @@ export function computeElectionAgenda(index: number, record: ElectionRecord): Ag
   }
 }
 
-function hasNoWorkUntilNextTurn(record: ElectionRecord): boolean {
+function isIdleUntilTurn(record: ElectionRecord): boolean {
   const { ending, requests, changes, tickets } = record
   const status = statusOf(record)
   if ((status !== 'open' && status !== 'frozen') || ending?.awaits !== undefined) return false

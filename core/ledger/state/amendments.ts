@@ -103,7 +103,7 @@ export function amendedAt(genesis: Genesis, list: readonly Amendment[], height: 
 export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
   if (measure.kind === 'parameters')
     return { ...genesis, parameters: { ...genesis.parameters, ...measure.values } }
-  if (measure.kind === 'offices') return measure.changes.reduce(applyOfficeChangeToGenesis, genesis)
+  if (measure.kind === 'offices') return measure.changes.reduce(applyOfficeChange, genesis)
 
   const validators = genesis.validators.map((validator) =>
     equalBytes(validator.publicKey, measure.validator)
@@ -113,7 +113,7 @@ export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
   return { ...genesis, validators }
 }
 
-function applyOfficeChangeToGenesis(genesis: Genesis, { office, leaving, joining }: OfficeChange): Genesis {
+function applyOfficeChange(genesis: Genesis, { office, leaving, joining }: OfficeChange): Genesis {
   const seats = holdersOf(genesis, office)
   // Only validators have addresses.
   const seated =
@@ -137,13 +137,13 @@ export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array):
   return (
     includesKey(validatorKeysOf(genesis), key) ||
     inside.amendments.some(
-      ({ measure, isAccepted }) => isAccepted && includesKey(listValidatorKeysAddedBy(measure), key),
+      ({ measure, isAccepted }) => isAccepted && includesKey(listAddedValidatorKeys(measure), key),
     )
   )
 }
 
 /** Returns the keys of the validators that a measure adds. */
-export function listValidatorKeysAddedBy(measure: Amending): readonly Uint8Array[] {
+export function listAddedValidatorKeys(measure: Amending): readonly Uint8Array[] {
   if (measure.kind !== 'offices') return []
   return measure.changes.flatMap(({ office, joining }) =>
     office === 'validator' && joining !== undefined ? [joining.publicKey] : [],
@@ -157,7 +157,7 @@ export function changesValidators(measure: Amending): boolean {
 /** Finds the amendment that offers this key a validator's seat, if the offer is not accepted yet. */
 export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
-    ({ measure, isAccepted }) => !isAccepted && includesKey(listValidatorKeysAddedBy(measure), key),
+    ({ measure, isAccepted }) => !isAccepted && includesKey(listAddedValidatorKeys(measure), key),
   )
 }
 

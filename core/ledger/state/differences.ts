@@ -1,7 +1,7 @@
 /**
  * Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it.
  */
-import { formatStatusAndTimesKey } from '../record/status.ts'
+import { formatStatusKey } from '../record/status.ts'
 import { isOnlyTurnoutChanged } from '../record/turnout.ts'
 import { elementAt, findChangedIndexes } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -11,7 +11,7 @@ export interface ChangedElection {
   readonly uuid: string
   readonly index: number
   readonly isOnlyTurnout: boolean
-  /** Whether the election is new, or has another `formatStatusAndTimesKey`. */
+  /** Whether the election is new, or has another `formatStatusKey`. */
   readonly isCourseChanged: boolean
 }
 
@@ -27,16 +27,15 @@ export function findChangedElections(before: State, after: State): readonly Chan
       uuid: record.draft.uuid,
       index,
       isOnlyTurnout: old !== undefined && isOnlyTurnoutChanged(old, record),
-      isCourseChanged: old === undefined || haveStatusOrTimesChanged(old, record),
+      isCourseChanged: old === undefined || hasScheduleChanged(old, record),
     }
   })
 }
 
-function haveStatusOrTimesChanged(before: ElectionRecord, after: ElectionRecord): boolean {
+function hasScheduleChanged(before: ElectionRecord, after: ElectionRecord): boolean {
   // Ballots keep all the fields from which the text is made.
   const fields = ['phase', 'course', 'ending', 'roll'] as const
   return (
-    fields.some((name) => before[name] !== after[name]) &&
-    formatStatusAndTimesKey(before) !== formatStatusAndTimesKey(after)
+    fields.some((name) => before[name] !== after[name]) && formatStatusKey(before) !== formatStatusKey(after)
   )
 }

@@ -102,18 +102,18 @@ export interface KeyRange {
 /** The kinds of key that hold an election's lists, ascending. */
 const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
 
-export const buildHeadDbKeyRange = (): KeyRange => ({ from: encodeHeadDbKey(), to: encodeDbKey('i') })
+export const buildHeadRange = (): KeyRange => ({ from: encodeHeadDbKey(), to: encodeDbKey('i') })
 
 /** Returns the ranges with the lists of the elections from `first` up to, but not including, `end`. */
-export function buildElectionListDbKeyRanges(
+export function buildListRanges(
   first: number,
   end: number = first + 1,
 ): readonly (KeyRange & { readonly to: Uint8Array })[] {
   return LIST_KINDS.map((kind) => ({ from: encodeDbKey(kind, first), to: encodeDbKey(kind, end) }))
 }
 
-/** Returns the ranges of all keys that are not in the {@link buildElectionListDbKeyRanges} of this many elections. */
-export function buildNonListDbKeyRanges(elections: number): readonly KeyRange[] {
+/** Returns the ranges of all keys that are not in the {@link buildListRanges} of this many elections. */
+export function buildNonListRanges(elections: number): readonly KeyRange[] {
   const starts = [new Uint8Array(0), ...LIST_KINDS.map((kind) => encodeDbKey(kind, elections))]
   const ends = LIST_KINDS.map((kind) => encodeDbKey(kind, 0))
   return starts.map((from, i) => ({ from, to: ends[i] }))

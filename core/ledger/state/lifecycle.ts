@@ -16,7 +16,7 @@ import {
   truncateReason,
 } from '../reasons.ts'
 import { createElectionWithKey } from '../record/belenios-election.ts'
-import { closingOf, maxCountDurationMsOf } from '../record/course.ts'
+import { closingOf, maxCountDurationMs } from '../record/course.ts'
 import {
   awaitsTickets,
   countMixnetQuestions,
@@ -28,7 +28,7 @@ import { buildBeleniosTrustees, findTrusteeKeyConflict } from '../record/trustee
 import { computeMerkleListRoot } from '../trees/list-tree.ts'
 import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
 import {
-  computeBoardHeadAfterSetup,
+  computeFirstBoardHead,
   type ElectionEntry,
   type ElectionState,
   withElectionRecordFields,
@@ -124,7 +124,7 @@ interface Transition {
 }
 
 /** Says what time does next to an election; undefined if only transactions can move it. */
-function findNextTimedLifecycleMove(record: ElectionRecord, hasKey: boolean): Transition | undefined {
+function findTimedMove(record: ElectionRecord, hasKey: boolean): Transition | undefined {
   const { phase, draft, course } = record
   const opensByHand = course?.awaitsOpening === true
   switch (phase) {
@@ -137,7 +137,7 @@ function findNextTimedLifecycleMove(record: ElectionRecord, hasKey: boolean): Tr
       // The deadline of a member that is ready may have passed. Only the turns of the others matter then.
       if (record.ending?.awaits === 'others') return undefined
       if (record.ending?.awaits === 'release' && record.reconciliation?.hasNoDeadline) return undefined
-      return { at: course?.heldUntil ?? closingOf(record), move: chooseSortOrCountMove(record) }
+      return { at: course?.heldUntil ?? closingOf(record), move: chooseCountMove(record) }
     case 'sorting':
     case 'decrypting':
       return record.ending?.count && { at: record.ending.count.failsAt, move: 'fail' }
@@ -147,7 +147,7 @@ function findNextTimedLifecycleMove(record: ElectionRecord, hasKey: boolean): Tr
 }
 
 /** Says how a count begins. One that will fail for lack of ballots opens no tickets first. */
-export function chooseSortOrCountMove(record: ElectionRecord): 'sort' | 'count' {
+export function chooseCountMove(record: ElectionRecord): 'sort' | 'count' {
   const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
   return needsSorting && findFatalBallotShortage(record) === undefined ? 'sort' : 'count'
 }
@@ -160,7 +160,7 @@ export function findDueLifecycleMove(
   time: number,
 ): Transition['move'] | undefined {
   if (record.course?.heldUntil !== undefined) return undefined
-  const transition = findNextTimedLifecycleMove(record, ceremony.step === 'done')
+  const transition = findTimedMove(record, ceremony.step === 'done')
   return transition !== undefined && time >= transition.at ? transition.move : undefined
 }
 
@@ -174,7 +174,7 @@ export function predictElectionPhaseAt(election: ClockedElection, time: number):
 
 /** Returns the time of the clock's next move or hold, assuming that the key ceremony ends in time. */
 export function nextTurnOf(record: ElectionRecord): number {
-  return findNextTimedLifecycleMove(record, true)?.at ?? Number.POSITIVE_INFINITY
+  return findTimedMove(record, true)?.at ?? Number.POSITIVE_INFINITY
 }
 
 /**
@@ -203,7 +203,7 @@ export function freezeIfReady(election: ElectionState): ElectionState {
 export function beginVoting(election: ElectionState): ElectionState {
   const tally = emptyTally(election.record.draft.questions)
   const mixing = createInitialMixingState(election)
-  const board = computeBoardHeadAfterSetup(election)
+  const board = computeFirstBoardHead(election)
   const fields = mixing === undefined ? { board } : { board, mixing }
   return applyLifecycleMove(withElectionRecordFields({ ...election, tally }, fields), 'open')
 }
@@ -222,7 +222,7 @@ function createInitialMixingState(election: ElectionState): Mixing | undefined {
 }
 
 /** Ends the voting, and lets the count wait until `heldUntil` at the latest. May also move that time. */
-export function closeVotingAndHoldCount(election: ElectionState, heldUntil: number): ElectionState {
+export function closeAndHold(election: ElectionState, heldUntil: number): ElectionState {
   const { course, ending } = election.record
   if (course?.heldUntil === heldUntil) return election
 
@@ -233,14 +233,14 @@ export function closeVotingAndHoldCount(election: ElectionState, heldUntil: numb
 }
 
 /** Ends the wait of a count, if it waits. The closing then decides whether the election takes ballots. */
-export function revertHeldElectionToOpen(election: ElectionState): ElectionState {
+export function reopenHeldElection(election: ElectionState): ElectionState {
   return election.record.course?.heldUntil === undefined ? election : applyLifecycleMove(election, 'resume')
 }
 
 /** Ends the voting, and starts the board anew, so that sorting.ts can leave ballots out. */
 export function beginSortingOutBallots(election: ElectionState, time: number): ElectionState {
   return applyLifecycleMove(
-    withElectionRecordFields(withCountBegun(election, time), { board: computeBoardHeadAfterSetup(election) }),
+    withElectionRecordFields(withCountBegun(election, time), { board: computeFirstBoardHead(election) }),
     'sort',
   )
 }
@@ -252,16 +252,12 @@ export function beginDecrypting(election: ElectionState, time: number): Election
 
 function withCountBegun(election: ElectionState, time: number): ElectionState {
   const { record } = election
-  const count = record.ending?.count ?? { begunAt: time, failsAt: time + maxCountDurationMsOf(record) }
+  const count = record.ending?.count ?? { begunAt: time, failsAt: time + maxCountDurationMs(record) }
   return withElectionEndingFields({ ...election, recent: NO_RECENT_BALLOTS }, { count })
 }
 
 /** Gives the election its result. `file` is the hash of the result's JSON. */
-export function recordResultAndMarkTallied(
-  election: ElectionState,
-  result: Counts,
-  file: Uint8Array,
-): ElectionState {
+export function recordResult(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
   const board = nextEvent(election.record.board, 'Result', file).head
   const next = applyLifecycleMove(withElectionRecordFields(election, { result, board }), 'tally')
   // A signature for a cancellation must not help to void a result that its signer has not seen.
@@ -273,7 +269,7 @@ export function recordResultAndMarkTallied(
 /** Takes an election whose ballots were sealed back to the moment before its tally. The count gets its time anew. */
 export function undoEmptyCount(election: ElectionState, time: number): ElectionState {
   const { record } = election
-  const count = { begunAt: record.ending!.count!.begunAt, failsAt: time + maxCountDurationMsOf(record) }
+  const count = { begunAt: record.ending!.count!.begunAt, failsAt: time + maxCountDurationMs(record) }
   const unmixed = withElectionRecordFields(election, present({ mixing: createInitialMixingState(election) }))
   return applyLifecycleMove(unmixed, 'unseal', (entry) => withElectionEndingFields(entry, { count }))
 }

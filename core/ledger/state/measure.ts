@@ -119,14 +119,12 @@ const FIRST_KIND = 1
 const LATEST_OFFICES = 5
 
 /** Whether a measure may take effect before its height. */
-export function canMeasureTakeEffectEarly(measure: Measure): boolean {
+export function canTakeEffectEarly(measure: Measure): boolean {
   return measure.kind === 'offices' && measure.isLatest === true
 }
 
 export function encodeMeasure(measure: Measure): Uint8Array {
-  const kindByte = canMeasureTakeEffectEarly(measure)
-    ? LATEST_OFFICES
-    : KINDS.indexOf(measure.kind) + FIRST_KIND
+  const kindByte = canTakeEffectEarly(measure) ? LATEST_OFFICES : KINDS.indexOf(measure.kind) + FIRST_KIND
   return concat(Uint8Array.of(kindByte), BODIES[measure.kind].encode(measure as never))
 }
 

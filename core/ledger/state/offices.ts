@@ -5,7 +5,7 @@ import { registrarsOf } from '../record/registrars.ts'
 import type { ElectionOffice, ElectionRecord, Genesis, Party } from '../types.ts'
 import { type Amended, genesisAt, holdersOf } from './amendments.ts'
 import type { OfficeChange } from './measure.ts'
-import { isKeyAmongParties, nextBlockVersionContextOf, nextHeightOf, type State } from './state.ts'
+import { isKeyAmongParties, nextHeightOf, nextVersionContextOf, type State } from './state.ts'
 
 /** The trustee of the network to which a key belongs. */
 export interface Institution {
@@ -32,7 +32,7 @@ export function findInstitution(
     if (joining !== undefined && equalBytes(joining.publicKey, key)) {
       holder = joining
       isRevoked = false
-    } else if (holder !== undefined && isKeyLeavingInOfficeChange(change, holder.publicKey)) {
+    } else if (holder !== undefined && isLeavingOffice(change, holder.publicKey)) {
       holder = joining?.name === holder.name ? joining : undefined
       isRevoked ||= !isRotation
     }
@@ -53,28 +53,28 @@ export function hasLeftOffice(
   if (isKeyAmongParties(holdersOf(genesisAt(network, height), office), key)) return false
   if (office !== 'trustee') return true
   return (
-    listTrusteeOfficeChanges(network, height).some((change) => isKeyLeavingInOfficeChange(change, key)) &&
+    listTrusteeOfficeChanges(network, height).some((change) => isLeavingOffice(change, key)) &&
     findInstitution(network, key, height)?.isRevoked !== false
   )
 }
 
 /** Whether the next block refuses the signatures of this key. */
-export function isKeyRemovedFromOffice(state: State, office: ElectionOffice, key: Uint8Array): boolean {
+export function isRemovedFromOffice(state: State, office: ElectionOffice, key: Uint8Array): boolean {
   return (
-    applies('successors', nextBlockVersionContextOf(state)) &&
+    applies('successors', nextVersionContextOf(state)) &&
     hasLeftOffice(state, office, key, nextHeightOf(state))
   )
 }
 
 /** Returns the registrars' seats whose keys are removed. */
 export function findVacantRegistrarSeats(state: State, record: ElectionRecord): readonly number[] {
-  return applies('successors', nextBlockVersionContextOf(state))
-    ? findVacantRegistrarSeatsAt(state, record, nextHeightOf(state))
+  return applies('successors', nextVersionContextOf(state))
+    ? listVacantSeatsAt(state, record, nextHeightOf(state))
     : []
 }
 
 /** Returns the registrars' seats whose keys have lost their office by `height`. */
-export function findVacantRegistrarSeatsAt(
+export function listVacantSeatsAt(
   network: Amended,
   record: ElectionRecord,
   height: number,
@@ -85,18 +85,18 @@ export function findVacantRegistrarSeatsAt(
 }
 
 /** Returns the offices as they are once all decisions of the validators are in force. */
-export function computeGenesisAfterAllDecisions(network: Amended): Genesis {
+export function computeDecidedGenesis(network: Amended): Genesis {
   return genesisAt(network, Number.POSITIVE_INFINITY)
 }
 
 /**
  * Returns the trustee that the validators have put in the place of a removed one, after any further changes.
  */
-export function findSuccessorOfRemovedTrustee(network: Amended, leaving: Uint8Array): Party | undefined {
+export function findTrusteeSuccessor(network: Amended, leaving: Uint8Array): Party | undefined {
   let key: Uint8Array | undefined = leaving
   for (const change of listTrusteeOfficeChanges(network, Number.POSITIVE_INFINITY))
-    if (key !== undefined && isKeyLeavingInOfficeChange(change, key)) key = change.joining?.publicKey
-  return computeGenesisAfterAllDecisions(network).trustees.find(
+    if (key !== undefined && isLeavingOffice(change, key)) key = change.joining?.publicKey
+  return computeDecidedGenesis(network).trustees.find(
     ({ publicKey }) => key !== undefined && equalBytes(publicKey, key),
   )
 }
@@ -109,6 +109,6 @@ function listTrusteeOfficeChanges({ inside }: Amended, height: number): readonly
     .filter(({ office }) => office === 'trustee')
 }
 
-function isKeyLeavingInOfficeChange({ leaving }: OfficeChange, key: Uint8Array): boolean {
+function isLeavingOffice({ leaving }: OfficeChange, key: Uint8Array): boolean {
   return leaving !== undefined && equalBytes(leaving, key)
 }

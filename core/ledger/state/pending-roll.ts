@@ -31,7 +31,7 @@ import {
 } from '../trees/list-tree.ts'
 import type { RollProgress } from '../types.ts'
 import {
-  buildRollChunkMerkleTree,
+  buildChunkTree,
   buildRollFromChunks,
   ENTRY_BYTES,
   formatChunkCredentialsJson,
@@ -100,7 +100,7 @@ export function checkRollChunkForm(chunk: Unsigned<Chunk>): Checked {
   return PASSED
 }
 
-export function checkChunkFitsPendingRoll(pending: PendingRoll, chunk: Chunk): Checked {
+export function checkChunkFits(pending: PendingRoll, chunk: Chunk): Checked {
   if (chunk.count !== pending.count || chunk.isWeighted !== pending.isWeighted)
     return refuse('roll-invalid', 'number of chunks or weighting differs from the other chunks')
   if (pending.chunks.has(chunk.index))
@@ -125,12 +125,12 @@ function lastCredentialOf({ bytes }: HashedChunk): Uint8Array {
  * Adds a chunk that has passed its checks. If the chunk completes the roll, also verifies the roll against
  * the hash that the chunks carry.
  */
-export function addChunkToPendingRoll(
+export function addPendingChunk(
   pending: PendingRoll,
   index: number,
   bytes: Uint8Array,
 ): Result<PendingRoll, Rejection> {
-  const chunks = new Map(pending.chunks).set(index, buildRollChunkMerkleTree(bytes))
+  const chunks = new Map(pending.chunks).set(index, buildChunkTree(bytes))
   const hashes = withListValue(pending.hashes, index, sha256(bytes))
   const prefix = extendRunningRollHash(pending.prefix, chunks, pending.isWeighted)
   const next = { ...pending, chunks, hashes, prefix }
@@ -168,10 +168,7 @@ function assembleAndVerifyRoll(pending: PendingRoll): Result<PendingRoll, Reject
 }
 
 /** Finds the complete roll with this hash, whichever registrar has published it. */
-export function findCompleteRollByHash(
-  rolls: readonly PendingRoll[],
-  hash: Uint8Array,
-): PendingRoll | undefined {
+export function findCompleteRoll(rolls: readonly PendingRoll[], hash: Uint8Array): PendingRoll | undefined {
   return rolls.find((pending) => pending.roll !== undefined && equalBytes(pending.hash, hash))
 }
 

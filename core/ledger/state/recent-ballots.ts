@@ -30,7 +30,7 @@ export const NO_RECENT_BALLOTS: RecentBallots = { minute: 0, from: 0, counts: []
 const minuteOf = (time: number): number => Math.floor(time / MINUTE_MS)
 
 /** Counts the ballots that a voter cast in earlier blocks within the same minute as `time`. */
-export function countVoterBallotsThisMinute(
+export function countRecentBallots(
   { minute, counts }: RecentBallots,
   rollIndex: number,
   time: number,
@@ -40,11 +40,7 @@ export function countVoterBallotsThisMinute(
 }
 
 /** Whether the ballot at this position was cast in the present period, which began at the time `since`. */
-export function isBallotInRateLimitPeriod(
-  { minute, from }: RecentBallots,
-  position: number,
-  since: number,
-): boolean {
+export function isInRatePeriod({ minute, from }: RecentBallots, position: number, since: number): boolean {
   return minute >= minuteOf(since) && position >= from
 }
 

@@ -13,13 +13,7 @@ import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert, concat, sumBigInts, sumOf, toHex } from '../../base/index.ts'
 import { type AnyBallot, compareCredentials, isEncoded, type RollEntry } from '../../election/index.ts'
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
-import {
-  encodeSszLengthChunk,
-  hashLevel,
-  hashPair,
-  isProvedInMerkleList,
-  ROOT_BYTES,
-} from '../trees/merkle.ts'
+import { encodeSszLengthChunk, hashLevel, hashPair, isProvedInList, ROOT_BYTES } from '../trees/merkle.ts'
 
 /** Size of a packed ("flat") roll entry: the credential, then the weight in 8 bytes, little-endian. */
 export const ENTRY_BYTES = 40
@@ -225,7 +219,7 @@ function buildRollSearchIndex(chunks: readonly HashedChunk[], voters: number): U
  */
 const TREE: Uint8Array = /* @__PURE__ */ new Uint8Array(4 * CHUNK_ENTRIES * ROOT_BYTES)
 
-export function buildRollChunkMerkleTree(bytes: Uint8Array): HashedChunk {
+export function buildChunkTree(bytes: Uint8Array): HashedChunk {
   const levelOf = (count: number): Uint8Array => TREE.subarray(count * ROOT_BYTES, 2 * count * ROOT_BYTES)
   TREE.fill(0)
   writeRollEntryRoots(bytes, levelOf(2 * CHUNK_ENTRIES), levelOf(CHUNK_ENTRIES))
@@ -315,7 +309,7 @@ export function isProvedOnRoll(
 ): boolean {
   if (entry.credential.length !== CREDENTIAL_BYTES || entry.weight < 0n || entry.weight >= 2n ** 64n)
     return false
-  return isProvedInMerkleList(
+  return isProvedInList(
     root,
     ROLL_DEPTH,
     rollIndex,

@@ -36,9 +36,9 @@ import type { VersionedBlock, VersionRules } from '../protocol-version.ts'
 import { type Release, rulesOf } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { hashElectionRecordCached } from '../record/field-roots.ts'
-import { type QuotaUsage, withAdminQuotaUsageAdded } from '../record/quota-usage.ts'
+import { addQuotaUsage, type QuotaUsage } from '../record/quota-usage.ts'
 import { hasEnded } from '../record/status.ts'
-import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findStoredPosition, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
 import {
   buildListBranch,
   computeMerkleListRoot,
@@ -63,8 +63,8 @@ import {
   type ElectionEntry,
   type ElectionState,
   type FindElection,
-  findBallotPositionOnBoard,
-  findIdsOfBallotsThatCount,
+  findBoardPosition,
+  findCountingIds,
   hasElectionListsLoaded,
   requireElectionListsLoaded,
 } from './election-state.ts'
@@ -134,10 +134,10 @@ export const GOVERNANCE_NODE = 3
  */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
-const createPublicKeyListCodec = (limit: number): SszCodec<readonly Uint8Array[]> =>
+const createKeyListCodec = (limit: number): SszCodec<readonly Uint8Array[]> =>
   codecOf(listOf(BYTES32, limit), 32 * limit)
-const validatorKeys = createPublicKeyListCodec(MAX_VALIDATORS)
-const partyKeys = createPublicKeyListCodec(MAX_PARTIES)
+const validatorKeys = createKeyListCodec(MAX_VALIDATORS)
+const partyKeys = createKeyListCodec(MAX_PARTIES)
 
 export function validatorsRoot(keys: readonly Uint8Array[]): Uint8Array {
   return validatorKeys.root(keys)
@@ -174,14 +174,14 @@ const keyRootsOf = memoize(({ validators, administrators, registrars }: Genesis)
   }
 })
 
-export function withOfficerKeyRootsAt(state: State, height: number): State {
+export function withOfficerRoots(state: State, height: number): State {
   const keyRoots = keyRootsOf(genesisAt(state, height))
   return keyRoots === state.inside.keyRoots ? state : withStateInternals(state, { keyRoots })
 }
 
 /** Computes the SSZ root of the state: the 32 bytes that a block's header certifies. */
 export function stateRoot(state: State): Uint8Array {
-  return hashPair(hashFirstFourStateFields(state), hashLastFourStateFields(state))
+  return hashPair(hashLeftFields(state), hashRightFields(state))
 }
 
 /**
@@ -191,18 +191,13 @@ export function stateRoot(state: State): Uint8Array {
  */
 export function buildRecordBranch(state: State, index: number): readonly Uint8Array[] {
   const { keyRoots, records } = state.inside
-  return [
-    ...buildListBranch(records, index),
-    keyRoots.registrars,
-    keyRoots.left,
-    hashLastFourStateFields(state),
-  ]
+  return [...buildListBranch(records, index), keyRoots.registrars, keyRoots.left, hashRightFields(state)]
 }
 
 /**
  * Whether a state root commits to a record with this root. Safe to call with a hostile `index` or `branch`.
  */
-export function isRecordProvedInStateRoot(
+export function isRecordProved(
   stateRoot: Uint8Array,
   root: Uint8Array,
   { index, branch }: { readonly index: number; readonly branch: readonly Uint8Array[] },
@@ -219,25 +214,21 @@ export function isRecordProvedInStateRoot(
 }
 
 export function buildConvictionsBranch(state: State): readonly Uint8Array[] {
-  return [
-    computeElectionUuidsRoot(state),
-    hashGovernanceAndAmendments(state),
-    hashFirstFourStateFields(state),
-  ]
+  return [computeElectionUuidsRoot(state), hashGovernanceAndAmendments(state), hashLeftFields(state)]
 }
 
 export function buildUuidsBranch(state: State): readonly Uint8Array[] {
   return [
     convictionsRoot(state.inside.convictions),
     hashGovernanceAndAmendments(state),
-    hashFirstFourStateFields(state),
+    hashLeftFields(state),
   ]
 }
 
 export function buildGovernanceBranch(state: State): readonly Uint8Array[] {
   return [
     hashPair(convictionsRoot(state.inside.convictions), computeElectionUuidsRoot(state)),
-    hashFirstFourStateFields(state),
+    hashLeftFields(state),
   ]
 }
 
@@ -246,12 +237,12 @@ function computeElectionUuidsRoot(state: State): Uint8Array {
 }
 
 /** Computes the node above the first four of the state's eight fields. */
-function hashFirstFourStateFields({ inside: { keyRoots, records } }: State): Uint8Array {
+function hashLeftFields({ inside: { keyRoots, records } }: State): Uint8Array {
   return hashPair(keyRoots.left, hashPair(keyRoots.registrars, computeMerkleListRoot(records)))
 }
 
 /** Computes the node above the last four fields. */
-function hashLastFourStateFields(state: State): Uint8Array {
+function hashRightFields(state: State): Uint8Array {
   return hashPair(
     hashPair(convictionsRoot(state.inside.convictions), computeElectionUuidsRoot(state)),
     hashGovernanceAndAmendments(state),
@@ -289,14 +280,14 @@ export function findElectionEntry(state: State, uuid: string): ElectionEntry | u
   const lastFound = lastFoundIndex < elections.length ? elementAt(elections, lastFoundIndex) : undefined
   if (lastFound?.record.draft.uuid === uuid) return lastFound
 
-  const index = findPositionStoredForId(places, hashUuid(uuid))
+  const index = findStoredPosition(places, hashUuid(uuid))
   if (index === undefined) return undefined
   lastFoundIndex = index
   return elementAt(elections, index)
 }
 
 /** Finds an election with its lists. If it is evicted, the caller must have put them back (eviction.ts). */
-export function findElectionAndRequireLists(state: State, uuid: string): ElectionState | undefined {
+export function requireElectionLists(state: State, uuid: string): ElectionState | undefined {
   const entry = findElectionEntry(state, uuid)
   return entry && requireElectionListsLoaded(entry)
 }
@@ -314,7 +305,7 @@ export function withElection(
 ): State {
   const records = withListValuesFrom(state.inside.records, election.index, [root])
   return copyWith(state, {
-    inside: copyWith(withElectionInStateInternals(state.inside, election), { records }),
+    inside: copyWith(indexElection(state.inside, election), { records }),
   })
 }
 
@@ -323,12 +314,12 @@ export function withChangedElections(state: State, changed: readonly ElectionEnt
   const roots = changed.map(({ index, record }) => [index, hashElectionRecordCached(record)] as const)
   const records = withListValues(state.inside.records, roots)
   return copyWith(state, {
-    inside: copyWith(changed.reduce(withElectionInStateInternals, state.inside), { records }),
+    inside: copyWith(changed.reduce(indexElection, state.inside), { records }),
   })
 }
 
 /** Stores an election, and updates all that is derived from it but its root. */
-function withElectionInStateInternals(inside: StateInternals, election: ElectionEntry): StateInternals {
+function indexElection(inside: StateInternals, election: ElectionEntry): StateInternals {
   const { elections, places, live, agendas, usedPlaces } = inside
   const { index } = election
   const newBrief = index === elections.length ? summariseElection(election) : undefined
@@ -346,7 +337,7 @@ function withElectionInStateInternals(inside: StateInternals, election: Election
     agendas: isSameAgenda ? agendas : withVectorElement(agendas, index, agenda),
     elections: withVectorElement(elections, index, election),
     places: newBrief ? withIdInTrie(places, hashUuid(newBrief.uuid), index) : places,
-    usedPlaces: newBrief ? withAdminQuotaUsageAdded(usedPlaces, newBrief) : usedPlaces,
+    usedPlaces: newBrief ? addQuotaUsage(usedPlaces, newBrief) : usedPlaces,
     live: nextLive,
   })
 }
@@ -402,14 +393,14 @@ export function voterNumber(state: State, ballot: AnyBallot): number | undefined
 
 /** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */
 export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
-  const election = findElectionAndRequireLists(state, uuid)
-  return election && findIdsOfBallotsThatCount(election, [credential])[0]
+  const election = requireElectionLists(state, uuid)
+  return election && findCountingIds(election, [credential])[0]
 }
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */
 export function isOnBoard(state: State, uuid: string, ballotId: Uint8Array): boolean {
-  const election = findElectionAndRequireLists(state, uuid)
-  return election !== undefined && findBallotPositionOnBoard(election, ballotId) !== undefined
+  const election = requireElectionLists(state, uuid)
+  return election !== undefined && findBoardPosition(election, ballotId) !== undefined
 }
 
 export function isKeyAmongParties(parties: Genesis['registrars'], key: Uint8Array): boolean {
@@ -436,7 +427,7 @@ export function nextBlockRulesOf(state: State): VersionRules | undefined {
 }
 
 /** Returns the next block, for questions to `applies`. */
-export function nextBlockVersionContextOf(state: State): VersionedBlock {
+export function nextVersionContextOf(state: State): VersionedBlock {
   return { versionRules: nextBlockRulesOf(state) }
 }
 

@@ -7,7 +7,7 @@ import { sha256 } from '../../crypto/index.ts'
 import { includesKey } from '../checks.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
 import { recordCodec, recordsUpTo } from '../schemas.ts'
-import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, withIdInTrie } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findStoredPosition, type IdTrie, withIdInTrie } from '../trees/id-trie.ts'
 import {
   createZeroMerkleList,
   type ListTree,
@@ -68,7 +68,7 @@ const OFFSET_AT = 37
 const SHORT_OFFSET = 41
 
 /** Returns a codec, which is created on first use so that bundlers can leave it out of the web pages. */
-function selectTicketCodecByForm(isLong: boolean): ssz.SszCodec<NamedTicket> {
+function selectTicketCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
   if (codecs === undefined) {
     const fields: ssz.SszFields<Omit<NamedTicket, 'waiting'>> = {
       ticket: ssz.BYTES32,
@@ -94,12 +94,12 @@ function selectTicketCodecByForm(isLong: boolean): ssz.SszCodec<NamedTicket> {
 }
 
 export const encodeNamedTicket: ssz.SszEncode<NamedTicket> = (entry) =>
-  selectTicketCodecByForm(entry.waiting !== undefined).encode(entry)
+  selectTicketCodec(entry.waiting !== undefined).encode(entry)
 export const decodeNamedTicket: ssz.SszDecode<NamedTicket> = (bytes) =>
-  selectTicketCodecByForm(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
+  selectTicketCodec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
 
 export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
-  return findPositionStoredForId(positions, ticket)
+  return findStoredPosition(positions, ticket)
 }
 
 /**
@@ -137,7 +137,7 @@ export function hasRegistrarNamedTicket({ by }: NamedTicket, registrar: number):
 }
 
 /** Returns the ids of the transactions that named any of these tickets, without duplicates. */
-export function listTransactionIdsNamingTickets(entries: readonly NamedTicket[]): readonly Uint8Array[] {
+export function listTicketTransactionIds(entries: readonly NamedTicket[]): readonly Uint8Array[] {
   const lists: Uint8Array[] = []
   for (const { by } of entries) for (const { list } of by) if (!includesKey(lists, list)) lists.push(list)
   return lists

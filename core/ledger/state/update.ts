@@ -1,6 +1,6 @@
 /** Updates the parts of an election that several kinds of transaction change. */
 import { present } from '../../base/index.ts'
-import { withReasonTextFromCause } from '../record/ending-ssz.ts'
+import { withReasonText } from '../record/ending-ssz.ts'
 import { isCancelledAfterCount } from '../record/status.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type {
@@ -59,7 +59,7 @@ export function withElectionEndingFields<E extends ElectionEntry>(
   const { record } = election
   if (record.ending === undefined) return election
   const ending = present({ ...record.ending, ...fields }) as Ending
-  return { ...election, record: withReasonTextFromCause({ ...record, ending }) }
+  return { ...election, record: withReasonText({ ...record, ending }) }
 }
 
 /** Changes an election's reconciliation. Returns the same object if the election has none. */
@@ -89,7 +89,7 @@ export function withStruckWeightAdded(election: ElectionState, weight: bigint): 
 }
 
 /** Notes an act that bears on which ballots count or how. An earlier release no longer holds. */
-export function bumpRevisionAndDropCountRelease<E extends ElectionEntry>(election: E): E {
+export function bumpRevision<E extends ElectionEntry>(election: E): E {
   // A voided result keeps the release that began its count.
   if (isCancelledAfterCount(election.record)) return election
   return withElectionEndingFields(election, {
@@ -136,7 +136,7 @@ export function dropMatchingRequests(
  * Voids the signatures under all waiting requests of these kinds, because their signers meant another
  * situation. Otherwise one registrar could undo an extension by completing an old request to close.
  */
-export function voidSignaturesOfRequestKinds(
+export function voidRequestSignatures(
   election: ElectionState,
   kinds: readonly PlanChange['kind'][],
 ): ElectionState {

@@ -5,7 +5,7 @@
  */
 import { BOARD_DEPTH } from '../limits.ts'
 import {
-  buildMerkleListFromGetter,
+  buildListFromGetter,
   createZeroMerkleList,
   type ListTree,
   viewListValueAt,
@@ -26,7 +26,7 @@ const VALUE_VIEW: DataView = new DataView(VALUE.buffer)
 
 export const NO_VOTERS: ListTree = createZeroMerkleList(BOARD_DEPTH - INDEXES_DEPTH)
 
-export function voterIndexAtBoardPosition(voters: ListTree, position: number): number {
+export function voterIndexAt(voters: ListTree, position: number): number {
   const { buffer, byteOffset } = viewListValueAt(voters, Math.floor(position / INDEXES))
   return new DataView(buffer, byteOffset).getUint32((position % INDEXES) * INDEX_BYTES)
 }
@@ -39,18 +39,15 @@ export function withVoterIndexesAppended(
   const length = position + rollIndexes.length
   const first = Math.floor(position / INDEXES)
   const rollIndexAt = (at: number): number =>
-    at < position ? voterIndexAtBoardPosition(voters, at) : rollIndexes[at - position]!
+    at < position ? voterIndexAt(voters, at) : rollIndexes[at - position]!
   const values = Array.from({ length: Math.ceil(length / INDEXES) - first }, (_, i) =>
     packEightVoterIndexes(first + i, length, rollIndexAt),
   )
   return withListValuesFrom(voters, first, values)
 }
 
-export function buildBallotToVoterIndexes(
-  length: number,
-  rollIndexAt: (position: number) => number,
-): ListTree {
-  return buildMerkleListFromGetter(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
+export function buildVoterIndexes(length: number, rollIndexAt: (position: number) => number): ListTree {
+  return buildListFromGetter(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
     packEightVoterIndexes(index, length, rollIndexAt),
   )
 }

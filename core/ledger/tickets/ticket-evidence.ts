@@ -9,7 +9,7 @@ import { exchangeIn, flatRow, sortRow } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'
-import { currentOrFormerRegistrarSeatOf } from '../record/registrars.ts'
+import { anyRegistrarSeatOf } from '../record/registrars.ts'
 import { computeVerificationKey, findTrusteeOwnerNumber, neededOwners } from '../record/trustees.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
@@ -69,8 +69,8 @@ function findRegistrarSignaturesError(
     return 'it has no tickets, or one of them twice'
 
   for (const list of lists) {
-    const seat = currentOrFormerRegistrarSeatOf(election, list.registrar)
-    const named = listTicketsStruckByTransaction(list, draft.uuid)
+    const seat = anyRegistrarSeatOf(election, list.registrar)
+    const named = listStruckTickets(list, draft.uuid)
     if (named === undefined || seat < 0 || !verifyAuthor(networkId, list).ok)
       return 'a list of its tickets is not signed by a registrar of the election'
     for (const ticket of named) signers.get(toHex(ticket))?.add(seat)
@@ -86,7 +86,7 @@ function findRegistrarSignaturesError(
 /**
  * Returns the tickets that a transaction strikes off in this election; undefined if it does something else.
  */
-export function listTicketsStruckByTransaction(
+export function listStruckTickets(
   list: BatchEvidence['lists'][number],
   uuid: string,
 ): readonly Uint8Array[] | undefined {

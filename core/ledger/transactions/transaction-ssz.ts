@@ -337,7 +337,7 @@ export function needsLongerTransactionEncoding(body: Transaction | UnsignedTrans
 }
 
 /** Returns the first byte of a transaction and the SSZ of its body. */
-function encodeTransactionKindAndBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array] {
+function encodeKindAndBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array] {
   const { kind } = body
   if (body.kind === 'rollSignature' && body.acceptsDisclosure)
     return [Uint8Array.of(ACCEPTING_SIGNATURE_NUMBER), ACCEPTING_SIGNATURE.encode(body)]
@@ -354,7 +354,7 @@ function encodeTransactionKind(kind: TransactionKind): Uint8Array {
 
 export function encodeTransactionForSigning(networkId: Uint8Array, body: UnsignedTransaction): Uint8Array {
   assert(networkId.length === 32, 'a network id has 32 bytes')
-  return concat(SIGNING_DOMAIN, networkId, ...encodeTransactionKindAndBody(body))
+  return concat(SIGNING_DOMAIN, networkId, ...encodeKindAndBody(body))
 }
 
 export function encodeTransaction(transaction: Transaction): Uint8Array {
@@ -365,7 +365,7 @@ export function encodeTransaction(transaction: Transaction): Uint8Array {
     return concat(encodeTransactionKind('mixingPiece'), MIXING_PIECE.encode(transaction))
 
   assert(transaction.signature.length === SIGNATURE_BYTES, 'a signature has 64 bytes')
-  const [firstByte, body] = encodeTransactionKindAndBody(transaction)
+  const [firstByte, body] = encodeKindAndBody(transaction)
   return concat(firstByte, transaction.signature, body)
 }
 
@@ -479,14 +479,14 @@ function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uin
 export function transactionId(transaction: Transaction): Uint8Array {
   if (transaction.kind === 'ballot' && !transaction.replacement && !transaction.limitProof)
     return ballotId(transaction.ballot)
-  return hashTransactionBytesToId(encodeTransaction(transaction))
+  return hashTransactionBytes(encodeTransaction(transaction))
 }
 
 /** Returns the id of an encoded, wrapped ballot; undefined for any other transaction. */
 export function computeWrappedTransactionId(transaction: Uint8Array): Uint8Array | undefined {
-  return isWrapped(transaction) ? hashTransactionBytesToId(transaction) : undefined
+  return isWrapped(transaction) ? hashTransactionBytes(transaction) : undefined
 }
 
-function hashTransactionBytesToId(transaction: Uint8Array): Uint8Array {
+function hashTransactionBytes(transaction: Uint8Array): Uint8Array {
   return sha256(concat(ID_DOMAIN, transaction))
 }

@@ -33,7 +33,7 @@ export function countIdBucketEntries(bucket: IdBucket): number {
   return bucket.length / ENTRY_BYTES
 }
 
-export function splitIdBucketIntoEntries(bucket: IdBucket): readonly BucketEntry[] {
+export function splitBucket(bucket: IdBucket): readonly BucketEntry[] {
   return Array.from({ length: countIdBucketEntries(bucket) }, (_, i) =>
     bucket.slice(i * ENTRY_BYTES, (i + 1) * ENTRY_BYTES),
   )
@@ -42,14 +42,14 @@ export function splitIdBucketIntoEntries(bucket: IdBucket): readonly BucketEntry
 /** Inserts an entry whose id is not in the bucket. */
 export function withIdBucketEntry(bucket: IdBucket, entry: BucketEntry): IdBucket {
   let offset = 0
-  while (offset < bucket.length && isBucketIdBeforeEntry(bucket, offset, entry)) offset += ENTRY_BYTES
+  while (offset < bucket.length && isIdBefore(bucket, offset, entry)) offset += ENTRY_BYTES
 
   // `join` copies the parts, whereas the result of `+` would keep them all in memory. It does not copy
   // a single part, so a bucket of one entry may keep the full bucket that it was split from.
   return [bucket.slice(0, offset), entry, bucket.slice(offset)].join('')
 }
 
-function isBucketIdBeforeEntry(bucket: IdBucket, offset: number, entry: BucketEntry): boolean {
+function isIdBefore(bucket: IdBucket, offset: number, entry: BucketEntry): boolean {
   for (let i = 0; i < ROOT_BYTES; i++) {
     const difference = bucket.charCodeAt(offset + i) - entry.charCodeAt(i)
     if (difference !== 0) return difference < 0
@@ -57,9 +57,9 @@ function isBucketIdBeforeEntry(bucket: IdBucket, offset: number, entry: BucketEn
   return false
 }
 
-export function findPositionStoredInBucket(bucket: IdBucket, id: Uint8Array): number | undefined {
+export function findInBucket(bucket: IdBucket, id: Uint8Array): number | undefined {
   for (let offset = 0; offset < bucket.length; offset += ENTRY_BYTES) {
-    if (!hasBucketIdAtOffset(bucket, offset, id)) continue
+    if (!hasIdAt(bucket, offset, id)) continue
 
     let position = 0
     for (let i = ENTRY_BYTES - 1; i >= ROOT_BYTES; i--)
@@ -70,7 +70,7 @@ export function findPositionStoredInBucket(bucket: IdBucket, id: Uint8Array): nu
 }
 
 /** Compares from the end, because the ids of a bucket begin alike. */
-function hasBucketIdAtOffset(bucket: IdBucket, offset: number, id: Uint8Array): boolean {
+function hasIdAt(bucket: IdBucket, offset: number, id: Uint8Array): boolean {
   for (let i = ROOT_BYTES - 1; i >= 0; i--) if (bucket.charCodeAt(offset + i) !== id[i]) return false
   return true
 }
@@ -84,7 +84,7 @@ export function copyBucketIdsInto(bucket: IdBucket, target: Uint8Array, to: numb
 }
 
 export function listBucketIds(bucket: IdBucket): readonly Uint8Array[] {
-  return splitIdBucketIntoEntries(bucket).map((entry) => {
+  return splitBucket(bucket).map((entry) => {
     const id = new Uint8Array(ROOT_BYTES)
     copyBucketIdsInto(entry, id, 0)
     return id

@@ -20,10 +20,10 @@ import {
   countIdBucketEntries,
   EMPTY_BUCKET,
   encodeIdBucketEntry,
-  findPositionStoredInBucket,
+  findInBucket,
   type IdBucket,
   listBucketIds,
-  splitIdBucketIntoEntries,
+  splitBucket,
   withIdBucketEntry,
 } from './id-bucket.ts'
 import { isWellFormedBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
@@ -95,12 +95,12 @@ function isBucket(node: TrieNode): node is IdBucket {
   return typeof node === 'string'
 }
 
-export function findPositionStoredForId(trie: IdTrie, id: Uint8Array): number | undefined {
+export function findStoredPosition(trie: IdTrie, id: Uint8Array): number | undefined {
   if (id.length !== NIBBLES / 2) return undefined
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++)
     node = node.children[nibbleAt(id, level)]
-  return node === undefined ? undefined : findPositionStoredInBucket(node, id)
+  return node === undefined ? undefined : findInBucket(node, id)
 }
 
 export function withIdInTrie(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
@@ -114,14 +114,14 @@ export function withIdInTrie(trie: IdTrie, id: Uint8Array, position: number): Id
 export function withIdsInTrie(trie: IdTrie, ids: readonly Uint8Array[], first: number): IdTrie {
   if (ids.length === 0) return trie
   const entries = ids.map((id, i) => encodeIdBucketEntry(id, first + i))
-  return { node: insertIdsIntoTrieNode(trie.node, 0, entries) }
+  return { node: insertIntoNode(trie.node, 0, entries) }
 }
 
 /**
  * Returns a new version of `node` that also contains `entries`. `level` is the node's depth below the root.
  * Consecutive entries for the same child are added together.
  */
-function insertIdsIntoTrieNode(
+function insertIntoNode(
   node: TrieNode | undefined,
   level: number,
   entries: readonly BucketEntry[],
@@ -131,7 +131,7 @@ function insertIdsIntoTrieNode(
   if (isBucket(branch)) {
     if (countIdBucketEntries(branch) + entries.length <= MAX_BUCKET_IDS)
       return entries.reduce(withIdBucketEntry, branch)
-    entriesBelow = splitIdBucketIntoEntries(branch).concat(entries)
+    entriesBelow = splitBucket(branch).concat(entries)
     branch = {
       children: new Array(WIDTH).fill(undefined),
       hasBranches: false,
@@ -149,7 +149,7 @@ function insertIdsIntoTrieNode(
     const slot = slotOfEntry(from)
     do to += 1
     while (to < entriesBelow.length && slotOfEntry(to) === slot)
-    children[slot] = insertIdsIntoTrieNode(children[slot], level + 1, entriesBelow.slice(from, to))
+    children[slot] = insertIntoNode(children[slot], level + 1, entriesBelow.slice(from, to))
     hasBranches ||= !isBucket(children[slot])
     stale |= 1 << slot
   }
@@ -174,11 +174,11 @@ export function trieRoot(trie: IdTrie): Uint8Array {
 }
 
 function hashTrieNode(node: TrieNode | undefined): Uint8Array {
-  return node === undefined ? ZERO_ROOT : sha256(encodeTrieNodeForHashing(node))
+  return node === undefined ? ZERO_ROOT : sha256(encodeTrieNode(node))
 }
 
 /** Returns the bytes to hash for a node. A bucket's bytes are valid only until the next call. */
-function encodeTrieNodeForHashing(node: TrieNode): Uint8Array {
+function encodeTrieNode(node: TrieNode): Uint8Array {
   return isBucket(node)
     ? BUCKET_BUFFER.subarray(0, copyBucketIdsInto(node, BUCKET_BUFFER, BUCKET_TAG.length))
     : refreshBranchChildHashes(node)
@@ -191,7 +191,7 @@ function refreshBranchChildHashes(branch: Branch): Uint8Array {
   const content = reusable ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
   for (let slot = 0, stale = branch.stale; stale !== 0; slot++, stale >>= 1) {
     const child = (stale & 1) === 1 ? branch.children[slot] : undefined
-    if (child !== undefined) writeSha256(content, childHashOffset(slot), encodeTrieNodeForHashing(child))
+    if (child !== undefined) writeSha256(content, childHashOffset(slot), encodeTrieNode(child))
   }
 
   branch.content = content
@@ -205,9 +205,9 @@ function childHashOffset(slot: number): number {
 }
 
 /** Proves that an id is not in the set. The caller must have checked that the id is absent. */
-export function proveIdAbsentFromTrie(trie: IdTrie, id: Uint8Array): AbsenceProof {
+export function proveIdAbsent(trie: IdTrie, id: Uint8Array): AbsenceProof {
   assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
-  assert(findPositionStoredForId(trie, id) === undefined, 'what is there is not proved to be absent')
+  assert(findStoredPosition(trie, id) === undefined, 'what is there is not proved to be absent')
 
   const siblings: Uint8Array[] = []
   let node = trie.node
@@ -222,8 +222,8 @@ export function proveIdAbsentFromTrie(trie: IdTrie, id: Uint8Array): AbsenceProo
 }
 
 /** Verifies that the set with this root does not have the id. Safe to call with hostile input. */
-export function isIdProvedAbsentFromTrie(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
-  const found = computeRootFromAbsenceProof(proof, id)
+export function isIdProvedAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
+  const found = computeAbsenceRoot(proof, id)
   return found !== undefined && equalBytes(found, root)
 }
 
@@ -231,7 +231,7 @@ export function isIdProvedAbsentFromTrie(root: Uint8Array, id: Uint8Array, proof
  * Computes the trie root that a proof of absence leads to. Returns undefined if the proof is invalid. Safe to
  * call with hostile input.
  */
-export function computeRootFromAbsenceProof(
+export function computeAbsenceRoot(
   { siblings, bucket }: AbsenceProof,
   id: Uint8Array,
 ): Uint8Array | undefined {

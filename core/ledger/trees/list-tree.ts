@@ -56,7 +56,7 @@ function computeListTreeHeight({ depth, length }: Pick<ListTree, 'depth' | 'leng
  * Makes a list of `length` values by calling `getValue` for each index. If it returns undefined, the value at
  * that index is all zeros.
  */
-export function buildMerkleListFromGetter(
+export function buildListFromGetter(
   depth: number,
   length: number,
   getValue: (index: number) => Uint8Array | undefined,
@@ -72,13 +72,13 @@ export function buildMerkleListFromGetter(
     }
 
     const values = collectListValues(start, Math.min(length, start + 2 ** level), getValue)
-    return applyChangesToListSubtree(undefined, level, values, 0, values.length)
+    return updateSubtree(undefined, level, values, 0, values.length)
   }
   return { depth, length, tree: buildSubtree(computeListTreeHeight({ depth, length }), 0), root: undefined }
 }
 
-export function buildMerkleListFromValues(depth: number, values: readonly Uint8Array[]): ListTree {
-  return buildMerkleListFromGetter(depth, values.length, (index) => values[index])
+export function buildListFromValues(depth: number, values: readonly Uint8Array[]): ListTree {
+  return buildListFromGetter(depth, values.length, (index) => values[index])
 }
 
 export function copyListValueAt(list: ListTree, index: number): Uint8Array {
@@ -90,10 +90,10 @@ export function copyListValueAt(list: ListTree, index: number): Uint8Array {
  * it either, because it keeps its whole page in memory.
  */
 export function viewListValueAt(list: ListTree, index: number): Uint8Array {
-  return findListPageOfIndex(list, index)?.view(pageSlotOfIndex(PAGE_DEPTH, index)) ?? ZERO_ROOT
+  return findListPage(list, index)?.view(pageSlotOfIndex(PAGE_DEPTH, index)) ?? ZERO_ROOT
 }
 
-function findListPageOfIndex(list: ListTree, index: number): ListPage | undefined {
+function findListPage(list: ListTree, index: number): ListPage | undefined {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
 
   let { tree } = list
@@ -133,13 +133,13 @@ export function withListValues(list: ListTree, changes: ListChanges): ListTree {
   return {
     depth,
     length,
-    tree: applyChangesToListSubtree(tree, computeListTreeHeight(list), changes, 0, changes.length),
+    tree: updateSubtree(tree, computeListTreeHeight(list), changes, 0, changes.length),
     root: undefined,
   }
 }
 
 /** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
-function applyChangesToListSubtree(
+function updateSubtree(
   tree: ListSubtree,
   level: number,
   changes: ListChanges,
@@ -164,8 +164,8 @@ function applyChangesToListSubtree(
     else split = middle + 1
   }
   return new ListBranch(
-    applyChangesToListSubtree(branch?.left, level - 1, changes, from, split),
-    applyChangesToListSubtree(branch?.right, level - 1, changes, split, to),
+    updateSubtree(branch?.left, level - 1, changes, from, split),
+    updateSubtree(branch?.right, level - 1, changes, split, to),
   )
 }
 
@@ -197,7 +197,7 @@ export function withListValuesFrom(list: ListTree, first: number, values: readon
 
 /** Computes the SSZ `hash_tree_root` of the list. */
 export function computeMerkleListRoot(list: ListTree): Uint8Array {
-  if (list.root === undefined) hashListsOfSameShape([list], computeListTreeHeight(list), list.depth)
+  if (list.root === undefined) hashParallelLists([list], computeListTreeHeight(list), list.depth)
   assert(list.root !== undefined, 'a hashed list has its root')
   return list.root
 }
@@ -207,34 +207,34 @@ export function computeMerkleListRoots(lists: readonly ListTree[]): void {
   const unhashed = lists.filter(({ root }) => root === undefined)
   for (const [shape, group] of groupBy(unhashed, (list) => SHAPES * list.depth + computeListTreeHeight(list)))
     for (let first = 0; first < group.length; first += MAX_PAIRS)
-      hashListsOfSameShape(group.slice(first, first + MAX_PAIRS), shape % SHAPES, Math.floor(shape / SHAPES))
+      hashParallelLists(group.slice(first, first + MAX_PAIRS), shape % SHAPES, Math.floor(shape / SHAPES))
 }
 
 /** Computes the roots of lists whose trees have the same height and depth, with one call a level. */
-function hashListsOfSameShape(lists: readonly ListTree[], height: number, depth: number): void {
+function hashParallelLists(lists: readonly ListTree[], height: number, depth: number): void {
   const tops = lists.map(({ tree }) => tree).filter((tree) => tree !== undefined)
-  hashListNodesAtLevel(
+  hashListLevel(
     tops.filter(({ hasRoot }) => !hasRoot),
     height,
   )
 
   const pairs = HASHED.subarray(0, 2 * lists.length * ROOT_BYTES)
   const parents = HASHED.subarray(0, lists.length * ROOT_BYTES)
-  for (const [slot, { tree }] of lists.entries()) writeSubtreeRootToHashBuffer(tree, height, slot)
+  for (const [slot, { tree }] of lists.entries()) writeSubtreeRoot(tree, height, slot)
   for (let level = height; level < depth; level++) {
-    interleaveSiblingInHashBuffer(lists.length, zeroHash(level))
+    interleaveSibling(lists.length, zeroHash(level))
     hashInto(pairs, parents)
   }
 
-  interleaveSiblingInHashBuffer(lists.length, ZERO_ROOT)
+  interleaveSibling(lists.length, ZERO_ROOT)
   const view = new DataView(HASHED.buffer)
   for (const [slot, { length }] of lists.entries()) view.setUint32((2 * slot + 1) * ROOT_BYTES, length, true)
   hashInto(pairs, parents)
-  for (const [slot, list] of lists.entries()) list.root = copyNodeFromHashBuffer(slot)
+  for (const [slot, list] of lists.entries()) list.root = copyHashedNode(slot)
 }
 
 /** Moves each of the first `count` nodes in `HASHED` to twice its slot, and puts `sibling` after it. */
-function interleaveSiblingInHashBuffer(count: number, sibling: Uint8Array): void {
+function interleaveSibling(count: number, sibling: Uint8Array): void {
   const last = (2 * count - 1) * ROOT_WORDS
   HASHED.set(sibling, 4 * last)
   for (let from = (count - 1) * ROOT_WORDS; from >= 0; from -= ROOT_WORDS)
@@ -244,26 +244,24 @@ function interleaveSiblingInHashBuffer(count: number, sibling: Uint8Array): void
     }
 }
 
-function copyNodeFromHashBuffer(slot: number): Uint8Array {
+function copyHashedNode(slot: number): Uint8Array {
   return HASHED.slice(slot * ROOT_BYTES, (slot + 1) * ROOT_BYTES)
 }
 
 /** Returns a copy of a subtree's root, and computes that root if it is missing. */
 function hashSubtree(tree: ListSubtree, level: number): Uint8Array {
   if (tree === undefined) return zeroHash(level).slice()
-  if (!tree.hasRoot) hashListNodesAtLevel([tree], level)
+  if (!tree.hasRoot) hashListLevel([tree], level)
   tree.writeRoot(0)
-  return copyNodeFromHashBuffer(0)
+  return copyHashedNode(0)
 }
 
 /**
  * Computes the roots of these nodes, which are all on one level. First computes any missing roots below them.
  */
-function hashListNodesAtLevel(nodes: readonly (ListPage | ListBranch)[], level: number): void {
+function hashListLevel(nodes: readonly (ListPage | ListBranch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    computeNodeRootsFromLeaves(nodes as readonly ListPage[], level, (page, slot) =>
-      page.writeValues(slot, 1 << level),
-    )
+    computeNodeRoots(nodes as readonly ListPage[], level, (page, slot) => page.writeValues(slot, 1 << level))
     return
   }
 
@@ -272,21 +270,21 @@ function hashListNodesAtLevel(nodes: readonly (ListPage | ListBranch)[], level: 
     if (left !== undefined && !left.hasRoot) unhashedChildren.push(left)
     if (right !== undefined && !right.hasRoot) unhashedChildren.push(right)
   }
-  if (unhashedChildren.length > 0) hashListNodesAtLevel(unhashedChildren, level - 1)
+  if (unhashedChildren.length > 0) hashListLevel(unhashedChildren, level - 1)
 
-  computeNodeRootsFromLeaves(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
-    writeSubtreeRootToHashBuffer(left, level - 1, slot)
-    writeSubtreeRootToHashBuffer(right, level - 1, slot + 1)
+  computeNodeRoots(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
+    writeSubtreeRoot(left, level - 1, slot)
+    writeSubtreeRoot(right, level - 1, slot + 1)
   })
 }
 
-function writeSubtreeRootToHashBuffer(tree: ListSubtree, level: number, slot: number): void {
+function writeSubtreeRoot(tree: ListSubtree, level: number, slot: number): void {
   if (tree === undefined) HASHED.set(zeroHash(level), slot * ROOT_BYTES)
   else tree.writeRoot(slot)
 }
 
 /** Computes each node's root from its 2^levels leaves, which `writeLeaves` copies to `slot` in `HASHED`. */
-function computeNodeRootsFromLeaves<N extends ListPage | ListBranch>(
+function computeNodeRoots<N extends ListPage | ListBranch>(
   nodes: readonly N[],
   levels: number,
   writeLeaves: (node: N, slot: number) => void,
@@ -333,7 +331,7 @@ function buildPageBranch(page: ListPage | undefined, slot: number, level: number
 
   const siblings: Uint8Array[] = []
   for (let index = slot, bytes = ROOT_BYTES << level; siblings.length < level; index >>= 1, bytes /= 2) {
-    siblings.push(copyNodeFromHashBuffer(index ^ 1))
+    siblings.push(copyHashedNode(index ^ 1))
     if (siblings.length < level) hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
   }
   return siblings

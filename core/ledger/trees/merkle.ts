@@ -61,7 +61,7 @@ export function computeBranchRoot(
  * Whether the branch proves that `leaf` is element `index` of the SSZ list with this `root`. The list holds
  * up to 2^depth elements. Safe to call with hostile input.
  */
-export function isProvedInMerkleList(
+export function isProvedInList(
   root: Uint8Array,
   depth: number,
   index: number,

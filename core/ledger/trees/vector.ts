@@ -42,22 +42,15 @@ export function withVectorElement<T>(
   return {
     length: Math.max(vector.length, index + 1),
     levels,
-    root: replaceElementInVectorBranch(root, levels - 1, index, element),
+    root: replaceInBranch(root, levels - 1, index, element),
   }
 }
 
-function replaceElementInVectorBranch<T>(
-  branch: Branch<T>,
-  level: number,
-  index: number,
-  element: T,
-): Branch<T> {
+function replaceInBranch<T>(branch: Branch<T>, level: number, index: number, element: T): Branch<T> {
   const slot = (index >>> (level * BITS)) & (WIDTH - 1)
   const copy = [...branch]
   copy[slot] =
-    level === 0
-      ? element
-      : replaceElementInVectorBranch((branch[slot] ?? []) as Branch<T>, level - 1, index, element)
+    level === 0 ? element : replaceInBranch((branch[slot] ?? []) as Branch<T>, level - 1, index, element)
   return copy
 }
 

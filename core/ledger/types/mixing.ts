@@ -53,7 +53,7 @@ export interface Publication {
   /** SHA-256 of the whole shuffle or decryption. */
   readonly hash: Uint8Array
   readonly parts: number
-  /** Hash chain over the parts so far; see `extendMixingPartsHashChain` in mixing.ts. */
+  /** Hash chain over the parts so far; see `extendPartsHash` in mixing.ts. */
   readonly digest: Uint8Array
 }
 

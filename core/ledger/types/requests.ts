@@ -100,7 +100,7 @@ export interface Succession extends Omit<SuccessionAct, 'kind'> {
 export interface Request {
   /** One kind of act for members of one poll or series, ascending by uuid. It is made in all or in none. */
   readonly parts: readonly RequestPart[]
-  /** The public reason, in one line. `doesActNeedPublicReason` says which acts need one. */
+  /** The public reason, in one line. `needsPublicReason` says which acts need one. */
   readonly reason: string
   /** The block time from which the signatures are void, so that no registrar can save them for later. */
   readonly expiresAt: number

@@ -33,14 +33,14 @@ export interface WalRecord {
  */
 export const SILENCE: Uint8Array = utf8('psephos/silent-height/1')
 
-export function hasDoNotVoteWalRecord(records: readonly Uint8Array[]): boolean {
+export function hasVotingBar(records: readonly Uint8Array[]): boolean {
   const [first] = records
   return first !== undefined && equalBytes(first, SILENCE)
 }
 
 /** Whether a WAL keeps its validator from voting on the block after this height. */
-export function isVotingBarredByWal(wal: Pick<WriteAheadLog, 'height' | 'records'>, height: number): boolean {
-  return wal.height() + (hasDoNotVoteWalRecord(wal.records()) ? 1 : 0) > height + 1
+export function isVotingBarred(wal: Pick<WriteAheadLog, 'height' | 'records'>, height: number): boolean {
+  return wal.height() + (hasVotingBar(wal.records()) ? 1 : 0) > height + 1
 }
 
 /**

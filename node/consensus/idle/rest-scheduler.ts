@@ -19,7 +19,7 @@ import type { PeerName, Pulse, ValidationResult } from '../../../network/index.t
 import type { WriteAheadLog } from '../../../storage/index.ts'
 import type { CommittedBlock } from '../../chain/chain.ts'
 import type { ConsensusOptions, OwnSeat } from '../../chain/validators/validator-sets.ts'
-import { isVotingBarredByWal } from '../../chain/validators/wal-record.ts'
+import { isVotingBarred } from '../../chain/validators/wal-record.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { Timer } from '../../system/time/clock.ts'
 import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from './limits.ts'
@@ -94,14 +94,13 @@ export class RestScheduler {
   /** Shows that this validator has reached the last block, although it has not voted for it [R24]. */
   sendSignOfLife(): void {
     const { chain, wal } = this.#dependencies
-    const self = this.#findOwnSeatIfMayVote()
-    if (self !== undefined && !isVotingBarredByWal(wal, chain.height()))
-      this.#pulses.send(self, chain.height())
+    const self = this.#findVotingSeat()
+    if (self !== undefined && !isVotingBarred(wal, chain.height())) this.#pulses.send(self, chain.height())
   }
 
   /** Tells the other validators not to wait for this one [R24]. Call it after the last vote. */
   sendFarewell(): void {
-    const self = this.#findOwnSeatIfMayVote()
+    const self = this.#findVotingSeat()
     if (self !== undefined) this.#pulses.send(self, FAREWELL)
   }
 
@@ -134,7 +133,7 @@ export class RestScheduler {
 
   /** Asks all nodes for blocks up to a height. Does nothing unless this node is a validator that may vote. */
   wakeNetworkUntilHeight(height: number = this.#heightAfterQuietPeriod()): void {
-    if (this.#findOwnSeatIfMayVote() === undefined) return
+    if (this.#findVotingSeat() === undefined) return
     this.#stayAwakeUntil(height)
     this.#sendPulse()
   }
@@ -178,14 +177,13 @@ export class RestScheduler {
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
 
     if (this.isResting && Number.isFinite(mempool.nextBlockNeededAt())) this.wakeNetworkUntilHeight()
-    if ((this.isResting || this.#isHeartbeatSlowed()) && isVotingBarredByWal(wal, chain.height()))
+    if ((this.isResting || this.#isHeartbeatSlowed()) && isVotingBarred(wal, chain.height()))
       this.wakeNetworkUntilHeight()
-    if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined)
-      this.#scheduleWakeAndPulseChecks()
+    if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#scheduleChecks()
   }
 
   /** Checks the clocks again and again, because one long timer would miss a step of the wall clock. */
-  #scheduleWakeAndPulseChecks(): void {
+  #scheduleChecks(): void {
     if (this.#isStopped) return
     const { chain, clock } = this.#dependencies
     const offset = clock.now() - clock.monotonic()
@@ -196,9 +194,9 @@ export class RestScheduler {
         this.#sendPulse()
       }
 
-      if (this.#isHeartbeatSlowed()) this.#wakeNetworkIfTransactionWaits()
+      if (this.#isHeartbeatSlowed()) this.#wakeForTransactions()
       if (clock.monotonic() >= this.#pulseDueAt) this.#sendPulse()
-      this.#scheduleWakeAndPulseChecks()
+      this.#scheduleChecks()
     })
   }
 
@@ -214,7 +212,7 @@ export class RestScheduler {
   }
 
   /** Calls if a transaction has waited from one check to the next, because the others may not have it. */
-  #wakeNetworkIfTransactionWaits(): void {
+  #wakeForTransactions(): void {
     const { mempool, chain, clock } = this.#dependencies
     if (
       clock.monotonic() - chain.lastCommittedAt() < REST_LOOK_MS ||
@@ -242,7 +240,7 @@ export class RestScheduler {
   }
 
   #sendPulse(): void {
-    const self = this.#findOwnSeatIfMayVote()
+    const self = this.#findVotingSeat()
     if (self === undefined || (this.#restEndsAt === undefined && this.#slowdownMs === 0)) return
 
     this.#pulses.send(self, this.#awakeUntil)
@@ -250,7 +248,7 @@ export class RestScheduler {
     this.#pulseDueAt = this.#dependencies.clock.monotonic() + pauseMs
   }
 
-  #findOwnSeatIfMayVote(): OwnSeat | undefined {
+  #findVotingSeat(): OwnSeat | undefined {
     const { chain, wal } = this.#dependencies
     const isLocked = wal.height() >= MAX_HEIGHT
     if (!this.#isAllowed || this.#isStopped || isLocked) return undefined

@@ -17,13 +17,13 @@ import {
   decodeKeystore,
   decryptKey,
   encryptKey,
-  hasKeyLengthForPurpose,
+  hasKeyLength,
   isKeystore,
   type KeyProtection,
   type KeyPurpose,
 } from './keystore.ts'
 import { MAX_HTTP_TOKEN_LENGTH, MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
-import { decodeSeedAndMonthKey, encodeSeedAndMonthKey, type MonthKey } from './trustee-months.ts'
+import { decodeTrusteeRoots, encodeTrusteeRoots, type MonthKey } from './trustee-months.ts'
 
 /** The private keys of a node, 32 bytes each. */
 export interface NodeKeys {
@@ -55,13 +55,13 @@ export function listSecrets(keys: KeySet): readonly (readonly ['validator' | 'tr
   const { validator, trusteeSeed: seed, trusteeMonths: months } = keys
   return [
     ...(validator ? [['validator', validator] as const] : []),
-    ...(seed ? [['trusteeSeed', encodeSeedAndMonthKey({ seed, months })] as const] : []),
+    ...(seed ? [['trusteeSeed', encodeTrusteeRoots({ seed, months })] as const] : []),
   ]
 }
 
 /** Makes a key set from the secrets that {@link listSecrets} has listed. */
 export function assembleKeySet(validator: Uint8Array | undefined, trustee: Uint8Array | undefined): KeySet {
-  const { seed: trusteeSeed, months: trusteeMonths } = trustee ? decodeSeedAndMonthKey(trustee) : {}
+  const { seed: trusteeSeed, months: trusteeMonths } = trustee ? decodeTrusteeRoots(trustee) : {}
   return present({ validator, trusteeSeed, trusteeMonths })
 }
 
@@ -104,10 +104,10 @@ export async function loadKey(
   purpose: KeyPurpose,
   ask?: PassphraseProvider,
 ): Promise<Uint8Array> {
-  return decodeOrDecryptKeyFile(path, await readKeyFile(path), purpose, ask)
+  return decodeKeyFile(path, await readKeyFile(path), purpose, ask)
 }
 
-export async function decodeOrDecryptKeyFile(
+export async function decodeKeyFile(
   path: string,
   file: Uint8Array,
   purpose: KeyPurpose,
@@ -115,7 +115,7 @@ export async function decodeOrDecryptKeyFile(
 ): Promise<Uint8Array> {
   if (!isKeystore(file)) {
     const key = fromHex(unicodeText(file)?.text.trim() ?? '')
-    if (key === undefined || !hasKeyLengthForPurpose(purpose, key))
+    if (key === undefined || !hasKeyLength(purpose, key))
       throw new NodeError('key-invalid', `${path} is neither a key (64 hexadecimal digits) nor a keystore`)
     return key
   }

@@ -105,7 +105,7 @@ export async function sealWithPassphrase(
   { passphrase, scryptN = SCRYPT_N }: KeyProtection,
   random: Random,
 ): Promise<SealedSecret> {
-  assert(hasKeyLengthForPurpose('trustee', secret), 'a secret has 32 bytes, unless it has a month key')
+  assert(hasKeyLength('trustee', secret), 'a secret has 32 bytes, unless it has a month key')
   assert(isValidScryptCost(scryptN), "scrypt's n is a power of two that can be read again")
 
   const salt = toHex(random(SALT_BYTES))
@@ -167,7 +167,7 @@ export function decodeCanonicalJsonFile<T extends object>(
 export type KeyPurpose = 'network' | 'validator' | 'trustee' | 'administrator' | 'registrar'
 
 /** Whether a secret has the right length. Only a trustee's can be longer than 32 bytes. */
-export function hasKeyLengthForPurpose(purpose: KeyPurpose, { length }: Uint8Array): boolean {
+export function hasKeyLength(purpose: KeyPurpose, { length }: Uint8Array): boolean {
   return length === SECRET_BYTES || (purpose === 'trustee' && length === SEED_WITH_MONTHS_BYTES)
 }
 
@@ -208,7 +208,7 @@ export async function decryptKey(
   passphrase: string,
 ): Promise<Result<Uint8Array, CodedError<'passphrase-wrong'>>> {
   const key = await unsealWithPassphrase(keystore, purposeTagOf(purpose), passphrase)
-  return key === undefined || !hasKeyLengthForPurpose(purpose, key)
+  return key === undefined || !hasKeyLength(purpose, key)
     ? refuse(
         'passphrase-wrong',
         `the passphrase does not open it as a ${purpose} key: give the right passphrase. If it is ` +

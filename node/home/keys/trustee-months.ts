@@ -77,14 +77,14 @@ export function deriveMonthKey(first: MonthKey, month: number): Uint8Array | und
 }
 
 /** Joins a trustee's keys into the secret that its key file and its backup hold. */
-export function encodeSeedAndMonthKey({ seed, months }: TrusteeKeys): Uint8Array {
+export function encodeTrusteeRoots({ seed, months }: TrusteeKeys): Uint8Array {
   if (months === undefined) return seed
   const { key, month, isBackedUp } = months
   return concat(seed, key, toBigEndian(BigInt(month), MONTH_BYTES), Uint8Array.of(isBackedUp ? 1 : 0))
 }
 
-/** Splits the secret that {@link encodeSeedAndMonthKey} made. */
-export function decodeSeedAndMonthKey(secret: Uint8Array): TrusteeKeys {
+/** Splits the secret that {@link encodeTrusteeRoots} made. */
+export function decodeTrusteeRoots(secret: Uint8Array): TrusteeKeys {
   if (secret.length === PRIVATE_KEY_BYTES) return { seed: secret }
   assert(secret.length === SEED_WITH_MONTHS_BYTES, "a trustee's secret has one of two lengths")
 

@@ -68,7 +68,7 @@ function buildConsensusReport({
   waiting,
   waitingElections,
 }: Diagnostics): ConsensusStatus {
-  const currentHeight = consensus && nameValidatorsInHeightReport(consensus, validators)
+  const currentHeight = consensus && nameValidators(consensus, validators)
   return present({
     finalised: height,
     waiting,
@@ -81,7 +81,7 @@ function buildConsensusReport({
 }
 
 /** Replaces the validators' indexes in the report by their names. */
-function nameValidatorsInHeightReport(
+function nameValidators(
   report: HeightReport,
   validators: Diagnostics['validators'],
 ): Pick<ConsensusStatus, 'height' | 'round' | 'phase' | 'proposer' | 'rounds'> {

@@ -83,7 +83,7 @@ const RULES: readonly Rule[] = [
       faults?.clockDoubt && toSentence(describeClockDoubt(faults.clockDoubt)),
   },
   { code: 'no-quorum', isWaiting: true, describe: describeMissingQuorum },
-  { code: 'clocks-behind', isWaiting: true, describe: describeStallFromChainTime },
+  { code: 'clocks-behind', isWaiting: true, describe: describeOutage },
   { code: 'stalled', isWaiting: true, describe: describeStall },
   { code: 'silent-validators', isWaiting: false, describe: describeSilentValidators },
   { code: 'low-tolerance', isWaiting: false, describe: describeLowTolerance },
@@ -173,7 +173,7 @@ function isQuorumLost(vitals: ConditionInputs['vitals']): boolean {
  * Explains a stall that occurs if the chain's time is ahead of the clocks. Validators of older releases then
  * refuse to vote until their clocks have caught up.
  */
-function describeStallFromChainTime({ vitals }: ConditionInputs): string | undefined {
+function describeOutage({ vitals }: ConditionInputs): string | undefined {
   if (vitals.chainLeadMs <= MAX_CLOCK_LEAD_MS || !isNextBlockOverdue(vitals)) return undefined
   return (
     `The time of the chain is ${durationText(vitals.chainLeadMs)} ahead of the clock of this machine. Clocks ` +

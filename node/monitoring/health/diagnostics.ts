@@ -368,7 +368,7 @@ function summariseElections(state: State): Pick<Diagnostics, 'elections' | 'stat
  * Removes the free disk space from a report for peers, because anyone can connect as a peer. The operator can
  * read the free space over HTTP.
  */
-export function stripDiskSpaceForPeers(report: Diagnostics): Diagnostics {
+export function stripDiskSpace(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
     return check.name === 'disk' ? rest : check

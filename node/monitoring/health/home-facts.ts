@@ -4,7 +4,7 @@ import { present } from '../../../core/base/index.ts'
 import { isBackupGone } from '../../home/backup-presence.ts'
 import { checkpointPath } from '../../home/checkpoint.ts'
 import { listKeySetFiles, listKeySetNumbers, type PublicHome } from '../../home/home.ts'
-import { loadBackupFolderFromSetup, loadHomeNote } from '../../home/notes.ts'
+import { loadBackupFolder, loadHomeNote } from '../../home/notes.ts'
 import { listOutdatedSettings } from '../../home/running-settings.ts'
 import { detectStartStopCommands } from '../../home/service.ts'
 import { openDecryptionRecords, type WaitingDecryption } from '../../safety/trustee-decryptions.ts'
@@ -30,8 +30,8 @@ export async function loadHomeFacts({
     ...present({ damage: await loadHomeNote(directory, 'damage') }),
     backup,
     isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
-    backupFolder: await loadBackupFolderFromSetup(directory),
-    changedAt: genesis.practice === true ? undefined : await readLastKeyChangeTime(directory),
+    backupFolder: await loadBackupFolder(directory),
+    changedAt: genesis.practice === true ? undefined : await readKeyChangeTime(directory),
     hasLaterKeys: (await listKeySetNumbers(directory).catch(() => [])).length > 1,
     certificate: hasCertificate ? await loadHomeNote(directory, 'certificate') : undefined,
     outdatedSettings: await listOutdatedSettings(directory),
@@ -52,7 +52,7 @@ async function loadDecryptionsAwaitingOperator(directory: string): Promise<reado
 }
 
 /** Returns when a key or the checkpoint last changed, or undefined without a validator or a trustee. */
-async function readLastKeyChangeTime(directory: string): Promise<number | undefined> {
+async function readKeyChangeTime(directory: string): Promise<number | undefined> {
   const keys = (await listKeySetFiles(directory).catch(() => [])).map(({ path }) => path)
   if (keys.length === 0) return undefined
   const stats = await Promise.all(

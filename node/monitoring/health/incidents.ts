@@ -40,7 +40,7 @@ export interface IncidentSources {
  * Returns a function that reads the faults, except those of `safety/clock-check.ts`. The health checks call it every
  * few seconds.
  */
-export function createPortAndLogFaultReader(sources: IncidentSources): () => Incidents {
+export function createFaultReader(sources: IncidentSources): () => Incidents {
   const readLogLoss = createCounterGrowthReader(sources.droppedLogLines, sources.clock)
   const readVisitorLoss = createCounterGrowthReader(sources.refusedVisitors, sources.clock)
   return () =>

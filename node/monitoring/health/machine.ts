@@ -26,7 +26,7 @@ export interface MachineMonitor {
 }
 
 /** Starts to measure. Each sample of the event loop wakes the process, so a resting node takes fewer. */
-export async function startDiskAndLagMonitor(
+export async function startMachineMonitor(
   directory: string,
   clock: Clock,
   isResting: () => boolean,

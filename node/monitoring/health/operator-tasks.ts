@@ -113,7 +113,7 @@ const RULES = {
   decryption: listDecryptionApprovalTasks,
   damage: listDamageTasks,
   clock: listClockTasks,
-  port: listPortBindFailureTasks,
+  port: listPortTasks,
   certificate: listTlsCertificateTasks,
   recovery: listRecoveryTasks,
   keys: listRotationTasks,
@@ -138,13 +138,12 @@ export function listOperatorTasks(
   home: HomeFacts | undefined,
   now: number,
 ): readonly OperatorTask[] {
-  const node =
-    report !== undefined && (home === undefined || isReportFromHomeNode(home, report)) ? report : undefined
+  const node = report !== undefined && (home === undefined || isOwnReport(home, report)) ? report : undefined
   const facts = { home, node, network: report, now, atHome: optionArgs('--home', home?.directory ?? 'DIR') }
   return TASK_CODES.flatMap((code) => RULES[code](facts).map((task) => ({ code, ...task })))
 }
 
-function isReportFromHomeNode({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
+function isOwnReport({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
   return peerId === undefined ? name === report.name : peerId === report.peerId
 }
 
@@ -249,7 +248,7 @@ function listClockTasks({ node, atHome }: Facts): Tasks {
   return [{ urgency: 'now', text, command: confirm }]
 }
 
-function listPortBindFailureTasks({ node, atHome }: Facts): Tasks {
+function listPortTasks({ node, atHome }: Facts): Tasks {
   return (node?.faults?.closedPorts ?? []).slice(0, MAX_TASKS_OF_A_KIND).map((closed) => ({
     urgency: closed.setting === 'httpListen' ? 'soon' : 'now',
     text: `The node keeps trying, but ${describeClosedPort(closed)}.`,

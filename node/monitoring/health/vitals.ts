@@ -110,7 +110,7 @@ export function measureVitals(sources: VitalsSources): Vitals {
   const { genesis, self, clock, sync, chain, mempool, rest } = sources
   const n = genesis.validators.length
   const nodes = sync.listNodePeers()
-  const claims = listReportedHeightsAndClocks(sources, nodes)
+  const claims = listPeerReports(sources, nodes)
   const lead = medianTowardsZero(claims.map(({ clockLeadMs }) => clockLeadMs))
 
   const validators = measureValidatorPresences(sources, nodes)
@@ -152,7 +152,7 @@ function measureValidatorPresences(
 ): readonly ValidatorPresence[] {
   const { genesis, self, startedAt, clock, consensus, sync, rest } = sources
   const now = clock.monotonic()
-  const limitMs = computeValidatorSilenceLimitMs(genesis.parameters)
+  const limitMs = computeSilenceLimitMs(genesis.parameters)
   return genesis.validators.map(({ name, publicKey, addresses }, index) => {
     const heard = consensus.lastHeardByValidator().get(toHex(publicKey))
     const isSelf = index === self
@@ -182,7 +182,7 @@ function measureValidatorPresences(
 }
 
 /** Returns the longest time in milliseconds that may pass between two votes of a working validator. */
-export function computeValidatorSilenceLimitMs({
+export function computeSilenceLimitMs({
   heartbeatMs,
   roundTimeoutMs,
 }: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>): number {
@@ -199,10 +199,7 @@ interface Claim {
  * only if no validator is connected. Those reports are easy to fake, because anyone can run any number of
  * nodes.
  */
-function listReportedHeightsAndClocks(
-  { genesis, sync }: VitalsSources,
-  nodes: readonly PeerName[],
-): readonly Claim[] {
+function listPeerReports({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) =>
     genesis.validators.some((validator) => isPeerOfValidator(validator, id)),
   )

@@ -65,7 +65,7 @@ const definePerQueueGauge = (help: string, read: (fill: QueueFill) => number): R
   read: ({ queues }) => queues.map((fill) => [fill.queue, read(fill)]),
 })
 
-const findMinOrMaxPeerHeight = (
+const findExtremeHeight = (
   { report }: MetricsSnapshot,
   pick: (...heights: number[]) => number,
 ): number | undefined => {
@@ -208,10 +208,10 @@ const READINGS: Readonly<Record<string, Reading>> = {
   ),
   sync_lowest_peer_height: defineUnlabelledGauge(
     'Lowest height of a peer. Bad: far below the highest.',
-    (snapshot) => findMinOrMaxPeerHeight(snapshot, Math.min),
+    (snapshot) => findExtremeHeight(snapshot, Math.min),
   ),
   sync_highest_peer_height: defineUnlabelledGauge('Highest height of a peer.', (snapshot) =>
-    findMinOrMaxPeerHeight(snapshot, Math.max),
+    findExtremeHeight(snapshot, Math.max),
   ),
   sync_proofs_verified_height: defineUnlabelledGauge(
     'Height up to which this node has verified the proofs of all ballots itself. Bad: far below the ' +

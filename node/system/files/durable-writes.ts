@@ -109,7 +109,7 @@ export async function writeAtomically<T>(
 }
 
 /** Writes a new file durably, without a temporary file. Fails with `EEXIST` if the name is taken. */
-export async function writeNewFileInPlace(
+export async function writeFileInPlace(
   path: string,
   options: Omit<WriteOptions, 'place'>,
   write: (draft: PendingFile) => Promise<void>,

@@ -27,7 +27,7 @@ export function createFileScratchSpace(path: string): ScratchSpace {
 }
 
 /** Restores the bytes of a {@link ScratchSpace} on another thread, where a file arrives without its method. */
-export function reviveScratchBytesInWorker(sent: StoredBytes): StoredBytes {
+export function reviveScratchBytes(sent: StoredBytes): StoredBytes {
   return sent instanceof Uint8Array ? sent : new ScratchFile((sent as ScratchFile).descriptor, sent.length)
 }
 

@@ -33,14 +33,13 @@ export function sizeHeapForBlock(transactions: number): void {
  * Frees all garbage and compacts the heap, if the next step of a count is large and the process may be large
  * already. After 200,000 ballots, this returns 100 MB and stops the thread for half a second.
  */
-export async function collectGarbageIfMemoryTight(ciphertexts: number): Promise<void> {
+export async function collectUnderPressure(ciphertexts: number): Promise<void> {
   const residentBytes = measureResidentBytes()
-  if (residentBytes === undefined || residentBytes > ROOMY_BYTES)
-    await collectGarbageIfCountLarge(ciphertexts)
+  if (residentBytes === undefined || residentBytes > ROOMY_BYTES) await collectAfterLargeCount(ciphertexts)
 }
 
 /** Frees all garbage and compacts the heap, if `count` is a large number of voters or ciphertexts. */
-export async function collectGarbageIfCountLarge(count: number): Promise<void> {
+export async function collectAfterLargeCount(count: number): Promise<void> {
   if (count < LARGE) return
   session ??= connectInspector()
   // The collection only saves memory, so the work goes on if Node.js has no inspector or forbids its use.

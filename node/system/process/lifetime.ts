@@ -17,7 +17,7 @@ export interface ServiceLifetime {
 
 /**
  * Creates a `ServiceLifetime` that calls `close` when the service stops or fails. `name` identifies the
- * service in the log. `directory` is the service's home directory, which {@link toNodeErrorWithAdvice} mentions in its
+ * service in the log. `directory` is the service's home directory, which {@link toAdvisedError} mentions in its
  * repair advice.
  */
 export function createServiceStopHandle(
@@ -39,13 +39,13 @@ export function createServiceStopHandle(
         await close(false)
         settle?.resolve()
       } catch (error) {
-        const failure = toNodeErrorWithAdvice(error)
+        const failure = toAdvisedError(error)
         settle?.reject(failure)
         throw failure
       }
     },
     fail: (error) => {
-      const failure = toNodeErrorWithAdvice(error, directory)
+      const failure = toAdvisedError(error, directory)
       logger.error(`the ${name} stops`, { code: failure.code, reason: failure.message })
       void close(true)
         .catch(() => undefined)
@@ -63,7 +63,7 @@ export async function stopOnAbort(signal: AbortSignal | undefined, { stop }: Ser
  * Converts any error to a `NodeError`. If `directory` is given and `psephos repair` can help, the message
  * names that command.
  */
-export function toNodeErrorWithAdvice(error: unknown, directory?: string): NodeError {
+export function toAdvisedError(error: unknown, directory?: string): NodeError {
   const failure = toNodeError(error)
   if (directory === undefined || !REPAIRABLE.has(failure.code)) return failure
   const advice = shell`to see what is wrong and repair it, run psephos repair --home ${directory}`
@@ -71,7 +71,7 @@ export function toNodeErrorWithAdvice(error: unknown, directory?: string): NodeE
 }
 
 export function rethrowAsNodeError(error: unknown): never {
-  throw toNodeErrorWithAdvice(error)
+  throw toAdvisedError(error)
 }
 
 const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set([

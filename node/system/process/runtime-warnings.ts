@@ -1,5 +1,5 @@
 /** Says what is outdated in the runtime: the version of Node.js, or the data about time zones. */
-import { loadTimeZoneDataOnce } from '../time/time-zones.ts'
+import { loadTimeZoneData } from '../time/time-zones.ts'
 
 export interface RuntimeVersions {
   /** The version of Node.js, such as `26.1.0`. */
@@ -24,7 +24,7 @@ const END_OF_LIFE: Readonly<Record<number, string>> = {
 /** Returns what is outdated at the time `now`, by default in this process. None of it stops psephos. */
 export function listRuntimeWarnings(
   now: number,
-  { node, zones }: RuntimeVersions = { node: process.versions.node, zones: loadTimeZoneDataOnce().version },
+  { node, zones }: RuntimeVersions = { node: process.versions.node, zones: loadTimeZoneData().version },
 ): readonly RuntimeWarning[] {
   const warnings: RuntimeWarning[] = []
   const hasEnded = (day: string): boolean => now > Date.parse(`${day}T23:59:59.999Z`)

@@ -22,7 +22,7 @@ export async function* runOnThreads<Answer>(
 
     const worker = free ?? start()
     if (free === undefined) workers.push(worker)
-    const answered = postTaskAndAwaitReply<Answer>(worker, task.value)
+    const answered = runThreadTask<Answer>(worker, task.value)
     // Avoids an unhandled rejection if the caller stops before all tasks are done.
     answered.catch(() => {})
     underWay.set(worker, answered)
@@ -41,7 +41,7 @@ export async function* runOnThreads<Answer>(
   }
 }
 
-function postTaskAndAwaitReply<Answer>(worker: Worker, task: unknown): Promise<readonly [Worker, Answer]> {
+function runThreadTask<Answer>(worker: Worker, task: unknown): Promise<readonly [Worker, Answer]> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number): void => reject(new Error(`a worker thread ended with ${code}`))
     worker.once('error', reject).once('exit', onExit)

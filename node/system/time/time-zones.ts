@@ -26,7 +26,7 @@ export interface ZoneData {
 let machineData: ZoneData | undefined
 
 /** Returns this machine's data. The first call reads it. */
-export function loadTimeZoneDataOnce(): ZoneData {
+export function loadTimeZoneData(): ZoneData {
   machineData ??= readTimeZoneData('/usr/share/zoneinfo')
   return machineData
 }

@@ -27,7 +27,7 @@ import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { createPrivateDirectory } from '../../../storage/writes.ts'
 import { createVerifierPool } from '../../chain/verifier/verifier-pool.ts'
-import { loadCheckpointIntoTrustRoot } from '../../home/checkpoint.ts'
+import { loadCheckpointRoot } from '../../home/checkpoint.ts'
 import { dataPaths, type Home, homeKeyFiles } from '../../home/home.ts'
 import { deriveTrusteePublicKey } from '../../home/keys/trustee-secrets.ts'
 import { applyDefaultSettings } from '../../home/settings.ts'
@@ -39,12 +39,12 @@ import {
   rethrowAsNodeError,
   type ServiceLifetime,
   stopOnAbort,
-  toNodeErrorWithAdvice,
+  toAdvisedError,
 } from '../../system/process/lifetime.ts'
 import { systemRandom } from '../../system/random.ts'
 import { systemClock } from '../../system/time/clock.ts'
 import { LIGHT_SYNC_MS } from '../limits.ts'
-import { createShuffleVerifier, runMixJobOnThread } from '../mixer.ts'
+import { createShuffleVerifier, runMixThread } from '../mixer.ts'
 import { Trustee } from '../trustee.ts'
 import { createClientBoard } from './client-board.ts'
 
@@ -89,7 +89,7 @@ export async function runStandaloneTrustee(
       `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
     )
 
-  const trust = await loadCheckpointIntoTrustRoot(home.directory, home)
+  const trust = await loadCheckpointRoot(home.directory, home)
   const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
   // A trustee that was set up with a lone founder's address must still start after it has saved a checkpoint.
   if (
@@ -110,7 +110,7 @@ export async function runStandaloneTrustee(
     return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light'), ports), ports)
   } catch (error) {
     await lock.close().catch(() => undefined)
-    throw toNodeErrorWithAdvice(error)
+    throw toAdvisedError(error)
   }
 }
 
@@ -184,7 +184,7 @@ async function run(
       client,
       clock,
       startVerifier,
-      checkShuffle: createShuffleVerifier(runMixJobOnThread),
+      checkShuffle: createShuffleVerifier(runMixThread),
     }),
     onPeers: (areThere, reason) => {
       if (closing !== undefined) return

@@ -47,14 +47,14 @@ const BAD_NONCE = 'urn:ietf:params:acme:error:badNonce'
 export async function orderTlsCertificate(order: AcmeOrder): Promise<Buffer> {
   const { acme, name, store, now, roots } = order
   const observations = configureAcmeHttpClient(roots)
-  const accountKey = await store.loadOrCreateAccountKey()
+  const accountKey = await store.ensureAccountKey()
   const client = new Client({ directoryUrl: acme.directory, accountKey, backoffMin: 1000 })
 
   try {
-    await findOrCreateAcmeAccount(client, acme)
+    await ensureAccount(client, acme)
     const openOrder = await store.loadOrder(now)
     const earlierCertificate = openOrder && (await fetchEarlierOrderCertificate(client, openOrder))
-    return earlierCertificate ?? (await placeAndCompleteAcmeOrder(client, order))
+    return earlierCertificate ?? (await completeOrder(client, order))
   } catch (error) {
     throw (
       observations.pause ?? new AcmeError(reasonOf(error), chooseAcmeFailureAdvice(error, observations, name))
@@ -70,7 +70,7 @@ function chooseAcmeFailureAdvice(error: unknown, { isChallengeInvalid }: Observa
   return 'check pages.acme, and that this machine can reach the authority; an own one needs pages.acme.trust'
 }
 
-async function findOrCreateAcmeAccount(client: Client, { email, agreeToTerms }: AcmeSettings): Promise<void> {
+async function ensureAccount(client: Client, { email, agreeToTerms }: AcmeSettings): Promise<void> {
   if (email === undefined) {
     // Look the account up first, because the library would send an existing one an empty update, which an
     // authority may refuse.
@@ -101,10 +101,7 @@ function ignorePermanentAcmeRefusal(error: unknown): undefined {
   throw error
 }
 
-async function placeAndCompleteAcmeOrder(
-  client: Client,
-  { name, store, now, answers }: AcmeOrder,
-): Promise<Buffer> {
+async function completeOrder(client: Client, { name, store, now, answers }: AcmeOrder): Promise<Buffer> {
   const [key, csr] = await crypto.createCsr({ altNames: [name] }, generatePrivateKey())
 
   // `auto` has no callback for the new order, which must be on disk before a certificate is issued.

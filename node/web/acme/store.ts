@@ -66,7 +66,7 @@ export class AcmeStore {
     this.#name = name
   }
 
-  async loadOrCreateAccountKey(): Promise<Buffer> {
+  async ensureAccountKey(): Promise<Buffer> {
     const stored = await this.#load('account.key')
     if (stored !== undefined) return stored
 

@@ -76,7 +76,7 @@ export async function fetchBallotDetails(
   const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
 
   const { value, answerTo } = standing ?? lookup
-  const finalFields = standing && buildOnBoardBallotJson(standing, id)
+  const finalFields = standing && buildBoardBallotJson(standing, id)
   return {
     uuid,
     tracker,
@@ -90,7 +90,7 @@ export async function fetchBallotDetails(
   }
 }
 
-function buildOnBoardBallotJson(
+function buildBoardBallotJson(
   { value, answerTo }: ProvenValue<Standing>,
   id: Uint8Array,
 ): Partial<BallotDetails> {

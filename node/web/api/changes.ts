@@ -39,11 +39,11 @@ export function buildElectionTimesJson(
 }
 
 /** Like {@link buildElectionTimesJson}, but with the series, provisions, standstills and the registrars' acts. */
-export function buildPlansAndChangesJson(record: ElectionRecord): PlanFields {
+export function buildPlansJson(record: ElectionRecord): PlanFields {
   const { provisions, corrects } = companionOf(record)
   const changes = madeChanges(record).map((made) => ({
     ...buildPlanChangeJson(made.request.change),
-    ...buildActTimeAndSignersJson(record, made),
+    ...buildSigningJson(record, made),
     reason: made.request.reason,
     ...present({ hadBallot: made.hadBallot || undefined }),
   }))
@@ -63,7 +63,7 @@ export function buildPlansAndChangesJson(record: ElectionRecord): PlanFields {
   })
 }
 
-function buildActTimeAndSignersJson(record: ElectionRecord, act: MadeAct): ApiAgreedAct {
+function buildSigningJson(record: ElectionRecord, act: MadeAct): ApiAgreedAct {
   return { time: isoTime(act.time), registrars: signingKeys(record, act).map(toHex) }
 }
 
@@ -76,15 +76,15 @@ function buildEndingActsJson(record: ElectionRecord): EndingFields {
       leaving: toHex(leaving),
       joining: toHex(joining),
       name,
-      ...buildActTimeAndSignersJson(record, succession),
+      ...buildSigningJson(record, succession),
     }
   })
 
   return present({
-    release: release && buildActTimeAndSignersJson(record, release),
+    release: release && buildSigningJson(record, release),
     unfinishedStrikes,
     declaration: declaration && {
-      ...buildActTimeAndSignersJson(record, declaration),
+      ...buildSigningJson(record, declaration),
       lots: declaration.lots,
       remark: declaration.reason,
     },

@@ -204,7 +204,7 @@ export async function createErrorResponse(code: ApiErrorCode, message: string): 
 }
 
 async function createResponse(status: number, value: Content, mayCache = false): Promise<ApiResponse> {
-  const { type, text } = formatAsJsonOrCsv(value)
+  const { type, text } = formatResponse(value)
   const headers: Record<string, string> = {
     ...DATA_HEADERS,
     'access-control-expose-headers': 'etag, retry-after',
@@ -218,7 +218,7 @@ async function createResponse(status: number, value: Content, mayCache = false):
   return { status, file: { name: '', content, headers, etag, gzip: await promisify(gzip)(content) } }
 }
 
-function formatAsJsonOrCsv(value: Content): { readonly type: string; readonly text: string } {
+function formatResponse(value: Content): { readonly type: string; readonly text: string } {
   if (typeof value === 'string') return { type: 'application/json', text: value }
   if (!Array.isArray(value)) return { type: 'application/json', text: `${JSON.stringify(value)}\n` }
 

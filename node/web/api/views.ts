@@ -34,7 +34,7 @@ import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { buildCertifiedProofJson, certifiedHeightOf } from './chain.ts'
 import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type { ApiCertificate } from './chain-types.ts'
-import { buildElectionTimesJson, buildPlansAndChangesJson } from './changes.ts'
+import { buildElectionTimesJson, buildPlansJson } from './changes.ts'
 import type {
   ApiElectionList,
   ApiElectionResult,
@@ -140,7 +140,7 @@ export function buildElectionDetailsJson(proven: ProvenValue<CertifiedElection>)
     status: statusOf(record),
     ...present({ reason: record.reason, waiting: waitingText(proven.value) }),
     missing: missingNames(proven.value),
-    ...buildPlansAndChangesJson(record),
+    ...buildPlansJson(record),
     questions,
     ...present({ rules, timeZone }),
     ...buildTurnoutJson(record),
@@ -219,7 +219,7 @@ function buildMemberElectionJson(proven: ProvenValue<unknown>, member: CountedMe
     uuid,
     phase: record.phase,
     status: statusOf(record),
-    ...buildPlansAndChangesJson(record),
+    ...buildPlansJson(record),
     ...present({ questions }),
     ...buildTurnoutJson(record),
     height,

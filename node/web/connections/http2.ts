@@ -138,11 +138,11 @@ export class Http2Control implements ConnectionControl {
     call.onClose(() => {
       if (stream.aborted || stream.rstCode !== constants.NGHTTP2_NO_ERROR) this.#countReset()
     })
-    if (!stream.endAfterHeaders) this.#limitBodyTimeAndTinyChunks(stream, call)
+    if (!stream.endAfterHeaders) this.#limitSlowBody(stream, call)
   }
 
   /** Limits a body's time and chunks. It also drops the chunks that no handler reads. */
-  #limitBodyTimeAndTinyChunks(stream: ServerHttp2Stream, call: HttpCall): void {
+  #limitSlowBody(stream: ServerHttp2Stream, call: HttpCall): void {
     const endUpload = (): void => void this.#uploads.delete(call)
     this.#uploads.set(call, performance.now() + this.#limits.requestMs)
     call.onClose(endUpload)

@@ -15,8 +15,8 @@ import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
 import { isHomeWithoutGenesis, readHome, readSettings } from '../../../node/home/home.ts'
-import { decodeSeedAndMonthKey, loadKey, readHttpToken } from '../../../node/home/index.ts'
-import { chooseOtherNodeWebAddresses } from '../../../node/web/hosts.ts'
+import { decodeTrusteeRoots, loadKey, readHttpToken } from '../../../node/home/index.ts'
+import { chooseOtherHosts } from '../../../node/web/hosts.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
@@ -240,8 +240,8 @@ describe('psephos setup', () => {
         'https://b.example/',
       ])
       assert.equal(interleaveValidatorAddresses(genesis.validators).length, 2)
-      assert.deepEqual(chooseOtherNodeWebAddresses(settings.pages!, genesis), ['https://a.example/'])
-      assert.deepEqual(chooseOtherNodeWebAddresses({ hosts: [] }, genesis), [])
+      assert.deepEqual(chooseOtherHosts(settings.pages!, genesis), ['https://a.example/'])
+      assert.deepEqual(chooseOtherHosts({ hosts: [] }, genesis), [])
 
       const file = join(directory, 'invitation.json')
       const invitation = Buffer.from(await buildInvitation(b, genesis)).toString()
@@ -301,7 +301,7 @@ describe('psephos setup', () => {
       const [first, ...more] = await readdir(nights)
       const ask = async (): Promise<string> => (await readFile(`${home}.passphrase`, 'utf8')).trim()
       const secret = await loadKey(join(nights, first!, 'keys/trustee.seed'), 'trustee', ask)
-      assert.deepEqual([decodeSeedAndMonthKey(secret).months?.isBackedUp, more], [true, []])
+      assert.deepEqual([decodeTrusteeRoots(secret).months?.isBackedUp, more], [true, []])
     }))
 
   it('goes on without a choice of backup only in a home whose node has run', () =>

@@ -3,11 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
-import {
-  buildDraftWithCurrentOfficers,
-  electorateUuid,
-  type OfficeChange,
-} from '../../../core/ledger/index.ts'
+import { buildCurrentDraft, electorateUuid, type OfficeChange } from '../../../core/ledger/index.ts'
 import { agreed, frozenWith } from '../../support/ledger/changes.ts'
 import { agreeOn, castVotes, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
@@ -146,7 +142,7 @@ describe('after a change of officers', () => {
           /"ok":true/,
         )
         const { registrars } = b.recordOf(chain, JSON.parse(drafted).election).draft
-        assert.deepEqual(registrars, buildDraftWithCurrentOfficers(b.recordOf(chain, uuid)).registrars)
+        assert.deepEqual(registrars, buildCurrentDraft(b.recordOf(chain, uuid)).registrars)
         assert.deepEqual(registrars[2], b.keyOf(joining ?? 'registrar 3'))
       }, aNetwork()))
 })

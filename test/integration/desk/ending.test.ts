@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { verifyDeclaration } from '../../../apps/office/documents/report/declaration.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
-  buildDraftWithCurrentOfficers,
+  buildCurrentDraft,
   companionOf,
   pollDrafts,
   pollIdIn,
@@ -488,9 +488,7 @@ describe('a seat whose key the validators have replaced', () => {
       const preview = await browser.open(`successor?election=${roster}`)
       assert.match(preview.text, /successor for a.*trustee 2.*Removed.*trustee 1.*last signature/s)
       await browser.sign(preview)
-      assert.deepEqual(buildDraftWithCurrentOfficers(recordOf(chain, roster)).trustees, [
-        aTrustee('trustee 2'),
-      ])
+      assert.deepEqual(buildCurrentDraft(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
     }))
 
   it('is a task of the administrator if no registrar remains', () =>

@@ -7,7 +7,7 @@ import { type BoardSize, type GrowthProof, verifyExtends } from '../../../core/l
 import { BOARD_DEPTH } from '../../../core/ledger/limits.ts'
 import {
   buildListBranch,
-  buildMerkleListFromValues,
+  buildListFromValues,
   computeMerkleListRoot,
   copyListValueAt,
   type ListTree,
@@ -15,7 +15,7 @@ import {
 
 const id = (name: string | number): Uint8Array => sha256(`ballot ${name}`)
 const ids = (count: number): readonly Uint8Array[] => Array.from({ length: count }, (_, i) => id(i))
-const board = (all: readonly Uint8Array[]): ListTree => buildMerkleListFromValues(BOARD_DEPTH, all)
+const board = (all: readonly Uint8Array[]): ListTree => buildListFromValues(BOARD_DEPTH, all)
 const sizeOf = (list: ListTree): BoardSize => ({
   ballotsRoot: computeMerkleListRoot(list),
   ballots: list.length,

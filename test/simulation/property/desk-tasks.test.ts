@@ -21,9 +21,9 @@ import {
   type ChangeRequest,
   companionOf,
   electionCeremony,
-  findOrCreateUnstrikeAct,
   memberUuid,
   type PlanChange,
+  resolveUnstrikeAct,
   seriesId,
 } from '../../../core/ledger/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
@@ -140,7 +140,7 @@ function* play(
           chain,
           `registrar ${by}`,
           uuid,
-          findOrCreateUnstrikeAct(recordOf(chain, uuid), [credentialOf(3)]),
+          resolveUnstrikeAct(recordOf(chain, uuid), [credentialOf(3)]),
         ),
       ])
       if (undoers.add(by).size === 2) for (const signers of [strikers, undoers]) signers.clear()

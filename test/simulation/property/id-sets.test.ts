@@ -6,10 +6,10 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import {
   type AbsenceProof,
   EMPTY_TRIE,
-  findPositionStoredForId,
+  findStoredPosition,
   type IdTrie,
-  isIdProvedAbsentFromTrie,
-  proveIdAbsentFromTrie,
+  isIdProvedAbsent,
+  proveIdAbsent,
   trieRoot,
   withIdInTrie,
   withIdsInTrie,
@@ -59,9 +59,9 @@ describe('a set of ids', () => {
 
   it('proves an absence through several levels of branches', () => {
     const [absent, ...ids] = Array.from({ length: 40 }, (_, i) => sha256(`id ${i}`).with(0, 0xab))
-    const proof = proveIdAbsentFromTrie(trieOf(ids), absent!)
+    const proof = proveIdAbsent(trieOf(ids), absent!)
     assert.equal(proof.siblings.length, 3 * 15)
-    assert.ok(isIdProvedAbsentFromTrie(plainRoot(ids.map(toHex)), absent!, proof))
+    assert.ok(isIdProvedAbsent(plainRoot(ids.map(toHex)), absent!, proof))
   })
 
   it('is the same of ids that were put in together, and every older version stays as it was', async () => {
@@ -76,7 +76,7 @@ describe('a set of ids', () => {
         }
         for (const [trie, length] of versions) {
           for (const [i, id] of ids.entries())
-            assert.equal(findPositionStoredForId(trie, id), i < length ? i : undefined)
+            assert.equal(findStoredPosition(trie, id), i < length ? i : undefined)
           assert.deepEqual(trieRoot(trie), plainRoot(ids.slice(0, length).map(toHex)))
         }
       }),
@@ -93,9 +93,7 @@ describe('a set of ids', () => {
           const [trie, ids] = versions[number % versions.length]!
           const root = plainRoot(ids.map(toHex))
           assert.deepEqual(trieRoot(trie), root)
-          assert.ok(
-            isIdProvedAbsentFromTrie(root, sha256('other'), proveIdAbsentFromTrie(trie, sha256('other'))),
-          )
+          assert.ok(isIdProvedAbsent(root, sha256('other'), proveIdAbsent(trie, sha256('other'))))
         }
         for (const [number, { from, count, asked }] of steps.entries()) {
           const [trie, ids] = versions.at(-1 - (from % Math.min(3, versions.length)))!
@@ -114,11 +112,11 @@ describe('a set of ids', () => {
       fc.property(ANY_SET, fc.array(ANY_ID, { maxLength: 10 }), (ids, others) => {
         const trie = trieOf(ids)
         const root = trieRoot(trie)
-        for (const [i, id] of ids.entries()) assert.equal(findPositionStoredForId(trie, id), i)
-        for (const other of others.filter((id) => findPositionStoredForId(trie, id) === undefined)) {
-          const proof = proveIdAbsentFromTrie(trie, other)
-          assert.ok(isIdProvedAbsentFromTrie(root, other, proof))
-          for (const id of ids) assert.equal(isIdProvedAbsentFromTrie(root, id, proof), false)
+        for (const [i, id] of ids.entries()) assert.equal(findStoredPosition(trie, id), i)
+        for (const other of others.filter((id) => findStoredPosition(trie, id) === undefined)) {
+          const proof = proveIdAbsent(trie, other)
+          assert.ok(isIdProvedAbsent(root, other, proof))
+          for (const id of ids) assert.equal(isIdProvedAbsent(root, id, proof), false)
         }
       }),
       { numRuns: 100 },
@@ -135,7 +133,7 @@ describe('a set of ids', () => {
           const id = ids[pick % ids.length]!
           const rest = ids.filter((other) => other !== id)
           const root = trieRoot(trieOf(ids))
-          const without = proveIdAbsentFromTrie(trieOf(rest), id)
+          const without = proveIdAbsent(trieOf(rest), id)
           const forged: readonly AbsenceProof[] = [
             without,
             { ...without, bucket: [...without.bucket, id].toSorted(compareBytes) },
@@ -143,7 +141,7 @@ describe('a set of ids', () => {
             { ...without, siblings: [] },
             { siblings: without.siblings.slice(0, 15 * drop), bucket: without.bucket },
           ]
-          for (const proof of forged) assert.equal(isIdProvedAbsentFromTrie(root, id, proof), false)
+          for (const proof of forged) assert.equal(isIdProvedAbsent(root, id, proof), false)
         },
       ),
       { numRuns: 150 },
@@ -155,15 +153,15 @@ describe('a set of ids', () => {
     const trie = trieOf(ids)
     const root = trieRoot(trie)
     const other = sha256('other')
-    const proof = proveIdAbsentFromTrie(trie, other)
-    assert.ok(isIdProvedAbsentFromTrie(root, other, proof))
+    const proof = proveIdAbsent(trie, other)
+    assert.ok(isIdProvedAbsent(root, other, proof))
     const parts = [...proof.siblings, ...proof.bucket]
     await fc.assert(
       fc.property(fc.nat(parts.length - 1), fc.nat(255), (part, at) => {
         const flipped = parts.with(part, parts[part]!.with(at >> 3, parts[part]![at >> 3]! ^ (1 << (at & 7))))
         const siblings = flipped.slice(0, proof.siblings.length)
         const bucket = flipped.slice(proof.siblings.length)
-        assert.equal(isIdProvedAbsentFromTrie(root, other, { siblings, bucket }), false)
+        assert.equal(isIdProvedAbsent(root, other, { siblings, bucket }), false)
       }),
       { numRuns: 150 },
     )
@@ -175,8 +173,7 @@ describe('a set of ids', () => {
       { bucket: [new Uint8Array(3)] },
       { bucket: [...proof.bucket].reverse() },
     ]
-    for (const shape of shapes)
-      assert.equal(isIdProvedAbsentFromTrie(root, other, { ...proof, ...shape }), false)
-    assert.equal(isIdProvedAbsentFromTrie(root, other.slice(1), proof), false)
+    for (const shape of shapes) assert.equal(isIdProvedAbsent(root, other, { ...proof, ...shape }), false)
+    assert.equal(isIdProvedAbsent(root, other.slice(1), proof), false)
   })
 })

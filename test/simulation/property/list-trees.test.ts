@@ -7,9 +7,9 @@ import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import * as fc from 'fast-check'
 import { toHex } from '../../../core/base/index.ts'
 import {
-  buildBallotToVoterIndexes,
+  buildVoterIndexes,
   NO_VOTERS,
-  voterIndexAtBoardPosition,
+  voterIndexAt,
   withVoterIndexesAppended,
 } from '../../../core/ledger/state/voter-indexes.ts'
 import {
@@ -77,10 +77,10 @@ describe("the list of a board's voters", () => {
         for (const [i, voters] of versions.entries()) {
           const plain = blocks.slice(0, i).flat()
           assert.deepEqual(
-            plain.map((_, position) => voterIndexAtBoardPosition(voters, position)),
+            plain.map((_, position) => voterIndexAt(voters, position)),
             plain,
           )
-          const whole = buildBallotToVoterIndexes(plain.length, (position) => plain[position]!)
+          const whole = buildVoterIndexes(plain.length, (position) => plain[position]!)
           assert.equal(toHex(computeMerkleListRoot(voters)), toHex(computeMerkleListRoot(whole)))
         }
       }),

@@ -14,7 +14,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Chain } from '../../../node/chain/chain.ts'
 import { CountReviewer } from '../../../node/chain/count-reviewer.ts'
-import { findNextOpeningOrClosing } from '../../../node/consensus/block-pacing.ts'
+import { findNextDeadline } from '../../../node/consensus/block-pacing.ts'
 import { SILENT } from '../../../node/index.ts'
 import { TRUSTEE_RETRY_MS } from '../../../node/safety/limits.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
@@ -184,7 +184,7 @@ describe('a count that waits for its release', () => {
       live.map(({ ending }) => ending?.awaits),
       ['others', 'release'],
     )
-    assert.equal(findNextOpeningOrClosing(live), live[1]!.course?.heldUntil)
+    assert.equal(findNextDeadline(live), live[1]!.course?.heldUntil)
     assert.notEqual(restsUntil(chain.state), undefined)
   })
 })

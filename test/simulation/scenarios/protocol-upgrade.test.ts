@@ -8,7 +8,7 @@ import { asResult, type Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { decodeBlock, governance, type Release, transactionId } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
-import { openAndMigrateChainStore } from '../../../node/chain/migration.ts'
+import { openMigratedStore } from '../../../node/chain/migration.ts'
 import { type Logger, NodeError, sleep } from '../../../node/index.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -61,7 +61,7 @@ async function stopped({ network }: Stage, index: number): Promise<string> {
 
 /** Block ids by height on a node's disk. */
 async function chainOf(network: NodeNetwork, index: number): Promise<readonly string[]> {
-  const store = await openAndMigrateChainStore(network.disks[index]!.database, network.networkId)
+  const store = await openMigratedStore(network.disks[index]!.database, network.networkId)
   const ids: string[] = []
   for (let height = 1; height <= store.height(); height++) {
     const stored = await store.loadBlock(height)

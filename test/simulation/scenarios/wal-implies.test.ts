@@ -1,7 +1,7 @@
 /** The last-signed record that a journal implies, against the one that a node keeps. */
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { deriveLastSignedFromWal, type Signatory } from '../../../node/safety/signed-slots.ts'
+import { deriveLastSigned, type Signatory } from '../../../node/safety/signed-slots.ts'
 import { compareSlots, type LastSigned, type SignedSlot } from '../../../storage/index.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
@@ -38,7 +38,7 @@ describe('the last-signed record out of the journal', () => {
       const check = (signed: SignedSlot): void => {
         const content = { height: wal.height(), records: wal.records() }
         assert.equal(signed.slot.height, content.height)
-        const implied = deriveLastSignedFromWal(content, signatory(network, index))
+        const implied = deriveLastSigned(content, signatory(network, index))
         assert.ok(implied !== undefined && compareSlots(implied.slot, signed.slot) >= 0)
         // It is above only where the next statement is about to be signed, too.
         if (compareSlots(implied.slot, signed.slot) > 0) return

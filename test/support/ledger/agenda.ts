@@ -1,6 +1,6 @@
 /** Compares the ledger's short way, which skips quiet elections, with a walk through all live elections. */
 import { strict as assert } from 'node:assert'
-import { advanceElectionsToBlockTime, computeBlockMomentAndStall } from '../../../core/ledger/blocks/clock.ts'
+import { advanceElections, computeMoment } from '../../../core/ledger/blocks/clock.ts'
 import { computeHeartbeatMs, restsUntil, type State } from '../../../core/ledger/index.ts'
 import { type Agenda, EMPTY_AGENDA } from '../../../core/ledger/state/agenda.ts'
 import { createChangeLog } from '../../../core/ledger/state/image.ts'
@@ -17,8 +17,8 @@ export function assertAgendaHidesNothing(state: State): void {
   const { active, turnAt } = sumLiveElectionAgendas(state)
   const quiet = live.filter((index) => !active.includes(index))
   if (quiet.length === 0) return
-  const { standstill: _, ...moment } = computeBlockMomentAndStall(state, state.head.time + 1)
-  const changed = advanceElectionsToBlockTime(
+  const { standstill: _, ...moment } = computeMoment(state, state.head.time + 1)
+  const changed = advanceElections(
     withActive(state, quiet),
     { ...moment, time: turnAt - 1, stalledMs: 0 },
     createChangeLog(),

@@ -14,7 +14,7 @@ import {
   polynomialAt,
   writeArchive,
 } from '../../../core/election/index.ts'
-import { maxBlockGapBeforeStallMs } from '../../../core/ledger/dkg/deadlines.ts'
+import { outageThresholdMs } from '../../../core/ledger/dkg/deadlines.ts'
 import {
   allTrustees,
   archiveTimestamp,
@@ -240,7 +240,7 @@ export function playTo(stage: CeremonyStage, step: CeremonyStep): void {
  * Adds empty blocks up to a time. The gaps between them are small enough to count fully towards deadlines.
  */
 export function passTime({ chain }: CeremonyStage, until: number): void {
-  const most = maxBlockGapBeforeStallMs(chain.genesis.parameters)
+  const most = outageThresholdMs(chain.genesis.parameters)
   while (chain.state.head.time + most < until) extend(chain, [], chain.state.head.time + most)
 }
 

@@ -6,12 +6,12 @@ import {
   type ElectionDraft,
   type ElectionOffice,
   type ElectionRecord,
-  findOrCreateUnstrikeAct,
   type Lot,
   memberUuid,
   pollDrafts,
   type Request,
   releaseFigures,
+  resolveUnstrikeAct,
   resultFigures,
   seriesId,
   statusOf,
@@ -53,7 +53,7 @@ export const ACCEPT: RequestedAct = (record) => ({
 
 /** Returns the act that takes back the strikes of these test voters. */
 export function unstriking(...voters: readonly number[]): RequestedAct {
-  return (record) => findOrCreateUnstrikeAct(record, voters.map(credentialOf))
+  return (record) => resolveUnstrikeAct(record, voters.map(credentialOf))
 }
 
 /** Returns the totals of paper ballots that all say no to the question of `aDraft`. */

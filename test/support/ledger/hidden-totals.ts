@@ -2,7 +2,7 @@
 import { getOrInsert, toHex, without } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
-import { findWaitingRequestById } from '../../../core/ledger/requests/waiting.ts'
+import { findWaitingRequest } from '../../../core/ledger/requests/waiting.ts'
 import { findVacantRegistrarSeats } from '../../../core/ledger/state/offices.ts'
 import { keyOf, privateKeyOf, seededRandom } from '../basics/parties.ts'
 
@@ -66,7 +66,7 @@ export function openIfLast(
   )
   if (!isSameBlock) built.clear()
   built.add(seat)
-  const waiting = findWaitingRequestById(record, id)
+  const waiting = findWaitingRequest(record, id)
   const order = [...(waiting ? ledger.supportersOf(waiting) : []), ...built]
   const seats = without([...new Set(order)], findVacantRegistrarSeats(state, record))
 

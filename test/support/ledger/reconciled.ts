@@ -1,6 +1,6 @@
 /** Plays elections with the provision `reconcile` to their end. Each has the uuid of `aDraft`. */
 import type { Provisions } from '../../../core/election/rules/index.ts'
-import { findOrCreateUnstrikeAct } from '../../../core/ledger/index.ts'
+import { resolveUnstrikeAct } from '../../../core/ledger/index.ts'
 import { atSecond, aVote, frozenWith, replacing } from './changes.ts'
 import { aDraftWith } from './companions.ts'
 import * as end from './endings.ts'
@@ -85,7 +85,7 @@ function sealedAfterTickets(chain: TestChain): void {
   end.castVotes(chain, uuid, ...[0, 1].map(tickets.credentialNumber))
   tickets.nameTickets(chain, [0, 1, 2, 3])
   closeElection(chain, uuid)
-  end.agreeOn(chain, uuid, (record) => findOrCreateUnstrikeAct(record, [], [1, 2].map(tickets.ticketOf)))
+  end.agreeOn(chain, uuid, (record) => resolveUnstrikeAct(record, [], [1, 2].map(tickets.ticketOf)))
   restart(chain)
   end.agreeOn(chain, uuid, end.noOnPaper(2))
   end.agreeOn(chain, uuid, end.RELEASE)

@@ -3,11 +3,7 @@ import { equalBytes } from '../../../core/base/index.ts'
 import { supportersOf } from '../../../core/ledger/record/course.ts'
 import { registrarSeatOf } from '../../../core/ledger/record/registrars.ts'
 import { isSameRegistrarAct, requestId } from '../../../core/ledger/record/requests-ssz.ts'
-import {
-  findWaitingRequestById,
-  isRequestSpent,
-  sortPartsByUuid,
-} from '../../../core/ledger/requests/waiting.ts'
+import { findWaitingRequest, isRequestSpent, sortPartsByUuid } from '../../../core/ledger/requests/waiting.ts'
 import type { ElectionRecord, Request } from '../../../core/ledger/types.ts'
 import { hideIfNeeded } from './hidden-totals.ts'
 
@@ -35,7 +31,7 @@ export function findOrCreateRequestToSign(
       const id = requestId(request)
       return (
         isRequestSpent(record, id) ||
-        findWaitingRequestById(record, id)?.retracted.includes(registrarSeatOf(record, registrar))
+        findWaitingRequest(record, id)?.retracted.includes(registrarSeatOf(record, registrar))
       )
     })
 
@@ -65,7 +61,7 @@ function rankRequestForSigning(
   registrar: Uint8Array,
 ): number {
   const signatures = records.flatMap((record) => {
-    const waiting = findWaitingRequestById(record, id)
+    const waiting = findWaitingRequest(record, id)
     return (waiting ? supportersOf(waiting) : []).map((seat) => ({
       isOwn: seat === registrarSeatOf(record, registrar),
     }))

@@ -29,7 +29,7 @@ import {
   trusteePlace,
 } from '../../../core/ledger/index.ts'
 import { buildBeleniosTrustees } from '../../../core/ledger/record/trustees.ts'
-import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists } from '../../../core/ledger/state/state.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
   aChain,
@@ -137,7 +137,7 @@ function shufflersOf(chain: TestChain, uuid: string): readonly string[] {
 }
 
 function decryptedPoints(chain: TestChain, uuid: string): readonly Point[] {
-  const election = findElectionAndRequireLists(chain.state, uuid)
+  const election = requireElectionLists(chain.state, uuid)
   assert.ok(election?.mixnet)
   const { record, ceremony, mixnet } = election
   const row = mixnet.shuffles.at(-1)!.ciphertexts[0]!

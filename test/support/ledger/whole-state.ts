@@ -9,7 +9,7 @@ import {
   decodeStoredElection,
   type Loaded,
   rebuildState,
-  toDamageRefusalOrRethrow,
+  toDamageRefusal,
 } from '../../../core/ledger/loading/load.ts'
 import { rebuildElectionLists } from '../../../core/ledger/loading/load-lists.ts'
 import type { SlicedWork } from '../../../core/ledger/loading/slices.ts'
@@ -19,7 +19,7 @@ import type { Release } from '../../../core/ledger/protocol-version.ts'
 import { electionOf } from '../../../core/ledger/record/belenios-election.ts'
 import { summariseElection } from '../../../core/ledger/state/brief.ts'
 import { hasElectionListsLoaded } from '../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists, type State, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, type State, withElection } from '../../../core/ledger/state/state.ts'
 import { copyListValueAt, type ListTree } from '../../../core/ledger/trees/list-tree.ts'
 import { iterateElements } from '../../../core/ledger/trees/vector.ts'
 import type { ElectionRecord, Genesis } from '../../../core/ledger/types.ts'
@@ -39,7 +39,7 @@ export function loadState(
     for (const [key, value] of entries) parts.addStoredKeyValue(key, value)
     return ok(rebuildState(genesisState(genesis, networkId, release), parts, addStoredElectionWithLists))
   } catch (error) {
-    return toDamageRefusalOrRethrow(error)
+    return toDamageRefusal(error)
   }
 }
 
@@ -58,7 +58,7 @@ export async function loadStateFrom(
     for await (const [key, value] of entries) parts.addStoredKeyValue(key, value)
     return ok(rebuildState(genesisState(genesis, networkId, release), parts, addStoredElectionWithLists))
   } catch (error) {
-    return toDamageRefusalOrRethrow(error)
+    return toDamageRefusal(error)
   }
 }
 
@@ -77,7 +77,7 @@ export function listEvictedUuids({ inside }: State): readonly string[] {
 
 /** Returns the ids of all ballots in board order, including those of voters struck off. */
 export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
-  const election = findElectionAndRequireLists(state, uuid)
+  const election = requireElectionLists(state, uuid)
   return election === undefined ? [] : iterateValues(election.ballots)
 }
 
@@ -112,7 +112,7 @@ export function* iterateValues(list: ListTree): IterableIterator<Uint8Array> {
  * mixnet, mixing has not begun, or validators review the count.
  */
 export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undefined {
-  const election = findElectionAndRequireLists(state, uuid)
+  const election = requireElectionLists(state, uuid)
   return election?.mixnet && buildTallyToDecrypt(election)
 }
 

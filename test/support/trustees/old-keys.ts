@@ -6,7 +6,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, modOrder, multiplySecret } from '../../../core/crypto/index.ts'
 import { trusteePlace } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/home/keys/keys.ts'
-import { decodeSeedAndMonthKey, timeToMonthNumber } from '../../../node/home/keys/trustee-months.ts'
+import { decodeTrusteeRoots, timeToMonthNumber } from '../../../node/home/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../../../node/home/keys/trustee-secrets.ts'
 import { deriveDecryptionKey, type TrusteeIdentity } from '../../../node/trustee/transactions.ts'
 import { seededRandom } from '../basics/parties.ts'
@@ -28,7 +28,7 @@ export async function recoverKey(
   const common = { ...chain, random: seededRandom('old keys'), pause: async () => {} }
   for (const home of homes)
     for (const name of await readdir(join(home, 'keys'))) {
-      const { seed, months } = decodeSeedAndMonthKey(await loadKey(join(home, 'keys', name), 'trustee'))
+      const { seed, months } = decodeTrusteeRoots(await loadKey(join(home, 'keys', name), 'trustee'))
       const place = trusteePlace(draft, deriveTrusteePublicKey(seed))
       if (place === undefined) continue
       for (const tried of [

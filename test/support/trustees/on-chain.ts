@@ -5,7 +5,7 @@
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { maxBlockGapBeforeStallMs } from '../../../core/ledger/dkg/deadlines.ts'
+import { outageThresholdMs } from '../../../core/ledger/dkg/deadlines.ts'
 import {
   applies,
   type Ceremony,
@@ -134,7 +134,7 @@ export async function finaliseWaiting(on: NodeChain, others: readonly Transactio
  * it.
  */
 export async function passDeadline(on: NodeChain, uuid: string): Promise<void> {
-  const most = maxBlockGapBeforeStallMs(on.genesis.parameters)
+  const most = outageThresholdMs(on.genesis.parameters)
   const { deadline } = ceremonyOn(on, uuid)
   for (let time = on.chain.state().head.time; time < deadline;) {
     time = Math.min(deadline, time + most)

@@ -1,10 +1,5 @@
 /** A third registrar who signs whatever might change or block the result. It uses no plans. */
-import {
-  type Act,
-  chunkVotersIntoStrikeActs,
-  releaseFigures,
-  resultFigures,
-} from '../../../core/ledger/index.ts'
+import { type Act, buildStrikeActs, releaseFigures, resultFigures } from '../../../core/ledger/index.ts'
 import { anAct, keyOf } from '../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../simulate/types.ts'
 import { CHOICES } from './people.ts'
@@ -21,7 +16,7 @@ export function cheat({ network, setting: { contest } }: DraftingContext, ward: 
   }
   const record = network.record(ward.uuid)
   const credential = credentialOf(ward, dice.pick(listEligible(ward)))
-  const [strike] = chunkVotersIntoStrikeActs(record, keyOf(CHEAT), 'strike', [credential])
+  const [strike] = buildStrikeActs(record, keyOf(CHEAT), 'strike', [credential])
   const others: readonly Act[] = [
     {
       kind: 'totals',

@@ -11,8 +11,8 @@ import {
   genesisState,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { findBallotIdsToStrike } from '../../../core/ledger/paper/paper.ts'
-import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
+import { findBallotsToStrike } from '../../../core/ledger/paper/paper.ts'
+import { requireElectionLists } from '../../../core/ledger/state/state.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
 import { memoizeByKey } from '../../support/basics/memoized-arithmetic.ts'
 import { aHub, aPeer, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
@@ -56,7 +56,7 @@ export class TownNetwork {
   /** Counts the online ballots that count now: those of these voters, or all. */
   countBallots(uuid: string, credentials?: readonly Uint8Array[]): number {
     if (credentials === undefined) return this.record(uuid).voted
-    return findBallotIdsToStrike(findElectionAndRequireLists(this.chain.state, uuid)!, { credentials }).length
+    return findBallotsToStrike(requireElectionLists(this.chain.state, uuid)!, { credentials }).length
   }
 
   /** Adds a block with those transactions that the ledger takes. Proofs count as verified by a mempool. */

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ListedElection } from '../../../client/api.ts'
 import {
-  encodeListingFilterAsOffset,
+  encodeListingFilter,
   genesisFile,
   LIVE_FROM,
   memberUuid,
@@ -31,7 +31,7 @@ const refusingFrom = (limit: number): PeerLies => ({
     return answer
   },
 })
-const RELEASED = refusingFrom(encodeListingFilterAsOffset(0))
+const RELEASED = refusingFrom(encodeListingFilter(0))
 
 async function listed(
   chain: TestChain,

@@ -6,7 +6,7 @@ import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import { BoardParts } from '../../../core/ledger/loading/image-parts.ts'
-import { extendMixingPartsHashChain } from '../../../core/ledger/mixing/mixing.ts'
+import { extendPartsHash } from '../../../core/ledger/mixing/mixing.ts'
 import * as image from '../../../core/ledger/state/image.ts'
 import { ENTRY_BYTES } from '../../../core/ledger/state/roll.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
@@ -61,7 +61,7 @@ describe('the image of an election that is being mixed', () => {
   const shuffled = aRecord({
     mixing: { ...record.mixing!, shuffles: [{ owner: 1, hash, signature: zeros(64) }] },
   })
-  const digest = extendMixingPartsHashChain(extendMixingPartsHashChain(undefined, junk), junk)
+  const digest = extendPartsHash(extendPartsHash(undefined, junk), junk)
   const twoParts = aRecord({
     mixing: { ...record.mixing!, publications: [{ owner: 1, hash, parts: 2, digest }] },
   })

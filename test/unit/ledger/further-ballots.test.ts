@@ -11,7 +11,7 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import { FREE_BALLOTS, SLOW_PERIOD_MS } from '../../../core/ledger/limits.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { upgradeTo } from '../../support/ledger/governance-builders.ts'
 import {
@@ -179,7 +179,7 @@ describe('a board', () => {
 
   /** Returns the chain as if its voters had cast this many further ballots in all. */
   function filled(chain: TestChain, total: number): TestChain {
-    const election = findElectionAndRequireLists(chain.state, uuid)!
+    const election = requireElectionLists(chain.state, uuid)!
     const state = withElection(chain.state, { ...election, further: { ...election.further, total } })
     return { ...chain, state }
   }
@@ -211,9 +211,9 @@ describe('a board', () => {
     extend(before, [bare(before, 'a'), bare(before, 'b')])
     assert.equal(codeAt(filled(before, ROOM), bare(before, 'c')), 'ok')
     extend(before, [bare(before, 'c')])
-    assert.equal(findElectionAndRequireLists(before.state, uuid)!.further.total, 2)
+    assert.equal(requireElectionLists(before.state, uuid)!.further.total, 2)
     restart(before)
-    assert.equal(findElectionAndRequireLists(before.state, uuid)!.further.total, 2)
+    assert.equal(requireElectionLists(before.state, uuid)!.further.total, 2)
     upgradeTo(chain, 5)
     assertLimited(chain)
   })

@@ -19,7 +19,7 @@ import {
 } from '../../../core/ledger/limits.ts'
 import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import { NO_VOTERS } from '../../../core/ledger/state/voter-indexes.ts'
 import { createZeroMerkleList } from '../../../core/ledger/trees/list-tree.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
@@ -71,7 +71,7 @@ describe('the ledger takes no more than its limit', () => {
   it('of ballots on one board', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
-    const election = findElectionAndRequireLists(chain.state, uuid)!
+    const election = requireElectionLists(chain.state, uuid)!
     const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
     const check = (ballots: number): string => {
       const sized = { ...election, ballots: createZeroMerkleList(BOARD_DEPTH, ballots) }
@@ -85,7 +85,7 @@ describe('the ledger takes no more than its limit', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
     const sized = {
-      ...findElectionAndRequireLists(chain.state, uuid)!,
+      ...requireElectionLists(chain.state, uuid)!,
       ballots: createZeroMerkleList(BOARD_DEPTH, MAX_BALLOTS - 2),
       voters: createZeroMerkleList(NO_VOTERS.depth, MAX_BALLOTS / 8),
     }
@@ -102,7 +102,7 @@ describe('the ledger takes no more than its limit', () => {
   it('of ballots on one board, and goes on if the archive has too many files', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
-    const election = findElectionAndRequireLists(chain.state, uuid)!
+    const election = requireElectionLists(chain.state, uuid)!
     const { draft, board } = election.record
     const long = withElectionRecordFields(election, { board: { ...board!, height: MAX_BALLOTS - 1 } })
     const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
@@ -110,10 +110,7 @@ describe('the ledger takes no more than its limit', () => {
     const voted = buildBlock(withElection(chain.state, long), [ballot], chain.state.head.time + 1, inputs)
     assert.equal(voted.block.transactions.length, 1)
     const closed = buildBlock(voted.execution.state, [], draft.closesAt, inputs)
-    assert.equal(
-      findElectionAndRequireLists(closed.execution.state, uuid)?.record.board?.height,
-      MAX_BALLOTS + 2,
-    )
+    assert.equal(requireElectionLists(closed.execution.state, uuid)?.record.board?.height, MAX_BALLOTS + 2)
   })
 
   it('of places that an administrator ever drafts', () => {
@@ -134,7 +131,7 @@ describe('the ledger takes no more than its limit', () => {
     const chain = aChain()
     extend(chain, [draftBy(chain, aDraft())])
     extend(chain, [], aDraft().opensAt)
-    const ended = findElectionAndRequireLists(chain.state, aDraft().uuid)!
+    const ended = requireElectionLists(chain.state, aDraft().uuid)!
     const midnight = GENESIS_TIME + 86_400_000
     const draft = aDraft({ uuid: 'Second1Bridge2', opensAt: midnight + 60_000, closesAt: midnight + 120_000 })
     const check = (total: number, time: number, name = 'administrator 1'): string => {

@@ -7,7 +7,7 @@ import {
   electionCeremony,
   encodeRecord,
   loadElectionLists,
-  loadStateWithoutEndedLists,
+  loadLiveState,
   stateRoot,
   type Transaction,
   type Unsigned,
@@ -25,10 +25,7 @@ import {
   type KeyRange,
   packBoardEntries,
 } from '../../../core/ledger/state/image.ts'
-import {
-  countVoterBallotsThisMinute,
-  rebuildRecentBallots,
-} from '../../../core/ledger/state/recent-ballots.ts'
+import { countRecentBallots, rebuildRecentBallots } from '../../../core/ledger/state/recent-ballots.ts'
 import { agreed, replacing } from '../../support/ledger/changes.ts'
 import { TWO_REGISTRARS } from '../../support/ledger/endings.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
@@ -329,7 +326,7 @@ describe('the refusal of a damaged image', () => {
 
   it('comes without a second reading if there is no start cache', async () => {
     let reads = 0
-    const loaded = await loadStateWithoutEndedLists(chain.genesis, chain.networkId, async function* () {
+    const loaded = await loadLiveState(chain.genesis, chain.networkId, async function* () {
       assert.equal(++reads, 1, 'the image is read again')
       yield [encodeHeadDbKey(), new Uint8Array(1)] as const
     })
@@ -385,7 +382,7 @@ describe("the count of each voter's recent ballots", () => {
     const voters = [2, 0, 1, 0]
     const recent = rebuildRecentBallots(7, 1, voters.length, (position) => voters[position]!)
     assert.deepEqual(
-      [0, 1, 2].map((voter) => countVoterBallotsThisMinute(recent, voter, 7 * 60_000)),
+      [0, 1, 2].map((voter) => countRecentBallots(recent, voter, 7 * 60_000)),
       [2, 1, 0],
     )
   })

@@ -3,11 +3,11 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { checkTransaction, type Transaction } from '../../../core/ledger/index.ts'
-import { extendMixingPartsHashChain } from '../../../core/ledger/mixing/mixing.ts'
+import { extendPartsHash } from '../../../core/ledger/mixing/mixing.ts'
 import { splitMixing, splitProvedDecryption } from '../../../core/ledger/mixing/mixing-work.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
 import { encodeMixingPartDbKey } from '../../../core/ledger/state/image.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   anOpenElection,
@@ -42,7 +42,7 @@ describe('the parts of a trustee’s work', () => {
 
   /** Turn 0 is the time for decryptions. */
   function atTurn(turn: number, voted: number): TestChain {
-    const election = findElectionAndRequireLists(closed.state, uuid)!
+    const election = requireElectionLists(closed.state, uuid)!
     const sized = withElectionRecordFields(election, { voted, mixing: { ...election.record.mixing!, turn } })
     return { ...closed, state: withElection(closed.state, sized), image: new Map(), blocks: [] }
   }
@@ -59,7 +59,7 @@ describe('the parts of a trustee’s work', () => {
         ['wrong-step', 'wrong-step', 'wrong-step'].with(index, 'ok'),
       )
       extend(chain, [parts[index]!])
-      digest = extendMixingPartsHashChain(digest, content)
+      digest = extendPartsHash(digest, content)
       assert.deepEqual(
         recordOf(chain, uuid).mixing!.publications,
         index < 2 ? [{ owner: 1, hash, parts: index + 1, digest }] : [],
@@ -92,7 +92,7 @@ describe('the parts of a trustee’s work', () => {
         owner: name === ONE ? 1 : 2,
         hash: first.hash,
         parts: 1,
-        digest: extendMixingPartsHashChain(undefined, first.content),
+        digest: extendPartsHash(undefined, first.content),
       }
     })
     assert.deepEqual(recordOf(chain, uuid).mixing!.publications, publications.toReversed())

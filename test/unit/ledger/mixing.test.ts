@@ -15,7 +15,7 @@ import {
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -205,7 +205,7 @@ describe('an election with lists and rankings', () => {
     const voted = 2000
     chain.state = withElection(
       chain.state,
-      withElectionRecordFields(findElectionAndRequireLists(chain.state, uuid)!, { voted }),
+      withElectionRecordFields(requireElectionLists(chain.state, uuid)!, { voted }),
     )
     for (const byte of [1, 2]) {
       const [first] = splitMixing(uuid, keyOf('trustee 1'), new Uint8Array(shuffleBytes(1, voted)).fill(byte))

@@ -1,6 +1,6 @@
 /** A distant decision blocks no urgent one: rules M6 and M7. */
 import { strict as assert } from 'node:assert'
-import { maxOfficeChangeLeadBlocks } from '../../../core/ledger/governance/measure-rules.ts'
+import { maxOfficeLeadBlocks } from '../../../core/ledger/governance/measure-rules.ts'
 import {
   checkTransaction,
   genesisAt,
@@ -133,7 +133,7 @@ describe('a distant motion', () => {
   it('changes no office', () => {
     const chain = ofFour()
     const at = (more: number) =>
-      motionFor(chain, 1 + maxOfficeChangeLeadBlocks(chain.genesis) + more, leaving('registrar', 3))
+      motionFor(chain, 1 + maxOfficeLeadBlocks(chain.genesis) + more, leaving('registrar', 3))
     assertRefused(chain, at(1), 'measure-invalid', 'check', /too far away/)
     approve(chain, at(0))
   })

@@ -8,7 +8,7 @@ import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
 import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import type { CeremonySize } from '../../../core/ledger/transactions/kind.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
@@ -97,7 +97,7 @@ describe('the places of an election', () => {
     const chain = aChain()
     const draft = aDraft()
     extend(chain, [draftBy(chain, draft)])
-    const live = findElectionAndRequireLists(chain.state, draft.uuid)!
+    const live = requireElectionLists(chain.state, draft.uuid)!
     const sized = (places: number) => ({ draft, pieces: { ids: [], own: places - 1 } })
     for (const [taken, name, most] of [
       [3000, 'administrator 1', 288],

@@ -7,7 +7,7 @@ import { proveExtends, verifyExtends } from '../../../core/ledger/proofs/consist
 import { LIVE_FROM, proveListing, verifyListed } from '../../../core/ledger/proofs/listing.ts'
 import { type OutlineProof, proveOutline, verifyOutline } from '../../../core/ledger/proofs/outline.ts'
 import { buildRollBranch, rollEntryAt } from '../../../core/ledger/state/roll.ts'
-import { findElectionAndRequireLists, stateRoot } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, stateRoot } from '../../../core/ledger/state/state.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
   aBallot,
@@ -66,7 +66,7 @@ describe('in a state with an open election and two drafts', () => {
   })
 
   describe('absence from a roll', () => {
-    const roll = findElectionAndRequireLists(state, uuid)!.roll!
+    const roll = requireElectionLists(state, uuid)!.roll!
     const entry = (place: number): absence.RollEntryProof => ({
       ...rollEntryAt(roll, place),
       branch: buildRollBranch(roll, place),

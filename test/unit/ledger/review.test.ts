@@ -21,7 +21,7 @@ import {
   withVoterCiphertexts,
 } from '../../../core/ledger/state/cast-numbers.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend, recordOf, signed } from '../../support/ledger/ledger-builders.ts'
@@ -208,7 +208,7 @@ describe('a count that validators review', () => {
     const voted = 3000
     chain.state = withElection(
       chain.state,
-      withElectionRecordFields(findElectionAndRequireLists(chain.state, uuid)!, { voted }),
+      withElectionRecordFields(requireElectionLists(chain.state, uuid)!, { voted }),
     )
     const pieces = mixingPieces(uuid, { owner: 1, step: 0 }, new Uint8Array(shuffleBytes(1, voted)))
     extend(chain, [

@@ -9,13 +9,13 @@ import { continueRebuildingBoard, countBoardRebuildProgress } from '../../../cor
 import { stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
-  computeBoardHeadAfterSetup,
+  computeFirstBoardHead,
   type ElectionState,
   updateRoots,
 } from '../../../core/ledger/state/election-state.ts'
 import { encodeElectionRecordDbKey, encodeHeadDbKey, headCodec } from '../../../core/ledger/state/image.ts'
 import { beginSortingOutBallots } from '../../../core/ledger/state/lifecycle.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,
@@ -53,8 +53,8 @@ const AT = { time: 0 }
 describe('a board without the ballots of voters struck off', () => {
   it('is the chain of events of the other ballots, however many are sorted at a time', () => {
     const { chain, uuid, left } = aMixedBoard()
-    const open = findElectionAndRequireLists(chain.state, uuid)!
-    let head = computeBoardHeadAfterSetup(open)
+    const open = requireElectionLists(chain.state, uuid)!
+    let head = computeFirstBoardHead(open)
     for (const id of left) head = nextEvent(head, 'Ballot', id).head
     for (const room of [1, 2, 3, 5, 100]) {
       let election = beginSortingOutBallots(open, AT.time)
@@ -84,7 +84,7 @@ describe('a board without the ballots of voters struck off', () => {
     const { chain, uuid } = aMixedBoard()
     const half: ElectionState = updateRoots(
       continueRebuildingBoard(
-        beginSortingOutBallots(findElectionAndRequireLists(chain.state, uuid)!, AT.time),
+        beginSortingOutBallots(requireElectionLists(chain.state, uuid)!, AT.time),
         3,
         AT,
       ),
@@ -101,7 +101,7 @@ describe('a board without the ballots of voters struck off', () => {
     put(encodeHeadDbKey(), headCodec.encode({ ...state.head, stateRoot: stateRoot(state), elections: 1 }))
     const loaded = unwrap(loadState(chain.genesis, chain.networkId, image.values()))
     const [resumed, straight] = [loaded, state].map(
-      (from) => continueRebuildingBoard(findElectionAndRequireLists(from, uuid)!, 100, AT).record.board!.hash,
+      (from) => continueRebuildingBoard(requireElectionLists(from, uuid)!, 100, AT).record.board!.hash,
     )
     assert.equal(toHex(resumed!), toHex(straight!))
   })

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { type CodedError, type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
 import { checkTransaction, type Transaction, type TransactionOf } from '../../../core/ledger/index.ts'
-import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists } from '../../../core/ledger/state/state.ts'
 import {
   type BatchEvidence,
   provenCiphertexts,
@@ -63,7 +63,7 @@ describe('a batch of two tickets', () => {
   const place = {
     networkId,
     election: recordOf(chain, ELECTION),
-    exchange: findElectionAndRequireLists(chain.state, exchangeUuid(ELECTION, 0))!,
+    exchange: requireElectionLists(chain.state, exchangeUuid(ELECTION, 0))!,
   }
   const evidence: BatchEvidence = { tickets, lists: [list1, list2], ballots, shuffles: [shuffle1, shuffle2] }
   const shuffleBy = (name: string, shuffle: Shuffle) =>

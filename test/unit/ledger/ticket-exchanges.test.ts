@@ -10,7 +10,7 @@ import {
   provenCiphertexts,
 } from '../../../core/ledger/index.ts'
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
-import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists } from '../../../core/ledger/state/state.ts'
 import { strikesWeight } from '../../../core/ledger/tickets/ticket-evidence.ts'
 import { checkTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
@@ -111,8 +111,8 @@ describe('a full book of tickets', () => {
     it(`${version === 4 ? 'looks' : 'does not look'} at tickets named before in version ${version}`, () => {
       const chain = anExchangedElection({ voters: 3 }, version)
       nameTickets(chain, [0])
-      const find = (uuid: string): ReturnType<typeof findElectionAndRequireLists> =>
-        findElectionAndRequireLists(chain.state, uuid)
+      const find = (uuid: string): ReturnType<typeof requireElectionLists> =>
+        requireElectionLists(chain.state, uuid)
       const election = find(ELECTION)!
       const entries = { ...election.tickets.entries, length: MAX_VOTERS }
       const full = { ...election, tickets: { ...election.tickets, entries } }

@@ -30,7 +30,7 @@ import {
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
 import { computeVerificationKey } from '../../../core/ledger/record/trustees.ts'
 import { STRUCK_OFF } from '../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists } from '../../../core/ledger/state/state.ts'
 import { copyListValueAt } from '../../../core/ledger/trees/list-tree.ts'
 import {
   aBallot,
@@ -202,7 +202,7 @@ describe('a voter who voted on paper, and whose credential nobody knows', () => 
     extend(chain, [aTicketStrike(chain, 'registrar 3', upTo(10, 10))])
     closeElection(chain, ELECTION)
     openTickets(chain)
-    const { strikes } = findElectionAndRequireLists(chain.state, ELECTION)!
+    const { strikes } = requireElectionLists(chain.state, ELECTION)!
     const kinds = new Set(upTo(24).map((place) => toHex(copyListValueAt(strikes, place))))
     assert.equal(kinds.size, 2, 'those who are struck off, and the others')
   })
@@ -333,7 +333,7 @@ describe('the trustees of an exchange', () => {
     const exchange = anyBeleniosOf(chain, uuid)
     const { ciphertexts } = openBatches(chain)[0]!
     const forged = forgedFactors(exchange, ciphertexts, exchangeKeyOf(chain, uuid, 'trustee 1'))
-    const { record, ceremony } = findElectionAndRequireLists(chain.state, uuid)!
+    const { record, ceremony } = requireElectionLists(chain.state, uuid)!
     const row = decodeRow(ticketRow(ciphertexts))!
     const key = computeVerificationKey(record.draft, ceremony, 1)
     const asBelenios = verifyPartialDecryption(exchange, { ciphertexts: [row] }, key, forged)

@@ -12,19 +12,19 @@ import { compareCredentials } from '../../../core/election/index.ts'
 import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
 import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
 import {
+  buildChunkTree,
   buildRollBranch,
-  buildRollChunkMerkleTree,
   buildRollFromChunks,
   findIndexOnRoll,
   findRollLowerBound,
   isProvedOnRoll,
   packRollEntries,
 } from '../../../core/ledger/state/roll.ts'
-import { EMPTY_TRIE, findPositionStoredForId, withIdInTrie } from '../../../core/ledger/trees/id-trie.ts'
+import { EMPTY_TRIE, findStoredPosition, withIdInTrie } from '../../../core/ledger/trees/id-trie.ts'
 import {
   buildListBranch,
-  buildMerkleListFromGetter,
-  buildMerkleListFromValues,
+  buildListFromGetter,
+  buildListFromValues,
   computeMerkleListRoot,
   computeMerkleListRoots,
   copyListValueAt,
@@ -33,7 +33,7 @@ import {
   withListValueAppended,
   withListValues,
 } from '../../../core/ledger/trees/list-tree.ts'
-import { isProvedInMerkleList } from '../../../core/ledger/trees/merkle.ts'
+import { isProvedInList } from '../../../core/ledger/trees/merkle.ts'
 import {
   elementAt,
   emptyVector,
@@ -57,7 +57,7 @@ describe('a list tree', () => {
     for (let length = 0; length <= 2 ** DEPTH; length++) {
       assert.equal(toHex(computeMerkleListRoot(list)), toHex(LIST.hashTreeRoot([...values(length)])))
       assert.equal(
-        toHex(computeMerkleListRoot(buildMerkleListFromValues(DEPTH, values(length)))),
+        toHex(computeMerkleListRoot(buildListFromValues(DEPTH, values(length)))),
         toHex(computeMerkleListRoot(list)),
       )
       if (length < 2 ** DEPTH) list = withListValueAppended(list, value(length))
@@ -69,7 +69,7 @@ describe('a list tree', () => {
     const lengths = [0, 1, 32, 33, 64, ...Array.from({ length: 520 }, (_, i) => 2 + (i % 3))]
     for (const depth of [DEPTH, 20]) {
       const type = new ListCompositeType(BYTES32, 2 ** depth)
-      const lists = lengths.map((length) => buildMerkleListFromValues(depth, values(length)))
+      const lists = lengths.map((length) => buildListFromValues(depth, values(length)))
       computeMerkleListRoots([createZeroMerkleList(DEPTH + 1, 3), ...lists])
       assert.deepEqual(
         lists.map((list) => toHex(computeMerkleListRoot(list))),
@@ -79,7 +79,7 @@ describe('a list tree', () => {
   })
 
   it('keeps the values of an earlier version when a later one replaces them', () => {
-    const earlier = buildMerkleListFromValues(DEPTH, values(2 ** DEPTH))
+    const earlier = buildListFromValues(DEPTH, values(2 ** DEPTH))
     const later = withListValue(earlier, 3, value(100))
     assert.deepEqual([copyListValueAt(earlier, 3), copyListValueAt(later, 3)], [value(3), value(100)])
   })
@@ -100,33 +100,25 @@ describe('a list tree', () => {
   })
 
   it('proves each of its values', () => {
-    const list = buildMerkleListFromValues(DEPTH, values(37))
+    const list = buildListFromValues(DEPTH, values(37))
     for (let i = 0; i < 37; i++) {
       assert.equal(toHex(copyListValueAt(list, i)), toHex(value(i)))
+      assert.ok(isProvedInList(computeMerkleListRoot(list), DEPTH, i, value(i), buildListBranch(list, i)))
       assert.ok(
-        isProvedInMerkleList(computeMerkleListRoot(list), DEPTH, i, value(i), buildListBranch(list, i)),
-      )
-      assert.ok(
-        !isProvedInMerkleList(computeMerkleListRoot(list), DEPTH, i, value(i + 1), buildListBranch(list, i)),
+        !isProvedInList(computeMerkleListRoot(list), DEPTH, i, value(i + 1), buildListBranch(list, i)),
       )
     }
   })
 
   it('has no second index for a value: not one beyond its limit, with the same lower bits', () => {
-    const list = buildMerkleListFromValues(DEPTH, values(37))
+    const list = buildListFromValues(DEPTH, values(37))
     assert.ok(
-      !isProvedInMerkleList(
-        computeMerkleListRoot(list),
-        DEPTH,
-        5 + 2 ** DEPTH,
-        value(5),
-        buildListBranch(list, 5),
-      ),
+      !isProvedInList(computeMerkleListRoot(list), DEPTH, 5 + 2 ** DEPTH, value(5), buildListBranch(list, 5)),
     )
   })
 
   it('leaves older versions as they were', () => {
-    const old = buildMerkleListFromValues(DEPTH, values(10))
+    const old = buildListFromValues(DEPTH, values(10))
     const before = toHex(computeMerkleListRoot(old))
     const changed = withListValue(old, 3, value(99))
     withListValueAppended(old, value(98))
@@ -143,37 +135,33 @@ describe('a list tree', () => {
     ] as const) {
       const start = createZeroMerkleList(DEPTH, length)
       const one = indexes.reduce((list, index) => withListValue(list, index, value(index)), start)
-      const built = buildMerkleListFromGetter(DEPTH, length, (i) =>
+      const built = buildListFromGetter(DEPTH, length, (i) =>
         indexes.some((at) => at === i) ? value(i) : undefined,
       )
       assert.equal(toHex(computeMerkleListRoot(built)), toHex(computeMerkleListRoot(one)))
       for (const i of [0, 31, 32, length - 1]) {
         const expected = indexes.some((at) => at === i) ? value(i) : new Uint8Array(32)
         assert.deepEqual(copyListValueAt(built, i), expected)
-        assert.ok(
-          isProvedInMerkleList(computeMerkleListRoot(one), DEPTH, i, expected, buildListBranch(built, i)),
-        )
+        assert.ok(isProvedInList(computeMerkleListRoot(one), DEPTH, i, expected, buildListBranch(built, i)))
       }
     }
     assert.throws(() => withListValue(createZeroMerkleList(DEPTH, 50), 50, value(0)), /inside/)
-    assert.throws(() => buildMerkleListFromGetter(DEPTH, 65, value), /not longer than its limit/)
+    assert.throws(() => buildListFromGetter(DEPTH, 65, value), /not longer than its limit/)
   })
 
   it('of any depth has the SSZ root and proves its values, also beyond its pages', () => {
     for (const depth of [1, 5, 20, 30]) {
       const length = Math.min(2 ** depth, 100)
-      const list = buildMerkleListFromValues(depth, values(length))
+      const list = buildListFromValues(depth, values(length))
       const ssz = new ListCompositeType(BYTES32, 2 ** depth)
       assert.equal(toHex(computeMerkleListRoot(list)), toHex(ssz.hashTreeRoot([...values(length)])))
       for (const i of [0, length - 1])
-        assert.ok(
-          isProvedInMerkleList(computeMerkleListRoot(list), depth, i, value(i), buildListBranch(list, i)),
-        )
+        assert.ok(isProvedInList(computeMerkleListRoot(list), depth, i, value(i), buildListBranch(list, i)))
     }
     const far = withListValue(createZeroMerkleList(30, 2 ** 30), 2 ** 30 - 1, value(1))
     assert.deepEqual(copyListValueAt(far, 2 ** 30 - 1), value(1))
     assert.ok(
-      isProvedInMerkleList(
+      isProvedInList(
         computeMerkleListRoot(far),
         30,
         2 ** 30 - 1,
@@ -215,20 +203,20 @@ describe('an id trie', () => {
     for (const [i, id] of ids.entries()) versions.push(withIdInTrie(versions[i]!, id, i))
     for (const length of [0, 1, 17, 300])
       for (const [i, id] of ids.entries())
-        assert.equal(findPositionStoredForId(versions[length]!, id), i < length ? i : undefined)
-    assert.equal(findPositionStoredForId(versions[300]!, value(301)), undefined)
-    assert.equal(findPositionStoredForId(versions[300]!, new Uint8Array()), undefined)
+        assert.equal(findStoredPosition(versions[length]!, id), i < length ? i : undefined)
+    assert.equal(findStoredPosition(versions[300]!, value(301)), undefined)
+    assert.equal(findStoredPosition(versions[300]!, new Uint8Array()), undefined)
   })
 
   it('tells ids apart that share all but their last bits', () => {
     const ids = Array.from({ length: 256 }, (_, last) => new Uint8Array(32).fill(7).with(31, last))
     let trie = EMPTY_TRIE
     for (const [count, id] of ids.entries()) {
-      assert.equal(findPositionStoredForId(trie, id), undefined)
+      assert.equal(findStoredPosition(trie, id), undefined)
       trie = withIdInTrie(trie, id, count)
       if ([1, 14, 15, 16, 17, 255].includes(count))
         for (const [i, known] of ids.slice(0, count + 1).entries())
-          assert.equal(findPositionStoredForId(trie, known), i)
+          assert.equal(findStoredPosition(trie, known), i)
     }
   })
 
@@ -237,10 +225,10 @@ describe('an id trie', () => {
     const positions = [0, 5, 2 ** 32 - 1]
     let trie = EMPTY_TRIE
     for (const [i, id] of ids.entries()) {
-      assert.equal(findPositionStoredForId(trie, id), undefined)
+      assert.equal(findStoredPosition(trie, id), undefined)
       trie = withIdInTrie(trie, id, positions[i]!)
     }
-    for (const [i, id] of ids.entries()) assert.equal(findPositionStoredForId(trie, id), positions[i])
+    for (const [i, id] of ids.entries()) assert.equal(findStoredPosition(trie, id), positions[i])
     assert.throws(() => withIdInTrie(trie, value(1), 2 ** 32), /has four bytes/)
   })
 })
@@ -285,7 +273,7 @@ describe('a roll', () => {
 
   it('has the SSZ root of its list of entries, and its sum of weights', () => {
     for (const count of [1, 2, 3, 5, 8]) {
-      const roll = buildRollFromChunks([buildRollChunkMerkleTree(packRollEntries(entries(count)))])
+      const roll = buildRollFromChunks([buildChunkTree(packRollEntries(entries(count)))])
       assert.equal(toHex(roll.root), toHex(LIST.hashTreeRoot([...entries(count)])))
       assert.equal(roll.voters, count)
       assert.equal(
@@ -300,9 +288,9 @@ describe('a roll', () => {
       credential: value(i),
       weight: BigInt(i + 1),
     })).sort((a, b) => compareCredentials(a.credential, b.credential))
-    const chunksOf = (count: number): readonly ReturnType<typeof buildRollChunkMerkleTree>[] =>
+    const chunksOf = (count: number): readonly ReturnType<typeof buildChunkTree>[] =>
       Array.from({ length: Math.ceil(count / CHUNK_ENTRIES) }, (_, i) =>
-        buildRollChunkMerkleTree(
+        buildChunkTree(
           packRollEntries(many.slice(i * CHUNK_ENTRIES, Math.min(count, (i + 1) * CHUNK_ENTRIES))),
         ),
       )
@@ -321,7 +309,7 @@ describe('a roll', () => {
         .map((bytes, i) => (top === undefined || i % 10 === 0 ? bytes : bytes.fill(top, 29)))
         .sort(compareCredentials)
       const listed = sorted.filter((_, i) => i % 2 === 1).map((credential) => ({ credential, weight: 1n }))
-      const roll = buildRollFromChunks([buildRollChunkMerkleTree(packRollEntries(listed))])
+      const roll = buildRollFromChunks([buildChunkTree(packRollEntries(listed))])
       for (const [i, credential] of sorted.entries()) {
         assert.equal(findRollLowerBound(roll, credential), i >> 1)
         assert.equal(findIndexOnRoll(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
@@ -331,7 +319,7 @@ describe('a roll', () => {
 
   it('finds and proves each of its entries, and nobody else', () => {
     const all = entries(6)
-    const roll = buildRollFromChunks([buildRollChunkMerkleTree(packRollEntries(all))])
+    const roll = buildRollFromChunks([buildChunkTree(packRollEntries(all))])
     for (const [place, entry] of all.entries()) {
       assert.equal(findIndexOnRoll(roll, entry.credential), place)
       assert.ok(isProvedOnRoll(roll.root, entry, place, buildRollBranch(roll, place)))

@@ -23,7 +23,7 @@ import {
 } from '../../../core/ledger/mixing/turns.ts'
 import { type ElectionState, withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
 import { createChangeLog, encodeMixingPartDbKey } from '../../../core/ledger/state/image.ts'
-import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists } from '../../../core/ledger/state/state.ts'
 import type { Mixing, Review, ReviewedWork } from '../../../core/ledger/types.ts'
 import { aClosedCount } from '../../support/ledger/review-builders.ts'
 
@@ -46,7 +46,7 @@ const attempt = (owner: number, times: number, pausedUntil = 0): Review['attempt
 
 describe('the mixing by two of three trustees', () => {
   const { chain, uuid } = aClosedCount()
-  const closed = findElectionAndRequireLists(chain.state, uuid)!
+  const closed = requireElectionLists(chain.state, uuid)!
   const at = (time: number, stalledMs = 0) => ({ time, stalledMs, bounds: chain.genesis.parameters })
   const turnOf = ({ record }: ElectionState): readonly number[] => [
     record.mixing!.turn,

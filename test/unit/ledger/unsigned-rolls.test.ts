@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../core/election/index.ts'
 import { checkTransaction, type Transaction, withStep } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS } from '../../../core/ledger/limits.ts'
-import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   aDraft,
@@ -64,7 +64,7 @@ describe('the unsigned rolls of a registrar', () => {
     for (const { uuid } of filled) {
       assert.equal(verdictOn(chain, chunkBy(chain, CHEAT, next!)), 'ok')
       // Stands for a roll of the largest size, which would take minutes to publish.
-      const election = findElectionAndRequireLists(chain.state, uuid)!
+      const election = requireElectionLists(chain.state, uuid)!
       const roll = election.rolls[0]!
       const chunks = new Map(Array.from({ length: MAX_ROLL_CHUNKS }, (_, i) => [i, roll.chunks.get(0)!]))
       chain.state = withElection(chain.state, { ...election, rolls: [{ ...roll, chunks }] })

@@ -142,8 +142,8 @@ describe("T32 the turns of web visitors' requests", () => {
     const mempool = {
       waitingBallotCount: MIN_WAITING_TRANSACTIONS,
       verifyingCount: 0,
-      findQuotaGroupAndShare: () => ({ group: 'group', share: 'election' }),
-      countFreePlacesInShare: () => 0,
+      findShare: () => ({ group: 'group', share: 'election' }),
+      countSharePlaces: () => 0,
       hasGuaranteedRoom: () => false,
       addMany: async (_: readonly OfferedTransaction[], from: string | undefined) => {
         done.push(from!)

@@ -7,7 +7,7 @@ import { buildVoterList } from '../../../apps/office/library/voters.ts'
 import { credentialOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { closingOf, registrarSeatOf, statusOf, withdrawalsOf } from '../../../core/ledger/index.ts'
-import { loadTimeZoneDataOnce } from '../../../node/system/time/time-zones.ts'
+import { loadTimeZoneData } from '../../../node/system/time/time-zones.ts'
 import { aClosedMayor, countMayor } from '../../support/client/declared.ts'
 import { aVotedElection, removeRegistrar } from '../../support/client/ending-scenes.ts'
 import { RANGE } from '../../support/ledger/changes.ts'
@@ -82,7 +82,7 @@ describe('psephos/office', () => {
 
   it('warns of old data about time zones as the command does, and signs', () => {
     const chain = b.aChain(b.aGenesis({ trustees: [1, 2, 3].map((n) => b.aTrustee(`trustee ${n}`)) }))
-    b.extend(chain, [], Date.UTC(Number.parseInt(loadTimeZoneDataOnce().version, 10) + 2, 0, 1, 10))
+    b.extend(chain, [], Date.UTC(Number.parseInt(loadTimeZoneData().version, 10) + 2, 0, 1, 10))
     return inOffice(async ({ publish, administer, write, warnings }) => {
       const draft = { ...DRAFT, timeZone: 'Europe/Athens' }
       const { stderr } = await administer('draft', write('draft.json', JSON.stringify(draft)), '--dry-run')

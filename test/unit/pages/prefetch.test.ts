@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { prefetchElection } from '../../../apps/pages/parts/prefetch.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { encodeListingFilterAsOffset } from '../../../core/ledger/index.ts'
+import { encodeListingFilter } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
   encodeElectionsRequest,
@@ -75,7 +75,7 @@ describe('an early question', () => {
   it('without an election asks for the list', async () => {
     const network = aNetwork()
     const send = prefetchElection(SITE, undefined, network.send, PAGE)
-    const request = encodeElectionsRequest({ from: encodeListingFilterAsOffset(0) })
+    const request = encodeElectionsRequest({ from: encodeListingFilter(0) })
     assert.equal(await answerTo(send, 'https://b.example/', 'elections', request), 2)
   })
 

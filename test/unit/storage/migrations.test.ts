@@ -10,7 +10,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
-import { openAndMigrateChainStore } from '../../../node/chain/migration.ts'
+import { openMigratedStore } from '../../../node/chain/migration.ts'
 import { BUCKET, buildBucketKey, encodeUint32, SCHEMA_VERSION } from '../../../storage/buckets.ts'
 import {
   type BatchOperation,
@@ -39,7 +39,7 @@ describe('a database of an older release', () => {
         const genesis = unwrap(parseGenesis(genesisFile))
         const networkId = networkIdOf(genesisFile)
         const made = aTalliedElection(genesis)
-        const store = await openAndMigrateChainStore(await openLevelDatabase(path), networkId)
+        const store = await openMigratedStore(await openLevelDatabase(path), networkId)
         const clock = createManualClock(genesis.time)
         const verifier = createInlineVerifier({ clock })
         const ballots = createBallotArchive(store)

@@ -11,7 +11,7 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/index.ts'
-import { decodeOrDecryptKeyFile, encodeKeyFile } from '../../../node/home/keys/keys.ts'
+import { decodeKeyFile, encodeKeyFile } from '../../../node/home/keys/keys.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -21,7 +21,7 @@ import {
   type SealedSecret,
 } from '../../../node/home/keys/keystore.ts'
 import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/home/keys/limits.ts'
-import { deriveMonthKey, encodeSeedAndMonthKey } from '../../../node/home/keys/trustee-months.ts'
+import { deriveMonthKey, encodeTrusteeRoots } from '../../../node/home/keys/trustee-months.ts'
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
@@ -56,7 +56,7 @@ async function vectors(): Promise<Vectors> {
   const protection = { passphrase: PASSPHRASE, scryptN: MIN_SCRYPT_N }
   made['trustee backup'] =
     fromUtf8(await encryptTrusteeBackup(trustee, protection, seededRandom('backup'))) ?? ''
-  const secret = encodeSeedAndMonthKey({ seed: KEY, months: MONTHS })
+  const secret = encodeTrusteeRoots({ seed: KEY, months: MONTHS })
   const files = {
     'trustee with a month key': await encryptKey(secret, 'trustee', protection, seededRandom('months')),
     'trustee with a month key, unencrypted': await encodeKeyFile(secret, 'trustee'),
@@ -111,7 +111,7 @@ describe('keystores and backups', () => {
   it('open with a month key, from which the later ones follow', async () => {
     for (const name of ['trustee with a month key', 'trustee with a month key, unencrypted']) {
       const open = (purpose: KeyPurpose) =>
-        decodeOrDecryptKeyFile(name, utf8(pinned[name]!), purpose, async () => PASSPHRASE)
+        decodeKeyFile(name, utf8(pinned[name]!), purpose, async () => PASSPHRASE)
       assert.deepEqual(await open('trustee'), WITH_MONTHS)
       await assert.rejects(open('validator'))
     }

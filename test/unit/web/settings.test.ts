@@ -8,7 +8,7 @@ import { type HomeNotes, loadHomeNote } from '../../../node/home/notes.ts'
 import { type CheckedSettings, checkSettings } from '../../../node/home/settings.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
 import { keepTlsCertificateCurrent } from '../../../node/web/pages-certificate.ts'
-import { readAndCheckTlsCertificate, type TlsCertificate } from '../../../node/web/tls-certificate.ts'
+import { readTlsCertificate, type TlsCertificate } from '../../../node/web/tls-certificate.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { until } from '../../support/processes/processes.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -151,18 +151,18 @@ describe("the operator's own certificate", () => {
 
 describe('the certificate of the pages', () => {
   const reasonFor = async (change: object, now?: number): Promise<string> => {
-    const read = await readAndCheckTlsCertificate(CERTIFICATES, { ...TLS, ...change }, now)
+    const read = await readTlsCertificate(CERTIFICATES, { ...TLS, ...change }, now)
     return read.ok ? 'none' : `${read.error.code}: ${read.error.detail}`
   }
 
   it('is read with its key, and is not needed behind a proxy', async () => {
-    const read = await readAndCheckTlsCertificate(CERTIFICATES, TLS)
+    const read = await readTlsCertificate(CERTIFICATES, TLS)
     assert.ok(read.ok && read.value !== undefined)
     assert.match(read.value.cert.toString(), /BEGIN CERTIFICATE/)
     assert.match(read.value.key.toString(), /BEGIN PRIVATE KEY/)
     assert.ok(read.value.expiresAt > Date.now())
     const { certificate, key, ...proxied } = TLS
-    assert.deepEqual(await readAndCheckTlsCertificate(CERTIFICATES, proxied), { ok: true, value: undefined })
+    assert.deepEqual(await readTlsCertificate(CERTIFICATES, proxied), { ok: true, value: undefined })
   })
 
   it('is refused if browsers would refuse it, with what to do', async () => {
@@ -193,7 +193,7 @@ describe('the certificate of the pages', () => {
       await copyFile(join(CERTIFICATES, 'local.pem'), join(directory, 'local.pem'))
       const locked = '-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n'
       await writeFile(join(directory, 'local.key'), locked)
-      const read = await readAndCheckTlsCertificate(directory, TLS)
+      const read = await readTlsCertificate(directory, TLS)
       assert.match(read.ok ? '' : read.error.detail, /without a passphrase/)
     })
   })

@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
-import { currentOrFormerRegistrarSeatOf, registrarsOf } from '../../../../core/ledger/index.ts'
+import { anyRegistrarSeatOf, registrarsOf } from '../../../../core/ledger/index.ts'
 import { claimsOf, openHandover } from '../../../office/acts/index.ts'
 import { OfficeError } from '../../../office/base/index.ts'
 import type { SigningKey } from '../../../office/network/index.ts'
@@ -38,7 +38,7 @@ export async function restoreVote(
   const seated = recordsOf(vote).flatMap((record) => [...record.draft.registrars, ...registrarsOf(record)])
   const { networkId } = desk.network!.trust
   const wasSeated =
-    oldKey && recordsOf(vote).some((record) => currentOrFormerRegistrarSeatOf(record, oldKey.publicKey) >= 0)
+    oldKey && recordsOf(vote).some((record) => anyRegistrarSeatOf(record, oldKey.publicKey) >= 0)
   const opener = wasSeated ? oldKey : key
   const expected = isBackup ? { step, registrars: [opener.publicKey] } : { step: 'roll', registrars: seated }
   const parts = openHandover(file, { networkId, election: named, ...expected }, opener)

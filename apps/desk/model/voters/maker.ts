@@ -1,7 +1,7 @@
 /** Says which registrar makes an election's voting codes, so that all desks agree. */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { buildDraftWithCurrentOfficers, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import { buildCurrentDraft, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { GroupSelection, SignedRoll } from '../members.ts'
 import { provisionsIn } from '../members.ts'
 import { type ElectionSnapshot, isOwnKey } from '../tasks/task.ts'
@@ -16,7 +16,7 @@ function fixedMakerOf({ slowest }: ElectionSnapshot): Uint8Array | undefined {
   if (slowest === undefined) return undefined
   // Only the first registrar can publish the return key, whose secret lies with the codes.
   const { maker, returnCodes } = provisionsOf(slowest.record)
-  return (maker ?? returnCodes) && printerOf(buildDraftWithCurrentOfficers(slowest.record))
+  return (maker ?? returnCodes) && printerOf(buildCurrentDraft(slowest.record))
 }
 
 /** Whether another registrar must make the codes, and this desk cannot take over. */
@@ -33,7 +33,7 @@ export function hasOtherMaker(snapshot: ElectionSnapshot): boolean {
 export function makerOf(snapshot: ElectionSnapshot): Uint8Array | undefined {
   const { slowest, rolls, originalMaker } = snapshot
   if (slowest === undefined) return undefined
-  const first = printerOf(buildDraftWithCurrentOfficers(slowest.record))
+  const first = printerOf(buildCurrentDraft(slowest.record))
   return fixedMakerOf(snapshot) ?? rolls[0]?.publisher ?? originalMaker ?? first
 }
 

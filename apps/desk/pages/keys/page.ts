@@ -2,7 +2,7 @@
 
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import {
-  decodeOrDecryptKeyFile,
+  decodeKeyFile,
   findPassphraseError,
   isValidPartyName,
   MAX_CARD_BYTES,
@@ -236,6 +236,6 @@ export async function unlockKeyFile(
   office: DeskOffice,
   passphrase: string,
 ): Promise<SigningKey> {
-  const privateKey = await decodeOrDecryptKeyFile(name, bytes, office, async () => passphrase)
+  const privateKey = await decodeKeyFile(name, bytes, office, async () => passphrase)
   return { privateKey, publicKey: publicKeyOf(privateKey) }
 }

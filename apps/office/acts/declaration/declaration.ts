@@ -7,7 +7,7 @@ import {
   agreedTotals,
   canOpenSealedBallots,
   canResultBeVoided,
-  countUnmatchedAndSealedBallots,
+  countUncertainBallots,
   type DeclarationAct,
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -127,7 +127,7 @@ export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
 
 /** Returns the elections of a contest that have more struck-off voters than counted paper ballots. */
 export function lackingBallots({ records }: DeclaredContest): readonly ElectionRecord[] {
-  return records.filter((record) => countUnmatchedAndSealedBallots(record).missing > 0)
+  return records.filter((record) => countUncertainBallots(record).missing > 0)
 }
 
 /** Returns the elections of a contest whose sealed ballots can be opened, if these alone could change a verdict. */

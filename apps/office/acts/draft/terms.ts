@@ -20,7 +20,7 @@ import {
   type ElectionRecord,
   isRoster,
   lacksCompanion,
-  maxWaitBeforeCountMsOf,
+  maxCountWaitMs,
   provisionsOf,
   publishesBallots,
   shownDraft,
@@ -127,7 +127,7 @@ function listFacts({ election, custody }: Terms, locale: ViewLocale): readonly F
     spares !== undefined && [t.spares, spares < MAX_SPARES ? `${spares}` : t.yesNo[0]!],
     paper !== undefined && !isMeeting && [t.paper, t.yesNo[paper ? 0 : 1]!],
     leastBallots !== undefined && !isMeeting && [t.leastBallots, `${leastBallots}`],
-    release && !reconcile && [t.release, duration(maxWaitBeforeCountMsOf(election))],
+    release && !reconcile && [t.release, duration(maxCountWaitMs(election))],
     [
       t.registrars,
       `${t.someOf({ count: registrarThreshold, all: registrars.length })} · ${names(custody.registrars.map(locale.name))}`,
@@ -189,7 +189,7 @@ function listFinerRules(
     reconcile && t.reconcile,
     !release &&
       releaseMs !== undefined &&
-      t.longestWait({ duration: format.duration(maxWaitBeforeCountMsOf(election)) }),
+      t.longestWait({ duration: format.duration(maxCountWaitMs(election)) }),
     countMs !== undefined && t.longestCount({ duration: format.duration(countMs) }),
     isCompulsory && office.terms.noAbstention,
     rules.some(mayExceedBudget) && office.terms.overBudget,

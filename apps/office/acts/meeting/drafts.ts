@@ -16,7 +16,7 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
-  buildDraftWithCurrentOfficers,
+  buildCurrentDraft,
   companionOf,
   draftedAt,
   type ElectionRecord,
@@ -127,7 +127,7 @@ export function buildMotionDraft(meeting: MeetingProceedings, wording: MotionWor
   if (members) orFail(checkQuorum(rules, members, BigInt(rules?.weightScale ?? 1)))
 
   const draft = {
-    ...buildDraftWithCurrentOfficers(record),
+    ...buildCurrentDraft(record),
     uuid,
     name: motionName(number, wording.question),
     description: wording.description ?? '',

@@ -14,8 +14,8 @@ import {
   awaitsCount,
   canOpenSealedBallots,
   companionOf,
+  countUncertainBallots,
   countUnfinishedVoterStrikes,
-  countUnmatchedAndSealedBallots,
   type ElectionRecord,
   findRegistrarActError,
   hasCountBegun,
@@ -342,7 +342,7 @@ function findUnfinishedWork(
 /** Returns a problem if an election's paper ballots and strikes differ in number or weight. */
 function findDifference(record: ElectionRecord): readonly Problem[] {
   const { struckOff: voters, paperBallots: ballots = voters } = reconciliationOf(record)
-  const { weightDifference, sealedPaper } = countUnmatchedAndSealedBallots(record)
+  const { weightDifference, sealedPaper } = countUncertainBallots(record)
   if (ballots === voters && (sealedPaper || !weightDifference)) return []
 
   const name = oneLine(record.draft.name)

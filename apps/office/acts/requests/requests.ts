@@ -4,12 +4,12 @@ import { equalBytes, sortByText, sumOf, utf8 } from '../../../../core/base/index
 import { isPlainLine } from '../../../../core/election/rules/index.ts'
 import {
   administratorOf,
-  doesActNeedPublicReason,
   type ElectionRecord,
   isRequestSpent,
   isSameRegistrarAct,
   MAX_CHANGE_REASON_BYTES,
   madeChanges,
+  needsPublicReason,
   type PlanChange,
   registrarSeatOf,
   requestId,
@@ -69,7 +69,7 @@ export function planRequests<A extends WholeAct>(
   const joined = findWaitingRequest(wishes, stated, signer, now)
   if (joined) return joined
 
-  if (stated === undefined && doesActNeedPublicReason(change))
+  if (stated === undefined && needsPublicReason(change))
     throw new Refusal('usage', `${electionName(record)}: no request for this change waits.`, 'give-reason')
   return newRequest(wishes, stated ?? '', chooseExpiry(records, change.kind, now))
 }

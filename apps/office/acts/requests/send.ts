@@ -8,11 +8,11 @@ import { clamp, compact, includesAny, without } from '../../../../core/base/inde
 import {
   type Act,
   type ElectionRecord,
-  isAdminStandInForRegistrars,
   isRequestSpent,
   MAX_REQUEST_MS,
   type Request,
   type Strike,
+  standsInForRegistrars,
   supportersOf,
   type Transaction,
   type WholeAct,
@@ -145,7 +145,7 @@ async function sendHiddenTotals<A extends WholeAct>(
 /** Whether the registrar has nothing to send for this election. */
 function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): boolean {
   const { record, whole, request, vacant = [] } = signing
-  if (isAdminStandInForRegistrars(record, request.change, vacant, key.publicKey))
+  if (standsInForRegistrars(record, request.change, vacant, key.publicKey))
     return agreementOn(signing) !== undefined
 
   const seat = registrarIndex(record, key)

@@ -11,7 +11,7 @@ import {
   type ElectionRecord,
   findNamedCodeMaker,
   isNamedCodeMaker,
-  lacksCodeMakerRollSignature,
+  lacksMakerSignature,
   MAKER_SEAT,
   MAX_ROLL_REPLACEMENTS,
 } from '../../../../core/ledger/index.ts'
@@ -115,16 +115,16 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
   const { fingerprint } = roll
   if (fingerprint === undefined) return
   if (record.roll === undefined) {
-    const isUnsigned = lacksCodeMakerRollSignature(record) || isNewRoll(record, roll)
+    const isUnsigned = lacksMakerSignature(record) || isNewRoll(record, roll)
     if (registrar === undefined ? isUnsigned : isNamedCodeMaker(record, registrar)) return
   }
 
   // The maker's signature follows its roll, and may not have reached these peers yet.
-  const now = lacksCodeMakerRollSignature(record)
-    ? await pollRecord(client, record.draft.uuid, (latest) => !lacksCodeMakerRollSignature(latest))
+  const now = lacksMakerSignature(record)
+    ? await pollRecord(client, record.draft.uuid, (latest) => !lacksMakerSignature(latest))
     : record
 
-  if (lacksCodeMakerRollSignature(now)) throw await fetchNotMakerError(election)
+  if (lacksMakerSignature(now)) throw await fetchNotMakerError(election)
   if (isAsMakerSigned(now, roll)) return
   throw new Refusal('register-differs', say.roll.errors.otherRegister)
 }

@@ -8,7 +8,7 @@ import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { equalBytes, mapAsync } from '../../../../core/base/index.ts'
 import {
   applies,
-  buildDraftWithCurrentOfficers,
+  buildCurrentDraft,
   type ElectionRecord,
   hasEndedWithoutResult,
   isDraft,
@@ -73,7 +73,7 @@ export function returnKeyAct(
 }
 
 export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
-  return equalBytes(printerOf(buildDraftWithCurrentOfficers(record)), registrar)
+  return equalBytes(printerOf(buildCurrentDraft(record)), registrar)
 }
 
 /** Whether an election cannot open until its printer sends the return key. */

@@ -4,7 +4,7 @@ import { asResult, type CertifiedElection } from '../../../../client/index.ts'
 import { setOf, toHex, without } from '../../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
 import {
-  chunkVotersIntoStrikeActs,
+  buildStrikeActs,
   currentCredential,
   type ElectionRecord,
   hasResult,
@@ -77,8 +77,8 @@ async function strikeOff(
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
   const valid = without(credentials, removed)
   const lists = [
-    ...chunkVotersIntoStrikeActs(before, publicKey, 'strike', distinctKeys(valid)),
-    ...chunkVotersIntoStrikeActs(before, publicKey, 'ticketStrike', distinctKeys(tickets)),
+    ...buildStrikeActs(before, publicKey, 'strike', distinctKeys(valid)),
+    ...buildStrikeActs(before, publicKey, 'ticketStrike', distinctKeys(tickets)),
   ]
 
   const leftOut: LeftOut[] = removed.map((strike) => ({ ...strike, code: 'unknown-credential' }))

@@ -5,8 +5,8 @@ import { toHex, without } from '../../../../core/base/index.ts'
 import {
   canStrikeVotersOff,
   type ElectionRecord,
-  findOrCreateUnstrikeAct,
   firstCredential,
+  resolveUnstrikeAct,
   type Unstrike,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
@@ -55,7 +55,7 @@ export async function planUnstrike(
       for (const { voter } of strikes) struckVoters.add(voter)
       return distinctKeys(strikes)
     }
-    const change = findOrCreateUnstrikeAct(record, listStruckKeys('credentials'), listStruckKeys('tickets'))
+    const change = resolveUnstrikeAct(record, listStruckKeys('credentials'), listStruckKeys('tickets'))
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
   }
 

@@ -14,8 +14,8 @@ import {
   tabulate,
   utf8,
 } from '../../../../core/base/index.ts'
-import { pathExists, runAsRootIfPathNamed } from '../../../../node/home/index.ts'
-import { type PendingFile, writeAtomically, writeNewFileInPlace } from '../../../../node/system/index.ts'
+import { accessNamedPath, pathExists } from '../../../../node/home/index.ts'
+import { type PendingFile, writeAtomically, writeFileInPlace } from '../../../../node/system/index.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
 import { readTextBytes } from './decode-text.ts'
 import { assertPlain, decryptStored, type FileChunks, storedChunks } from './encryption.ts'
@@ -37,7 +37,7 @@ async function readStored(
   bytesMax: number,
   allocate: (bytes: number) => Uint8Array,
 ): Promise<Uint8Array> {
-  await using file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
+  await using file = await accessNamedPath(path, () => open(path, 'r')).catch((error: unknown) => {
     throw unreadable(path, error)
   })
   try {
@@ -141,7 +141,7 @@ export async function replaceFileBy<T>(path: string, write: (draft: PendingFile)
 
 /** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */
 export async function requireFree(path: string): Promise<void> {
-  if (await runAsRootIfPathNamed(path, () => stat(path)).catch(ignoreError)) throw fileExists(path)
+  if (await accessNamedPath(path, () => stat(path)).catch(ignoreError)) throw fileExists(path)
 }
 
 export async function writeNewFile(path: string, content: Uint8Array | string, mode: number): Promise<void> {
@@ -150,7 +150,7 @@ export async function writeNewFile(path: string, content: Uint8Array | string, m
 
 /** Writes a new file in chunks. Deletes the file if producing or writing a chunk fails. */
 export async function writeNewFileOf(path: string, chunks: FileChunks, mode: number): Promise<void> {
-  await writeNewFileInPlace(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, chunks)))
+  await writeFileInPlace(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, chunks)))
 }
 
 /**

@@ -6,7 +6,7 @@
 
 import { createFormat, type LocaleFormat } from '../../../../client/format/index.ts'
 import { calendarTime, isoTime, setOf } from '../../../../core/base/index.ts'
-import { computeIntlZoneOffset, loadTimeZoneDataOnce } from '../../../../node/system/index.ts'
+import { computeIntlZoneOffset, loadTimeZoneData } from '../../../../node/system/index.ts'
 
 const DAY_MS = 86_400_000
 
@@ -142,7 +142,7 @@ export function isUtc(timeZone: string): boolean {
 }
 
 function offsetAt(ms: number, timeZone: string): number {
-  return isUtc(timeZone) ? 0 : loadTimeZoneDataOnce().offsetAt(calendarTime(ms), timeZone)
+  return isUtc(timeZone) ? 0 : loadTimeZoneData().offsetAt(calendarTime(ms), timeZone)
 }
 
 /** Writes `UTC+05:45`. */

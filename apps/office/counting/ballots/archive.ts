@@ -7,7 +7,7 @@ import { compact, fromUtf8, jsonOf, type Result, toHex } from '../../../../core/
 import {
   type ArchiveFile,
   archiveDirectory,
-  isNamedByItsHash,
+  isNamedByHash,
   parseEvent,
   parseSetup,
 } from '../../../../core/election/index.ts'
@@ -121,9 +121,7 @@ interface ArchiveParts {
 function splitArchive(files: readonly ArchiveFile[]): ArchiveParts {
   const findText = (hash: Uint8Array | undefined): string => {
     const name = hash && toHex(hash)
-    const file = files.find(
-      (entry) => entry.kind === 'data' && entry.hash === name && isNamedByItsHash(entry),
-    )
+    const file = files.find((entry) => entry.kind === 'data' && entry.hash === name && isNamedByHash(entry))
     return (file && fromUtf8(file.content)) ?? ''
   }
 

@@ -20,7 +20,7 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
-  buildDraftWithCurrentOfficers,
+  buildCurrentDraft,
   canElectionBeCopied,
   closingOf,
   companionOf,
@@ -200,7 +200,7 @@ function closingFields(record: ElectionRecord): Fields {
 }
 
 function officerFields(record: ElectionRecord, { next, institutionOf }: Parties): Fields {
-  const draft = buildDraftWithCurrentOfficers(record)
+  const draft = buildCurrentDraft(record)
   const maker = findNamedCodeMaker(record)
   const registrar = (key: Uint8Array): string =>
     next.registrars.find(({ publicKey }) => equalBytes(publicKey, key))?.name ?? toHex(key)

@@ -6,8 +6,8 @@ import { collect } from '../../../../core/base/index.ts'
 import {
   decryptEnvelopeKey,
   type ElectionRecord,
-  findVacantRegistrarSeatsAt,
   type HiddenTotalsAct,
+  listVacantSeatsAt,
   openTotals,
   registrarSeatOf,
   type TotalsAct,
@@ -77,5 +77,5 @@ export async function fetchVacantSeats(
   record: ElectionRecord,
 ): Promise<readonly number[]> {
   const { amendments, height } = await client.governance()
-  return findVacantRegistrarSeatsAt({ genesis: trust.genesis, inside: { amendments } }, record, height + 1)
+  return listVacantSeatsAt({ genesis: trust.genesis, inside: { amendments } }, record, height + 1)
 }

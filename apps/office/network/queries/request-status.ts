@@ -23,7 +23,7 @@ import {
   isSameRegistrarAct,
   type MadeAct,
   madeChanges,
-  maxWaitBeforeCountMsOf,
+  maxCountWaitMs,
   type PlanChange,
   provisionsOf,
   registrarSeatOf,
@@ -188,7 +188,7 @@ export function outcomeOf<A extends WholeAct>(
 /** Returns the time at which a count begins without a release; undefined if it never does. */
 export function countDeadline(record: ElectionRecord, isHeld: boolean | undefined): number | undefined {
   if (provisionsOf(record).reconcile) return undefined
-  return record.course?.heldUntil ?? closingOf(record) + (isHeld ? maxWaitBeforeCountMsOf(record) : 0)
+  return record.course?.heldUntil ?? closingOf(record) + (isHeld ? maxCountWaitMs(record) : 0)
 }
 
 /** Returns the time from which a waiting request can no longer be signed. */

@@ -5,12 +5,12 @@
 
 import { compact, sortDescending } from '../../../../core/base/index.ts'
 import {
-  buildDraftWithCurrentOfficers,
+  anyRegistrarSeatOf,
+  buildCurrentDraft,
   type ChangeRequest,
   canStrikeVotersOff,
   closingOf,
   companionOf,
-  currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
   findActStatusError,
   findNamedCodeMaker,
@@ -21,7 +21,7 @@ import {
   isDraft,
   isMeetingMotion,
   isRoster,
-  lacksCodeMakerRollSignature,
+  lacksMakerSignature,
   lacksRequiredPaperTotals,
   lacksReturnKey,
   madeChanges,
@@ -136,13 +136,13 @@ function findRollRequest(record: ElectionRecord): SignatureRequest | undefined {
   if (record.roll === undefined && !isDraft(record)) return undefined
 
   const { signers = [] } = record.roll ?? sortDescending(rolls, ({ signers }) => signers.length)[0] ?? {}
-  const indexes = signers.map((signer) => currentOrFormerRegistrarSeatOf(record, signer))
+  const indexes = signers.map((signer) => anyRegistrarSeatOf(record, signer))
   return {
     kind: isMeetingMotion(record) ? 'motion' : 'roll',
     id: `roll-${draft.uuid}`,
     record,
     ...signaturesOf(record, indexes, requestDeadline('roll', [record])),
-    ...(lacksCodeMakerRollSignature(record) && { awaited: [findNamedCodeMaker(record)!] }),
+    ...(lacksMakerSignature(record) && { awaited: [findNamedCodeMaker(record)!] }),
     follows: companionOf(record).corrects === undefined ? undefined : 'tell-voters',
   }
 }
@@ -154,7 +154,7 @@ function findKeyRequest(record: ElectionRecord): SignatureRequest | undefined {
     id: `return-key-${record.draft.uuid}`,
     record,
     signed: [],
-    awaited: [printerOf(buildDraftWithCurrentOfficers(record))],
+    awaited: [printerOf(buildCurrentDraft(record))],
     missing: 1,
     deadline: requestDeadline('return-key', [record]),
   }

@@ -24,7 +24,7 @@ import {
   rollDigest,
 } from '../../../../core/election/index.ts'
 import { seriesIdIn } from '../../../../core/ledger/index.ts'
-import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
+import { collectAfterLargeCount } from '../../../../node/system/index.ts'
 import { say, warn } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { type Reporter, throttleProgress } from '../../base/diagnostics/reporter.ts'
@@ -252,7 +252,7 @@ export async function issueWithProgress(
   reporter: Reporter,
 ): Promise<NewCredentials> {
   // Free the list's cells before the threads need their own memory.
-  await collectGarbageIfCountLarge(count)
+  await collectAfterLargeCount(count)
   const reportProgress = throttleProgress(reporter)
   return issueOnThreads(
     { uuid, count },

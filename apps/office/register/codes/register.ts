@@ -14,7 +14,7 @@ import {
   publicCredential,
   type SealedLine,
 } from '../../../../core/election/index.ts'
-import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
+import { collectAfterLargeCount } from '../../../../node/system/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, ofFile } from '../../base/error.ts'
 import { readTextBytes } from '../../base/files/decode-text.ts'
@@ -183,7 +183,7 @@ export function createRegisterReader(): RegisterReader {
 /** The parsed rows take several times the memory of the entries, and V8 would keep them until the plan is made. */
 async function readAndFreeRows(uuid: string, file: string): Promise<RegisterFile> {
   const register = await readRegisterFile(uuid, file)
-  await collectGarbageIfCountLarge(register.people.length)
+  await collectAfterLargeCount(register.people.length)
   return register
 }
 

@@ -9,7 +9,7 @@ import {
   currentCredential,
   type ElectionRecord,
   firstCredential,
-  listTicketsStruckByTransaction,
+  listStruckTickets,
   MAX_PROVED_VOTERS,
   type MadeUnstrike,
 } from '../../../../core/ledger/index.ts'
@@ -41,7 +41,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
       throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${act.height}`)
     // A retraction names its tickets as a strike does.
     const strike = list.kind === 'request' ? { ...list, isRetraction: false } : list
-    named.set(act, listTicketsStruckByTransaction(strike, uuid)?.map(toHex))
+    named.set(act, listStruckTickets(strike, uuid)?.map(toHex))
   }
   return { ...struck, tickets: madeStrikes(history.read.record, history, (act) => named.get(act)) }
 }

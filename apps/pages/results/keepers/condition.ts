@@ -17,9 +17,9 @@ import {
   type Genesis,
   isBeforeCount,
   isUpcoming,
-  longestAwakeBlockGapMs,
   longestRestMs,
   MIN_STANDSTILL_MS,
+  maxAwakeGapMs,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 
@@ -64,7 +64,7 @@ export interface Sighting extends Pace {
 
 /** Whether a network that is awake would have made another block by `now`. */
 export function isOverdue({ time, version, parameters }: Pace, now: number): boolean {
-  return now - time > longestAwakeBlockGapMs(parameters, version) + MIN_STANDSTILL_MS
+  return now - time > maxAwakeGapMs(parameters, version) + MIN_STANDSTILL_MS
 }
 
 /**
@@ -99,7 +99,6 @@ export function judgeCondition(sighting: Sighting): NetworkCondition {
   if (time - sighting.receivedAt > MIN_STANDSTILL_MS || sighting.hasArrivedOld) return 'mistimed'
   if (!isOverdue(sighting, now)) return 'working'
   if (restEnd !== undefined && now <= restEnd + MIN_STANDSTILL_MS) return 'quiet'
-  if (sighting.watchedMs < longestAwakeBlockGapMs(parameters, version) + parameters.roundTimeoutMs)
-    return 'late'
+  if (sighting.watchedMs < maxAwakeGapMs(parameters, version) + parameters.roundTimeoutMs) return 'late'
   return sighting.isConfirmed ? 'stopped' : 'unconfirmed'
 }

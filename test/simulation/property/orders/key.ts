@@ -15,7 +15,7 @@ import {
   resultFigures,
 } from '../../../../core/ledger/index.ts'
 import { unpackStrikeEntry } from '../../../../core/ledger/paper/paper.ts'
-import { findElectionAndRequireLists } from '../../../../core/ledger/state/state.ts'
+import { requireElectionLists } from '../../../../core/ledger/state/state.ts'
 import { copyListValueAt } from '../../../../core/ledger/trees/list-tree.ts'
 import { rollIndexesOf } from '../../../support/ledger/changes.ts'
 import { countingOf, FIRST_NEWCOMER, type ModelSignature, SEATS } from './model.ts'
@@ -79,7 +79,7 @@ export function keyOf(world: OrderWorld): StateKey {
   const { poll, state, model, pool } = world
   const records = ELECTORATES.map((electorate) => recordIn(world, electorate))
   const waiting = records.map((record) => waitingIn(world, record))
-  const harbour = findElectionAndRequireLists(state, poll.uuids.Harbour)!
+  const harbour = requireElectionLists(state, poll.uuids.Harbour)!
   const strike = unpackStrikeEntry(copyListValueAt(harbour.strikes, ANNS_PLACE))
   const { paper, safeguards } = harbour.record
 
@@ -90,7 +90,7 @@ export function keyOf(world: OrderWorld): StateKey {
     isStale,
   }: ModelSignature): string[] => {
     const { uuid, act } = parts[0]!
-    const label = labelOf(world, findElectionAndRequireLists(state, uuid)!.record, act, expiresAt)
+    const label = labelOf(world, requireElectionLists(state, uuid)!.record, act, expiresAt)
     return label === undefined ? [] : [`${label} ${effects} ${isRetraction} ${isStale}`]
   }
   const signedBy = (signer: number): unknown[] => [

@@ -4,12 +4,12 @@ import { SIGNATURE_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type Act,
   electionRecord,
-  findOrCreateUnstrikeAct,
   isPlanChange,
   type PaperTotals,
   type Request,
   releaseFigures,
   requestId,
+  resolveUnstrikeAct,
   resultFigures,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -56,7 +56,7 @@ function actOf(
       return inHarbour({ kind: 'strike', voters: [subject === 'strike' ? ANN : SPARE], step })
     }
     case 'taking back':
-      return inHarbour(findOrCreateUnstrikeAct(record, [ANN]))
+      return inHarbour(resolveUnstrikeAct(record, [ANN]))
     case 'totals':
       return inHarbour({ kind: 'totals', totals: paperTotals(1) })
     case 'totals of Hill':

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { createHome, readHome } from '../../../../node/home/home.ts'
-import { decodeOrDecryptKeyFile, generateNodeKeys } from '../../../../node/home/keys/keys.ts'
+import { decodeKeyFile, generateNodeKeys } from '../../../../node/home/keys/keys.ts'
 import { decodeKeystore, encryptKey } from '../../../../node/home/keys/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../../node/home/keys/limits.ts'
 import {
@@ -38,14 +38,14 @@ export async function openedHomes(): Promise<readonly FuzzTarget[]> {
   return [
     {
       name: 'keystore under its passphrase',
-      covers: ['node/home/keys/keys.ts decodeOrDecryptKeyFile', 'node/home/keys/keystore.ts decryptKey'],
+      covers: ['node/home/keys/keys.ts decodeKeyFile', 'node/home/keys/keystore.ts decryptKey'],
       form: 'json',
       samples: [keystore],
       take: async (input) => {
         const decoded = decodeKeystore(input)
         if (decoded.ok && decoded.value.kdf.n !== MIN_SCRYPT_N) return COSTLY
         return declaredLater(NodeError, async () => {
-          await decodeOrDecryptKeyFile('a.key', input, 'network', async () => PROTECTION.passphrase)
+          await decodeKeyFile('a.key', input, 'network', async () => PROTECTION.passphrase)
           return undefined
         })
       },

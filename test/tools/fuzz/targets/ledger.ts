@@ -120,7 +120,7 @@ export function chainDecoders(): readonly FuzzTarget[] {
         name: 'whole block',
         covers: [
           'core/ledger/blocks/whole-block.ts decodeWholeBlock',
-          'core/ledger/blocks/whole-block.ts decodeTransactionsToWholeBlock',
+          'core/ledger/blocks/whole-block.ts decodeTransactions',
         ],
         samples: blocks.map(({ bytes }) => bytes),
       },

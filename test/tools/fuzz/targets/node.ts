@@ -39,7 +39,7 @@ import {
   decodeTrusteeCard,
   encodeCard,
 } from '../../../../node/home/card.ts'
-import { decodeOrDecryptKeyFile } from '../../../../node/home/keys/keys.ts'
+import { decodeKeyFile } from '../../../../node/home/keys/keys.ts'
 import { decodeKeystore, encodeCanonicalJsonFile } from '../../../../node/home/keys/keystore.ts'
 import { parseMonth } from '../../../../node/home/keys/trustee-months.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
@@ -251,12 +251,12 @@ export function homeFiles(): readonly FuzzTarget[] {
     ),
     {
       name: 'key file without a passphrase',
-      covers: ['node/home/keys/keys.ts decodeOrDecryptKeyFile'],
+      covers: ['node/home/keys/keys.ts decodeKeyFile'],
       form: 'text',
       samples: [utf8(`${'0f'.repeat(32)}\n`)],
       take: (input) =>
         declaredLater(NodeError, async () => {
-          await decodeOrDecryptKeyFile('a.key', input, 'network', undefined)
+          await decodeKeyFile('a.key', input, 'network', undefined)
           return undefined
         }),
     },

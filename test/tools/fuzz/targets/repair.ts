@@ -4,10 +4,10 @@
 import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../../network/index.ts'
-import { openAndMigrateChainStore } from '../../../../node/chain/migration.ts'
+import { openMigratedStore } from '../../../../node/chain/migration.ts'
 import { encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
 import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
-import { deriveLastSignedFromWal } from '../../../../node/safety/signed-slots.ts'
+import { deriveLastSigned } from '../../../../node/safety/signed-slots.ts'
 import { NodeError } from '../../../../node/system/error.ts'
 import {
   createMemoryFiles,
@@ -109,14 +109,14 @@ function impliedByJournal(): FuzzTarget {
   return {
     name: 'journal that a repair steps through',
     covers: [
-      'node/safety/signed-slots.ts deriveLastSignedFromWal',
+      'node/safety/signed-slots.ts deriveLastSigned',
       'node/chain/validators/wal-record.ts decodeWalRecord',
     ],
     form: 'ssz',
     samples: [packed([]), packed(records()), packed(records().slice(1))],
     take: (input) => {
       const all = [...unpackedEntries(input)].map(([, record]) => record)
-      return deriveLastSignedFromWal({ height: HEIGHT, records: all }, signatory) === undefined
+      return deriveLastSigned({ height: HEIGHT, records: all }, signatory) === undefined
         ? { isTaken: false, why: 'a record that no runner writes' }
         : { isTaken: true }
     },
@@ -144,7 +144,7 @@ async function chainUnderRepair(): Promise<FuzzTarget> {
     take: (input) =>
       declaredLater(NodeError, async () => {
         try {
-          const stored = await openAndMigrateChainStore(await databaseOf(unpackedEntries(input)), networkId)
+          const stored = await openMigratedStore(await databaseOf(unpackedEntries(input)), networkId)
           const [fault] = (await checkStoredChain(stored, { genesis, networkId })).faults
           if (fault !== undefined) throw new NodeError('storage-damaged', fault)
         } catch (error) {

@@ -36,13 +36,13 @@ export const LEDGER: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/ballots/ballot.ts',
-        find: 'findBallotPositionOnBoard(election, id) !== undefined',
-        replace: 'findBallotPositionOnBoard(election, id) === -1',
+        find: 'findBoardPosition(election, id) !== undefined',
+        replace: 'findBoardPosition(election, id) === -1',
       },
       // Without this edit, the node does not load the ballot that a duplicate replaces, and stops.
       {
         file: 'core/ledger/ballots/ballot.ts',
-        find: ' || findBallotPositionOnBoard(election, ballotId(ballot)) !== undefined',
+        find: ' || findBoardPosition(election, ballotId(ballot)) !== undefined',
         replace: '',
       },
       {

@@ -36,8 +36,8 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/governance/acceptance.ts',
-        find: 'isAccepted: listValidatorKeysAddedBy(measure).length === 0',
-        replace: 'isAccepted: listValidatorKeysAddedBy(measure).length < 2',
+        find: 'isAccepted: listAddedValidatorKeys(measure).length === 0',
+        replace: 'isAccepted: listAddedValidatorKeys(measure).length < 2',
       },
     ],
     convictedBy: ['membership'],

@@ -24,7 +24,7 @@ import {
   deriveTrusteeSigningKey,
 } from '../../../../node/home/keys/trustee-secrets.ts'
 import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
-import { createShuffleOrDecryptionJob } from '../../../../node/trustee/publications.ts'
+import { createMixJob } from '../../../../node/trustee/publications.ts'
 import {
   aDraft,
   aPreparation,
@@ -118,12 +118,7 @@ async function nextWork(ground: Ground, uuid: string, count: number): Promise<re
     const key = deriveTrusteePublicKey(actor.seed)
     const duty = findDueTrusteeDuty({ record, ceremony }, key)
     if (duty === undefined) continue
-    const job = await createShuffleOrDecryptionJob(
-      actor,
-      duty,
-      { record, ceremony },
-      flatRows(rowsToShuffle(state, uuid)!),
-    )
+    const job = await createMixJob(actor, duty, { record, ceremony }, flatRows(rowsToShuffle(state, uuid)!))
     assert.ok(job.ok)
     const parts = splitMixing(uuid, key, mix(job.value, actor.random))
     return parts.map((part) => signTransaction(state.networkId, part, deriveTrusteeSigningKey(actor.seed)))

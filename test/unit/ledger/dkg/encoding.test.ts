@@ -23,7 +23,7 @@ import {
   TRUSTEES_DEPTH,
 } from '../../../../core/ledger/limits.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../../core/ledger/record/ceremony-ssz.ts'
-import { isProvedInMerkleList } from '../../../../core/ledger/trees/merkle.ts'
+import { isProvedInList } from '../../../../core/ledger/trees/merkle.ts'
 import { stepBy } from '../../../support/ledger/ceremony-forgeries.ts'
 import {
   aCopyOf,
@@ -263,8 +263,8 @@ describe('the root of shares', () => {
       for (const number of new Set([0, size >> 1, size - 1])) {
         const branch = proveShare(shares, number)
         assert.equal(branch.length, TRUSTEES_DEPTH + 1)
-        assert.ok(isProvedInMerkleList(root, TRUSTEES_DEPTH, number, hashes[number]!, branch))
-        assert.ok(!isProvedInMerkleList(root, TRUSTEES_DEPTH, number ^ 1, hashes[number]!, branch))
+        assert.ok(isProvedInList(root, TRUSTEES_DEPTH, number, hashes[number]!, branch))
+        assert.ok(!isProvedInList(root, TRUSTEES_DEPTH, number ^ 1, hashes[number]!, branch))
       }
     }
     const [one, other] = [filled(80, 1), filled(80, 2)]

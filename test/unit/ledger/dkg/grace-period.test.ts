@@ -1,7 +1,7 @@
 /** How long the key ceremony of an exchange waits for a late trustee, while voters wait to enrol. */
 import { strict as assert } from 'node:assert'
 import { exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
-import { maxBlockGapBeforeStallMs } from '../../../../core/ledger/dkg/deadlines.ts'
+import { outageThresholdMs } from '../../../../core/ledger/dkg/deadlines.ts'
 import { type ElectionDraft, electionCeremony, type Transaction } from '../../../../core/ledger/index.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import {
@@ -36,7 +36,7 @@ function aReserve(chain: TestChain = aChain(aGenesis({ heartbeatMs: 600_000 })),
   const run = aCeremonyRun(chain.networkId, draft)
   const ceremony = () => electionCeremony(chain.state, draft.uuid)!
   const addAt = (time: number, transactions: readonly Transaction[]): void => {
-    const most = maxBlockGapBeforeStallMs(chain.genesis.parameters)
+    const most = outageThresholdMs(chain.genesis.parameters)
     while (chain.state.head.time + most < time) extend(chain, [], chain.state.head.time + most)
     extend(chain, transactions, time)
   }

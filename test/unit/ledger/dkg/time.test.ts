@@ -9,7 +9,7 @@ import {
   newCeremony,
   recordCeremonyContribution,
 } from '../../../../core/ledger/dkg/ceremony.ts'
-import { maxBlockGapBeforeStallMs } from '../../../../core/ledger/dkg/deadlines.ts'
+import { outageThresholdMs } from '../../../../core/ledger/dkg/deadlines.ts'
 import type { Ceremony, CeremonyMember, CeremonyStep, ElectionDraft } from '../../../../core/ledger/index.ts'
 import {
   aStage,
@@ -96,7 +96,7 @@ describe('a network that stands still', () => {
     playStep(stage, ['trustee 2'])
     return stage
   }
-  const counted = ({ chain }: CeremonyStage): number => maxBlockGapBeforeStallMs(chain.genesis.parameters)
+  const counted = ({ chain }: CeremonyStage): number => outageThresholdMs(chain.genesis.parameters)
 
   it('past a deadline leaves nobody out: the deadline moves by all but a heartbeat and a round of the time', () => {
     const stage = stand()

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { isExchangeSpoiltByStandstill } from '../../../../core/ledger/record/exchange.ts'
+import { isSpoiltByOutage } from '../../../../core/ledger/record/exchange.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { statusTextOf } from '../../../support/ledger/endings.ts'
 import * as x from '../../../support/ledger/exchanges.ts'
@@ -44,7 +44,7 @@ describe('an exchange during which the network stood still', () => {
         { from: 0, to: opensAt + 2000 },
         { from: opensAt + 3000, to: opensAt + end },
       ]
-      return isExchangeSpoiltByStandstill({ ...record, changes: { ...record.changes!, standstills } })
+      return isSpoiltByOutage({ ...record, changes: { ...record.changes!, standstills } })
     })
     assert.deepEqual(failures, [false, true])
   })

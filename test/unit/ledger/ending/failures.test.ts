@@ -5,7 +5,7 @@ import {
   type Cause,
   decodeRecord,
   type ElectionRecord,
-  earliestTimeToGiveUpCount,
+  earliestGiveUpTime,
   encodeRecord,
   restsUntil,
 } from '../../../../core/ledger/index.ts'
@@ -88,7 +88,7 @@ describe('a count that a trustee never finishes', () => {
   it('can be given up by the registrars after a day in which the network ran', async () => {
     const chain = opened()
     reach(chain, 20)
-    assert.equal(earliestTimeToGiveUpCount(recordOf(chain, UUID)), atSecond(20) + DAY_MS)
+    assert.equal(earliestGiveUpTime(recordOf(chain, UUID)), atSecond(20) + DAY_MS)
     reach(chain, 1624)
     const from = atSecond(1020) + DAY_MS
     runUntil(chain, from - 2)

@@ -10,7 +10,7 @@ import {
   wholeRequest,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { listOriginalsOfElectionCopy } from '../../../../core/ledger/record/group.ts'
+import { listOriginals } from '../../../../core/ledger/record/group.ts'
 import {
   atSecond,
   credentialOf,
@@ -105,7 +105,7 @@ describe('the copy of a copy', () => {
     const first = frozenWith(chain, aDraft())
     const second = corrected(first, 'Second1Bridge2')
     const third = corrected(second, 'Third1Bridge22')
-    const originals = listOriginalsOfElectionCopy(recordOf(chain, third), (uuid) => recordOf(chain, uuid))
+    const originals = listOriginals(recordOf(chain, third), (uuid) => recordOf(chain, uuid))
     assert.deepEqual(
       originals.map(({ draft }) => draft.uuid),
       [second, first],

@@ -64,7 +64,7 @@ describe('an election that reconciles its paper', () => {
     const chain = closed([0, 1, 2, 3])
     assertImpossible(chain, UUID, end.RELEASE, /first agree on the paper totals/)
     end.agreeOn(chain, UUID, end.noOnPaper(2))
-    assert.equal(ledger.countUnmatchedAndSealedBallots(recordOf(chain, UUID)).surplus, 2)
+    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).surplus, 2)
   })
 
   it('waits for a late list beyond any deadline, and lets the network rest meanwhile', () => {
@@ -77,7 +77,7 @@ describe('an election that reconciles its paper', () => {
     end.strikeOff(chain, UUID, 0, 1)
     end.releaseAndCount(chain, UUID)
     assert.deepEqual(recordOf(chain, UUID).result, [[2n, 0n]])
-    assert.ok(!ledger.hasUnmatchedOrSealedBallots(recordOf(chain, UUID)))
+    assert.ok(!ledger.hasUncertainBallots(recordOf(chain, UUID)))
   })
 
   it('is released although one registrar keeps signing lists and totals alone', () => {
@@ -107,11 +107,9 @@ describe('an election that reconciles its paper', () => {
     end.strikeOff(chain, UUID, 0)
     reach(chain, 20)
     end.agreeOn(chain, UUID, end.noOnPaper(1, 5n))
-    const { surplus, missing, weightDifference } = ledger.countUnmatchedAndSealedBallots(
-      recordOf(chain, UUID),
-    )
+    const { surplus, missing, weightDifference } = ledger.countUncertainBallots(recordOf(chain, UUID))
     assert.deepEqual([surplus, missing, weightDifference], [0, 0, 3n])
-    assert.ok(ledger.hasUnmatchedOrSealedBallots(recordOf(chain, UUID)))
+    assert.ok(ledger.hasUncertainBallots(recordOf(chain, UUID)))
   })
 })
 
@@ -126,12 +124,12 @@ describe('taking back a strike', () => {
     assertNeedsReason(chain, end.unstriking(0, 3))
     end.agreeOn(chain, UUID, end.noOnPaper(0))
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 1'])
-    assert.equal(ledger.countUnmatchedAndSealedBallots(recordOf(chain, UUID)).missing, 2)
+    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).missing, 2)
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 3'])
     restart(chain)
     end.releaseAndCount(chain, UUID)
     assert.deepEqual(recordOf(chain, UUID).result, [[2n, 1n]])
-    assert.ok(!ledger.hasUnmatchedOrSealedBallots(recordOf(chain, UUID)))
+    assert.ok(!ledger.hasUncertainBallots(recordOf(chain, UUID)))
   })
 
   it('lets the voter vote again, even in the block of the strike', () => {
@@ -156,7 +154,7 @@ describe('taking back a strike', () => {
     assertImpossible(
       chain,
       UUID,
-      (one) => ledger.findOrCreateUnstrikeAct(one, [], [credentialOf(0)]),
+      (one) => ledger.resolveUnstrikeAct(one, [], [credentialOf(0)]),
       /not struck off/,
     )
   })
@@ -171,7 +169,7 @@ describe('taking back a strike', () => {
       const keys = Array.from({ length: voters }, (_, i) => new Uint8Array(32).fill(i))
       return ledger.findRegistrarActError(
         later,
-        ledger.findOrCreateUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)),
+        ledger.resolveUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)),
         0,
       )
     }
@@ -208,12 +206,7 @@ describe('taking back a strike', () => {
     tickets.nameTickets(chain, all)
     extend(chain, [])
     const [ticket] = tickets.openBatches(chain)[0]!.tickets
-    assertImpossible(
-      chain,
-      UUID,
-      (one) => ledger.findOrCreateUnstrikeAct(one, [], [ticket!]),
-      /strike is final/,
-    )
+    assertImpossible(chain, UUID, (one) => ledger.resolveUnstrikeAct(one, [], [ticket!]), /strike is final/)
     const voter = tickets.credentialNumber(
       all.find((one) => tickets.ticketOf(one).join() === ticket!.join())!,
     )

@@ -166,7 +166,7 @@ describe('a sealed letter without a strike', () => {
     const details = { weight: 0n, invalid: [0n], numbers: [[]] }
     const totals = { ballots: 0, counts: [[0n, 0n]], details, sealed: { ballots: 1, weight: 50n } }
     end.agreeOn(chain, UUID, { kind: 'totals', totals })
-    const { sealedPaper } = ledger.countUnmatchedAndSealedBallots(recordOf(chain, UUID))
+    const { sealedPaper } = ledger.countUncertainBallots(recordOf(chain, UUID))
     assert.equal(sealedPaper?.unstruck.weight, 50n)
   })
 })

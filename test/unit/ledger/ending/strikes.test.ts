@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { type ElectionDraft, undecidedStrikes, votersOnPaper } from '../../../../core/ledger/index.ts'
 import { MAX_STRIKE_RETRACTIONS } from '../../../../core/ledger/limits.ts'
-import { findElectionAndRequireLists, withElection } from '../../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../../core/ledger/state/state.ts'
 import { withRegistrarRequests } from '../../../../core/ledger/state/update.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
 import { atSecond, aVote, credentialOf, frozenWith, replacing } from '../../../support/ledger/changes.ts'
@@ -199,7 +199,7 @@ describe('a half-signed strike', () => {
 
   it('T45 is retracted only so often by one registrar', () => {
     const chain = opened()
-    const election = findElectionAndRequireLists(chain.state, UUID)!
+    const election = requireElectionLists(chain.state, UUID)!
     const strikeSteps = [MAX_STRIKE_RETRACTIONS - 1, 0, 0]
     chain.state = withElection(
       chain.state,

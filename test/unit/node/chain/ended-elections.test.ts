@@ -84,7 +84,7 @@ function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array
   const handlers = new Map<string, network.RequestHandler>()
   registerRpcHandlers({
     ...on,
-    consensus: { pacer: { computeHarmlessBallotDelayMs: () => 0 } },
+    consensus: { pacer: { computeHarmlessDelayMs: () => 0 } },
     transport: { handle: handlers.set.bind(handlers) },
   } as unknown as RpcDependencies)
   return async (protocol, body) => {
@@ -176,15 +176,11 @@ describe('a node with ended elections', () => {
       Uint8Array.of(0),
       concat(Uint8Array.of(255), keyOf('x')),
     ]) {
-      const loaded = await ledger.loadStateWithoutEndedLists(
-        on.genesis,
-        on.networkId,
-        async function* (range) {
-          yield* on.store.stateEntries(range)
-          if (Buffer.compare(range.from, stray) <= 0 && (!range.to || Buffer.compare(stray, range.to) < 0))
-            yield [stray, new Uint8Array(36)]
-        },
-      )
+      const loaded = await ledger.loadLiveState(on.genesis, on.networkId, async function* (range) {
+        yield* on.store.stateEntries(range)
+        if (Buffer.compare(range.from, stray) <= 0 && (!range.to || Buffer.compare(stray, range.to) < 0))
+          yield [stray, new Uint8Array(36)]
+      })
       assert.equal(loaded.ok, false)
     }
   })

@@ -63,10 +63,7 @@ describe('the start cache', () => {
         for await (const [key, value] of on.store.stateEntries(range))
           yield [key, equalBytes(key, flipped) ? value.with(5, value[5]! ^ 1) : value]
       }
-      assert.equal(
-        (await ledger.loadStateWithoutEndedLists(on.genesis, on.networkId, read, undefined, cache)).ok,
-        false,
-      )
+      assert.equal((await ledger.loadLiveState(on.genesis, on.networkId, read, undefined, cache)).ok, false)
     }
   })
 })

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
-import { loadStateWithoutEndedLists, stateRoot } from '../../../../core/ledger/index.ts'
+import { loadLiveState, stateRoot } from '../../../../core/ledger/index.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionsOn } from '../../../support/node/node-chain.ts'
 
 describe('the stored state of elections that get ballots', () => {
@@ -29,8 +29,6 @@ async function entriesOf({ store }: NodeChain): Promise<ReadonlyMap<string, stri
 }
 
 async function assertLoads({ genesis, networkId, store, chain }: NodeChain): Promise<void> {
-  const state = unwrap(
-    await loadStateWithoutEndedLists(genesis, networkId, (range) => store.stateEntries(range)),
-  )
+  const state = unwrap(await loadLiveState(genesis, networkId, (range) => store.stateEntries(range)))
   assert.equal(toHex(stateRoot(state)), toHex(stateRoot(chain.state())))
 }

@@ -4,7 +4,7 @@ import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
 import {
   BlockPacer,
   computeBlockIntervalMs,
-  findNextOpeningOrClosing,
+  findNextDeadline,
 } from '../../../../node/consensus/block-pacing.ts'
 import {
   BATCH_LEAD_MS,
@@ -131,17 +131,17 @@ describe('the pace of blocks', () => {
     const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 8000 })
     const { draft: first, keys, chunks, signatures } = aPreparation(on.networkId, draft, aRoll(1))
     await on.extend([first])
-    assert.equal(findNextOpeningOrClosing(elections(on.chain.state())), draft.opensAt)
+    assert.equal(findNextDeadline(elections(on.chain.state())), draft.opensAt)
     await on.extend([...keys, ...chunks, ...signatures], draft.opensAt - 400)
     pace.setAwaitedHeight(aHeight(on.chain.height() + 1))
     await on.clock.advance(400)
     assert.deepEqual(works.at(-1), [on.chain.height() + 1, 400])
     await on.extend([])
-    assert.equal(findNextOpeningOrClosing(elections(on.chain.state())), draft.closesAt)
+    assert.equal(findNextDeadline(elections(on.chain.state())), draft.closesAt)
     await on.extend([], draft.closesAt)
     const [counting] = elections(on.chain.state())
-    assert.equal(findNextOpeningOrClosing([counting!]), counting?.ending?.count?.failsAt)
-    assert.equal(findNextOpeningOrClosing([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
+    assert.equal(findNextDeadline([counting!]), counting?.ending?.count?.failsAt)
+    assert.equal(findNextDeadline([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
   })
 
   it('holds no ballot back if an election is about to close', async () => {
@@ -159,7 +159,7 @@ describe('the pace of blocks', () => {
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
       pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
       pace.setAwaitedHeight(aHeight(4))
-      assert.equal(pace.computeHarmlessBallotDelayMs(), heldMs)
+      assert.equal(pace.computeHarmlessDelayMs(), heldMs)
       await on.clock.advance(BLOCK_INTERVAL_MAX_MS)
       assert.deepEqual(works, [[4, BLOCK_INTERVAL_MAX_MS]])
     }
@@ -170,7 +170,7 @@ describe('the pace of blocks', () => {
     const { draft } = aPreparation(on.networkId, aDraft(), aRoll(1))
     await on.extend([draft])
     const [record] = elections(on.chain.state())
-    assert.equal(findNextOpeningOrClosing([{ ...record!, phase: 'sorting' }, record!]), 0)
+    assert.equal(findNextDeadline([{ ...record!, phase: 'sorting' }, record!]), 0)
   })
 
   it('is slower after a block with more in it', async () => {

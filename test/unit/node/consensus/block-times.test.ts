@@ -58,7 +58,7 @@ async function waitOf(
   let endedAt: number | undefined
   const signal = new AbortController().signal
   void times
-    .waitForClockToReachBlock(block, () => false, signal)
+    .waitForBlockTime(block, () => false, signal)
     .then(() => {
       endedAt = clock.monotonic()
     })
@@ -96,8 +96,8 @@ describe('[T1] a block that is dated ahead', () => {
   it('is waited for no longer when it became exempt, or when the height is over', async () => {
     const judge = aJudge()
     const far = dated(judge, CLOSES_AT + HOUR_MS)
-    await judge.times.waitForClockToReachBlock(far, () => true, new AbortController().signal)
-    await judge.times.waitForClockToReachBlock(far, () => false, AbortSignal.abort())
+    await judge.times.waitForBlockTime(far, () => true, new AbortController().signal)
+    await judge.times.waitForBlockTime(far, () => false, AbortSignal.abort())
   })
 })
 

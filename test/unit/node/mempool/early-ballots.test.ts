@@ -75,7 +75,7 @@ async function aVoting(
 const threeEach = ({ ballot }: Voting): readonly Decoded[] => [...CROWD, ...CROWD, ...CROWD].map(ballot)
 const idsOf = (ballots: Iterable<Decoded>): readonly string[] => [...ballots].map(({ id }) => id)
 const placesFor = ({ mempool }: NodeChain, { bytes }: Decoded, most: number): number =>
-  mempool.countFreePlacesInShare(mempool.findQuotaGroupAndShare(bytes)!, most)
+  mempool.countSharePlaces(mempool.findShare(bytes)!, most)
 
 describe('a ballot beyond the limit of a minute', () => {
   for (const version of [3, 4])

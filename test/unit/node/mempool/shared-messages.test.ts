@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { concatAll } from '../../../../core/base/index.ts'
-import { canSkipCopyingMessageBytes } from '../../../../node/mempool/entry.ts'
+import { canShareBytes } from '../../../../node/mempool/entry.ts'
 import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
@@ -33,7 +33,7 @@ describe('the mempool keeps the message of its ballots', () => {
     const message = concatAll([ballot.bytes, new Uint8Array(100_000)])
     const [bytes, accelerator] = [message.subarray(0, ballot.bytes.length), message.subarray(-100_000)]
     const entry = { ...encodeWithId(ballot.transaction), bytes, accelerator, isOurs: false, slot: 0 }
-    assert.equal(canSkipCopyingMessageBytes([entry]), false)
+    assert.equal(canShareBytes([entry]), false)
   })
 
   it('not if one is a repeat, which may wait much longer than the others', async () => {

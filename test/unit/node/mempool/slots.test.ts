@@ -9,7 +9,7 @@ describe('the recent voters of a mempool', () => {
     const slots = new MempoolSlots()
     const recentAfter = (voters: readonly number[], minute: number): readonly number[] => {
       slots.recordRecentVoters(voters, minute * MINUTE_MS)
-      return asked.filter((voter) => slots.hasWaitingOrRecentBallot(voter))
+      return asked.filter((voter) => slots.hasEarlierBallot(voter))
     }
 
     assert.deepEqual(recentAfter([0, 31, far], 7), [0, 31, far])

@@ -23,8 +23,8 @@ function aLine() {
     waitingBallotCount: 0,
     verifyingCount: 0,
     // All transactions are ballots of one election.
-    findQuotaGroupAndShare: () => ({ group: 'group', share: 'election' }),
-    countFreePlacesInShare: (_: unknown, most: number): number => most - mempool.waitingBallotCount,
+    findShare: () => ({ group: 'group', share: 'election' }),
+    countSharePlaces: (_: unknown, most: number): number => most - mempool.waitingBallotCount,
     hasGuaranteedRoom: () => false,
     addMany: async (all: readonly OfferedTransaction[], from: string | undefined) => {
       mempool.waitingBallotCount += all.length

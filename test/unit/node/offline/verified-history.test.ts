@@ -6,7 +6,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { HISTORY_RANGES } from '../../../../node/chain/history.ts'
 import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
 import { checkDatabase } from '../../../../node/offline/check-data.ts'
-import { hashAndCompareChainHistory } from '../../../../node/offline/verified-history.ts'
+import { compareHistory } from '../../../../node/offline/verified-history.ts'
 import { BUCKET, buildBucketKey, keyRangeOfBucket } from '../../../../storage/buckets.ts'
 import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -40,7 +40,7 @@ async function aScene(directory: string) {
       store,
       chain,
       () => blocks++,
-      () => hashAndCompareChainHistory(database, store.height(), notedOffset),
+      () => compareHistory(database, store.height(), notedOffset),
     )
     return { found: { blocks, faults: count }, offset: history?.offset }
   }

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { checkNtp } from '../../../../apps/cli/doctor/peer.ts'
-import { findClockDoubt, isClockJumpBackedByBlock } from '../../../../node/safety/clock-rule.ts'
+import { findClockDoubt, isJumpConfirmed } from '../../../../node/safety/clock-rule.ts'
 import { createJumpGuardedClock } from '../../../../node/safety/guarded-clock.ts'
 import {
   CLOCK_HOLD_MS,
@@ -70,7 +70,7 @@ describe("a daemon's clock", () => {
   it('lets a block confirm the time of the machine, but never set another', () => {
     const wall = 1000 * HOUR_MS
     const isCertified = (blockMs: number): boolean =>
-      isClockJumpBackedByBlock(wall, wall - 2 * HOUR_MS, wall + blockMs)
+      isJumpConfirmed(wall, wall - 2 * HOUR_MS, wall + blockMs)
     assert.deepEqual([-2 * HOUR_MS, -HOUR_MS, HOUR_MS, -1000].map(isCertified), [false, false, false, true])
   })
 })

@@ -2,13 +2,13 @@ import { strict as assert } from 'node:assert'
 import { readdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { MAX_ROUND } from '../../../../consensus/index.ts'
-import { hasDoNotVoteWalRecord } from '../../../../node/chain/validators/wal-record.ts'
+import { hasVotingBar } from '../../../../node/chain/validators/wal-record.ts'
 import { type DataPaths, dataPaths } from '../../../../node/home/home.ts'
 import {
   HomeGuards,
   isHomeMarkedRestored,
   markHomeRestored,
-  planVotingAfterSkippingHeight,
+  planSkippedHeight,
 } from '../../../../node/safety/restored-home.ts'
 import { createSigningBarrier } from '../../../../node/safety/signed-slots.ts'
 import { openDoubleSignGuards, saveLastSigned } from '../../../../storage/index.ts'
@@ -27,13 +27,13 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       assert.equal(await isHomeMarkedRestored(paths), true)
-      await guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41)))
+      await guards.unlockSigning(planSkippedHeight(createSigningBarrier(41)))
       assert.equal(await isHomeMarkedRestored(paths), false)
       await guards.wal.close()
       await guards.lastSigned.close()
       const { wal, lastSigned } = await openDoubleSignGuards(paths, 39)
       assert.deepEqual(lastSigned.lastSlot(), { height: 41, round: MAX_ROUND, step: 3 })
-      assert.deepEqual([wal.height(), hasDoNotVoteWalRecord(wal.records())], [42, true])
+      assert.deepEqual([wal.height(), hasVotingBar(wal.records())], [42, true])
       await wal.close()
       await lastSigned.close()
     }))
@@ -49,7 +49,7 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       const slot = { height: 42, round: 3, step: 0 }
-      await guards.saveGuardsAndUnlockSigning({
+      await guards.unlockSigning({
         recorded: { slot, hash: new Uint8Array(32) },
         height: 42,
         isSilent: false,
@@ -58,10 +58,7 @@ describe('the guards of a restored home', () => {
       await guards.lastSigned.close()
       assert.deepEqual(await readdir(paths.data), ['journal', 'last-signed'])
       const { wal, lastSigned } = await openDoubleSignGuards(paths, 41)
-      assert.deepEqual(
-        [lastSigned.lastSlot(), wal.height(), hasDoNotVoteWalRecord(wal.records())],
-        [slot, 42, false],
-      )
+      assert.deepEqual([lastSigned.lastSlot(), wal.height(), hasVotingBar(wal.records())], [slot, 42, false])
       await wal.close()
       await lastSigned.close()
     }))
@@ -70,7 +67,7 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       await saveLastSigned(paths.lastSigned, createSigningBarrier(50))
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      await guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41)))
+      await guards.unlockSigning(planSkippedHeight(createSigningBarrier(41)))
       assert.equal(guards.lastSigned.lastSlot()?.height, 50)
       assert.equal(guards.wal.height(), 51)
       await guards.wal.close()
@@ -80,12 +77,9 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       await writeFile(paths.lastSigned, 'no record')
-      await assert.rejects(
-        guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41))),
-        {
-          code: 'damaged',
-        },
-      )
+      await assert.rejects(guards.unlockSigning(planSkippedHeight(createSigningBarrier(41))), {
+        code: 'damaged',
+      })
       assert.equal(await isHomeMarkedRestored(paths), true)
       const slot = { height: 100, round: 0, step: 2 }
       assert.equal((await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)).ok, false)

@@ -81,7 +81,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
 
 /** Asks one after the other. */
 async function ask(ownKey: TwinDetector, peers: readonly string[]): Promise<void> {
-  for (const peer of peers) await ownKey.fetchOwnLastVoteFromPeer(peer, new AbortController().signal)
+  for (const peer of peers) await ownKey.fetchOwnLastVote(peer, new AbortController().signal)
 }
 
 describe('T31 the watch over our own key', () => {
@@ -134,19 +134,19 @@ describe('T31 the watch over our own key', () => {
   it('T31 stops for evidence against itself, below the record too, unless a barrier covers it', async () => {
     const evidence = { first: signed(prepare(5, 0)), second: signed(prepare(5, 0, ANOTHER)) }
     const { ownKey, failures } = await aWatch(await aRecord())
-    ownKey.stopIfEvidenceAgainstUs({
+    ownKey.checkOwnEvidence({
       first: signed(prepare(5, 0), OTHER),
       second: signed(prepare(5, 0, ANOTHER), OTHER),
     })
     assert.equal(failures.length, 0)
-    ownKey.stopIfEvidenceAgainstUs(evidence)
+    ownKey.checkOwnEvidence(evidence)
     assert.equal(failures[0]?.code, 'key-in-use')
     const barrier = createMemoryLastSigned()
     await barrier.sign({ height: 5, round: MAX_ROUND, step: 3 }, new Uint8Array(1), (bytes) => bytes)
     const behind = await aWatch(barrier)
-    behind.ownKey.stopIfEvidenceAgainstUs(evidence)
+    behind.ownKey.checkOwnEvidence(evidence)
     assert.equal(behind.failures.length, 0)
-    behind.ownKey.stopIfEvidenceAgainstUs({
+    behind.ownKey.checkOwnEvidence({
       first: signed(prepare(6, 0)),
       second: signed(prepare(6, 0, ANOTHER)),
     })
@@ -199,7 +199,7 @@ describe('T31 a validator that asks for its latest vote', () => {
       yield new Uint8Array(0)
     })
     const patience = new AbortController()
-    const asking = ownKey.fetchOwnLastVoteFromPeer(silent, patience.signal)
+    const asking = ownKey.fetchOwnLastVote(silent, patience.signal)
     patience.abort()
     await asking
     let asked = 0

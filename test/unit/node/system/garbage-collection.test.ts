@@ -5,7 +5,7 @@ import { mock } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import v8 from 'node:v8'
 import {
-  collectGarbageIfMemoryTight,
+  collectUnderPressure,
   keepHeapSmall,
   sizeHeapForBlock,
 } from '../../../../node/system/process/garbage-collection.ts'
@@ -26,7 +26,7 @@ describe('the collection before a step of a count', () => {
       const garbage = new WeakRef({})
       // A weak reference keeps its object until the current task ends.
       await setImmediate()
-      await collectGarbageIfMemoryTight(LARGE)
+      await collectUnderPressure(LARGE)
       assert.equal(garbage.deref(), undefined)
     }
   })
@@ -34,9 +34,9 @@ describe('the collection before a step of a count', () => {
   it('is skipped if the step or the process is small', async () => {
     const post = mock.method(Session.prototype, 'post', async () => {})
     pretendResident(ROOMY_BYTES)
-    await collectGarbageIfMemoryTight(LARGE)
+    await collectUnderPressure(LARGE)
     pretendResident(ROOMY_BYTES + 1)
-    await collectGarbageIfMemoryTight(LARGE - 1)
+    await collectUnderPressure(LARGE - 1)
     assert.equal(post.mock.callCount(), 0)
   })
 
@@ -45,14 +45,14 @@ describe('the collection before a step of a count', () => {
     mock.method(process.memoryUsage, 'rss', () => {
       throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })
     })
-    await collectGarbageIfMemoryTight(LARGE)
+    await collectUnderPressure(LARGE)
     assert.equal(post.mock.callCount(), 1)
   })
 
   it('lets the count go on if the inspector fails', async () => {
     const post = mock.method(Session.prototype, 'post', () => Promise.reject(new Error('no inspector')))
     pretendResident(ROOMY_BYTES + 1)
-    await collectGarbageIfMemoryTight(LARGE)
+    await collectUnderPressure(LARGE)
     assert.equal(post.mock.callCount(), 1)
   })
 })

@@ -4,7 +4,7 @@ import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-
 import { toHex } from '../../../../core/base/index.ts'
 import { blockId } from '../../../../core/ledger/blocks/block.ts'
 import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
-import { buildMerkleListFromGetter, computeMerkleListRoot } from '../../../../core/ledger/trees/list-tree.ts'
+import { buildListFromGetter, computeMerkleListRoot } from '../../../../core/ledger/trees/list-tree.ts'
 import { tryEnableNativeHasher } from '../../../../node/system/process/native-hasher.ts'
 import { aForgedBlock } from '../../../support/ledger/forged-blocks.ts'
 import { aChain, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -22,7 +22,7 @@ describe('the native hasher', () => {
         transactionsRoot(transactions),
         transactionsRoot([]),
         ...[0, 1, 2, 33, 100].map((count) =>
-          computeMerkleListRoot(buildMerkleListFromGetter(20, count, (index) => values[index])),
+          computeMerkleListRoot(buildListFromGetter(20, count, (index) => values[index])),
         ),
         blockId(aForgedBlock(state, [], state.head.time + 1).header),
       ].map(toHex)

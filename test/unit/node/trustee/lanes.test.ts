@@ -101,7 +101,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     for (const by of [HOSTILE, HONEST])
       made.startJob(by, { uuid: by, administrator: by }, { kind: 'shuffle', election: by, rows: [] }, SILENT)
     await clock.settle()
-    assert.equal(made.findNextPartToPublish(HONEST, undefined)?.index, 0)
+    assert.equal(made.findNextPart(HONEST, undefined)?.index, 0)
   })
 
   it("reads another administrator's election, without a validator, while a read does not end", async () => {

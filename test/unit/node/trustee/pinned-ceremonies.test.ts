@@ -18,7 +18,7 @@ import {
   withStep,
 } from '../../../../core/ledger/index.ts'
 import { updateRoots, withElectionRecordFields } from '../../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists, withElection } from '../../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../../core/ledger/state/state.ts'
 import { deriveTrusteeSigningKey } from '../../../../node/home/keys/trustee-secrets.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
@@ -265,7 +265,7 @@ async function aClosedRanking(): Promise<{ readonly on: NodeChain; readonly uuid
 /** Returns a state in which A and B have shuffled. If `isTaken`, their seats have keys of the quorum. */
 function shuffled(on: NodeChain, uuid: string, isTaken: boolean): TestChain {
   const chain = branchOf(on)
-  const real = findElectionAndRequireLists(chain.state, uuid)!
+  const real = requireElectionLists(chain.state, uuid)!
   const { draft } = real.record
   const trustees = draft.trustees.map((seat, i) =>
     isTaken && i < 2 ? { ...seat, publicKey: keyOf(`quorum ${i}`) } : seat,

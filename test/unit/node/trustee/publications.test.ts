@@ -26,13 +26,11 @@ describe("a trustee's publications", () => {
   it('come part by part, each after the one before is final', async () => {
     const { made, changes } = await begun(async () => WHOLE)
     assert.equal(changes(), 1)
-    const first = made.findNextPartToPublish('a', undefined)!
+    const first = made.findNextPart('a', undefined)!
     const { hash } = first
     const parts = [
       first,
-      ...[1, 2].map(
-        (count) => made.findNextPartToPublish('a', { owner: 1, hash, parts: count, digest: DIGEST })!,
-      ),
+      ...[1, 2].map((count) => made.findNextPart('a', { owner: 1, hash, parts: count, digest: DIGEST })!),
     ]
     assert.deepEqual(
       parts.map(({ index }) => index),
@@ -44,7 +42,7 @@ describe("a trustee's publications", () => {
   it('begin with their first part if the ledger has parts of another one, from before a restart', async () => {
     const { made } = await begun(async () => WHOLE)
     const other = { owner: 1, hash: keyOf('another shuffle'), parts: 2, digest: DIGEST }
-    assert.equal(made.findNextPartToPublish('a', other)?.index, 0)
+    assert.equal(made.findNextPart('a', other)?.index, 0)
   })
 
   it('are stopped when nobody needs them any more', async () => {
@@ -67,7 +65,7 @@ describe("a trustee's publications", () => {
 
   it('are tried again after a while when they fail', async () => {
     const { made } = await begun(async () => Promise.reject(new Error('the thread ended')))
-    assert.equal(made.findNextPartToPublish('a', undefined), undefined)
+    assert.equal(made.findNextPart('a', undefined), undefined)
     assert.ok(made.hasJob('a'), 'not at once')
   })
 })

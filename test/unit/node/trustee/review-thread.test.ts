@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { findShuffleError } from '../../../../core/election/internal.ts'
 import { type FlatRows, reviewedBy, reviewInput, reviewJob } from '../../../../core/ledger/index.ts'
 import { createFileScratchSpace, withMemoryScratch } from '../../../../node/system/files/scratch.ts'
-import { runMixJobOnThread } from '../../../../node/trustee/mixer.ts'
+import { runMixThread } from '../../../../node/trustee/mixer.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aFlatRow } from '../../../support/election/flat-rows.ts'
 import { anyBeleniosOf, recordOf } from '../../../support/ledger/ledger-builders.ts'
@@ -21,10 +21,7 @@ describe('a thread that reviews a count', () => {
         const scratch = i === 1 ? withMemoryScratch : createFileScratchSpace(join(directory, 'scratch'))
         const answer = await scratch(reviewInput(record, work, pieceLoader(chain)), (input) => {
           assert.deepEqual(readdirSync(directory), [])
-          return runMixJobOnThread(
-            reviewJob(chain.state, uuid, work, rows, input),
-            new AbortController().signal,
-          )
+          return runMixThread(reviewJob(chain.state, uuid, work, rows, input), new AbortController().signal)
         })
         const { outcome, output } = reviewedBy(answer)
         assert.deepEqual(outcome, work.outcome)
@@ -39,7 +36,7 @@ describe('a thread that reviews a count', () => {
     for (const count of [3, 5, 2]) {
       const rows = [aFlatRow(count)]
       const job = { kind: 'shuffle', election: election.json, rows } as const
-      const shuffle = await runMixJobOnThread(job, new AbortController().signal)
+      const shuffle = await runMixThread(job, new AbortController().signal)
       assert.equal(findShuffleError(election, rows, shuffle), undefined)
     }
   })

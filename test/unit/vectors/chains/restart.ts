@@ -9,7 +9,7 @@ import {
   findChangedElections,
   hasEnded,
   loadElectionLists,
-  loadStateWithoutEndedLists,
+  loadLiveState,
   type ReadImage,
   type StartCacheItem,
 } from '../../../../core/ledger/index.ts'
@@ -45,9 +45,7 @@ export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<
     const changed = findChangedElections(before, after).map(({ uuid }) => uuid)
     const hasTurnout = changes.some(({ key }) => key[0] === encodeTurnoutDbKey(0)[0])
     if (!hasTurnout && !changed.some((uuid) => hasEnded(electionRecord(after, uuid)))) continue
-    const state = unwrap(
-      await loadStateWithoutEndedLists(after.genesis, after.networkId, read, after.release, cache),
-    )
+    const state = unwrap(await loadLiveState(after.genesis, after.networkId, read, after.release, cache))
     assert.deepEqual(buildStartCache(state), buildStartCache(after))
     cache = unwrap(decodeStartCache(encodeStartCache(buildStartCache(after))))
     assert.deepEqual(listEvictedUuids(state), listEvictedUuids(after))

@@ -6,8 +6,8 @@
 import {
   awaitsCount,
   closingOf,
-  findOrCreateUnstrikeAct,
   isUpcoming,
+  resolveUnstrikeAct,
   type Transaction,
 } from '../../../../../core/ledger/index.ts'
 import { choose } from '../../dice.ts'
@@ -120,7 +120,7 @@ function strike(stage: acts.ActStage, code: SimulatedPerson): void {
   }
   if (!world.plan.isReconciled || !dice.chance(0.5)) return
   const { parts: _, ...terms } = acts.aRequest(stage, 'cancel')
-  const act = findOrCreateUnstrikeAct(acts.recordOn(stage), [code.credential])
+  const act = resolveUnstrikeAct(acts.recordOn(stage), [code.credential])
   const asked = { parts: [{ uuid: stage.contest.draft.uuid, act }], ...terms }
   for (const name of someRegistrars(dice)) sendSoon(stage, name, () => acts.aSignature(stage, name, asked), 2)
 }

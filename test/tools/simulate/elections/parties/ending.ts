@@ -129,7 +129,7 @@ function releaseOf(world: ElectionWorld, held: readonly Held[]): Parts {
 
 function voidingOf(held: readonly Held[]): Parts {
   const records = held.map(({ record }) => record).filter(ledger.canResultBeVoided)
-  if (!records.some(ledger.hasUnmatchedOrSealedBallots)) return []
+  if (!records.some(ledger.hasUncertainBallots)) return []
   return records.map(({ draft }) => ({ uuid: draft.uuid, act: { kind: 'cancel' } }))
 }
 

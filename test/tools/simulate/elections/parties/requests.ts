@@ -18,7 +18,7 @@ export function requestFor(
   parts: readonly ledger.RequestPart[],
 ): ledger.Request {
   const records = parts.map(({ uuid }) => world.record(uuid)!)
-  const reason = parts.some(({ act }) => ledger.doesActNeedPublicReason(act)) ? 'Too few voted online' : ''
+  const reason = parts.some(({ act }) => ledger.needsPublicReason(act)) ? 'Too few voted online' : ''
   const wanted = { parts, reason, expiresAt: EXPIRES_AT }
   return findOrCreateRequestToSign(records, wanted, keyOf(name), world.clock.now())
 }
@@ -46,7 +46,7 @@ export function signedStrike(
     const split = kind === 'strike' ? splitStrikes : splitTicketStrikes
     return world.sign(name, split(uuid, keyOf(name), voters)[0]!)
   }
-  const act = ledger.chunkVotersIntoStrikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!
+  const act = ledger.buildStrikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!
   return signedRequest(world, name, requestFor(world, name, [{ uuid, act }]), isRetraction)
 }
 

@@ -31,8 +31,8 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: REQUEST,
-        find: 'if (!isMade) return editRequestsAndDropUnsigned',
-        replace: 'if (!isMade || election !== noted[0]!.election) return editRequestsAndDropUnsigned',
+        find: 'if (!isMade) return editRequests',
+        replace: 'if (!isMade || election !== noted[0]!.election) return editRequests',
       },
     ],
     convictedBy: ['consent', 'declaration', 'together'],
@@ -138,8 +138,8 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/state/lifecycle.ts',
-        find: 'time, failsAt: time + maxCountDurationMsOf(record)',
-        replace: 'time, failsAt: time + 1000 * maxCountDurationMsOf(record)',
+        find: 'time, failsAt: time + maxCountDurationMs(record)',
+        replace: 'time, failsAt: time + 1000 * maxCountDurationMs(record)',
       },
     ],
     convictedBy: ['ending'],
@@ -149,7 +149,7 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'count-given-up-at-once',
     rule: 'registrars cannot give up a count that has just begun',
-    edits: [{ file: ALLOWED, find: 'time < (earliestTimeToGiveUpCount(record) ?? 0)', replace: 'false' }],
+    edits: [{ file: ALLOWED, find: 'time < (earliestGiveUpTime(record) ?? 0)', replace: 'false' }],
     convictedBy: ['cancelled'],
     profile: 'thief@5',
     seeds: seedsFrom(3),

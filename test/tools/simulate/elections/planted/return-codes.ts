@@ -39,7 +39,7 @@ export const RETURN_CODES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/return-key.ts',
-        find: '!equalBytes(registrar, printerOf(buildDraftWithCurrentOfficers(record)))',
+        find: '!equalBytes(registrar, printerOf(buildCurrentDraft(record)))',
         replace: 'false',
       },
     ],

@@ -20,7 +20,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
       },
       {
         file: 'core/ledger/record/exchange.ts',
-        find: 'if (isVoterGroupSlotFree(exchange, counting)) ',
+        find: 'if (isGroupSlotFree(exchange, counting)) ',
         replace: '',
       },
     ],
@@ -64,7 +64,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/new-draft.ts',
-        find: 'findMisleadingTrusteeNameError(chosen, genesis) ??',
+        find: 'findTrusteeNameError(chosen, genesis) ??',
         replace: '',
       },
     ],

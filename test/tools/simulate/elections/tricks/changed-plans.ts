@@ -5,7 +5,7 @@ import {
   requestId,
   type Transaction,
 } from '../../../../../core/ledger/index.ts'
-import { findWaitingRequestById } from '../../../../../core/ledger/requests/waiting.ts'
+import { findWaitingRequest } from '../../../../../core/ledger/requests/waiting.ts'
 import * as acts from '../parties/acts.ts'
 import type { Play } from '../types.ts'
 import type { Trick, TrickScene } from './trick.ts'
@@ -76,7 +76,7 @@ function loneActs(stage: acts.ActStage, party: string): readonly Transaction[] {
   const record = acts.recordOn(stage)
   const waiting = [
     ...(record.changes?.pending ?? []).map(({ request }) => requestOf(request)),
-    ...earlier.filter((one) => world.plan.hasEndings && findWaitingRequestById(record, requestId(one))),
+    ...earlier.filter((one) => world.plan.hasEndings && findWaitingRequest(record, requestId(one))),
   ]
   return [own, dice.pick([own, ...waiting]), dice.pick([own, ...earlier])].map((request) =>
     acts.aSignature(stage, party, request, dice.chance(0.2)),

@@ -8,7 +8,7 @@ import {
   withStep,
 } from '../../../../../core/ledger/index.ts'
 import { updateRoots, withElectionRecordFields } from '../../../../../core/ledger/state/election-state.ts'
-import { findElectionAndRequireLists, withElection } from '../../../../../core/ledger/state/state.ts'
+import { requireElectionLists, withElection } from '../../../../../core/ledger/state/state.ts'
 import { archiveOf, type PeerView } from '../../../../support/client/certified-peers.ts'
 import { createShuffle } from '../../../../support/election/plain-mixing.ts'
 import {
@@ -59,7 +59,7 @@ async function mislead({ world, dice, tried }: TrickScene): Promise<void> {
 function shuffledFor(world: ElectionWorld, victim: number): TestChain {
   const { draft } = world.contests[0]!
   const { uuid } = draft
-  const real = findElectionAndRequireLists(world.state, uuid)!
+  const real = requireElectionLists(world.state, uuid)!
   const trustees = draft.trustees.map((one, i) =>
     i === victim ? one : { ...one, publicKey: keyOf(`quorum ${i + 1}`) },
   )

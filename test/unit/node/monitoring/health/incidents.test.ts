@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { createPortAndLogFaultReader } from '../../../../../node/monitoring/health/incidents.ts'
+import { createFaultReader } from '../../../../../node/monitoring/health/incidents.ts'
 import { INCIDENT_MEMORY_MS } from '../../../../../node/system/limits.ts'
 import { createManualClock } from '../../../../support/basics/manual-clock.ts'
 
 describe("a daemon's incidents", () => {
   it('include a loss for a while', async () => {
     const clock = createManualClock(0)
-    const read = createPortAndLogFaultReader({
+    const read = createFaultReader({
       clock,
       isShortOfFiles: false,
       closedPorts: () => [],

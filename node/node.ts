@@ -37,7 +37,7 @@ import { ConsensusReactor } from './consensus/reactor.ts'
 import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
-import { type HomeKeys, type KeySet, listKeySets } from './home/keys/keys.ts'
+import { type HomeKeys, type KeySet, listKeySets } from './keys/key-set.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
 import { buildDiagnostics, type Diagnostics, stripDiskSpace } from './monitoring/health/diagnostics.ts'
@@ -143,7 +143,7 @@ export interface RunningNode extends MonitoredNode {
   readonly isProvenBehind: () => boolean
   /** Returns the light block at a height that the chain has reached. */
   lightBlock(height: number): Promise<SentLightBlock>
-  /** Replaces the node's key sets (`home/key-sets.ts`). */
+  /** Replaces the node's key sets (`keys/files/key-sets.ts`). */
   setKeys(sets: readonly KeySet[]): Promise<void>
   /** Stops the node's parts in the reverse order of starting, and closes the ports. Idempotent. */
   stop(): Promise<void>

@@ -1,6 +1,6 @@
 /** Runs the daemon in the validator's own process. */
 import { startDaemon } from './daemon.ts'
-import { loadHomeWithKeys } from './home/home.ts'
+import { loadHomeWithKeys } from './keys/files/home-keys.ts'
 import { createLogger, createLogStream } from './system/log/logger.ts'
 
 export async function runValidator(): Promise<void> {

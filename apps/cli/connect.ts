@@ -4,7 +4,8 @@ import type { ClientDependencies, TrustRoot } from '../../client/index.ts'
 import { shell } from '../../core/base/index.ts'
 import { isWebAddress } from '../../network/index.ts'
 import { isWebSocket, omitWebSocketsIfPossible } from '../../network/multiaddrs.ts'
-import { loadHomeWithKeys, loadKey, type PublicHome, readHome } from '../../node/home/index.ts'
+import { type PublicHome, readHome } from '../../node/home/index.ts'
+import { loadHomeWithKeys, loadKey } from '../../node/keys/index.ts'
 import { isFailure, OfficeError } from '../office/base/index.ts'
 import {
   type ConnectionOptions,

@@ -6,7 +6,7 @@
 
 import { stat } from 'node:fs/promises'
 import { countWhere, ignoreError, present, shell, unicodeText } from '../../core/base/index.ts'
-import { findPassphraseError, type KeyProtection, normalisePassphrase } from '../../node/home/index.ts'
+import { findPassphraseError, type KeyProtection, normalisePassphrase } from '../../node/keys/index.ts'
 import { OfficeError, readAtMost, readInput, usageError } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
 import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'

@@ -15,8 +15,8 @@ import {
   sign,
 } from '../../core/crypto/index.ts'
 import { companionOf, firstUuidOf, provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
-import { hexSchema, readKeyFile } from '../../node/home/index.ts'
-import { systemRandom } from '../../node/system/index.ts'
+import { readKeyFile } from '../../node/keys/index.ts'
+import { hexSchema, systemRandom } from '../../node/system/index.ts'
 import { OfficeError, say, textOf, usageError, writeNewFile } from '../office/base/index.ts'
 import { nameOf, type SigningSession } from '../office/network/index.ts'
 import type { EnrolmentSigner } from './serving/enrolment-server.ts'

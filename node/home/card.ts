@@ -18,29 +18,11 @@
  */
 
 import * as z from 'zod'
-import {
-  assert,
-  type CodedError,
-  ok,
-  type Result,
-  refuse,
-  toHex,
-  unicodeJson,
-  utf8,
-} from '../../core/base/index.ts'
-import {
-  PUBLIC_KEY_BYTES,
-  publicKeyOf,
-  SIGNATURE_BYTES,
-  sign,
-  verifySignature,
-} from '../../core/crypto/index.ts'
+import { assert, type CodedError, ok, type Result, refuse, unicodeJson, utf8 } from '../../core/base/index.ts'
+import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, verifySignature } from '../../core/crypto/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { NodeError } from '../system/error.ts'
-import { encodeJsonFile } from '../system/files/json-files.ts'
-import { hexSchema } from './keys/keystore.ts'
-import { requireNonPracticeKey } from './keys/practice.ts'
-import { deriveTrusteePublicKey } from './keys/trustee-secrets.ts'
+import { encodeJsonFile, hexSchema } from '../system/files/json-files.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
 
 /**
@@ -64,7 +46,7 @@ export interface OfficeFields extends CardFields {
   readonly office: 'administrator' | 'registrar'
 }
 
-interface Signed {
+export interface Signed {
   /** The card's signatures: first by the key `publicKey`, then (for a validator) by the key `trustee`. */
   readonly signatures: readonly string[]
 }
@@ -127,21 +109,6 @@ export function requireValidPartyName(name: string): void {
   )
 }
 
-export function signCard<F extends ValidatorFields | OfficeFields>(
-  fields: F,
-  privateKeys: readonly Uint8Array[],
-): F & Signed {
-  requireValidPartyName(fields.name)
-  for (const key of privateKeys) requireNonPracticeKey(key)
-  assert(
-    listCardPublicKeys(fields).join() === privateKeys.map((key) => toHex(publicKeyOf(key))).join(),
-    'a card is signed by the keys in it',
-  )
-
-  const message = encodeCardSigningBytes(fields)
-  return { ...fields, signatures: privateKeys.map((key) => toHex(sign(message, key))) }
-}
-
 export function verifyCard(value: unknown): Result<Card, CodedError<'card-invalid' | 'card-forged'>> {
   const parsed = CARD.safeParse(value)
   if (!parsed.success) {
@@ -180,10 +147,6 @@ export function decodeCard(file: Uint8Array): ReturnType<typeof verifyCard> {
 /** Returns the public keys of a card, in the order of its signatures. */
 export function listCardPublicKeys(card: ValidatorFields | OfficeFields): readonly string[] {
   return card.office === 'validator' ? [card.publicKey, card.trustee] : [card.publicKey]
-}
-
-export function createUnsignedTrusteeCard(name: string, seed: Uint8Array): TrusteeCard {
-  return { name, publicKey: toHex(deriveTrusteePublicKey(seed)) }
 }
 
 /**

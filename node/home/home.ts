@@ -1,5 +1,5 @@
 /**
- * Creates and reads a node's home directory, which contains:
+ * Reads a node's home directory, which contains:
  *
  *     genesis.json          defines the network; identical on every node (missing until the founders have agreed on it)
  *     checkpoint.json       the changes of validators (missing until the first; `checkpoint.ts`)
@@ -11,40 +11,20 @@
  *     keys/validator.key    signs consensus statements (missing if the node is not a validator)
  *     keys/trustee.seed     the trustee's seed and any month key, from which its secrets follow
  *                           (missing if the node is not a trustee)
- *     keys/1/, keys/2/      a further validator's key, seed and card from each rotation (`key-sets.ts`)
+ *     keys/1/, keys/2/      a further validator's key, seed and card from each rotation (`../keys/`)
  *     has-blocks            shows that `data/` must have a chain (`lost-data.ts`)
  *     data/                 database, WAL and last-signed record; created by the daemon, and
  *                           locked by the process that uses the home
- *
- * The keys are either all unencrypted or all encrypted with the same passphrase. An encrypted key is
- * bound to its purpose, so that it cannot be used in place of another key (`./keys/keystore.ts`).
  */
 
 import { statSync } from 'node:fs'
 import { readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { TrustRoot } from '../../client/index.ts'
-import { fromUtf8, hasErrorCode, present, shell, unicodeText, utf8 } from '../../core/base/index.ts'
-import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
+import { fromUtf8, hasErrorCode, present, shell, unicodeText } from '../../core/base/index.ts'
 import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
-import { derivePeerName } from '../../network/index.ts'
-import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
-import { createPrivateDirectory } from '../../storage/writes.ts'
 import { NodeError } from '../system/error.ts'
-import { createDirectoryAtomically, createFileAtomically } from '../system/files/durable-writes.ts'
-import { createUnsignedTrusteeCard, encodeCard } from './card.ts'
-import {
-  assembleKeySet,
-  type HomeKeys,
-  type KeySet,
-  listSecrets,
-  loadKey,
-  type NodeKeys,
-  type PassphraseProvider,
-  saveKey,
-} from './keys/keys.ts'
-import type { KeyProtection, KeyPurpose } from './keys/keystore.ts'
-import { formatSettingsYaml, type NodeSettings, parseSettings } from './settings.ts'
+import { type NodeSettings, parseSettings } from './settings.ts'
 
 export interface HomeOfNoNetwork {
   readonly directory: string
@@ -68,10 +48,10 @@ export interface PublicHome extends HomeOfNoNetwork {
   readonly networkId: Uint8Array
 }
 
-export interface Home extends PublicHome {
-  readonly peerId: string
-  readonly keys: HomeKeys
-}
+export type KeyPurpose = 'network' | 'validator' | 'trustee' | 'administrator' | 'registrar'
+
+/** The keys of a home that have a file each. */
+export type KeyRole = 'network' | 'validator' | 'trusteeSeed'
 
 export interface KeyFile {
   readonly path: string
@@ -90,7 +70,7 @@ export async function listKeySetNumbers(directory: string): Promise<readonly num
   return [0, ...names.filter((name) => /^[1-9]\d{0,8}$/.test(name)).map(Number)].sort((a, b) => a - b)
 }
 
-export function homeKeyFiles(directory: string, set = 0): Readonly<Record<keyof NodeKeys, KeyFile>> {
+export function homeKeyFiles(directory: string, set = 0): Readonly<Record<KeyRole, KeyFile>> {
   const keys = keySetPath(directory, set)
   return {
     network: { path: join(directory, 'keys', 'network.key'), purpose: 'network' },
@@ -152,32 +132,6 @@ export function dataPaths(directory: string): DataPaths {
   }
 }
 
-export interface HomeContent {
-  readonly settings: NodeSettings
-  readonly keys: HomeKeys
-  /**
-   * The bytes of `card.json`. By default, a home with a trustee gets a short card with the trustee's name and
-   * public key.
-   */
-  readonly card?: Uint8Array
-}
-
-/**
- * Creates a home directory durably. Fails with `home-exists` rather than overwrite an existing file. If
- * `protection` is given, all keys are encrypted.
- */
-export async function createHome(
-  directory: string,
-  content: HomeContent & { readonly genesisFile: Uint8Array },
-  protection?: KeyProtection,
-): Promise<Home> {
-  const { genesisFile, keys } = content
-  const network = parseGenesisOrThrow(genesisFile)
-  const { settings, peerId } = await createHomeWithoutGenesis(directory, content, protection)
-  await createFileAtomically(genesisPath(directory), genesisFile, 0o644)
-  return { directory, ...network, settings, peerId, keys }
-}
-
 export function parseGenesisOrThrow(file: Uint8Array, name = 'the genesis file'): TrustRoot {
   const genesis = parseGenesis(file)
   if (!genesis.ok) {
@@ -195,58 +149,13 @@ export function parseGenesisOrThrow(file: Uint8Array, name = 'the genesis file')
   return file.includes(CARRIAGE_RETURN) ? { ...trust, hasOtherLineEnds: true } : trust
 }
 
-/**
- * Creates a home like {@link createHome}, but without a genesis file. `readHome` then fails with
- * `genesis-missing`.
- */
-export async function createHomeWithoutGenesis(
-  directory: string,
-  { settings: wanted, keys, card }: HomeContent,
-  protection?: KeyProtection,
-): Promise<{ readonly settings: NodeSettings; readonly peerId: string }> {
-  const text = formatSettingsYaml(wanted)
-  const settings = parseSettings(text, SETTINGS_NAME)
-
-  await createPrivateDirectory(join(directory, 'keys'))
-  const files = homeKeyFiles(directory)
-  for (const [role, secret] of [['network', keys.network] as const, ...listSecrets(keys)])
-    await saveKey(files[role].path, secret, files[role].purpose, protection)
-
-  const peerId = await savePeerId(directory, keys.network)
-  const cardFile =
-    card ?? (keys.trusteeSeed && encodeCard(createUnsignedTrusteeCard(settings.name, keys.trusteeSeed)))
-  if (cardFile !== undefined) await createFileAtomically(cardPath(directory), cardFile, 0o644)
-  await createFileAtomically(settingsPath(directory), utf8(text), 0o644)
-  return { settings, peerId }
-}
-
-/**
- * Creates the home of a node that does not vote: it has only a network key. Fails with `home-exists` if the
- * directory is not empty.
- */
-export async function createObserverHome(
-  path: string,
-  content: { readonly genesisFile: Uint8Array; readonly settings: NodeSettings },
-  random: Random,
-): Promise<void> {
-  for (const address of content.settings.peers) requirePeerIdInAddress(address)
-  const keys = { network: random(PRIVATE_KEY_BYTES) }
-  await createDirectoryAtomically(path, 'home-exists', (draft) => createHome(draft, { ...content, keys }))
-}
-
-const SETTINGS_NAME = 'node.yaml'
+export const SETTINGS_NAME = 'node.yaml'
 
 export const settingsPath = (directory: string): string => join(directory, SETTINGS_NAME)
 export const genesisPath = (directory: string): string => join(directory, 'genesis.json')
 export const peerIdPath = (directory: string): string => join(directory, 'peer-id')
 export const cardPath = (directory: string, set = 0): string =>
   join(set === 0 ? directory : keySetPath(directory, set), 'card.json')
-
-export async function savePeerId(directory: string, networkKey: Uint8Array): Promise<string> {
-  const peerId = derivePeerName(networkKey)
-  await createFileAtomically(peerIdPath(directory), utf8(`${peerId}\n`), 0o644)
-  return peerId
-}
 
 export async function readSettings(directory: string, warn?: (line: string) => void): Promise<NodeSettings> {
   const path = settingsPath(directory)
@@ -294,38 +203,6 @@ async function readNodeIdentity(directory: string): Promise<HomeOfNoNetwork> {
   return present({ directory, settings, peerId, warnings: warnings.length > 0 ? warnings : undefined })
 }
 
-/**
- * Reads a home, including all its keys or only the network key, depending on `which`. Calls `ask` for the
- * passphrase at most once, and only if a key is encrypted.
- */
-export async function loadHomeWithKeys(
-  directory: string,
-  ask?: PassphraseProvider,
-  which: 'all keys' | 'network key' = 'all keys',
-): Promise<Home> {
-  const home = await readHome(directory)
-  const askOnce = ask && memoizePassphraseProvider(ask)
-  const load = ({ path, purpose }: KeyFile): Promise<Uint8Array> => loadKey(path, purpose, askOnce)
-  const loadOptional = async (file: KeyFile): Promise<Uint8Array | undefined> =>
-    (await pathExists(file.path)) ? load(file) : undefined
-
-  const network = await load(homeKeyFiles(directory).network)
-  const sets = new Map<number, KeySet>()
-  for (const number of which === 'all keys' ? await listKeySetNumbers(directory) : []) {
-    const { validator, trusteeSeed } = homeKeyFiles(directory, number)
-    sets.set(number, assembleKeySet(await loadOptional(validator), await loadOptional(trusteeSeed)))
-  }
-  const later = sets.size > 1 ? new Map([...sets].slice(1)) : undefined
-
-  const peerId = derivePeerName(network)
-  if (home.peerId !== undefined && home.peerId !== peerId)
-    throw new NodeError(
-      'settings-invalid',
-      `${peerIdPath(directory)} is not the peer id of keys/network.key, which is ${peerId}: correct the file`,
-    )
-  return { ...home, peerId, keys: present({ network, ...sets.get(0), later }) }
-}
-
 function parsePeerId(file: Uint8Array, path: string): string {
   const text = unicodeText(file)?.text.trim() ?? ''
   if (!/^12D3KooW[1-9A-HJ-NP-Za-km-z]{44}$/.test(text))
@@ -334,11 +211,6 @@ function parsePeerId(file: Uint8Array, path: string): string {
       `${path} is not the peer id of an Ed25519 key: correct it, or delete the file`,
     )
   return text
-}
-
-export function memoizePassphraseProvider(ask: PassphraseProvider): PassphraseProvider {
-  let answer: Promise<string> | undefined
-  return () => (answer ??= ask())
 }
 
 export async function isHomeWithoutGenesis(directory: string): Promise<boolean> {

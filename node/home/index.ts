@@ -1,8 +1,7 @@
-/** Exports an institution's directory: its settings, card, keys and records, its owner and its service. */
+/** Exports an institution's directory: its settings, card and records, its owner and its service. */
 
 export {
   type Card,
-  createUnsignedTrusteeCard,
   decodeCard,
   decodeTrusteeCard,
   encodeCard,
@@ -12,7 +11,6 @@ export {
   listCardPublicKeys,
   type OfficeCard,
   requireValidPartyName,
-  signCard,
   type TrusteeCard,
   type ValidatorCard,
   verifyCard,
@@ -25,17 +23,11 @@ export {
 } from './checkpoint.ts'
 export {
   cardPath,
-  createHome,
-  createHomeWithoutGenesis,
-  createObserverHome,
   dataPaths,
   genesisPath,
-  type Home,
   homeKeyFiles,
   isHomeWithoutGenesis,
   listKeySetNumbers,
-  loadHomeWithKeys,
-  memoizePassphraseProvider,
   OTHER_LINE_ENDS,
   type PublicHome,
   parseGenesisOrThrow,
@@ -48,42 +40,7 @@ export {
   settingsPath,
 } from './home.ts'
 export { deleteTemporaryKeyFiles, KEYS_LOCKED, withKeyFilesLock } from './key-lock.ts'
-export { addKeySet, destroyKeySets, handOverKeySets, judgeKey, type KeyStanding } from './key-sets.ts'
-export {
-  decodeKeyFile,
-  encodeKeyFile,
-  generateNodeKeys,
-  type KeySet,
-  listKeySets,
-  loadKey,
-  type PassphraseProvider,
-  readHttpToken,
-  readKeyFile,
-  requireHttpToken,
-  saveKey,
-} from './keys/keys.ts'
-export {
-  decodeKeystore,
-  findPassphraseError,
-  hexSchema,
-  isKeystore,
-  type KeyProtection,
-  normalisePassphrase,
-} from './keys/keystore.ts'
-export { MAX_KEY_FILE_BYTES, MAX_KEY_SETS } from './keys/limits.ts'
-export { createPracticeKey, requireNonPracticeKey } from './keys/practice.ts'
-export {
-  createFirstMonthKey,
-  decodeTrusteeRoots,
-  deriveMonthKey,
-  encodeTrusteeRoots,
-  formatMonth,
-  type MonthKey,
-  parseMonth,
-  type TrusteeKeys,
-  timeToMonthNumber,
-} from './keys/trustee-months.ts'
-export { deriveTrusteePublicKey, deriveTrusteeSigningKey } from './keys/trustee-secrets.ts'
+export { judgeKey, type KeyStanding } from './key-standing.ts'
 export {
   CARD_LIFETIME_MS,
   MAX_ADDRESS_LENGTH,
@@ -102,7 +59,6 @@ export {
   isPathInFolder,
   runAsHomeOwner,
 } from './owner.ts'
-export { type ProtectedKeys, setHomeKeysPassphrase, setKeyFilePassphrase } from './protect-keys.ts'
 export { createSettingsReloader } from './reload.ts'
 export { listOutdatedSettings } from './running-settings.ts'
 export {
@@ -127,17 +83,4 @@ export {
   SETTING_NAMES,
   type SettingError,
 } from './settings.ts'
-export {
-  decodeTrusteeBackup,
-  decryptTrusteeBackup,
-  encryptTrusteeBackup,
-  type TrusteeBackup,
-} from './trustee-backup.ts'
-export {
-  type ForgettingRecord,
-  keyForgettingRecordPath,
-  loadKeyForgettingRecord,
-  savePendingForgettingRecord,
-  settlePendingForgettingRecords,
-} from './trustee-forgotten.ts'
 export { parseYaml } from './yaml-file.ts'

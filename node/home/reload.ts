@@ -8,8 +8,9 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { Mutex, reasonOf } from '../../core/base/index.ts'
+import type { Home } from '../keys/files/home-keys.ts'
 import type { RootLogger } from '../system/log/logger.ts'
-import { type Home, readSettings } from './home.ts'
+import { readSettings } from './home.ts'
 import { removeHomeNote, saveHomeNote } from './notes.ts'
 import { hashSettings } from './running-settings.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'

@@ -18,7 +18,6 @@ import {
   genesisPath,
   homeKeyFiles,
   listKeySetNumbers,
-  memoizePassphraseProvider,
   parseGenesisOrThrow,
   pathExists,
   peerIdPath,
@@ -27,10 +26,11 @@ import {
   requireNotBackup,
   settingsPath,
 } from '../home/home.ts'
-import { readHttpToken } from '../home/keys/keys.ts'
 import { accessNamedPath } from '../home/owner.ts'
 import type { NodeSettings } from '../home/settings.ts'
-import { FORGOTTEN_FOLDER, loadKeyForgettingRecord } from '../home/trustee-forgotten.ts'
+import { memoizePassphraseProvider } from '../keys/files/key-files.ts'
+import { FORGOTTEN_FOLDER, loadKeyForgettingRecord } from '../keys/files/trustee-forgotten.ts'
+import { readHttpToken } from '../keys/private-file.ts'
 import { isPermanentTrusteeFile, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
 import { NodeError, type NodeErrorCode } from '../system/error.ts'
 import { findDamageMessage } from './check-chain.ts'

@@ -13,11 +13,11 @@ import * as z from 'zod'
 import { type CodedError, fromJson, megabytes, ok, type Result, refuse, utf8 } from '../../core/base/index.ts'
 import { createPrivateDirectory } from '../../storage/writes.ts'
 import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
-import { hexSchema } from '../home/keys/keystore.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
 import { accessNamedPath } from '../home/owner.ts'
 import { NodeError } from '../system/error.ts'
 import { syncDirectory } from '../system/files/durable-writes.ts'
+import { hexSchema } from '../system/files/json-files.ts'
 import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 
 /**

@@ -17,7 +17,7 @@
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
-import { deriveCeremonyFileNumber, deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
+import { deriveCeremonyFileNumber, deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { DecryptionGate } from '../safety/decryption-gate.ts'
 import { MAX_TRUSTEE_LANES } from '../safety/limits.ts'
 import type { CeremonyRecord, DecryptionRecords } from '../safety/trustee-decryptions.ts'

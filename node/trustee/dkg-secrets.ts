@@ -13,12 +13,7 @@ import {
   coefficientPoints,
 } from '../../core/election/index.ts'
 import { commitmentTo } from '../../core/ledger/index.ts'
-import {
-  deriveMonthKey,
-  formatMonth,
-  type TrusteeKeys,
-  timeToMonthNumber,
-} from '../home/keys/trustee-months.ts'
+import { deriveMonthKey, formatMonth, type TrusteeKeys, timeToMonthNumber } from '../keys/trustee-months.ts'
 import {
   type CeremonyKeyContext,
   type DealingKeyContext,
@@ -26,7 +21,7 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
-} from '../home/keys/trustee-secrets.ts'
+} from '../keys/trustee-secrets.ts'
 import { hashDraft } from '../safety/view-hashes.ts'
 
 export interface AttemptSecrets {

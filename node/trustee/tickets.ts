@@ -45,7 +45,7 @@ import {
   trusteePlace,
 } from '../../core/ledger/index.ts'
 import type { Mixer } from '../chain/verifier/verifier.ts'
-import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import { type DecryptionGate, listRegistrarSuccessions } from '../safety/decryption-gate.ts'
 import type { OpenBatch } from '../safety/gate-board.ts'
 import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'

@@ -45,7 +45,7 @@ import {
   type Unsigned,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
-import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../home/keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { TrusteeDuty } from '../safety/view-hashes.ts'
 import {
   type AttemptSecrets,

@@ -1,8 +1,8 @@
-/** Runs one trustee for each key set of a node (`home/key-sets.ts`). Each works in the elections that name it. */
+/** Runs one trustee for each key set of a node (`keys/files/key-sets.ts`). Each works in the elections that name it. */
 import { toHex } from '../../core/base/index.ts'
-import type { KeySet } from '../home/keys/keys.ts'
-import type { TrusteeKeys } from '../home/keys/trustee-months.ts'
-import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
+import type { KeySet } from '../keys/key-set.ts'
+import type { TrusteeKeys } from '../keys/trustee-months.ts'
+import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { Trustee } from './trustee.ts'
 
 export interface OwnTrustee extends TrusteeKeys {

@@ -12,14 +12,14 @@ import { fileURLToPath } from 'node:url'
 import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
+import { decodeTrusteeBackup, decryptTrusteeBackup } from '../../node/keys/files/trustee-backup.ts'
 import {
   decodeTrusteeRoots,
   deriveMonthKey,
   formatMonth,
   type TrusteeKeys,
   timeToMonthNumber,
-} from '../../node/home/keys/trustee-months.ts'
-import { decodeTrusteeBackup, decryptTrusteeBackup } from '../../node/home/trustee-backup.ts'
+} from '../../node/keys/trustee-months.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import {

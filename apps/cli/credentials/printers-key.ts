@@ -1,6 +1,6 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { decodeKeyFile, isKeystore, readKeyFile } from '../../../node/home/index.ts'
+import { decodeKeyFile, isKeystore, readKeyFile } from '../../../node/keys/index.ts'
 import type { Wording } from '../../office/base/index.ts'
 import type { SigningKey } from '../../office/network/index.ts'
 import { isEncrypted, loadReturnSecrets } from '../../office/register/index.ts'

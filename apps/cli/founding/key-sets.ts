@@ -15,18 +15,20 @@ import {
 import {
   cardPath,
   deleteTemporaryKeyFiles,
-  deriveTrusteePublicKey,
-  type Home,
-  handOverKeySets,
   judgeKey,
-  type KeySet,
   type KeyStanding,
-  loadHomeWithKeys,
-  memoizePassphraseProvider,
-  type PassphraseProvider,
   readHome,
   withKeyFilesLock,
 } from '../../../node/home/index.ts'
+import {
+  deriveTrusteePublicKey,
+  type Home,
+  handOverKeySets,
+  type KeySet,
+  loadHomeWithKeys,
+  memoizePassphraseProvider,
+  type PassphraseProvider,
+} from '../../../node/keys/index.ts'
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { OfficeError, oneLine } from '../../office/base/index.ts'
 import type { NetworkConnection } from '../../office/network/index.ts'

@@ -6,17 +6,15 @@
 import { readFile } from 'node:fs/promises'
 import { ignoreError, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
+import { type Card, type OfficeCard, readPartialHome } from '../../../node/home/index.ts'
 import {
-  type Card,
   isKeystore,
   type KeyProtection,
   loadKey,
-  type OfficeCard,
   type ProtectedKeys,
-  readPartialHome,
   setHomeKeysPassphrase,
   setKeyFilePassphrase,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import { indent, requireFree, usageError } from '../../office/base/index.ts'
 import { cardFileOf, createOfficeKey, fingerprintOfCards } from '../../office/founding/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'

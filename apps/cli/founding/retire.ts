@@ -1,6 +1,6 @@
 /**
  * Implements `psephos keys retire`, which destroys the key sets that the network no longer needs
- * (`node/home/key-sets.ts`).
+ * (`node/keys/files/key-sets.ts`).
  *
  * A replaced key gets no new election, except in a group that still needs it, and an ended election stays so. Any
  * certified state can therefore show that old keys are not needed. Only a recent one can show that for keys that
@@ -8,7 +8,7 @@
  */
 
 import { shell, toHex, without } from '../../../core/base/index.ts'
-import { destroyKeySets } from '../../../node/home/index.ts'
+import { destroyKeySets } from '../../../node/keys/index.ts'
 import { OfficeError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { sayDeclined } from '../prompter.ts'

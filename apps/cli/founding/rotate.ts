@@ -1,5 +1,5 @@
 /**
- * Implements `psephos keys rotate` (`node/home/key-sets.ts`). It finds its next step in the home and on the chain,
+ * Implements `psephos keys rotate` (`node/keys/files/key-sets.ts`). It finds its next step in the home and on the chain,
  * so it goes on after a kill, or after a motion has ended without effect:
  *
  *     1. add a key set   2. hand it to the node   3. back up the home   4. propose the change
@@ -22,22 +22,24 @@ import {
   type Party,
 } from '../../../core/ledger/index.ts'
 import {
-  addKeySet,
   cardPath,
+  homeKeyFiles,
+  loadBackupFolder,
+  loadHomeNote,
+  type ValidatorCard,
+} from '../../../node/home/index.ts'
+import {
+  addKeySet,
   createFirstMonthKey,
   decodeKeystore,
   deriveTrusteePublicKey,
   deriveTrusteeSigningKey,
   generateNodeKeys,
-  homeKeyFiles,
   type KeySet,
-  loadBackupFolder,
-  loadHomeNote,
   MAX_KEY_SETS,
   readKeyFile,
   signCard,
-  type ValidatorCard,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import { backupHome, formatDatedBackupName, isInLastBackup } from '../../../node/offline/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError, oneLine, orFail, usageError } from '../../office/base/index.ts'

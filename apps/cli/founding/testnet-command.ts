@@ -3,14 +3,8 @@
 import { join, relative, resolve } from 'node:path'
 import { compact, shell, toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, takesBallots } from '../../../core/ledger/index.ts'
-import {
-  genesisPath,
-  homeKeyFiles,
-  loadKey,
-  memoizePassphraseProvider,
-  pathExists,
-  settingsPath,
-} from '../../../node/home/index.ts'
+import { genesisPath, homeKeyFiles, pathExists, settingsPath } from '../../../node/home/index.ts'
+import { loadKey, memoizePassphraseProvider } from '../../../node/keys/index.ts'
 import { count, isFailure, OfficeError, table, usageError } from '../../office/base/index.ts'
 import { withClient } from '../../office/network/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'

@@ -16,12 +16,12 @@ import {
 import {
   type Card,
   genesisPath,
-  type KeyProtection,
   type NodeSettings,
   type OfficeCard,
   pathExists,
   readHome,
 } from '../../../node/home/index.ts'
+import type { KeyProtection } from '../../../node/keys/index.ts'
 import type { LogLevel } from '../../../node/system/index.ts'
 import {
   makePrivateDirectory,

@@ -1,7 +1,7 @@
 /** Checks what a measure does to other decisions and to elections, before a validator signs it. */
 
 import { checkOfficeLead, type Measure } from '../../../core/ledger/index.ts'
-import type { Home } from '../../../node/home/index.ts'
+import type { Home } from '../../../node/keys/index.ts'
 import { orFail } from '../../office/base/index.ts'
 import {
   type ConnectionOptions,

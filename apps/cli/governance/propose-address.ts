@@ -8,7 +8,7 @@ import {
   isBeforeCount,
   MAX_MEASURE_BYTES,
 } from '../../../core/ledger/index.ts'
-import type { Home } from '../../../node/home/index.ts'
+import type { Home } from '../../../node/keys/index.ts'
 import { usageError } from '../../office/base/index.ts'
 import { withPeerId } from '../../office/founding/index.ts'
 import { type NetworkConnection, requireCurrentNetwork } from '../../office/network/index.ts'

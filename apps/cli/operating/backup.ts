@@ -5,7 +5,8 @@
 
 import { join, resolve } from 'node:path'
 import { megabytes, shell, sumOf } from '../../../core/base/index.ts'
-import { type NodeSettings, type PassphraseProvider, pathExists } from '../../../node/home/index.ts'
+import { type NodeSettings, pathExists } from '../../../node/home/index.ts'
+import type { PassphraseProvider } from '../../../node/keys/index.ts'
 import {
   type Backup,
   backupHome,

@@ -8,11 +8,11 @@ import {
   describeSetting,
   formatSettingError,
   MAX_SETTINGS_CHARACTERS,
-  readHttpToken,
   SETTING_NAMES,
   type SettingError,
   settingsPath,
 } from '../../../node/home/index.ts'
+import { readHttpToken } from '../../../node/keys/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { loadAcmeRootCertificates, readTlsCertificate } from '../../../node/web/index.ts'
 import { indent, OfficeError, oneLine, readInput, usageError } from '../../office/base/index.ts'

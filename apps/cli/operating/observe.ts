@@ -4,16 +4,13 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
+import { genesisPath, MAX_PEER_ADDRESSES, pathExists, settingsPath } from '../../../node/home/index.ts'
 import {
   createObserverHome,
-  genesisPath,
   type Home,
   loadHomeWithKeys,
-  MAX_PEER_ADDRESSES,
   type PassphraseProvider,
-  pathExists,
-  settingsPath,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import { NodeError, systemRandom } from '../../../node/system/index.ts'
 import { GENESIS_BYTES_MAX, OfficeError, ofFile, readInput, usageError } from '../../office/base/index.ts'
 import { giveCheckpoint } from '../../office/founding/index.ts'

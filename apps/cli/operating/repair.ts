@@ -5,7 +5,8 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
-import { MAX_PEER_ADDRESSES, memoizePassphraseProvider } from '../../../node/home/index.ts'
+import { MAX_PEER_ADDRESSES } from '../../../node/home/index.ts'
+import { memoizePassphraseProvider } from '../../../node/keys/index.ts'
 import {
   CONSENT_EFFECT_MS,
   describeDataConditions,

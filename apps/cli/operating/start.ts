@@ -4,14 +4,9 @@
  */
 
 import { ignoreError, toHex } from '../../../core/base/index.ts'
-import {
-  applyDefaultSettings,
-  dropRootPermanently,
-  type Home,
-  loadHomeWithKeys,
-  type PassphraseProvider,
-} from '../../../node/home/index.ts'
+import { applyDefaultSettings, dropRootPermanently } from '../../../node/home/index.ts'
 import { startDaemon } from '../../../node/index.ts'
+import { type Home, loadHomeWithKeys, type PassphraseProvider } from '../../../node/keys/index.ts'
 import { createLogger, type LogLevel, type RootLogger } from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { createDaemonLog } from '../daemon-log.ts'

@@ -14,13 +14,12 @@ import {
   parseGenesisOrThrow,
   pathExists,
   readHome,
-  readHttpToken,
   readPartialHome,
-  requireHttpToken,
   SERVICE_HOMES,
   settingsPath,
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
+import { readHttpToken, requireHttpToken } from '../../../node/keys/index.ts'
 import { hasSystemd, requireNoEmptyDisk } from '../../../node/system/index.ts'
 import { acmeListenAddressOf, type PagesSettings, readTlsCertificate } from '../../../node/web/index.ts'
 import {

@@ -12,14 +12,13 @@ import type { NodeSettings } from '../../../node/home/index.ts'
 import {
   type Card,
   cardPath,
-  createHome,
   formatSettingsYaml,
   isHomeWithoutGenesis,
-  type KeyProtection,
   readHome,
   settingsPath,
   type ValidatorCard,
 } from '../../../node/home/index.ts'
+import { createHome, type KeyProtection } from '../../../node/keys/index.ts'
 import { createDirectoryAtomically, systemRandom } from '../../../node/system/index.ts'
 import { OfficeError, orFail, replaceFile, usageError } from '../../office/base/index.ts'
 import {

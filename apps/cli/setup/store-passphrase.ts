@@ -11,13 +11,8 @@ import { existsSync } from 'node:fs'
 import { chown, lstat, open, readFile, realpath, rename, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { reasonOf, shell } from '../../../core/base/index.ts'
-import {
-  homeKeyFiles,
-  isKeystore,
-  loadKey,
-  normalisePassphrase,
-  pathExists,
-} from '../../../node/home/index.ts'
+import { homeKeyFiles, pathExists } from '../../../node/home/index.ts'
+import { isKeystore, loadKey, normalisePassphrase } from '../../../node/keys/index.ts'
 import { syncDirectory } from '../../../node/system/index.ts'
 import {
   makePrivateDirectory,

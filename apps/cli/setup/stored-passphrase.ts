@@ -5,15 +5,8 @@ import { access, constants, readFile } from 'node:fs/promises'
 import { basename, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { compact, durationText, shell } from '../../../core/base/index.ts'
-import {
-  accessNamedPath,
-  homeKeyFiles,
-  isKeystore,
-  isSystemdHome,
-  loadKey,
-  type PassphraseProvider,
-  pathExists,
-} from '../../../node/home/index.ts'
+import { accessNamedPath, homeKeyFiles, isSystemdHome, pathExists } from '../../../node/home/index.ts'
+import { isKeystore, loadKey, type PassphraseProvider } from '../../../node/keys/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError, replaceFile } from '../../office/base/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'

@@ -6,13 +6,8 @@ import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import * as z from 'zod'
 import { ignoreError, jsonOf, mapAsync, reasonOf, shell } from '../../../core/base/index.ts'
-import {
-  isSystemdHome,
-  LOCAL_UNITS,
-  normalisePassphrase,
-  SERVICE_HOMES,
-  systemdUnitNameOf,
-} from '../../../node/home/index.ts'
+import { isSystemdHome, LOCAL_UNITS, SERVICE_HOMES, systemdUnitNameOf } from '../../../node/home/index.ts'
+import { normalisePassphrase } from '../../../node/keys/index.ts'
 import { hasSystemd } from '../../../node/system/index.ts'
 import { OfficeError, replaceFile, usageError } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'

@@ -1,7 +1,7 @@
 /** The texts of `psephos trustee forget`. */
 
 import { shell } from '../../../core/base/index.ts'
-import { type ForgettingRecord, formatMonth } from '../../../node/home/index.ts'
+import { type ForgettingRecord, formatMonth } from '../../../node/keys/index.ts'
 import type { Wording } from '../../office/base/index.ts'
 import { oneLine } from '../../office/base/index.ts'
 import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/trustee/index.ts'

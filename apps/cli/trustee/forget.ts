@@ -1,10 +1,9 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
 
 import { shell, toHex } from '../../../core/base/index.ts'
+import { dataPaths, detectStartStopCommands, pathExists } from '../../../node/home/index.ts'
 import {
-  dataPaths,
   deriveTrusteePublicKey,
-  detectStartStopCommands,
   type ForgettingRecord,
   formatMonth,
   type Home,
@@ -13,8 +12,7 @@ import {
   loadKeyForgettingRecord,
   type MonthKey,
   parseMonth,
-  pathExists,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { systemClock, toAdvisedError } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'

@@ -1,6 +1,7 @@
 /** `psephos trustee init`, `backup` and `restore`: create, back up and restore a trustee's keys. */
 
 import { present, shell, toHex } from '../../../core/base/index.ts'
+import type { TrusteeCard } from '../../../node/home/index.ts'
 import {
   decodeTrusteeBackup,
   decodeTrusteeRoots,
@@ -10,8 +11,7 @@ import {
   loadHomeWithKeys,
   MAX_KEY_FILE_BYTES,
   type TrusteeBackup,
-  type TrusteeCard,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import {
   GENESIS_BYTES_MAX,
   OfficeError,

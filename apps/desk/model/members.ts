@@ -26,7 +26,7 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
-import { hexSchema } from '../../../node/home/index.ts'
+import { hexSchema } from '../../../node/system/index.ts'
 import { includesBytes, OfficeError } from '../../office/base/index.ts'
 import { isPaperGroup, isTooOld, type PaperGroup, recordsIn } from '../../office/network/index.ts'
 import type { ElectionFolder } from '../store/election.ts'

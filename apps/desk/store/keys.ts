@@ -7,15 +7,13 @@ import { join } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { equalBytes, flatMapAsync, fromHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
+import { decodeCard, MAX_CARD_BYTES, type OfficeCard } from '../../../node/home/index.ts'
 import {
-  decodeCard,
   type KeyProtection,
   loadKey,
-  MAX_CARD_BYTES,
   MAX_KEY_FILE_BYTES,
   normalisePassphrase,
-  type OfficeCard,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import { createDirectoryAtomically } from '../../../node/system/index.ts'
 import { ofFile, type SecretKind } from '../../office/base/index.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/founding/index.ts'

@@ -12,7 +12,7 @@ import { isSigned, serverKeyBytes } from '../../../client/index.ts'
 import { isObject, reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
-import { hexSchema } from '../../../node/home/index.ts'
+import { hexSchema } from '../../../node/system/index.ts'
 import {
   isFailure,
   listOf,

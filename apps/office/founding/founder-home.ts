@@ -11,24 +11,26 @@ import { derivePeerName } from '../../../network/index.ts'
 import { requirePeerIdInAddress } from '../../../network/multiaddrs.ts'
 import {
   cardPath,
-  createFirstMonthKey,
-  createHomeWithoutGenesis,
   decodeCard,
-  deriveTrusteePublicKey,
-  deriveTrusteeSigningKey,
   encodeCard,
-  generateNodeKeys,
   genesisPath,
-  type KeyProtection,
   MAX_ADDRESS_LENGTH,
   MAX_LISTEN_ADDRESSES,
   type NodeSettings,
   parseGenesisOrThrow,
   pathExists,
   requireNotBackup,
-  signCard,
   type ValidatorCard,
 } from '../../../node/home/index.ts'
+import {
+  createFirstMonthKey,
+  createHomeWithoutGenesis,
+  deriveTrusteePublicKey,
+  deriveTrusteeSigningKey,
+  generateNodeKeys,
+  type KeyProtection,
+  signCard,
+} from '../../../node/keys/index.ts'
 import {
   createDirectoryAtomically,
   createFileAtomically,

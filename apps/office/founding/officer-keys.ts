@@ -4,13 +4,8 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../../core/crypto/index.ts'
-import {
-  encodeCard,
-  type KeyProtection,
-  type OfficeCard,
-  saveKey,
-  signCard,
-} from '../../../node/home/index.ts'
+import { encodeCard, type OfficeCard } from '../../../node/home/index.ts'
+import { type KeyProtection, saveKey, signCard } from '../../../node/keys/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { writeNewFile } from '../base/files/read-write.ts'
 

@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { ignoreError, present, without } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
-import { loadKey } from '../../../node/home/index.ts'
+import { loadKey } from '../../../node/keys/index.ts'
 import { withConsequences } from '../acts/consequences/consequences.ts'
 import { type ActPlan, approve, hashOfPlan, requireSecrecy } from '../acts/plan.ts'
 import { acceptDisclosure, type DisclosureOptions } from '../acts/requests/disclosure.ts'

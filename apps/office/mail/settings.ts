@@ -2,7 +2,8 @@
 
 import * as z from 'zod'
 import { unicodeText } from '../../../core/base/index.ts'
-import { pathExists, readKeyFile } from '../../../node/home/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
+import { readKeyFile } from '../../../node/keys/index.ts'
 import { OfficeError } from '../base/error.ts'
 import { OAUTH } from './grants.ts'
 import { MAILS_PER_MINUTE, MAILS_PER_MINUTE_MAX } from './limits.ts'

@@ -10,7 +10,7 @@ import {
   signTransaction,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { loadKey, requireNonPracticeKey } from '../../../node/home/index.ts'
+import { loadKey, requireNonPracticeKey } from '../../../node/keys/index.ts'
 import { Refusal } from '../base/diagnostics/refusal.ts'
 import type { Remedy } from '../base/diagnostics/remedy.ts'
 import type { Reporter } from '../base/diagnostics/reporter.ts'

@@ -26,7 +26,7 @@ import {
   formatMonth,
   type MonthKey,
   timeToMonthNumber,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import { deriveCeremonySecrets, hasPublishedStep, type SecretHolder } from '../../../node/trustee/index.ts'
 import type { ChainView } from './chain-view.ts'
 

@@ -9,32 +9,34 @@ import { readFile } from 'node:fs/promises'
 import { shell, toHex } from '../../../core/base/index.ts'
 import {
   cardPath,
-  createFirstMonthKey,
-  createHome,
-  createUnsignedTrusteeCard,
   decodeTrusteeCard,
   encodeCard,
-  encodeTrusteeRoots,
-  encryptTrusteeBackup,
-  generateNodeKeys,
   genesisPath,
-  type Home,
   homeKeyFiles,
   isHomeWithoutGenesis,
-  isKeystore,
-  type KeyProtection,
-  loadKey,
   type PublicHome,
   parseGenesisOrThrow,
   pathExists,
   readHome,
-  readKeyFile,
   requireValidPartyName,
+  type TrusteeCard,
+} from '../../../node/home/index.ts'
+import {
+  createFirstMonthKey,
+  createHome,
+  createUnsignedTrusteeCard,
+  encodeTrusteeRoots,
+  encryptTrusteeBackup,
+  generateNodeKeys,
+  type Home,
+  isKeystore,
+  type KeyProtection,
+  loadKey,
+  readKeyFile,
   saveKey,
   type TrusteeBackup,
-  type TrusteeCard,
   type TrusteeKeys,
-} from '../../../node/home/index.ts'
+} from '../../../node/keys/index.ts'
 import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { NodeError, replaceFileAtomically, systemClock, systemRandom } from '../../../node/system/index.ts'
 import { OfficeError } from '../base/error.ts'

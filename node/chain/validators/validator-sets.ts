@@ -3,7 +3,7 @@
  * change the set from a certain height on (core/ledger/state/amendments.ts). So every lookup takes a
  * height, and a validator is identified by its key, never by its index.
  *
- * A node that rotates its keys has several (`home/key-sets.ts`). It signs each height with the one that has the
+ * A node that rotates its keys has several (`keys/files/key-sets.ts`). It signs each height with the one that has the
  * seat there. So one last-signed record and one WAL guard all of them.
  */
 
@@ -17,8 +17,8 @@ import {
   type State,
   validatorsAt,
 } from '../../../core/ledger/index.ts'
-import { judgeKey } from '../../home/key-sets.ts'
-import type { KeySet } from '../../home/keys/keys.ts'
+import { judgeKey } from '../../home/key-standing.ts'
+import type { KeySet } from '../../keys/key-set.ts'
 import type { CheckpointPin } from '../chain.ts'
 
 export interface OwnKey extends Signer {

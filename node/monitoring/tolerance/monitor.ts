@@ -20,7 +20,7 @@ import {
   validatorsForGossip,
 } from '../../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../../chain/validators/validator-sets.ts'
-import { judgeKey } from '../../home/key-sets.ts'
+import { judgeKey } from '../../home/key-standing.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import type { Trustees } from '../../trustee/trustees.ts'
 import { MAX_WAITING_ELECTIONS } from '../health/limits.ts'
@@ -61,7 +61,7 @@ export interface Retirement {
   readonly elections: readonly { readonly uuid: string; readonly name: string }[]
 }
 
-/** How far a change of this node's keys has come (`home/key-sets.ts`). The elections need an old key. */
+/** How far a change of this node's keys has come (`keys/files/key-sets.ts`). The elections need an old key. */
 export interface Rotation extends Retirement {
   /** `missing`: the validators have seated a key at this node, or will, and the node lacks that key. */
   readonly step: 'unproposed' | 'proposed' | 'decided' | 'done' | 'missing'

@@ -1,5 +1,5 @@
 /** Encodes and loads the small JSON files of a home. */
-import type * as z from 'zod'
+import * as z from 'zod'
 import { fromJson, utf8 } from '../../../core/base/index.ts'
 import type { DurableFiles } from '../../../storage/index.ts'
 
@@ -17,4 +17,9 @@ export async function loadJsonFile<T>(
 ): Promise<T | undefined> {
   const bytes = await files.read(path, maxBytes).catch(() => undefined)
   return bytes && schema.safeParse(fromJson(bytes)).data
+}
+
+/** Returns the schema of this many bytes in lower-case hexadecimal. */
+export function hexSchema(bytes: number): z.ZodType<string> {
+  return z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 }

@@ -16,7 +16,6 @@ import {
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
-import { watchHandOvers } from '../../../node/home/key-sets.ts'
 import {
   createHome,
   deriveTrusteePublicKey,
@@ -24,6 +23,7 @@ import {
   loadHomeWithKeys,
   SILENT,
 } from '../../../node/index.ts'
+import { watchHandOvers } from '../../../node/keys/hand-over.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'

@@ -12,7 +12,7 @@ import {
   undecidedStrikes,
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
-import { saveKey } from '../../../node/home/keys/keys.ts'
+import { saveKey } from '../../../node/keys/files/key-files.ts'
 import { answersFile } from '../../support/basics/answers-file.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'

@@ -6,7 +6,7 @@ import { readPaperRankings } from '../../../apps/office/counting/paper/paper-fil
 import { statedTotals } from '../../../apps/office/network/queries/totals-status.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals, type Changes, maxPaperPiles } from '../../../core/ledger/index.ts'
-import { saveKey } from '../../../node/home/keys/keys.ts'
+import { saveKey } from '../../../node/keys/files/key-files.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS, readAs } from '../../support/desk/paper-ballots.ts'

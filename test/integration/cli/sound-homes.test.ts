@@ -22,14 +22,9 @@ import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { dataPaths, readHome } from '../../../node/home/home.ts'
-import {
-  addKeySet,
-  deriveTrusteeSigningKey,
-  destroyKeySets,
-  signCard,
-  type ValidatorCard,
-} from '../../../node/home/index.ts'
+import type { ValidatorCard } from '../../../node/home/index.ts'
 import { loadHomeNote } from '../../../node/home/notes.ts'
+import { addKeySet, deriveTrusteeSigningKey, destroyKeySets, signCard } from '../../../node/keys/index.ts'
 import { loadHomeFacts } from '../../../node/monitoring/health/home-facts.ts'
 import { listOperatorTasks } from '../../../node/monitoring/health/operator-tasks.ts'
 import { backupHome } from '../../../node/offline/backup.ts'

@@ -16,7 +16,7 @@ import { readRoll } from '../../../apps/office/register/codes/roll.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { rollEntries } from '../../../core/election/index.ts'
 import { votersOnPaper } from '../../../core/ledger/index.ts'
-import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
+import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import {
   countPapers,
   openPapers,

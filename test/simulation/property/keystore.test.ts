@@ -2,15 +2,15 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
+import type { KeyPurpose } from '../../../node/home/home.ts'
+import { systemRandom } from '../../../node/index.ts'
 import {
   decodeKeystore,
   decryptKey,
   encryptKey,
-  type KeyPurpose,
   normalisePassphrase,
-} from '../../../node/home/keys/keystore.ts'
-import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
-import { systemRandom } from '../../../node/index.ts'
+} from '../../../node/keys/files/keystore.ts'
+import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 
 const key = fc.uint8Array({ minLength: 32, maxLength: 32 })
 const passphrase = fc.string({ unit: 'grapheme', minLength: 8, maxLength: 40 }).map(normalisePassphrase)

@@ -3,7 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
-import { saveKey } from '../../../node/home/keys/keys.ts'
+import { saveKey } from '../../../node/keys/files/key-files.ts'
 import { aDraft, aTrustee, extend, keyOf, privateKeyOf, recordOf, signed } from '../ledger/ledger-builders.ts'
 import { type CommandRun, type RunSetting, runCommandIn } from '../processes/command-line.ts'
 import { type DeskBrowser, type DeskScene, type DeskSceneOptions, PASSPHRASE } from './desk.ts'

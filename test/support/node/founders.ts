@@ -1,13 +1,8 @@
 /** Creates the cards of a network's founders. Everything in them is derived from names. */
 import { toHex } from '../../../core/base/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
-import {
-  type OfficeCard,
-  type OfficeFields,
-  signCard,
-  type ValidatorCard,
-  type ValidatorFields,
-} from '../../../node/home/card.ts'
+import type { OfficeCard, OfficeFields, ValidatorCard, ValidatorFields } from '../../../node/home/card.ts'
+import { signCard } from '../../../node/keys/files/cards.ts'
 import { keyOf, privateKeyOf } from '../basics/parties.ts'
 
 /** The creation time of the cards. */

@@ -126,6 +126,7 @@ export const FURTHER_ENTRIES: readonly string[] = [
   'network/http-requests.ts',
   'node/monitoring/index.ts',
   'node/home/index.ts',
+  'node/keys/index.ts',
   'node/offline/index.ts',
   'node/safety/index.ts',
   'node/system/index.ts',

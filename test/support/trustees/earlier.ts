@@ -29,7 +29,7 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteeSigningKey,
-} from '../../../node/home/keys/trustee-secrets.ts'
+} from '../../../node/keys/trustee-secrets.ts'
 import { findDueTrusteeDuty } from '../../../node/trustee/duty.ts'
 import { seededRandom } from '../basics/parties.ts'
 import type { NodeChain } from '../node/node-chain.ts'

@@ -18,7 +18,7 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
-} from '../../../node/home/keys/trustee-secrets.ts'
+} from '../../../node/keys/trustee-secrets.ts'
 import { hashDraft } from '../../../node/safety/view-hashes.ts'
 import { keyOf } from '../basics/parties.ts'
 

@@ -20,8 +20,8 @@ import {
   trusteePlace,
 } from '../../../core/ledger/index.ts'
 import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
-import type { TrusteeKeys } from '../../../node/home/keys/trustee-months.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
+import type { TrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import {
   createMemoryDecryptionRecords,
   type DecryptionRecords,

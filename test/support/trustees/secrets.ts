@@ -8,7 +8,7 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteeSigningKey,
-} from '../../../node/home/keys/trustee-secrets.ts'
+} from '../../../node/keys/trustee-secrets.ts'
 import { contextsOf, seedOf } from './material.ts'
 
 /** The members of one attempt. */

@@ -141,8 +141,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/register/codes/register.ts readRegisterFile':
     'readEnrolments, readHolders, fromBase64, decodeProof',
   'apps/office/register/turnout/participation.ts readParticipation': 'readRegister, archivedBallots',
-  'node/home/keys/keys.ts readKeyFile': 'decodeKeyFile',
-  'node/home/keys/keys.ts readHttpToken': 'nothing: a line that is compared',
+  'node/keys/private-file.ts readKeyFile': 'decodeKeyFile',
+  'node/keys/private-file.ts readHttpToken': 'nothing: a line that is compared',
   'node/home/home.ts readSettings': 'parseSettings',
   'node/home/yaml-file.ts parseYaml': 'parseSettings, readStructured',
   'node/home/home.ts readPartialHome': 'readHome',
@@ -168,7 +168,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'storage/indexed-database.ts openIndexedDatabase':
     "the browser's own files, which it checks; what is in them, openLightStore",
   'node/chain/migration.ts openMigratedStore': 'openChainStore, decodeBlock, decodeTransaction',
-  'node/home/home.ts loadHomeWithKeys': 'readHome, decodeKeyFile',
+  'node/keys/files/home-keys.ts loadHomeWithKeys': 'readHome, decodeKeyFile',
   'node/offline/repair.ts prepareRepair': 'checkStoredChain, deriveLastSigned, readLastSigned',
   'apps/cli/operating/observe.ts openObserver': 'parseGenesis',
   'apps/cli/founding/testnet-opening.ts openSample': 'opens an election, by the commands that draft and vote',
@@ -227,7 +227,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'network/patches/gossip-openings.ts openGossipStreamsInParallel': 'nothing: it opens streams',
   'node/home/home.ts parseGenesisOrThrow': 'parseGenesis',
   'node/home/notes.ts openDamageRecorder': 'nothing: what the node itself has stored',
-  'node/home/keys/trustee-months.ts decodeTrusteeRoots': 'nothing: the key file has checked the length',
+  'node/keys/trustee-months.ts decodeTrusteeRoots': 'nothing: the key file has checked the length',
   'node/web/acme/store.ts parseIssuedTlsCertificate': 'nothing: OpenSSL reads certificates and keys',
   'node/system/listen-address.ts requireListenAddress': 'parseListenAddress',
   'node/web/request-body.ts readRpcBody': 'decodeForm',

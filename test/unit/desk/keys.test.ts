@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
-import { loadKey } from '../../../node/home/keys/keys.ts'
+import { loadKey } from '../../../node/keys/files/key-files.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 

@@ -14,7 +14,7 @@ import {
   type Libp2pTransport,
 } from '../../../network/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'
-import { createHome, loadHomeWithKeys } from '../../../node/home/home.ts'
+import { createHome, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import type { RootLogger } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'

@@ -11,22 +11,22 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/index.ts'
-import { decodeKeyFile, encodeKeyFile } from '../../../node/home/keys/keys.ts'
+import type { KeyPurpose } from '../../../node/home/home.ts'
+import { decodeKeyFile, encodeKeyFile } from '../../../node/keys/files/key-files.ts'
 import {
   decodeKeystore,
   decryptKey,
   encryptKey,
-  type KeyPurpose,
   normalisePassphrase,
   type SealedSecret,
-} from '../../../node/home/keys/keystore.ts'
-import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/home/keys/limits.ts'
-import { deriveMonthKey, encodeTrusteeRoots } from '../../../node/home/keys/trustee-months.ts'
+} from '../../../node/keys/files/keystore.ts'
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
   encryptTrusteeBackup,
-} from '../../../node/home/trustee-backup.ts'
+} from '../../../node/keys/files/trustee-backup.ts'
+import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/keys/limits.ts'
+import { deriveMonthKey, encodeTrusteeRoots } from '../../../node/keys/trustee-months.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('../../vectors/node/keystore.json', import.meta.url)

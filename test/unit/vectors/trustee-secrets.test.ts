@@ -14,7 +14,7 @@ import {
   derivePolynomial,
   deriveTrusteePublicKey,
   deriveTrusteeSigningKey,
-} from '../../../node/home/keys/trustee-secrets.ts'
+} from '../../../node/keys/trustee-secrets.ts'
 import { hashDraft } from '../../../node/safety/view-hashes.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'

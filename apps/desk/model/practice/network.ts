@@ -5,14 +5,14 @@
 import { dirname } from 'node:path'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import { type Daemon, startDaemon } from '../../../../node/index.ts'
 import {
   createHome,
   createPracticeKey,
   deriveTrusteePublicKey,
   loadHomeWithKeys,
   saveKey,
-} from '../../../../node/home/index.ts'
-import { type Daemon, startDaemon } from '../../../../node/index.ts'
+} from '../../../../node/keys/index.ts'
 import { createDirectoryAtomically, NodeError, SILENT, systemRandom } from '../../../../node/system/index.ts'
 import { describeClosedPort } from '../../../../node/web/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'

@@ -1,14 +1,8 @@
 /** The pages that list the clerk's administrator and registrar keys, and that create or import a key. */
 
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import {
-  decodeKeyFile,
-  findPassphraseError,
-  isValidPartyName,
-  MAX_CARD_BYTES,
-  MAX_NAME_LENGTH,
-  normalisePassphrase,
-} from '../../../../node/home/index.ts'
+import { isValidPartyName, MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/index.ts'
+import { decodeKeyFile, findPassphraseError, normalisePassphrase } from '../../../../node/keys/index.ts'
 import type { Html } from '../../../office/base/index.ts'
 import { readInput } from '../../../office/base/index.ts'
 import { cardFileOf } from '../../../office/founding/index.ts'

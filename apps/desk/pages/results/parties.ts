@@ -1,7 +1,7 @@
 /** Lists what each party keeps and destroys after an election. The desk cannot see who has done it. */
 
 import { maxOf, shell } from '../../../../core/base/index.ts'
-import { formatMonth, timeToMonthNumber } from '../../../../node/home/index.ts'
+import { formatMonth, timeToMonthNumber } from '../../../../node/keys/index.ts'
 import type { Html } from '../../../office/base/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'

@@ -4,7 +4,7 @@
  */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { findPassphraseError, normalisePassphrase } from '../../../../node/home/index.ts'
+import { findPassphraseError, normalisePassphrase } from '../../../../node/keys/index.ts'
 import { claimsOf, openHandover } from '../../../office/acts/index.ts'
 import { isFailure } from '../../../office/base/index.ts'
 import { fetchDictatedTrust } from '../../../office/founding/index.ts'

@@ -1,7 +1,7 @@
 /** The page on which a desk takes a vote's files back, from a backup or from another registrar. */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { normalisePassphrase } from '../../../../node/home/index.ts'
+import { normalisePassphrase } from '../../../../node/keys/index.ts'
 import { type Html, html } from '../../../office/base/index.ts'
 import type { SigningKey } from '../../../office/network/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'

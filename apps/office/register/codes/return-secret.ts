@@ -24,8 +24,8 @@ import {
   randomScalar,
 } from '../../../../core/crypto/index.ts'
 import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/index.ts'
-import { hexSchema, pathExists } from '../../../../node/home/index.ts'
-import { systemRandom } from '../../../../node/system/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
+import { hexSchema, systemRandom } from '../../../../node/system/index.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError } from '../../base/error.ts'
 import { readAs, readText, replaceFile, writeNewFile } from '../../base/files/read-write.ts'

@@ -8,7 +8,7 @@ import { decodePoint, GENERATOR, multiplySecret } from '../../../../core/crypto/
 import { auditArchive, type Ballot, ballotId, createUuid } from '../../../../core/election/index.ts'
 import { type ElectionDraft, statusOf, type TransactionOf } from '../../../../core/ledger/index.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import { saveKey } from '../../../../node/home/keys/keys.ts'
+import { saveKey } from '../../../../node/keys/files/key-files.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'
 import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'

@@ -5,7 +5,7 @@
 import { assert, unwrap } from '../../../../core/base/index.ts'
 import { modOrder } from '../../../../core/crypto/index.ts'
 import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../core/election/index.ts'
-import { derivePolynomial } from '../../../../node/home/keys/trustee-secrets.ts'
+import { derivePolynomial } from '../../../../node/keys/trustee-secrets.ts'
 import { buildDealingKeyContext } from '../../../../node/trustee/dkg-secrets.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'

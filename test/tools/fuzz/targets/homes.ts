@@ -5,15 +5,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import { createHome, readHome } from '../../../../node/home/home.ts'
-import { decodeKeyFile, generateNodeKeys } from '../../../../node/home/keys/keys.ts'
-import { decodeKeystore, encryptKey } from '../../../../node/home/keys/keystore.ts'
-import { MIN_SCRYPT_N } from '../../../../node/home/keys/limits.ts'
+import { readHome } from '../../../../node/home/home.ts'
+import { createHome } from '../../../../node/keys/files/home-keys.ts'
+import { decodeKeyFile, generateNodeKeys } from '../../../../node/keys/files/key-files.ts'
+import { decodeKeystore, encryptKey } from '../../../../node/keys/files/keystore.ts'
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
   encryptTrusteeBackup,
-} from '../../../../node/home/trustee-backup.ts'
+} from '../../../../node/keys/files/trustee-backup.ts'
+import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { NodeError } from '../../../../node/system/error.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { declaredLater } from '../target.ts'
@@ -38,7 +39,7 @@ export async function openedHomes(): Promise<readonly FuzzTarget[]> {
   return [
     {
       name: 'keystore under its passphrase',
-      covers: ['node/home/keys/keys.ts decodeKeyFile', 'node/home/keys/keystore.ts decryptKey'],
+      covers: ['node/keys/files/key-files.ts decodeKeyFile', 'node/keys/files/keystore.ts decryptKey'],
       form: 'json',
       samples: [keystore],
       take: async (input) => {
@@ -52,7 +53,7 @@ export async function openedHomes(): Promise<readonly FuzzTarget[]> {
     },
     {
       name: 'backup under its passphrase',
-      covers: ['node/home/trustee-backup.ts decryptTrusteeBackup'],
+      covers: ['node/keys/files/trustee-backup.ts decryptTrusteeBackup'],
       form: 'json',
       samples: [backup, withMonths],
       take: async (input) => {

@@ -33,17 +33,13 @@ import { createCredential, createEnrolment, enrolmentTexts } from '../../../../c
 import { encodeTransaction, genesisFile } from '../../../../core/ledger/index.ts'
 import { decodeForm, encodeForm, type OfferedTransaction } from '../../../../network/index.ts'
 import { parseListenMultiaddr } from '../../../../network/peers/addresses.ts'
-import {
-  createUnsignedTrusteeCard,
-  decodeCard,
-  decodeTrusteeCard,
-  encodeCard,
-} from '../../../../node/home/card.ts'
-import { decodeKeyFile } from '../../../../node/home/keys/keys.ts'
-import { decodeKeystore, encodeCanonicalJsonFile } from '../../../../node/home/keys/keystore.ts'
-import { parseMonth } from '../../../../node/home/keys/trustee-months.ts'
+import { decodeCard, decodeTrusteeCard, encodeCard } from '../../../../node/home/card.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
-import { decodeTrusteeBackup } from '../../../../node/home/trustee-backup.ts'
+import { createUnsignedTrusteeCard } from '../../../../node/keys/files/cards.ts'
+import { decodeKeyFile } from '../../../../node/keys/files/key-files.ts'
+import { decodeKeystore, encodeCanonicalJsonFile } from '../../../../node/keys/files/keystore.ts'
+import { decodeTrusteeBackup } from '../../../../node/keys/files/trustee-backup.ts'
+import { parseMonth } from '../../../../node/keys/trustee-months.ts'
 import { listOperatorTasks } from '../../../../node/monitoring/health/operator-tasks.ts'
 import {
   type BackupManifest,
@@ -141,8 +137,8 @@ export function homeFiles(): readonly FuzzTarget[] {
       {
         name: 'keystore',
         covers: [
-          'node/home/keys/keystore.ts decodeKeystore',
-          'node/home/keys/keystore.ts decodeCanonicalJsonFile',
+          'node/keys/files/keystore.ts decodeKeystore',
+          'node/keys/files/keystore.ts decodeCanonicalJsonFile',
         ],
         form: 'json',
         samples: keystores.map((text) => withoutNewline(utf8(text))),
@@ -152,7 +148,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: "trustee's backup",
-        covers: 'node/home/trustee-backup.ts decodeTrusteeBackup',
+        covers: 'node/keys/files/trustee-backup.ts decodeTrusteeBackup',
         form: 'json',
         samples: [withoutNewline(backup)],
       },
@@ -216,7 +212,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'month',
-        covers: 'node/home/keys/trustee-months.ts parseMonth',
+        covers: 'node/keys/trustee-months.ts parseMonth',
         form: 'text',
         samples: ['2027-01'],
       },
@@ -251,7 +247,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ),
     {
       name: 'key file without a passphrase',
-      covers: ['node/home/keys/keys.ts decodeKeyFile'],
+      covers: ['node/keys/files/key-files.ts decodeKeyFile'],
       form: 'text',
       samples: [utf8(`${'0f'.repeat(32)}\n`)],
       take: (input) =>

@@ -13,8 +13,8 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { derivePeerName, type Transport } from '../../../../network/index.ts'
-import type { KeySet } from '../../../../node/home/keys/keys.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
+import type { KeySet } from '../../../../node/keys/key-set.ts'
 import { HomeGuards } from '../../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import type { NtpState } from '../../../../node/system/index.ts'

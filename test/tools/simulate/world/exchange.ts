@@ -19,10 +19,7 @@ import {
   splitMixing,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import {
-  deriveTrusteePublicKey,
-  deriveTrusteeSigningKey,
-} from '../../../../node/home/keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
 import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
 import { createMixJob } from '../../../../node/trustee/publications.ts'
 import {

@@ -15,7 +15,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type BallotArchive, createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
-import { deriveTrusteePublicKey } from '../../../../node/home/keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
 import { createDutyTransaction, type TrusteeIdentity } from '../../../../node/trustee/transactions.ts'
 import { type Database, openChainStore } from '../../../../storage/index.ts'

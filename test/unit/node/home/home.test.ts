@@ -4,8 +4,6 @@ import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../../network/index.ts'
-import { MIN_SCRYPT_N } from '../../../../node/home/keys/limits.ts'
-import { deriveTrusteePublicKey } from '../../../../node/home/keys/trustee-secrets.ts'
 import {
   createHome,
   generateNodeKeys,
@@ -13,6 +11,8 @@ import {
   type NodeSettings,
   readHome,
 } from '../../../../node/index.ts'
+import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
+import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'

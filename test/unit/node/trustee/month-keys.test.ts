@@ -3,14 +3,14 @@ import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { verifyShare } from '../../../../core/election/return-codes/index.ts'
 import { type ElectionDraft, returnKeyBody } from '../../../../core/ledger/index.ts'
-import { MAX_MONTHS_AHEAD } from '../../../../node/home/keys/limits.ts'
+import { MAX_MONTHS_AHEAD } from '../../../../node/keys/limits.ts'
 import {
   deriveMonthKey,
   formatMonth,
   parseMonth,
   type TrusteeKeys,
   timeToMonthNumber,
-} from '../../../../node/home/keys/trustee-months.ts'
+} from '../../../../node/keys/trustee-months.ts'
 import { deriveCeremonySecrets } from '../../../../node/trustee/dkg-secrets.ts'
 import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { GENESIS_TIME, privateKeyOf, seededRandom, signed } from '../../../support/ledger/ledger-builders.ts'

@@ -19,7 +19,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { updateRoots, withElectionRecordFields } from '../../../../core/ledger/state/election-state.ts'
 import { requireElectionLists, withElection } from '../../../../core/ledger/state/state.ts'
-import { deriveTrusteeSigningKey } from '../../../../node/home/keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { createShuffle } from '../../../support/election/plain-mixing.ts'

@@ -17,8 +17,8 @@ import { commitmentTo, sharesRoot } from '../../../../core/ledger/dkg/ceremony.t
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { pollDrafts } from '../../../../core/ledger/record/poll.ts'
 import { seriesId } from '../../../../core/ledger/record/series.ts'
-import { sealWithPassphrase } from '../../../../node/home/keys/keystore.ts'
-import { deriveMonthKey } from '../../../../node/home/keys/trustee-months.ts'
+import { sealWithPassphrase } from '../../../../node/keys/files/keystore.ts'
+import { deriveMonthKey } from '../../../../node/keys/trustee-months.ts'
 import {
   type CeremonyKeyContext,
   deriveCeremonyFileNumber,
@@ -26,7 +26,7 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteeSigningKey,
-} from '../../../../node/home/keys/trustee-secrets.ts'
+} from '../../../../node/keys/trustee-secrets.ts'
 import { hashDraft } from '../../../../node/safety/view-hashes.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
 import { aDraft } from '../../../support/ledger/ledger-builders.ts'

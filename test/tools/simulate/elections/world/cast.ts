@@ -5,7 +5,7 @@
 import { sign } from '../../../../../core/crypto/index.ts'
 import type { Genesis, Transaction, Unsigned } from '../../../../../core/ledger/index.ts'
 import { encodeTransactionForSigning } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
-import { deriveTrusteeSigningKey } from '../../../../../node/home/keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../../../../../node/keys/trustee-secrets.ts'
 import { aGenesis, privateKeyOf } from '../../../../support/ledger/ledger-builders.ts'
 import { seedOf, trusteeNamed } from '../../../../support/trustees/material.ts'
 import type { TrusteeSet } from '../types.ts'

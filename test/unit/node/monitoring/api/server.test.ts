@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { get } from 'node:http'
 import { join } from 'node:path'
-import { readHttpToken } from '../../../../../node/home/keys/keys.ts'
-import { MAX_HTTP_TOKEN_LENGTH, MIN_PASSPHRASE_LENGTH } from '../../../../../node/home/keys/limits.ts'
+import { MAX_HTTP_TOKEN_LENGTH, MIN_PASSPHRASE_LENGTH } from '../../../../../node/keys/limits.ts'
+import { readHttpToken } from '../../../../../node/keys/private-file.ts'
 import {
   createJsonResponse,
   type HttpServer,

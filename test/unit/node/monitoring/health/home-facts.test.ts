@@ -3,13 +3,14 @@ import { statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../../core/ledger/index.ts'
 import { MAX_DAMAGED_BLOCKS } from '../../../../../node/chain/limits.ts'
-import { createHome, type Home, homeKeyFiles, type PublicHome } from '../../../../../node/home/home.ts'
+import { homeKeyFiles, type PublicHome } from '../../../../../node/home/home.ts'
 import {
   type DamageNote,
   NOTE_FILES,
   openDamageRecorder,
   saveHomeNote,
 } from '../../../../../node/home/notes.ts'
+import { createHome, type Home } from '../../../../../node/keys/files/home-keys.ts'
 import { loadHomeFacts } from '../../../../../node/monitoring/health/home-facts.ts'
 import { MAX_TASKS_OF_A_KIND } from '../../../../../node/monitoring/health/limits.ts'
 import { listOperatorTasks } from '../../../../../node/monitoring/health/operator-tasks.ts'

@@ -1,16 +1,13 @@
 import { strict as assert } from 'node:assert'
 import { chmod, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { toHex } from '../../../../../core/base/index.ts'
-import { MAX_KEY_FILE_BYTES, MIN_SCRYPT_N } from '../../../../../node/home/keys/limits.ts'
-import { loadKey, saveKey } from '../../../../../node/index.ts'
-import {
-  createFileAtomically,
-  replaceFileAtomically,
-} from '../../../../../node/system/files/durable-writes.ts'
-import { failsWith } from '../../../../support/basics/failures.ts'
-import { inTemporaryDirectory } from '../../../../support/basics/temporary-directory.ts'
-import { privateKeyOf } from '../../../../support/ledger/ledger-builders.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { loadKey, saveKey } from '../../../../node/index.ts'
+import { MAX_KEY_FILE_BYTES, MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
+import { createFileAtomically, replaceFileAtomically } from '../../../../node/system/files/durable-writes.ts'
+import { failsWith } from '../../../support/basics/failures.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const KEY = privateKeyOf('someone')
 const PROTECTION = { passphrase: 'a passphrase', scryptN: MIN_SCRYPT_N }

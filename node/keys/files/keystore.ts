@@ -32,6 +32,8 @@ import {
   utf8,
 } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
+import type { KeyPurpose } from '../../home/home.ts'
+import { hexSchema } from '../../system/files/json-files.ts'
 import {
   MAX_KEY_FILE_BYTES,
   MAX_PASSPHRASE_LENGTH,
@@ -39,8 +41,8 @@ import {
   MIN_PASSPHRASE_LENGTH,
   MIN_SCRYPT_N,
   SCRYPT_N,
-} from './limits.ts'
-import { SEED_WITH_MONTHS_BYTES } from './trustee-months.ts'
+} from '../limits.ts'
+import { SEED_WITH_MONTHS_BYTES } from '../trustee-months.ts'
 
 const SECRET_BYTES = 32
 const SALT_BYTES = 32
@@ -71,11 +73,6 @@ export interface SealedSecret {
   }
   readonly cipher: { readonly name: 'aes-256-gcm'; readonly iv: string; readonly tag: string }
   readonly secret: string
-}
-
-/** Returns the schema of this many bytes in lower-case hexadecimal. */
-export function hexSchema(bytes: number): z.ZodType<string> {
-  return z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 }
 
 /** The schemas of an encrypted secret's fields, in file order. Keystores and backups add their own fields. */
@@ -163,8 +160,6 @@ export function decodeCanonicalJsonFile<T extends object>(
   const isAsWritten = JSON.stringify(parsed.data) === unicodeText(file)?.text.replace(/\n$/, '')
   return isAsWritten ? parsed.data : undefined
 }
-
-export type KeyPurpose = 'network' | 'validator' | 'trustee' | 'administrator' | 'registrar'
 
 /** Whether a secret has the right length. Only a trustee's can be longer than 32 bytes. */
 export function hasKeyLength(purpose: KeyPurpose, { length }: Uint8Array): boolean {

@@ -2,9 +2,6 @@ import { strict as assert } from 'node:assert'
 import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import type { KeyProtection } from '../../../../node/home/keys/keystore.ts'
-import { MIN_SCRYPT_N } from '../../../../node/home/keys/limits.ts'
-import { setHomeKeysPassphrase, setKeyFilePassphrase } from '../../../../node/home/protect-keys.ts'
 import {
   createHome,
   generateNodeKeys,
@@ -13,6 +10,9 @@ import {
   readHome,
   saveKey,
 } from '../../../../node/index.ts'
+import type { KeyProtection } from '../../../../node/keys/files/keystore.ts'
+import { setHomeKeysPassphrase, setKeyFilePassphrase } from '../../../../node/keys/files/protect-keys.ts'
+import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'

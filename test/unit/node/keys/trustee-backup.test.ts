@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { fromUtf8, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { createUnsignedTrusteeCard } from '../../../../node/home/card.ts'
-import { encryptKey } from '../../../../node/home/keys/keystore.ts'
-import { MAX_KEY_FILE_BYTES, MIN_SCRYPT_N } from '../../../../node/home/keys/limits.ts'
 import { MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
+import { createUnsignedTrusteeCard } from '../../../../node/keys/files/cards.ts'
+import { encryptKey } from '../../../../node/keys/files/keystore.ts'
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
   encryptTrusteeBackup,
-} from '../../../../node/home/trustee-backup.ts'
+} from '../../../../node/keys/files/trustee-backup.ts'
+import { MAX_KEY_FILE_BYTES, MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const PROTECTION = { passphrase: 'a passphrase for the safe', scryptN: MIN_SCRYPT_N }

@@ -1,6 +1,6 @@
 /** Limits of key files and passphrases. */
-import { assert } from '../../../core/base/index.ts'
-import { KIB } from '../../system/limits.ts'
+import { assert } from '../../core/base/index.ts'
+import { KIB } from '../system/limits.ts'
 
 /**
  * Maximum size of a key file. A keystore or a trustee's backup is about 600 bytes, and an unencrypted key is

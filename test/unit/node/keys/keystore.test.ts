@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { fromUtf8, toHex, unwrap, utf8 } from '../../../../../core/base/index.ts'
+import { fromUtf8, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -8,15 +8,15 @@ import {
   isKeystore,
   type Keystore,
   normalisePassphrase,
-} from '../../../../../node/home/keys/keystore.ts'
+} from '../../../../node/keys/files/keystore.ts'
 import {
   MAX_KEY_FILE_BYTES,
   MAX_PASSPHRASE_LENGTH,
   MAX_SCRYPT_N,
   MIN_PASSPHRASE_LENGTH,
   MIN_SCRYPT_N,
-} from '../../../../../node/home/keys/limits.ts'
-import { privateKeyOf, seededRandom } from '../../../../support/ledger/ledger-builders.ts'
+} from '../../../../node/keys/limits.ts'
+import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
 const PASSPHRASE = 'correct horse battery staple'
 const KEY = privateKeyOf('someone')

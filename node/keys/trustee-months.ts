@@ -14,8 +14,8 @@
  * - A thief of one month's key can compute the keys of all later months.
  * - Elections that use no month key stay readable as long as the trustees keep their seeds.
  */
-import { assert, bigEndian, concat, memoize, toBigEndian } from '../../../core/base/index.ts'
-import { deriveBytes, PRIVATE_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
+import { assert, bigEndian, concat, memoize, toBigEndian } from '../../core/base/index.ts'
+import { deriveBytes, PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { MAX_MONTHS_AHEAD } from './limits.ts'
 
 const MONTH_BYTES = 4

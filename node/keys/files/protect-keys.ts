@@ -4,18 +4,24 @@
  * Copies of the old key files may remain on the disk or in backups.
  */
 
-import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import {
   homeKeyFiles,
   type KeyFile,
+  type KeyPurpose,
   listKeySetFiles,
-  memoizePassphraseProvider,
   readPartialHome,
-  savePeerId,
-} from './home.ts'
-import { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
-import { decodeKeyFile, encodeKeyFile, type PassphraseProvider, readKeyFile } from './keys/keys.ts'
-import { isKeystore, type KeyProtection, type KeyPurpose } from './keys/keystore.ts'
+} from '../../home/home.ts'
+import { deleteTemporaryKeyFiles, withKeyFilesLock } from '../../home/key-lock.ts'
+import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
+import { readKeyFile } from '../private-file.ts'
+import { savePeerId } from './home-keys.ts'
+import {
+  decodeKeyFile,
+  encodeKeyFile,
+  memoizePassphraseProvider,
+  type PassphraseProvider,
+} from './key-files.ts'
+import { isKeystore, type KeyProtection } from './keystore.ts'
 
 export interface ProtectedKeys {
   readonly changed: readonly string[]

@@ -1,37 +1,38 @@
 /**
  * Encodes and decrypts the backup of a trustee's keys. One backup covers all future elections, because the
- * trustee's secrets are derived from these keys (`./keys/trustee-secrets.ts`). Only the keys are encrypted. The
+ * trustee's secrets are derived from these keys (`../trustee-secrets.ts`). Only the keys are encrypted. The
  * other fields stay readable, so that people can tell backups apart:
  *
  *     {"version":1,"backup":"trustee","name":TEXT,"network":HEX,"publicKey":HEX,"kdf":...,"cipher":...,"secret":HEX}
  *
- * The last three fields are the same as in a keystore (`./keys/keystore.ts`). All fields are authenticated.
+ * The last three fields are the same as in a keystore (`./keystore.ts`). All fields are authenticated.
  *
- * Version 2 has a month key beside the seed (`./keys/trustee-months.ts`). Its field `firstMonth`, after `publicKey`,
+ * Version 2 has a month key beside the seed (`../trustee-months.ts`). Its field `firstMonth`, after `publicKey`,
  * names the first month whose elections it opens.
  */
 
 import * as z from 'zod'
-import { type CodedError, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
-import { PUBLIC_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
-import { createUnsignedTrusteeCard, isValidPartyName } from './card.ts'
-import {
-  decodeCanonicalJsonFile,
-  encodeCanonicalJsonFile,
-  hexSchema,
-  type KeyProtection,
-  SEALED_FIELDS,
-  type SealedSecret,
-  sealWithPassphrase,
-  unsealWithPassphrase,
-} from './keys/keystore.ts'
+import { type CodedError, ok, type Result, refuse, toHex } from '../../../core/base/index.ts'
+import { PUBLIC_KEY_BYTES, type Random } from '../../../core/crypto/index.ts'
+import { isValidPartyName } from '../../home/card.ts'
+import { hexSchema } from '../../system/files/json-files.ts'
 import {
   decodeTrusteeRoots,
   encodeTrusteeRoots,
   formatMonth,
   parseMonth,
   type TrusteeKeys,
-} from './keys/trustee-months.ts'
+} from '../trustee-months.ts'
+import { createUnsignedTrusteeCard } from './cards.ts'
+import {
+  decodeCanonicalJsonFile,
+  encodeCanonicalJsonFile,
+  type KeyProtection,
+  SEALED_FIELDS,
+  type SealedSecret,
+  sealWithPassphrase,
+  unsealWithPassphrase,
+} from './keystore.ts'
 
 const NETWORK_ID_BYTES = 32
 

@@ -1,6 +1,7 @@
 /**
- * Builds `dist/`: the command, the library with its types, the web pages, the dashboard, the files that the
- * clerk's desk serves, and the list and licences of all bundled packages. Run it with `npm run build`.
+ * Builds `dist/`: the command, the node's programs, the library with its types, the web pages, the dashboard,
+ * the files that the clerk's desk serves, and the list and licences of all bundled packages.
+ * Run it with `npm run build`.
  */
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -9,6 +10,7 @@ import { buildIfChanged } from './build/if-changed.ts'
 import { buildLibrary } from './build/library.ts'
 import { writeLicences } from './build/licences.ts'
 import { buildLocales } from './build/locales.ts'
+import { buildNodePrograms } from './build/node-programs.ts'
 import { writeBill } from './build/packages.ts'
 import { buildDashboard, buildPages, compressPages } from './build/pages.ts'
 import { buildProgram } from './build/program.ts'
@@ -32,6 +34,7 @@ await buildIfChanged(PATHS, compilerVersion(), async () => {
   const files = await Promise.all([
     buildTypes(),
     buildProgram(),
+    buildNodePrograms(),
     buildLibrary(),
     buildPages(),
     buildDashboard(),

@@ -16,6 +16,7 @@ export {
   writeFileInPlace,
 } from './files/durable-writes.ts'
 export { hexSchema } from './files/json-files.ts'
+export { installedPath, programPath } from './installation.ts'
 export { JobLanes } from './job-lanes.ts'
 export { parseListenAddress } from './listen-address.ts'
 export { LOG_FORMATS, type LogFormat, type LogLevel } from './log/levels.ts'

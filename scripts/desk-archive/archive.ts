@@ -30,7 +30,7 @@ export const FOLDER = 'psephos-program'
 
 const READ_ME = 'Read me first.txt'
 /** The files of `dist/` that the desk needs. */
-const NEEDED = /^(?:program|desk|pages)\/|^licences\.txt$/
+const NEEDED = /^(?:program|node|web|desk|pages)\/|^licences\.txt$/
 const EXECUTABLE = /(?:\/node|\.sh|\.desktop|\/MacOS\/[^/]+)$/
 /**
  * The Unix mode bits that mark a regular file. Zip stores the mode in the upper 16 bits of an entry's

@@ -21,7 +21,7 @@ describe('the built program', () => {
   })
 
   it('has a sound wide kernel exactly if the processor has its instructions', () => {
-    const wide = loadWideKernel(join(ROOT, 'dist/program', WIDE_KERNEL_FILE))
+    const wide = loadWideKernel(join(ROOT, 'dist/node', WIDE_KERNEL_FILE))
     const kernel = wide && createKernel(wide)
     assert.equal(kernel !== undefined && passesSelfTest(kernel), hasInstructions('avx2', 'fma'))
   })
@@ -29,7 +29,8 @@ describe('the built program', () => {
   it('loads the wide kernel for an audit, and comes to the same result without its file', () =>
     inTemporaryDirectory(async (directory) => {
       const program = join(directory, 'dist/program')
-      await cp(join(ROOT, 'dist/program'), program, { recursive: true })
+      for (const folder of ['dist/program', 'dist/node'])
+        await cp(join(ROOT, folder), join(directory, folder), { recursive: true })
       for (const name of ['package.json', 'node_modules'])
         await symlink(join(ROOT, name), join(directory, name))
       await writeFile(join(directory, 'naming.cjs'), NAMING)
@@ -45,7 +46,7 @@ describe('the built program', () => {
       const [hasLoaded, text] = await audit()
       assert.ok(hasLoaded)
       assert.match(text, /All checks passed: 3 ballots/)
-      await rm(join(program, WIDE_KERNEL_FILE))
+      await rm(join(directory, 'dist/node', WIDE_KERNEL_FILE))
       assert.deepEqual(await audit(), [false, text])
     }))
 })

@@ -1,5 +1,5 @@
 /**
- * Loads the wide kernel (`wide/wide.h`), a C addon. The build puts the addon next to the program if a C
+ * Loads the wide kernel (`wide/wide.h`), a C addon. The build puts the addon into `dist/node/` if a C
  * compiler is available. The addon only affects speed: if it is missing, or the processor lacks its
  * instructions, WebAssembly computes the same results.
  */
@@ -28,7 +28,7 @@ export function loadWideKernel(path?: string): WideKernel | undefined {
   try {
     if (path === undefined && (node.platform !== 'linux' || node.arch !== 'x64')) return undefined
     const { fileURLToPath } = node.getBuiltinModule('node:url')
-    node.dlopen(addon, path ?? fileURLToPath(new URL(WIDE_KERNEL_FILE, import.meta.url)))
+    node.dlopen(addon, path ?? fileURLToPath(new URL(`../node/${WIDE_KERNEL_FILE}`, import.meta.url)))
   } catch {
     return undefined
   }

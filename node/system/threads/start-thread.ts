@@ -1,11 +1,11 @@
 /** Starts worker threads that run psephos code, either from the bundle or from TypeScript source. */
+import { pathToFileURL } from 'node:url'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
-
-const IS_SOURCE = import.meta.url.endsWith('.ts')
+import { IS_SOURCE, NODE_PROGRAMS, type NodeProgram, programPath } from '../installation.ts'
 
 /**
- * Starts a thread. `program` is either a URL, or the name (without extension) of a file in the same directory
- * as the module `from`.
+ * Starts a thread. `program` is a URL, one of `NODE_PROGRAMS`, or the name (without extension) of a file in the
+ * same directory as the module `from`.
  */
 export function startThread(
   program: string | URL,
@@ -13,7 +13,7 @@ export function startThread(
   workerData?: unknown,
   options: Pick<WorkerOptions, 'resourceLimits'> = {},
 ): Worker {
-  const url = typeof program === 'string' ? new URL(`./${program}.${IS_SOURCE ? 'ts' : 'js'}`, from) : program
+  const url = typeof program === 'string' ? findProgram(program, from) : program
   // A thread inherits the options of `node`, and one of them makes it refuse every file.
   const hasInputType = process.execArgv.some((option) => option.startsWith('--input-type'))
   if (!IS_SOURCE) return new Worker(url, { ...options, workerData, ...(hasInputType && { execArgv: [] }) })
@@ -22,4 +22,9 @@ export function startThread(
   const start = `import(${loader}).then(({ importBundled }) => importBundled(${JSON.stringify(url)}))`
   // The thread needs none of the command-line options, which import the hooks for TypeScript.
   return new Worker(start, { ...options, eval: true, workerData, execArgv: [] })
+}
+
+function findProgram(name: string, from: string): URL {
+  if (name in NODE_PROGRAMS) return pathToFileURL(programPath(name as NodeProgram))
+  return new URL(`./${name}.${IS_SOURCE ? 'ts' : 'js'}`, from)
 }

@@ -21,10 +21,18 @@ const OWN_URLS = {
     })),
 }
 
+let lastBundling = Promise.resolve()
+
 export async function importBundled(url) {
+  await import(pathToFileURL(await bundleProgram(url)))
+}
+
+/** Returns the path of the bundle. Bundles one program at a time, because the end of a build stops esbuild. */
+export function bundleProgram(url) {
   const place = join(ROOT, '.cache/threads', hash('sha256', url))
-  if (!isCurrent(place)) await bundle(fileURLToPath(url), place)
-  await import(pathToFileURL(`${place}.mjs`))
+  const bundling = lastBundling.then(() => isCurrent(place) || bundle(fileURLToPath(url), place))
+  lastBundling = bundling.catch(() => undefined)
+  return bundling.then(() => `${place}.mjs`)
 }
 
 function changeTimeOf(path) {

@@ -1,0 +1,108 @@
+/**
+ * Starts a program of ours as a child that cannot reach this process, or any file but a few that it may read
+ * (`confine.ts`). It needs neither root nor a second user. If the system cannot confine the child, the child runs
+ * unconfined, and the result says why.
+ */
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { getPriority, setPriority } from 'node:os'
+import { dirname } from 'node:path'
+import type { Readable } from 'node:stream'
+import { text } from 'node:stream/consumers'
+import { fileURLToPath } from 'node:url'
+import { type Confinement, PLAN_VARIABLE, REPORT_FD, type SandboxPlan } from './confinement.ts'
+
+export interface ConfinedOptions extends Omit<SandboxPlan, 'command' | 'parentPid'> {
+  /** A bundle, whose folder the child may read, or a TypeScript file. */
+  readonly program: URL
+  readonly nodeOptions: readonly string[]
+  /** The result of the last start. If that ran in the sandbox, this one does too, or fails. */
+  readonly previous?: Confinement | undefined
+}
+
+export interface ConfinedChild {
+  readonly child: ChildProcessWithoutNullStreams
+  readonly confinement: Confinement
+}
+
+const IS_SOURCE = import.meta.url.endsWith('.ts')
+/** All else stays with the node: credentials of the TPM or of a passphrase command, `NOTIFY_SOCKET`, and so on. */
+const PASSED_VARIABLES =
+  /^(?:TZ|LANG|LC_ALL|GLIBC_TUNABLES|LD_LIBRARY_PATH|NODE_EXTRA_CA_CERTS|NODE_USE_SYSTEM_CA|SSL_CERT_(?:FILE|DIR))$/
+/** The options in `NODE_OPTIONS` that say which certificate authorities to trust. */
+const PASSED_OPTIONS = /--use-(?:system|openssl)-ca\b/g
+
+/** Resolves before the program handles any input. Rejects if the child cannot be started. */
+export async function startConfined(options: ConfinedOptions): Promise<ConfinedChild> {
+  const program = await findBundle(options.program)
+  const trust = process.env.NODE_OPTIONS?.match(PASSED_OPTIONS) ?? []
+  const command = ['--disable-sigusr1', ...trust, ...options.nodeOptions, program]
+  const startUnconfined = async (confinement: Confinement): Promise<ConfinedChild> => {
+    const child = await spawnNode(command)
+    if (child.pid !== undefined) setPriority(child.pid, Math.min(getPriority() + options.niceness, 19))
+    return { child, confinement }
+  }
+
+  const { platform, arch } = process
+  if (platform !== 'linux' || (arch !== 'x64' && arch !== 'arm64'))
+    return startUnconfined({ isConfined: false, reason: 'other-system', detail: `${platform} ${arch}` })
+
+  const entry = await findBundle(new URL(IS_SOURCE ? './confine.ts' : '../node/confine.js', import.meta.url))
+  const { outgoingPorts, niceness, secrets, previous } = options
+  const readable = [dirname(entry), dirname(program), ...options.readable]
+  const plan: SandboxPlan = { command, readable, outgoingPorts, niceness, secrets, parentPid: process.pid }
+  const child = await spawnNode(['--disable-sigusr1', '--no-warnings', entry], plan)
+  const confinement = await readReport(child)
+  if (isInSandbox(confinement)) return { child, confinement }
+
+  child.kill('SIGKILL')
+  for (const stream of child.stdio) stream?.destroy()
+  if (previous !== undefined && isInSandbox(previous))
+    throw new Error(`the process could not be confined again: ${JSON.stringify(confinement)}`)
+  return startUnconfined(confinement)
+}
+
+function isInSandbox(confinement: Confinement): boolean {
+  return confinement.isConfined || confinement.reason === 'unproven'
+}
+
+/** Returns the path of a program's bundle. Bundles a TypeScript file, which so needs no access to the source. */
+async function findBundle(program: URL): Promise<string> {
+  if (!program.pathname.endsWith('.ts')) return fileURLToPath(program)
+  const { bundleProgram } = await import(new URL('../../../scripts/import-bundled.js', import.meta.url).href)
+  return bundleProgram(program.href)
+}
+
+async function spawnNode(
+  command: readonly string[],
+  plan?: SandboxPlan,
+): Promise<ChildProcessWithoutNullStreams> {
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => PASSED_VARIABLES.test(name)))
+  if (plan !== undefined) env[PLAN_VARIABLE] = JSON.stringify(plan)
+
+  const child = spawn(process.execPath, command, {
+    env,
+    stdio: plan === undefined ? 'pipe' : ['pipe', 'pipe', 'pipe', 'pipe'],
+    // A session of its own has no terminal to read or type into.
+    detached: process.platform !== 'win32',
+    windowsHide: true,
+  })
+  await once(child, 'spawn')
+  return child as ChildProcessWithoutNullStreams
+}
+
+/** Waits for the report of `confine.ts`. Throws if another process has ended the child, because that shows nothing. */
+async function readReport(child: ChildProcessWithoutNullStreams): Promise<Confinement> {
+  const exited = new Promise((resolve) => child.once('exit', resolve))
+  const report = await text(child.stdio[REPORT_FD] as Readable)
+  if (report !== '') return JSON.parse(report)
+
+  const [output] = await Promise.all([text(child.stderr), exited])
+  const { signalCode, exitCode } = child
+  if (signalCode === 'SIGSYS') return { isConfined: false, reason: 'filtered', detail: signalCode }
+  if (signalCode !== null && !['SIGABRT', 'SIGSEGV', 'SIGTRAP'].includes(signalCode))
+    throw new Error(`the process was ended by ${signalCode}`)
+
+  const cause = /^.*(?:error|denied).*$/im.exec(output)?.[0].slice(0, 200) ?? signalCode ?? exitCode
+  return { isConfined: false, reason: 'failed', detail: `Node.js did not start in the sandbox: ${cause}` }
+}

@@ -9,12 +9,13 @@ import { getPriority, setPriority } from 'node:os'
 import { dirname } from 'node:path'
 import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
-import { fileURLToPath } from 'node:url'
+import { pathToFileURL } from 'node:url'
+import { installedPath, programPath } from '../installation.ts'
 import { type Confinement, PLAN_VARIABLE, REPORT_FD, type SandboxPlan } from './confinement.ts'
 
 export interface ConfinedOptions extends Omit<SandboxPlan, 'command' | 'parentPid'> {
-  /** A bundle, whose folder the child may read, or a TypeScript file. */
-  readonly program: URL
+  /** The path of a bundle, whose folder the child may read, or of a TypeScript file. */
+  readonly program: string
   readonly nodeOptions: readonly string[]
   /** The result of the last start. If that ran in the sandbox, this one does too, or fails. */
   readonly previous?: Confinement | undefined
@@ -25,7 +26,6 @@ export interface ConfinedChild {
   readonly confinement: Confinement
 }
 
-const IS_SOURCE = import.meta.url.endsWith('.ts')
 /** All else stays with the node: credentials of the TPM or of a passphrase command, `NOTIFY_SOCKET`, and so on. */
 const PASSED_VARIABLES =
   /^(?:TZ|LANG|LC_ALL|GLIBC_TUNABLES|LD_LIBRARY_PATH|NODE_EXTRA_CA_CERTS|NODE_USE_SYSTEM_CA|SSL_CERT_(?:FILE|DIR))$/
@@ -47,7 +47,7 @@ export async function startConfined(options: ConfinedOptions): Promise<ConfinedC
   if (platform !== 'linux' || (arch !== 'x64' && arch !== 'arm64'))
     return startUnconfined({ isConfined: false, reason: 'other-system', detail: `${platform} ${arch}` })
 
-  const entry = await findBundle(new URL(IS_SOURCE ? './confine.ts' : '../node/confine.js', import.meta.url))
+  const entry = await findBundle(programPath('confine'))
   const { outgoingPorts, niceness, secrets, previous } = options
   const readable = [dirname(entry), dirname(program), ...options.readable]
   const plan: SandboxPlan = { command, readable, outgoingPorts, niceness, secrets, parentPid: process.pid }
@@ -67,10 +67,10 @@ function isInSandbox(confinement: Confinement): boolean {
 }
 
 /** Returns the path of a program's bundle. Bundles a TypeScript file, which so needs no access to the source. */
-async function findBundle(program: URL): Promise<string> {
-  if (!program.pathname.endsWith('.ts')) return fileURLToPath(program)
-  const { bundleProgram } = await import(new URL('../../../scripts/import-bundled.js', import.meta.url).href)
-  return bundleProgram(program.href)
+async function findBundle(program: string): Promise<string> {
+  if (!program.endsWith('.ts')) return program
+  const { bundleProgram } = await import(pathToFileURL(installedPath('scripts/import-bundled.js')).href)
+  return bundleProgram(pathToFileURL(program).href)
 }
 
 async function spawnNode(

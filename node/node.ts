@@ -57,10 +57,11 @@ import type { HomeGuards } from './safety/restored-home.ts'
 import { Safety } from './safety/safety.ts'
 import { createMemoryDecryptionRecords, type DecryptionRecords } from './safety/trustee-decryptions.ts'
 import { Witnesses } from './safety/witnesses.ts'
-import { NodeError } from './system/error.ts'
+import { NodeError, type NodeErrorCode } from './system/error.ts'
 import { type ScratchSpace, withMemoryScratch } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
 import { type Meter, NO_METER, type QueueFill } from './system/meter.ts'
+import type { PartStack } from './system/process/part-stack.ts'
 import { type Clock, sleep } from './system/time/clock.ts'
 import type { MachineTime } from './system/time/machine-time.ts'
 import { createLocalTrusteeBoard } from './trustee/board.ts'
@@ -87,10 +88,7 @@ export interface NodeOptions {
   readonly pages?: { readonly address?: string | undefined }
 }
 
-/**
- * A node's interfaces to the outside world. The node takes ownership of them in `startNode`, and closes them
- * when it stops.
- */
+/** A node's interfaces to the outside world. The node starts and stops the transport. The caller owns the rest. */
 export interface NodePorts {
   readonly clock: Clock
   /** With it, the node checks the wall clock (`safety/clock-rule.ts`). Without it, any time is believed. */
@@ -145,56 +143,17 @@ export interface RunningNode extends MonitoredNode {
   lightBlock(height: number): Promise<SentLightBlock>
   /** Replaces the node's key sets (`keys/files/key-sets.ts`). */
   setKeys(sets: readonly KeySet[]): Promise<void>
-  /** Stops the node's parts in the reverse order of starting, and closes the ports. Idempotent. */
-  stop(): Promise<void>
 }
 
-/**
- * Starts a node. If the node cannot start, this function closes the ports and rejects. If the node fails
- * later, it calls `onFailure` once, and the caller must then stop the node.
- */
+/** Starts a node. Its parts are registered on the stack, which stops them and is told their failures. */
 export async function startNode(
   options: NodeOptions,
   ports: NodePorts,
-  onFailure: (error: unknown) => void,
+  stack: PartStack,
 ): Promise<RunningNode> {
-  let failure: { readonly error: unknown } | undefined
-  let isStarted = false
-  const fail = (error: unknown): void => {
-    if (failure !== undefined) return
-    failure = { error }
-    // Closing the guards waits for this write. If it fails, the first error is still the one to report.
-    if (error instanceof NodeError && error.code === 'key-in-use')
-      ports.guards?.markKeyUsedElsewhere().catch(() => undefined)
-    if (isStarted) onFailure(error)
-  }
-
-  try {
-    const node = await assembleAndStartNode(options, ports, fail, () => failure?.error)
-    if (failure !== undefined) {
-      await node.stop()
-      throw failure.error
-    }
-    isStarted = true
-    return node
-  } catch (error) {
-    ports.machine?.stop()
-    const { transport, verifier, lastSigned, wal, database } = ports
-    const closing = [transport.stop(), verifier.stop(), lastSigned.close(), wal.close()]
-    for (const port of closing) await port?.catch(() => undefined)
-    await database.close().catch(() => undefined)
-    throw error
-  }
-}
-
-async function assembleAndStartNode(
-  options: NodeOptions,
-  ports: NodePorts,
-  onFailure: (error: unknown) => void,
-  failure: () => unknown,
-): Promise<RunningNode> {
-  const parts = await createNodeComponents(options, ports, onFailure)
-  const { clock, chain, mempool, logger } = parts
+  // The note lies below all other parts of the node, so it knows whether each of them has stopped.
+  stack.defer('the note of a clean stop', () => stack.isSound && parts.safety.saveCleanStop())
+  const parts = await createParts(options, ports, stack)
   const vitals = (): Vitals => measureVitals({ ...parts, ...describeMembership(parts) })
   const diagnostics = (): Diagnostics =>
     buildDiagnostics({
@@ -204,42 +163,30 @@ async function assembleAndStartNode(
     })
 
   registerRpcHandlers({ ...parts, diagnostics: () => stripDiskSpace(diagnostics()) })
-  await startNodeComponents(parts)
-  const stopWatching = startLoggingReadiness({ clock, logger }, vitals)
+  await startParts(parts, stack)
+  stack.defer('the log of readiness', startLoggingReadiness(parts, vitals))
 
-  let stopping: Promise<void> | undefined
   return {
     diagnostics,
     vitals,
     isResting: () => parts.rest.isResting,
     isBusy: () => parts.consensus.pacer.isBusy,
     isProvenBehind: () => parts.sync.isProvenBehind,
-    chain,
-    mempool,
+    chain: parts.chain,
+    mempool: parts.mempool,
     lightBlock: (height) => loadLightBlock(height, parts),
     queues: () => listQueueFillLevels(parts),
     setKeys: (sets) => {
       parts.validatorSets.setKeys(sets)
       return parts.trustees.setKeys(sets)
     },
-    stop: () => {
-      stopWatching()
-      const error = failure()
-      const showsFork = ports.guards !== undefined && error instanceof NodeError && error.code === 'fork'
-      stopping ??= stopNodeComponents(parts, error !== undefined, showsFork)
-      return stopping
-    },
   }
 }
 
-type Parts = Awaited<ReturnType<typeof createNodeComponents>>
+type Parts = Awaited<ReturnType<typeof createParts>>
 
 /** Creates all parts of a node, each after the parts that it depends on. */
-async function createNodeComponents(
-  options: NodeOptions,
-  ports: NodePorts,
-  onFailure: (error: unknown) => void,
-) {
+async function createParts(options: NodeOptions, ports: NodePorts, stack: PartStack) {
   const { name, networkId, keys, pin } = options
   const {
     machineTime,
@@ -260,6 +207,7 @@ async function createNodeComponents(
   const strain = new StrainMeter(clock)
   const timedPorts = { ...ports, database: strain.timeWrites(ports.database) }
   const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, timedPorts, logger)
+  stack.own('the chain', chain)
   const validatorSets = new ValidatorSets(listKeySets(keys), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
@@ -270,6 +218,11 @@ async function createNodeComponents(
     {},
     { chain, verifier, clock: guardedClock ? { ...guardedClock, now } : clock, meter, transport },
   )
+  const onFailure = (error: unknown): void => {
+    // Closing the guards waits for this write. If it fails, the twin is still the error to report.
+    if (hasCode(error, 'key-in-use')) ports.guards?.markKeyUsedElsewhere().catch(() => undefined)
+    stack.fail(error)
+  }
   const common = { clock, chain, mempool, transport, logger, onFailure }
   const publish = createGossipPublisher(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
@@ -341,6 +294,7 @@ async function createNodeComponents(
     name,
     wal,
     lastSigned,
+    guards,
     verifier,
     peers,
     pageAddress: options.pages?.address,
@@ -450,15 +404,31 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
   announceBlockIfProposer(committed, parts, parts.publish)
 }
 
-async function startNodeComponents(parts: Parts): Promise<void> {
-  const { chain, consensus, ownTransactions, sync, rest, safety, trustees, recheck, transport } = parts
+/** Starts the parts. They stop from the bottom of this function to its top. */
+async function startParts(parts: Parts, stack: PartStack): Promise<void> {
+  const { chain, consensus, sync, rest, safety, trustees, recheck, transport } = parts
 
   chain.onCommit((committed) => notifyComponentsOfCommit(parts, committed))
   logChainChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
-  ownTransactions.start()
 
-  await safety.start()
+  stack.own('the sealer', parts.sealer)
+  stack.own('the transport', transport)
+  stack.defer('the notice of a fork', () => showFork(parts, stack.failure?.error))
+  stack.own('the gossip of transactions', parts.ownTransactions).start()
+  stack.own('the recheck of ballots', recheck)
+  await stack.own('the safety checks', safety).start()
+
+  // Consensus replays its WAL before the transport starts, and can finalise a block that wakes these parts.
+  stack.own('the block sync', sync)
+  stack.own('the reviewer of counts', parts.reviewer)
+  stack.own('the trustee', trustees)
+  stack.own('the rest scheduler', rest)
+  stack.own('the report of links', parts.tolerance.links)
+  stack.defer('the farewell', () => stack.isSound && rest.sendFarewell())
+  stack.own('consensus', consensus)
+  // Consensus may be waiting for a damaged block, so those waits end first.
+  stack.own('the waits for damaged blocks', parts.blocks)
   await consensus.start(parts.soundBlocks)
   await transport.start()
   rest.start()
@@ -496,30 +466,12 @@ async function startNodeComponents(parts: Parts): Promise<void> {
  * A validator that has found a fork signs no more votes, but answers its peers for a moment. They must see its
  * chain, or their trustees would count again when their patience ends (`safety/rules.ts`).
  */
-async function stopNodeComponents(parts: Parts, hasFailed: boolean, showsFork: boolean): Promise<void> {
-  // Consensus may be waiting for a damaged block, so those waits end first.
-  parts.blocks.stop()
-  await parts.consensus.stop()
-  if (!hasFailed) parts.rest.sendFarewell()
-  parts.tolerance.links.stop()
-  parts.rest.stop()
-  await parts.trustees.stop()
-  await parts.reviewer.stop()
-  await parts.sync.stop()
-  await parts.safety.stop()
-  await parts.recheck.stop()
-  parts.ownTransactions.stop()
-  if (showsFork) await sleep(parts.clock, FORK_NOTICE_MS)
-  await parts.transport.stop()
-  await parts.sealer.stop()
-  await parts.verifier.stop()
-  await parts.chain.stop()
-  await parts.safety.saveCleanStop()
-  await parts.lastSigned.close()
-  await parts.wal.close()
-  await parts.store.close()
-  parts.machine?.stop()
-  parts.logger.info('stopped', { height: parts.chain.height() })
+async function showFork({ guards, clock }: Parts, failure: unknown): Promise<void> {
+  if (guards !== undefined && hasCode(failure, 'fork')) await sleep(clock, FORK_NOTICE_MS)
+}
+
+function hasCode(error: unknown, code: NodeErrorCode): boolean {
+  return error instanceof NodeError && error.code === code
 }
 
 function describeMembership({ validatorSets, chain }: Parts): {

@@ -12,6 +12,9 @@ export const MAX_LOG_BACKLOG_BYTES: number = 64 * KIB
 /** How long those lines wait before the next attempt. */
 export const LOG_RETRY_MS = 100
 
+/** How long one part may take to stop. The parts below it must close before systemd kills the node at 30 seconds. */
+export const PART_STOP_MS = 20_000
+
 /** Maximum step of the wall clock that a daemon believes at once. */
 export const MAX_CLOCK_STEP_MS = 10_000
 /** Maximum difference between clocks that agree at a start. Without NTP, a clock drifts by seconds a week. */

@@ -5,6 +5,53 @@ import { NetworkError, type NetworkErrorCode } from '../../../network/index.ts'
 import { StorageError, type StorageErrorCode } from '../../../storage/index.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import type { Logger } from '../log/logger.ts'
+import { systemClock } from '../time/clock.ts'
+import { PartStack } from './part-stack.ts'
+
+export interface Service {
+  /** Resolves when the service has stopped. Rejects with its first error, as a `NodeError`, if it has failed. */
+  readonly done: Promise<void>
+  /** Stops all parts, and rejects if one of them fails to stop. Idempotent. */
+  stop(): Promise<void>
+}
+
+/**
+ * Starts a service, which runs until a part fails, the signal is aborted or `stop` is called. If it cannot
+ * start, this function stops what has started, and rejects with a `NodeError`. The advice in errors names the
+ * home `directory`.
+ */
+export async function startService<Started extends object>(
+  name: string,
+  options: {
+    readonly logger: Logger
+    readonly directory?: string
+    readonly signal?: AbortSignal | undefined
+  },
+  startParts: (stack: PartStack) => Promise<Started>,
+): Promise<Started & Service> {
+  const { logger, directory, signal } = options
+  const { promise: done, resolve, reject } = Promise.withResolvers<void>()
+  // Prevents an unhandled rejection if the caller does not use `done`.
+  done.catch(() => undefined)
+
+  const advise = (error: unknown): NodeError => toAdvisedError(error, directory)
+  const settle = (): void => (stack.failure ? reject(advise(stack.failure.error)) : resolve())
+  const stop = (): Promise<void> => stack.stop().finally(settle).catch(rethrowAsNodeError)
+  const beginStop = (): void => void stop().catch(() => undefined)
+  const onFailure = (error: unknown): void => {
+    const { code, message } = advise(error)
+    logger.error(`the ${name} stops`, { code, reason: message })
+    beginStop()
+  }
+  const stack = new PartStack({ clock: systemClock, logger, onFailure })
+
+  const started = await stack
+    .start(() => startParts(stack))
+    .catch((error: unknown) => Promise.reject(advise(error)))
+  if (signal?.aborted === true) await stop()
+  else signal?.addEventListener('abort', beginStop, { once: true })
+  return { ...started, stop, done }
+}
 
 export interface ServiceLifetime {
   /** Resolves after `stop` has closed the service. Rejects with a `NodeError` if the service failed. */

@@ -2,6 +2,7 @@
  * Validators that contradict themselves, among whole nodes: what the chain makes of them, and what it leaves
  * alone.
  */
+
 import { strict as assert } from 'node:assert'
 import { readReport } from '../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
@@ -25,7 +26,7 @@ import {
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, encodeIds, type Transport } from '../../../network/index.ts'
-import { type RunningNode, SILENT, startNode } from '../../../node/index.ts'
+import { SILENT } from '../../../node/index.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { doubleSigner } from '../../support/node/double-signer.ts'
@@ -41,13 +42,14 @@ import {
   nameOf,
   validatorKey,
 } from '../../support/node/node-network.ts'
+import { type StoppableNode, startStoppableNode } from '../../support/node/start-node.ts'
 
 const LIAR = 3
 const HONEST = [0, 1, 2]
 
-async function anObserver({ genesis, networkId, clock, hub }: NodeNetwork): Promise<RunningNode> {
+async function anObserver({ genesis, networkId, clock, hub }: NodeNetwork): Promise<StoppableNode> {
   const name = 'observer'
-  return startNode(
+  return startStoppableNode(
     { name, genesis, networkId, keys: {} },
     {
       clock,
@@ -61,11 +63,11 @@ async function anObserver({ genesis, networkId, clock, hub }: NodeNetwork): Prom
   )
 }
 
-function convictedAt(node: RunningNode): readonly Conviction[] {
+function convictedAt(node: StoppableNode): readonly Conviction[] {
   return convictions(node.chain.state())
 }
 
-function nodesOf(network: NodeNetwork): readonly RunningNode[] {
+function nodesOf(network: NodeNetwork): readonly StoppableNode[] {
   return [...network.running.values()].map(({ node }) => node)
 }
 

@@ -26,9 +26,7 @@ import {
   type Logger,
   type NodeOptions,
   type NodePorts,
-  type RunningNode,
   SILENT,
-  startNode,
 } from '../../../node/index.ts'
 import {
   createMemoryLastSigned,
@@ -60,6 +58,7 @@ import type { GossipInFlight } from '../network/memory-transport.ts'
 import { createInlineMixer } from '../trustees/inline-mixer.ts'
 import { createInlineSealer } from '../trustees/inline-sealer.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
+import { type StoppableNode, startStoppableNode } from './start-node.ts'
 
 /** The data that a node keeps when it stops. */
 export interface NodeDisk {
@@ -128,7 +127,7 @@ export function trusteeAt(index: number): Party {
 }
 
 export interface TestNode {
-  readonly node: RunningNode
+  readonly node: StoppableNode
   readonly transport: Transport
   /** The errors that stopped the node. A test of honest nodes expects none. */
   readonly failures: readonly unknown[]
@@ -209,7 +208,7 @@ export function aNodeNetwork(
       const name = nameOf(index)
       const transport = ports.transport ?? hub.transport(name)
       const failures: unknown[] = []
-      const node = await startNode(
+      const node = await startStoppableNode(
         {
           name,
           genesis,

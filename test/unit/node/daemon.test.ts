@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { NetworkError } from '../../../network/index.ts'
-import { stripClientIds } from '../../../node/daemon.ts'
+import { stripClientIds } from '../../../node/adapters.ts'
 import { NodeError } from '../../../node/index.ts'
 import { toAdvisedError } from '../../../node/system/process/lifetime.ts'
 import { StorageError } from '../../../storage/index.ts'

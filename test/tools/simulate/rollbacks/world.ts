@@ -1,4 +1,5 @@
 /** Whole nodes with their trustees on virtual time. They open their homes as the daemon does. */
+
 import { strict as assert } from 'node:assert'
 import { quorum } from '../../../../consensus/index.ts'
 import { present } from '../../../../core/base/index.ts'
@@ -13,7 +14,7 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { derivePeerName, type Transport } from '../../../../network/index.ts'
-import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
+import type { Logger } from '../../../../node/index.ts'
 import type { KeySet } from '../../../../node/keys/key-set.ts'
 import { HomeGuards } from '../../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
@@ -38,6 +39,7 @@ import {
 import { withFaults } from '../../../support/network/faulty-transport.ts'
 import { createMemoryHub, type MemoryHub } from '../../../support/network/memory-hub.ts'
 import { nameOf, trusteeAt, trusteeSeedAt } from '../../../support/node/node-network.ts'
+import { type StoppableNode, startStoppableNode } from '../../../support/node/start-node.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
 import { createDice } from '../dice.ts'
 import { VERIFIER } from '../elections/world/verifier.ts'
@@ -79,7 +81,7 @@ export class RollbackMachine {
   /** The error of its wall clock, and what its system says about NTP. */
   wrongMs = 0
   ntp: NtpState = 'unknown'
-  node: RunningNode | undefined
+  node: StoppableNode | undefined
   guards: HomeGuards | undefined
   files: DurableFiles | undefined
   /** Why the node has last stopped by itself. */
@@ -181,7 +183,7 @@ export class RollbackMachine {
     }
     const keys =
       seat === undefined ? {} : { validator: privateKeyOf(nameOf(seat)), trusteeSeed: trusteeSeedAt(seat) }
-    const node = await startNode(
+    const node = await startStoppableNode(
       { name, genesis, networkId, keys: { ...keys, later: new Map(this.later.entries()) } },
       {
         clock,

@@ -2,23 +2,17 @@
  * One machine: a disk, a clock that is a little wrong, and the processes that run on it one after the other.
  * Each process is a whole node, started by the product's own `startNode`.
  */
+
 import { assert, fromHex, toHex } from '../../../../core/base/index.ts'
 import { type Release, stateRoot } from '../../../../core/ledger/index.ts'
 import type { Transport } from '../../../../network/index.ts'
-import {
-  type Clock,
-  type Logger,
-  type NodeOptions,
-  type NodePorts,
-  type RunningNode,
-  sleep,
-  startNode,
-} from '../../../../node/index.ts'
+import { type Clock, type Logger, type NodeOptions, type NodePorts, sleep } from '../../../../node/index.ts'
 import { OLD_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import { privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import type { MemoryHub } from '../../../support/network/memory-hub.ts'
 import { createInlineVerifier } from '../../../support/node/inline-verifier.ts'
 import { heedless, trusteeSeedAt } from '../../../support/node/node-network.ts'
+import { type StoppableNode, startStoppableNode } from '../../../support/node/start-node.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
 import { seatName } from '../plan.ts'
 import type { Dice, Happening, Seat } from '../types.ts'
@@ -57,13 +51,13 @@ export interface MachineSurroundings {
 }
 
 /** What an adversary puts between the node and the network. */
-export type Wrap = (transport: Transport, clock: Clock, node: () => RunningNode | undefined) => Transport
+export type Wrap = (transport: Transport, clock: Clock, node: () => StoppableNode | undefined) => Transport
 
 /** A process, from before its node is started. */
 interface Running {
   readonly life: ProcessLife
   readonly transport: Transport
-  node: RunningNode | undefined
+  node: StoppableNode | undefined
   /** Its disk failed, or was full, at some time. */
   hadAilment: boolean
 }
@@ -99,7 +93,7 @@ export class SimulatedMachine {
   }
 
   /** The node, once it is started and as long as its process lives. */
-  get node(): RunningNode | undefined {
+  get node(): StoppableNode | undefined {
     return this.#running?.node
   }
 
@@ -202,7 +196,7 @@ export class SimulatedMachine {
     const { name, index } = this.seat
     const life = ++this.#lives
     const disk = await this.#open(running)
-    const node = await startNode(
+    const node = await startStoppableNode(
       {
         name,
         genesis: prepared.genesis,
@@ -317,7 +311,7 @@ export class SimulatedMachine {
     return logger
   }
 
-  async #tellHead(node: RunningNode): Promise<void> {
+  async #tellHead(node: StoppableNode): Promise<void> {
     const { chain } = node
     const height = chain.height()
     assert(height === this.#height + 1, 'a process commits every block but the one of its last moment')

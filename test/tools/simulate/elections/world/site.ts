@@ -29,7 +29,6 @@ import { type Clock, SILENT } from '../../../../../node/index.ts'
 import { createOperatorEndpoints } from '../../../../../node/monitoring/api/endpoints.ts'
 import { Instruments } from '../../../../../node/monitoring/metrics/instruments.ts'
 import { createGaugeUpdater } from '../../../../../node/monitoring/metrics/readings.ts'
-import { type RunningNode, startNode } from '../../../../../node/node.ts'
 import { ApiError, type ApiReader } from '../../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createPublicApiHandler } from '../../../../../node/web/api/routes.ts'
 import { createMemoryLastSigned, createMemoryWal, openChainStore } from '../../../../../storage/index.ts'
@@ -37,6 +36,7 @@ import { createMemoryDatabase } from '../../../../../storage/memory-database.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { aCertificate } from '../../../../support/ledger/forged-blocks.ts'
 import { loadStateFrom } from '../../../../support/ledger/whole-state.ts'
+import { type StoppableNode, startStoppableNode } from '../../../../support/node/start-node.ts'
 import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'
 import type { HttpGet } from '../types.ts'
 import { VERIFIER } from './verifier.ts'
@@ -44,7 +44,7 @@ import { VERIFIER } from './verifier.ts'
 export interface SimulatedSite {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
-  readonly node: RunningNode
+  readonly node: StoppableNode
   readonly answer: HttpResponder
   readonly ask: HttpGet
   /** The final transactions, by id. */
@@ -75,7 +75,11 @@ export async function openSite(
     verifier: VERIFIER,
     mixer: createInlineMixer('node'),
   }
-  const node = await startNode({ name: 'node', genesis, networkId, keys: {}, release }, ports, onFailure)
+  const node = await startStoppableNode(
+    { name: 'node', genesis, networkId, keys: {}, release },
+    ports,
+    onFailure,
+  )
   const final = new Map<string, Decoded>()
   const reading = readingOf({ genesis, networkId }, answer)
   const extend: SimulatedSite['extend'] = async (candidates, time) => {
@@ -121,7 +125,7 @@ function readingOf(trust: TrustRoot, answer: HttpResponder): ApiReader {
 const INSTRUMENTS = new Instruments()
 const readMetrics = createGaugeUpdater(INSTRUMENTS)
 
-async function ask(node: RunningNode, reading: ApiReader, address: string): ReturnType<HttpGet> {
+async function ask(node: StoppableNode, reading: ApiReader, address: string): ReturnType<HttpGet> {
   if (address.startsWith('/api/')) {
     const { status, file } = (await createPublicApiHandler(reading)(
       address.slice('/api/'.length),

@@ -23,6 +23,7 @@
 import {
   BooleanType,
   ByteVectorType,
+  type ByteViews,
   ContainerType,
   type Type,
   UintBigintType,
@@ -41,6 +42,17 @@ export type SszFields<T> = { readonly [K in keyof T]-?: SszSchema<T[K]> }
 const same = <V>(value: V): V => value
 const plain = <V>(type: Type<V>): SszSchema<V> => ({ type, toSsz: same, fromSsz: same })
 
+/**
+ * Reads numbers above 2^53 - 1, which the library refuses. Each release must accept the same transactions, and
+ * the ledger's own rules limit these numbers.
+ */
+class WideNumberType extends UintNumberType {
+  override value_deserializeFromBytes({ dataView }: ByteViews, start: number, end: number): number {
+    this.assertValidSize(end - start)
+    return dataView.getUint32(start + 4, true) * 2 ** 32 + dataView.getUint32(start, true)
+  }
+}
+
 export const BOOLEAN: SszSchema<boolean> = plain(new BooleanType())
 export const UINT8: SszSchema<number> = plain(new UintNumberType(1))
 export const UINT16: SszSchema<number> = plain(new UintNumberType(2))
@@ -49,7 +61,7 @@ export const UINT32: SszSchema<number> = plain(new UintNumberType(4))
  * A number of 8 bytes. Unlike {@link SAFE_UINT64}, it also decodes values above 2^53 - 1, although they lose
  * precision.
  */
-export const UINT64: SszSchema<number> = plain(new UintNumberType(8))
+export const UINT64: SszSchema<number> = plain(new WideNumberType(8))
 export const BIG_UINT64: SszSchema<bigint> = plain(new UintBigintType(8))
 /** A number of 8 bytes. Values above 2^53 - 1 are refused. */
 export const SAFE_UINT64: SszSchema<number> = converted(UINT64, same, (value) => {

@@ -14,6 +14,7 @@ import {
   type SszSchema,
   textUpTo,
   UINT16,
+  UINT64,
 } from '../../../core/base/ssz/index.ts'
 
 interface Guest {
@@ -38,6 +39,10 @@ describe('SSZ schemas', () => {
     assert.equal(toHex(guests.encode(ANN)), `0d000000021000000010000000${toHex(Buffer.from('Ann'))}07000800`)
     for (const guest of [ANN, { ...ANN, key: new Uint8Array(32).fill(1) }])
       assert.deepEqual(unwrap(guests.decode(guests.encode(guest))), guest)
+  })
+
+  it('read a number above 2^53, as all releases do', () => {
+    assert.equal(unwrap(codecOf(UINT64, 8).decode(Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 1))), 2 ** 56)
   })
 
   it('refuse an unknown number, a text that is not UTF-8, and an inexact number', () => {

@@ -13,15 +13,18 @@
 
 import { timingSafeEqual } from 'node:crypto'
 import { lookup } from 'node:dns/promises'
-import fastify from 'fastify'
-import { hasErrorCode } from '../../../core/base/index.ts'
+import { once } from 'node:events'
+import { createServer, type IncomingMessage, STATUS_CODES } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { parse as parseQuery } from 'node:querystring'
+import { hasErrorCode, reasonOf } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { limitHttpSocketsAndRequests } from '../../../network/index.ts'
 import { NodeError } from '../../system/error.ts'
 import { MAX_HTTP_CONNECTIONS } from '../../system/limits.ts'
 import { type HttpAddress, parseListenAddress } from '../../system/listen-address.ts'
 import { ServerCloser } from '../../web/server-closer.ts'
-import { HTTP_REQUEST_TIMEOUT_MS } from './limits.ts'
+import { HTTP_KEEP_ALIVE_MS, HTTP_REQUEST_TIMEOUT_MS } from './limits.ts'
 import type { OperatorResponses } from './types.ts'
 
 /** The ways to give the token. Browsers ask their user only for the second one. */
@@ -36,7 +39,7 @@ const HEADERS = {
 export interface EndpointResponse {
   readonly status: number
   readonly contentType: string
-  readonly headers?: Readonly<Record<string, string>>
+  readonly headers?: Readonly<Record<string, string | string[]>>
   readonly body: string
 }
 
@@ -64,8 +67,7 @@ export async function startOperatorHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly OperatorEndpoint[],
 ): Promise<HttpServer> {
-  // Start one server for each IP address that `localhost` resolves to. Fastify would add a server for the
-  // second address by itself, but that server would not have our connection limits.
+  // Start one server for each IP address that `localhost` resolves to, because a client may choose any of them.
   const resolved =
     address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
   const [host = address.host, ...others] = resolved.map((entry) => entry.address)
@@ -91,38 +93,21 @@ async function serveEndpointsAtAddress(
   token: string | undefined,
   endpoints: readonly OperatorEndpoint[],
 ): Promise<HttpServer> {
-  const server = fastify({
-    requestTimeout: HTTP_REQUEST_TIMEOUT_MS,
-    connectionTimeout: HTTP_REQUEST_TIMEOUT_MS,
+  const server = createServer({ requestTimeout: HTTP_REQUEST_TIMEOUT_MS }, async (request, response) => {
+    const { status, contentType, headers, body } =
+      checkAccess(request, token) ?? (await answerRequest(request, endpoints))
+    const content = { 'content-type': contentType, 'content-length': Buffer.byteLength(body) }
+    response.writeHead(status, { ...HEADERS, ...headers, ...content }).end(body)
   })
-  limitHttpSocketsAndRequests(server.server, MAX_HTTP_CONNECTIONS)
-  const closer = new ServerCloser(server.server)
-
-  server.addHook('onRequest', async (request, reply) => {
-    if (token === undefined) {
-      const host = request.host.toLowerCase()
-      if (parseListenAddress(/:\d+$/.test(host) ? host : `${host}:80`)?.isLoopback === true) return
-      await reply.code(403).send({ error: 'ask for 127.0.0.1 or localhost, or set httpTokenFile' })
-    } else if (!hasValidAuthToken(request.headers.authorization, token)) {
-      await reply.code(401).header('www-authenticate', CHALLENGES).send({ error: 'a token is needed' })
-    }
-  })
-
-  for (const { path, answer } of endpoints)
-    server.get(path, async (request, reply) => {
-      const { status, contentType, headers, body } = await answer(request.query as Record<string, unknown>)
-      await reply
-        .code(status)
-        .headers({ ...HEADERS, ...headers })
-        .type(contentType)
-        .send(body)
-    })
+  server.timeout = HTTP_REQUEST_TIMEOUT_MS
+  server.keepAliveTimeout = HTTP_KEEP_ALIVE_MS
+  limitHttpSocketsAndRequests(server, MAX_HTTP_CONNECTIONS)
+  const closer = new ServerCloser(server)
 
   try {
-    const url = await server.listen({ host: address.host, port: address.port })
-    return { url, stop: (graceMs) => closer.close(graceMs) }
+    await once(server.listen({ host: address.host, port: address.port }), 'listening')
+    return { url: urlOf(server.address() as AddressInfo), stop: (graceMs) => closer.close(graceMs) }
   } catch (error) {
-    await closer.close()
     const code = hasErrorCode(error, 'EADDRINUSE') ? 'address-in-use' : 'address-invalid'
     throw new NodeError(
       code,
@@ -130,6 +115,46 @@ async function serveEndpointsAtAddress(
       error,
     )
   }
+}
+
+function urlOf({ address, family, port }: AddressInfo): string {
+  if (family === 'IPv6') return `http://[${address}]:${port}`
+  return `http://${address === '0.0.0.0' ? '127.0.0.1' : address}:${port}`
+}
+
+/** Returns the refusal of a request that may not read the endpoints. */
+function checkAccess({ headers }: IncomingMessage, token: string | undefined): EndpointResponse | undefined {
+  if (token !== undefined) {
+    if (hasValidAuthToken(headers.authorization, token)) return undefined
+    const refusal = createJsonResponse({ error: 'a token is needed' }, 401)
+    return { ...refusal, headers: { 'www-authenticate': CHALLENGES } }
+  }
+
+  const host = headers.host?.toLowerCase() ?? ''
+  if (parseListenAddress(/:\d+$/.test(host) ? host : `${host}:80`)?.isLoopback === true) return undefined
+  return createJsonResponse({ error: 'ask for 127.0.0.1 or localhost, or set httpTokenFile' }, 403)
+}
+
+/** Answers GET and HEAD, and never rejects. Node.js leaves out the body for HEAD. */
+async function answerRequest(
+  { method, url = '' }: IncomingMessage,
+  endpoints: readonly OperatorEndpoint[],
+): Promise<EndpointResponse> {
+  // A proxy may send the whole URL (RFC 9112, section 3.2.2).
+  const target = URL.parse(url.startsWith('/') ? `http://localhost${url}` : url)
+  const endpoint = endpoints.find(({ path }) => path === target?.pathname)
+  if (target === null || endpoint === undefined || (method !== 'GET' && method !== 'HEAD'))
+    return createErrorResponse(404, `Route ${method}:${url} not found`)
+
+  try {
+    return await endpoint.answer(parseQuery(target.search.slice(1)))
+  } catch (error) {
+    return createErrorResponse(500, reasonOf(error))
+  }
+}
+
+function createErrorResponse(statusCode: number, message: string): EndpointResponse {
+  return createJsonResponse({ statusCode, error: STATUS_CODES[statusCode], message }, statusCode)
 }
 
 /** Whether an `Authorization` header has the token. The comparison takes constant time. */

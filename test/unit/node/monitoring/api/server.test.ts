@@ -16,6 +16,7 @@ import { inTemporaryDirectory } from '../../../../support/basics/temporary-direc
 const LOOPBACK = { host: '127.0.0.1', port: 0, isLoopback: true }
 const ENDPOINTS: readonly OperatorEndpoint[] = [
   { path: '/status', answer: (query) => createJsonResponse(query, 'bad' in query ? 503 : 200) },
+  { path: '/metrics', answer: () => Promise.reject(new Error('the disk is gone')) },
 ]
 
 async function serving<T>(token: string | undefined, use: (server: HttpServer) => Promise<T>): Promise<T> {
@@ -37,6 +38,28 @@ describe('the HTTP server of a daemon', () => {
       for (const method of ['POST', 'PUT', 'DELETE'])
         assert.equal((await fetch(`${url}/status`, { method })).status, 404, method)
       assert.equal((await fetch(`${url}/else`)).status, 404)
+    }))
+
+  it('answers HEAD with the headers of GET, which keep the response from caches and other sites', () =>
+    serving(undefined, async ({ url }) => {
+      const answer = await fetch(`${url}/status?name=ü`, { method: 'HEAD' })
+      const names = [
+        'content-length',
+        'cache-control',
+        'cross-origin-resource-policy',
+        'x-content-type-options',
+      ]
+      assert.deepEqual(
+        [answer.status, ...names.map((name) => answer.headers.get(name))],
+        [200, '14', 'no-store', 'same-origin', 'nosniff'],
+      )
+    }))
+
+  it('answers 500 with the reason if an endpoint fails, and goes on', () =>
+    serving(undefined, async ({ url }) => {
+      const answer = await fetch(`${url}/metrics`)
+      assert.deepEqual([answer.status, (await answer.json()).message], [500, 'the disk is gone'])
+      assert.equal((await fetch(`${url}/status`)).status, 200)
     }))
 
   it('with a token tells nothing without it, not even which paths there are', () =>

@@ -38,6 +38,9 @@ import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
 import { type HomeKeys, type KeySet, listKeySets } from './keys/key-set.ts'
+import { TrusteeHolders } from './keys/trustee/holders.ts'
+import { runMixThread } from './keys/trustee/mixer.ts'
+import { type Sealer, ThreadSealer } from './keys/trustee/sealer.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
 import { buildDiagnostics, type Diagnostics, stripDiskSpace } from './monitoring/health/diagnostics.ts'
@@ -66,9 +69,6 @@ import { type Clock, sleep } from './system/time/clock.ts'
 import type { MachineTime } from './system/time/machine-time.ts'
 import { createLocalTrusteeBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
-import { runMixThread } from './trustee/mixer.ts'
-import { type Sealer, ThreadSealer } from './trustee/sealer.ts'
-import { Trustee } from './trustee/trustee.ts'
 import { Trustees } from './trustee/trustees.ts'
 
 export interface NodeOptions {
@@ -178,7 +178,8 @@ export async function startNode(
     queues: () => listQueueFillLevels(parts),
     setKeys: (sets) => {
       parts.validatorSets.setKeys(sets)
-      return parts.trustees.setKeys(sets)
+      parts.holders.setKeys(sets)
+      return parts.trustees.setHolders(parts.holders.list())
     },
   }
 }
@@ -244,11 +245,12 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   const { guards, findRunning } = ports
   const lastStop = await guards?.loadCleanStop(chain.height())
   const witnesses = new Witnesses(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
-  const { reviewer, trustees } = createReviewerAndTrustees(options, ports, {
+  const { reviewer, holders, trustees } = createReviewerAndTrustees(options, ports, {
     ...common,
     validatorSets,
     ballots,
     decryptions,
+    sealer,
     decideCount: (subject, count) => safety.decideCount(subject, count),
   })
 
@@ -317,10 +319,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     clockCheck,
     trustees,
     sealer,
-    envelopes: new EnvelopeHandler(
-      { networkId, trustees: () => trustees.list() },
-      { ...common, ballots, sealer, random },
-    ),
+    holders,
+    envelopes: new EnvelopeHandler(holders.envelopes),
     reviewer,
     recheck,
     tolerance,
@@ -512,9 +512,10 @@ function createReviewerAndTrustees(
     readonly mempool: Mempool
     readonly ballots: BoardArchive
     readonly decryptions: DecryptionRecords
+    readonly sealer: Sealer
     readonly decideCount: Safety['decideCount']
   },
-): { readonly reviewer: CountReviewer; readonly trustees: Trustees } {
+) {
   const reviewer = new CountReviewer(() => dependencies.validatorSets.signer?.privateKey, {
     ...dependencies,
     mixer,
@@ -522,9 +523,11 @@ function createReviewerAndTrustees(
     onChange: () => trustees.refreshDuties(),
   })
   const board = createLocalTrusteeBoard({ ...dependencies, reviewer })
-  const trustees: Trustees = new Trustees(
+  const holders = new TrusteeHolders(
     listKeySets(keys),
-    (own) => new Trustee({ networkId, minVoters, ...own }, { ...dependencies, random, board, mixer }),
+    { networkId, minVoters },
+    { ...dependencies, random, board, mixer },
   )
-  return { reviewer, trustees }
+  const trustees: Trustees = new Trustees(holders.list(), { ...dependencies, board })
+  return { reviewer, holders, trustees }
 }

@@ -1,4 +1,4 @@
-/** Defines what the decryption gate reads of the chain. `trustee/board.ts` extends it. */
+/** Defines what the decryption gate reads of the chain. `keys/trustee/duty.ts` extends it. */
 import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions, WeightFacts } from '../../client/index.ts'
 import type { ElectionRecord, TicketBatch } from '../../core/ledger/index.ts'
 

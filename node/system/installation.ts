@@ -13,8 +13,8 @@ export const NODE_PROGRAMS = {
     source: 'node/chain/verifier/verifier-worker.ts',
     built: 'dist/node/verifier-worker.js',
   },
-  'mixer-worker': { source: 'node/trustee/mixer-worker.ts', built: 'dist/node/mixer-worker.js' },
-  'sealer-worker': { source: 'node/trustee/sealer-worker.ts', built: 'dist/node/sealer-worker.js' },
+  'mixer-worker': { source: 'node/keys/trustee/mixer-worker.ts', built: 'dist/node/mixer-worker.js' },
+  'sealer-worker': { source: 'node/keys/trustee/sealer-worker.ts', built: 'dist/node/sealer-worker.js' },
   confine: { source: 'node/system/sandbox/confine.ts', built: 'dist/node/confine.js' },
   web: { source: 'node/web/main.ts', built: 'dist/web/main.js' },
 } as const

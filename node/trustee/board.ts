@@ -8,7 +8,6 @@ import { assert, ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   decodeTransaction,
-  type ElectionRecord,
   type ElectionStatus,
   electionCeremony,
   electionRecord,
@@ -22,34 +21,16 @@ import {
   requireElectionLists,
   rowsToShuffle,
   statusOf,
-  type Transaction,
 } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { CountReviewer } from '../chain/count-reviewer.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
+import type { DutyBoard } from '../keys/trustee/duty.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import type { GateBoard, OpenBatch } from '../safety/gate-board.ts'
 
-export interface TrusteeBoard extends GateBoard {
-  /** Returns the finalised elections in which this trustee may have a duty. */
-  elections(): Promise<readonly ElectionWithCeremony[]>
-  /**
-   * Returns the trustee's elections whose key ceremony had ended when `elections` was last called. The
-   * trustee uses them to record their drafts. This method is not needed if `isExecuted` is true.
-   */
-  resting?(): readonly ElectionRecord[]
-  /**
-   * Returns all elections that are being decrypted. This method is needed only if `elections` sometimes omits
-   * such elections. The trustee continues its background work for all of them, but sends transactions only
-   * for those that `elections` returns.
-   */
-  decrypting?(): readonly ElectionWithCeremony[]
-  /** Returns the batches of tickets in which this trustee may have a duty. */
-  batches(): Promise<readonly OpenBatch[]>
-  /** Returns a finalised transaction, checked against its id, or undefined if it is not available now. */
-  transaction(id: Uint8Array): Promise<Transaction | undefined>
+export interface TrusteeBoard extends DutyBoard {
   submit(bytes: Uint8Array): Promise<SubmitOutcome>
   /** Whether a submitted transaction is known to be still waiting for a block. */
   isWaiting(id: string): boolean

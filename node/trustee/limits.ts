@@ -40,8 +40,6 @@ export const MAX_KNOWN_EXCHANGES = 64
 export const MAX_SETTLED_ELECTIONS = 65_536
 /** How often a standalone trustee stores the newest block header. */
 export const LIGHT_SYNC_MS = 60_000
-/** Maximum size of the young generation in a mixer's thread. With V8's default, a job takes 20 MB more. */
-export const MIXER_YOUNG_MIB = 12
 
 // ---- return codes -----------------------------------------------------------------------------------------
 
@@ -66,7 +64,3 @@ export const MAX_LATEST_REQUESTS = 144
  */
 export const MAX_OLDER_REQUESTS = 64
 export const MAX_OLDER_HOST_REQUESTS = 4
-/** Maximum number of elections whose shares a trustee caches: as many as can be live. */
-export const MAX_KNOWN_SHARES = 4096
-/** Maximum number of elections that the sealing thread caches, each with a table for its key. */
-export const MAX_SEALER_ELECTIONS = 32

@@ -1,13 +1,10 @@
 /**
  * Runs a trustee, either inside a validator's daemon or on its own (`psephos trustee run`).
  *
- * For each election whose draft names the trustee's key, the trustee takes part in the key ceremony, as
- * certified by a quorum (T24). After the election closes, the trustee shuffles ranked and graded ballots when
- * its turn comes, and publishes its partial decryption if `safety/decryption-gate.ts` allows that (T22). It also
- * decrypts the tickets of voters who voted on paper (`tickets.ts`).
+ * It schedules the duties that the key holder finds (`keys/trustee/holder.ts`), asks the holder for each
+ * transaction, and submits it. It knows only the trustee's public key.
  *
- * After a restart the trustee repeats all work that is not final yet (T23). It gives only one answer to each
- * step, and accepts only one draft for each election (`dkg-guard.ts`). Each administrator's elections have
+ * After a restart the trustee repeats all work that is not final yet (T23). Each administrator's elections have
  * their own queue of work, and the trustee keeps polling for new duties while that work runs.
  *
  * Remaining risks (docs/security/risks.md):
@@ -15,45 +12,21 @@
  *   at once, or repeated restarts. An exchange soon excludes an offline trustee.
  */
 
-import { AssertionFailure, Mutex, refuse, toHex } from '../../core/base/index.ts'
-import type { Random } from '../../core/crypto/index.ts'
+import { Mutex, toHex } from '../../core/base/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
-import type { Mixer } from '../chain/verifier/verifier.ts'
-import type { TrusteeKeys } from '../keys/trustee-months.ts'
-import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
-import { DecryptionGate } from '../safety/decryption-gate.ts'
+import type { DueDuty, TrusteeKeyHolder } from '../keys/trustee-port.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../safety/limits.ts'
-import type { Safety } from '../safety/safety.ts'
-import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { retainKeys } from '../system/retain-keys.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
-import { DkgGuard } from './dkg-guard.ts'
-import { DownloadCache } from './download-cache.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR } from './limits.ts'
-import { runMixThread } from './mixer.ts'
-import { MixnetPublications } from './publications.ts'
-import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
-import type { TrusteeIdentity } from './transactions.ts'
-
-interface Options extends TrusteeKeys {
-  readonly networkId: Uint8Array
-  /** If a tally has fewer voters than this, the trustee asks the operator before it decrypts. Default: 0. */
-  readonly minVoters?: number
-}
 
 export interface TrusteeDependencies {
   readonly clock: Clock
-  readonly random: Random
-  readonly board: TrusteeBoard
-  readonly decryptions: DecryptionRecords
+  readonly board: Pick<TrusteeBoard, 'submit' | 'isWaiting' | 'hasLeft'>
   readonly logger: Logger
-  /** Adds a node's facts to those of a count. A trustee that runs alone has none. */
-  readonly decideCount?: Safety['decideCount']
-  /** Shuffles and decrypts ballots. By default, a worker thread does this work. */
-  readonly mixer?: Mixer
   /** Called once for a fatal error, such as a damaged disk or a fork. */
   readonly onFailure: (error: unknown) => void
 }
@@ -68,12 +41,7 @@ interface Submission {
 
 export class Trustee {
   readonly #dependencies: TrusteeDependencies
-  readonly #actor: TrusteeIdentity
-  readonly #gate: DecryptionGate
-  readonly #tasks: TrusteeTasks
-  readonly #publications: MixnetPublications
-  readonly #stopping = new AbortController()
-  readonly #downloads: DownloadCache
+  readonly #holder: TrusteeKeyHolder
   /** The submitted transactions that are not final yet, by task key. A retry submits the same bytes. */
   readonly #submissions = new Map<string, Submission>()
   /** For each task that could not be done, the earliest time of the next attempt. */
@@ -85,7 +53,7 @@ export class Trustee {
    * The work, keyed by administrator. `#dueTasks` holds the tasks that the latest read found and that have not
    * started yet. `#passes` holds a promise for the current pass through the administrator's tasks.
    */
-  #dueTasks = new Map<string, TrusteeTask[]>()
+  #dueTasks = new Map<string, DueDuty[]>()
   readonly #passes = new Map<string, Promise<void>>()
   /** The administrators whose duties must be read again when their current pass ends. */
   readonly #outdated = new Set<string>()
@@ -95,22 +63,11 @@ export class Trustee {
   #isRefreshQueued = false
   #isStopped = false
 
-  constructor({ networkId, seed, months, minVoters = 0 }: Options, dependencies: TrusteeDependencies) {
-    const { random, clock, board, mixer = runMixThread } = dependencies
-    const publicKey = deriveTrusteePublicKey(seed)
+  /** The trustee stops the holder when it stops itself. */
+  constructor(holder: TrusteeKeyHolder, dependencies: TrusteeDependencies) {
+    this.#holder = holder
     this.#dependencies = dependencies
-
-    const transaction: TrusteeIdentity['transaction'] = (id) => board.transaction(id)
-    this.#actor = { networkId, seed, months, random, transaction, pause: () => clock.pause() }
-    this.#downloads = new DownloadCache(this.#actor)
-
-    const onChange = (administrator?: string): void => this.#refreshAfterPass(administrator)
-    const gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
-    this.#gate = gate
-    this.#publications = new MixnetPublications(publicKey, { mixer, clock, onChange })
-    const dkgGuard = new DkgGuard(this.#actor, { ...dependencies, gate })
-    const parts = { mixer, gate, dkgGuard, publications: this.#publications, stopping: this.#stopping.signal }
-    this.#tasks = new TrusteeTasks(this.#actor, publicKey, { ...dependencies, ...parts })
+    holder.onChange((administrator) => this.#refreshAfterPass(administrator))
   }
 
   /**
@@ -125,12 +82,10 @@ export class Trustee {
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#timer?.cancel()
-    this.#stopping.abort()
 
-    await this.#gate.stop()
+    await this.#holder.stop()
     await this.#refreshLock.waitForUnlock()
     await Promise.all(this.#passes.values())
-    await this.#publications.stop()
   }
 
   /**
@@ -186,20 +141,15 @@ export class Trustee {
    */
   async #startDuePasses(): Promise<void> {
     if (!this.#isActive()) return
-    const tasks = await this.#tasks.readTasks()
+    const tasks = await this.#holder.readDuties()
 
     this.#taskKeys = new Set(tasks.map(({ key }) => key))
-    this.#downloads.retainOnly(this.#taskKeys)
     retainKeys(this.#submissions, this.#taskKeys)
     retainKeys(this.#retryAt, this.#taskKeys)
 
     this.#dueTasks = Map.groupBy(tasks, ({ administrator }) => administrator)
-    const administrators = new Set(this.#dueTasks.keys())
-    for (const administrator of administrators)
+    for (const administrator of [...this.#dueTasks.keys()])
       if (!this.#passes.has(administrator)) this.#startPass(administrator)
-
-    await this.#gate.refreshEarlyApprovalRequests()
-    await this.#gate.retainOnly(new Set(tasks.map(({ fields }) => fields.election)), administrators)
   }
 
   #startPass(administrator: string): void {
@@ -222,19 +172,19 @@ export class Trustee {
    * `MAX_ACTS_PER_ADMINISTRATOR` transactions. In a backlog, it makes those that can wait last, and submits
    * them together. They then share blocks, and each block makes every node read all live elections.
    */
-  async #runPass(administrator: string, tasks: TrusteeTask[]): Promise<void> {
-    const lastTriedAt = ({ key }: TrusteeTask): number =>
+  async #runPass(administrator: string, tasks: DueDuty[]): Promise<void> {
+    const lastTriedAt = ({ key }: DueDuty): number =>
       this.#submissions.get(key)?.at ?? this.#retryAt.get(key) ?? -1
     const hasBacklog = tasks.length > MAX_ACTS_PER_ADMINISTRATOR
     const rank = (isDeferred: boolean | undefined): number => (hasBacklog && isDeferred ? 1 : 0)
-    const byUrgency = (a: TrusteeTask, b: TrusteeTask): number =>
+    const byUrgency = (a: DueDuty, b: DueDuty): number =>
       rank(a.canWait) - rank(b.canWait) ||
       lastTriedAt(a) - lastTriedAt(b) ||
       rank(a.isStandby) - rank(b.isStandby)
 
-    const batch: (readonly [TrusteeTask, Submission])[] = []
+    const batch: (readonly [DueDuty, Submission])[] = []
     let acts = 0
-    this.#gate.beginWaitingList(administrator)
+    await this.#holder.beginPass(administrator)
     for (const task of tasks.sort(byUrgency)) {
       if (!this.#isActive()) return
       if (acts === MAX_ACTS_PER_ADMINISTRATOR) {
@@ -255,27 +205,26 @@ export class Trustee {
         administrator,
         async () => this.#isTaskStillNeeded(task) && this.#submit(task, submission),
       )
-    await this.#gate.finishWaitingList(administrator)
+    await this.#holder.finishPass(administrator)
   }
 
-  #isTaskStillNeeded({ key }: TrusteeTask): boolean {
+  #isTaskStillNeeded({ key }: DueDuty): boolean {
     return this.#isActive() && this.#taskKeys.has(key)
   }
 
   /** Returns the transaction for a duty, unless it must wait or an earlier submission may still succeed. */
-  async #prepareSubmission(task: TrusteeTask): Promise<Submission | undefined> {
-    const { clock, board, logger } = this.#dependencies
+  async #prepareSubmission(task: DueDuty): Promise<Submission | undefined> {
+    const { clock, board } = this.#dependencies
     if (!this.#isTaskStillNeeded(task)) return undefined
 
     const previous = this.#submissions.get(task.key)
-    if (previous === undefined)
-      return await this.#createSubmission(task.key, logger.child(task.fields), task.create)
+    if (previous === undefined) return await this.#createSubmission(task)
     return board.isWaiting(previous.id) || clock.monotonic() - previous.at < TRUSTEE_RETRY_MS
       ? undefined
       : previous
   }
 
-  async #submit({ key, fields }: TrusteeTask, submission: Submission): Promise<void> {
+  async #submit({ key, fields }: DueDuty, submission: Submission): Promise<void> {
     const { clock, board } = this.#dependencies
     const logger = this.#dependencies.logger.child(fields)
 
@@ -284,29 +233,18 @@ export class Trustee {
 
     if (code === 'accepted' || code === 'known') logger.info('trustee: submitted its transaction', { code })
     // A peer can give any reason, so ask the board whether this one is true.
-    else if (code === 'unknown-trustee' && (await board.hasLeft(deriveTrusteePublicKey(this.#actor.seed)))) {
+    else if (code === 'unknown-trustee' && (await board.hasLeft(this.#holder.publicKey))) {
       this.#submissions.delete(key)
       this.#retryAt.set(key, Number.POSITIVE_INFINITY)
       logger.warn('trustee: the validators have removed its key, so it takes no part in this key ceremony')
     } else logger.warn('trustee: its transaction was refused; submits it again', { code, reason })
   }
 
-  async #createSubmission(
-    key: string,
-    logger: Logger,
-    create: TrusteeTask['create'],
-  ): Promise<Submission | undefined> {
+  async #createSubmission({ key, request, fields }: DueDuty): Promise<Submission | undefined> {
     const { clock } = this.#dependencies
     if (clock.monotonic() < (this.#retryAt.get(key) ?? 0)) return undefined
 
-    const attempt = this.#downloads.runWithCachedTransactions(key, (actor) => create(actor, logger))
-    const created = await attempt.catch((error: unknown) => {
-      // A faulty quorum can certify an impossible state for one election. The resulting error must not stop
-      // the trustee's work in other elections.
-      const isImpossible = error instanceof AssertionFailure || error instanceof TypeError
-      if (!isImpossible || this.#dependencies.board.isExecuted) throw error
-      return refuse('refused', `the certified election contradicts itself: ${error.message}`)
-    })
+    const created = await this.#holder[request](key)
     if (created === undefined) return undefined
 
     if (created.ok) {
@@ -315,6 +253,7 @@ export class Trustee {
       return { bytes: encodeTransaction(created.value), id, at: clock.monotonic() }
     }
 
+    const logger = this.#dependencies.logger.child(fields)
     const { code, detail: reason } = created.error
     const isTemporary = code === 'later'
     this.#retryAt.set(key, isTemporary ? clock.monotonic() + TRUSTEE_RETRY_MS : Number.POSITIVE_INFINITY)

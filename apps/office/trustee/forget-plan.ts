@@ -27,7 +27,11 @@ import {
   type MonthKey,
   timeToMonthNumber,
 } from '../../../node/keys/index.ts'
-import { deriveCeremonySecrets, hasPublishedStep, type SecretHolder } from '../../../node/trustee/index.ts'
+import {
+  deriveCeremonySecrets,
+  hasPublishedStep,
+  type SecretHolder,
+} from '../../../node/keys/trustee/index.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**

@@ -31,7 +31,8 @@ import { loadCheckpointRoot } from '../../home/checkpoint.ts'
 import { dataPaths, homeKeyFiles } from '../../home/home.ts'
 import { applyDefaultSettings } from '../../home/settings.ts'
 import type { Home } from '../../keys/files/home-keys.ts'
-import { deriveTrusteePublicKey } from '../../keys/trustee-secrets.ts'
+import { findSoleTrustee, type SoleTrustee } from '../../keys/trustee/holders.ts'
+import { runMixThread } from '../../keys/trustee/mixer.ts'
 import { openDecryptionRecords } from '../../safety/trustee-decryptions.ts'
 import { NodeError } from '../../system/error.ts'
 import type { Logger } from '../../system/log/logger.ts'
@@ -45,9 +46,9 @@ import {
 import { systemRandom } from '../../system/random.ts'
 import { systemClock } from '../../system/time/clock.ts'
 import { LIGHT_SYNC_MS } from '../limits.ts'
-import { createShuffleVerifier, runMixThread } from '../mixer.ts'
 import { Trustee } from '../trustee.ts'
 import { createClientBoard } from './client-board.ts'
+import { createShuffleVerifier } from './shuffle-verifier.ts'
 
 export interface StandaloneOptions {
   readonly home: Home
@@ -83,8 +84,8 @@ export async function runStandaloneTrustee(
 ): Promise<TrusteeProcess> {
   const { home, peers } = givenOptions
   const options = { ...givenOptions, logger: givenOptions.logger.child({ trustee: home.settings.name }) }
-  const seed = home.keys.trusteeSeed
-  if (seed === undefined)
+  const sole = findSoleTrustee(home.keys)
+  if (sole === undefined)
     throw new NodeError(
       'key-missing',
       `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
@@ -108,7 +109,7 @@ export async function runStandaloneTrustee(
   await createPrivateDirectory(data)
   const lock = await openLevelDatabase(database).catch(rethrowAsNodeError)
   try {
-    return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light'), ports), ports)
+    return await run(options, sole, lock, await connectTo(options, trust, join(data, 'light'), ports), ports)
   } catch (error) {
     await lock.close().catch(() => undefined)
     throw toAdvisedError(error)
@@ -142,14 +143,13 @@ function connectTo(
 
 async function run(
   { home, peers, pollMs, logger, signal }: StandaloneOptions,
-  seed: Uint8Array,
+  { publicKey, createHolder }: SoleTrustee,
   lock: Database,
   connection: ClientConnection,
   ports: StandalonePorts,
 ): Promise<TrusteeProcess> {
   const { reader, transport } = connection
   const clock = systemClock
-  const publicKey = deriveTrusteePublicKey(seed)
 
   let closing: Promise<void> | undefined
   /**
@@ -195,10 +195,11 @@ async function run(
   })
 
   const decryptions = openDecryptionRecords(home.directory)
-  const trustee = new Trustee(
-    { networkId: home.networkId, seed, months: home.keys.trusteeMonths, minVoters },
-    { clock, random: systemRandom, board, decryptions, logger, onFailure },
+  const holder = createHolder(
+    { networkId: home.networkId, minVoters },
+    { clock, random: systemRandom, board, decryptions, logger },
   )
+  const trustee = new Trustee(holder, { clock, board, logger, onFailure })
 
   const polling = setInterval(() => trustee.refreshDuties(), pollMs)
   const syncs = new Mutex()

@@ -1,4 +1,5 @@
 /** An administrator who floods a trustee with the ballots of its own election with return codes. */
+
 import assert from 'node:assert/strict'
 import { setImmediate as settle } from 'node:timers/promises'
 import { toHex } from '../../../core/base/index.ts'
@@ -9,6 +10,7 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import type { CommittedBlock } from '../../../node/chain/chain.ts'
+import { LocalEnvelopeHolder } from '../../../node/keys/trustee/envelopes.ts'
 import { SILENT } from '../../../node/system/log/logger.ts'
 import { EnvelopeHandler } from '../../../node/trustee/envelopes.ts'
 import { MAX_LATEST_BALLOTS, MAX_OLDER_REQUESTS } from '../../../node/trustee/limits.ts'
@@ -45,7 +47,7 @@ describe('an administrator who floods a trustee with ballots', () => {
   /** Starts a trustee that has seen all ballots. The test ends its jobs. */
   function aTrustee() {
     const jobs: { readonly election: string; end(): void }[] = []
-    const answers = new EnvelopeHandler(
+    const holder = new LocalEnvelopeHolder(
       { networkId: network.networkId, trustees: () => [{ seed: seedOf(network.genesis.trustees[0]!.name) }] },
       {
         chain: { state, loadStateWithElection: async () => ({ state, head: () => undefined }) },
@@ -59,6 +61,7 @@ describe('an administrator who floods a trustee with ballots', () => {
         logger: SILENT,
       },
     )
+    const answers = new EnvelopeHandler(holder)
     const commit = (transactions: readonly { transaction: Transaction; id: string }[]): void =>
       answers.afterCommit({ block: { transactions }, state: state() } as unknown as CommittedBlock)
     commit(votes.map((transaction) => ({ transaction, id: toHex(transactionId(transaction)) })))
@@ -75,7 +78,7 @@ describe('an administrator who floods a trustee with ballots', () => {
         await settle()
       }
     }
-    return { jobs, commit, ask, endAll }
+    return { holder, jobs, commit, ask, endAll }
   }
 
   it("leaves places of the ports, and turns at the thread, to another administrator's voters", async () => {
@@ -89,6 +92,21 @@ describe('an administrator who floods a trustee with ballots', () => {
     const turn = jobs.findIndex(({ election }) => election === beleniosElection(state(), OTHER)!.json)
     assert.ok(turn < BALLOTS, "it goes before the flood's last ballots")
     assert.ok(places < atOnce)
+  })
+
+  it('gets envelopes from the key holder itself only for the ballot that counts', async () => {
+    const { holder, jobs, endAll } = aTrustee()
+    const seal = (uuid: string, voter: number, vote: number) =>
+      holder.sealEnvelopes({ uuid, credential: credentialOf(voter), host: '' }, transactionId(votes[vote]!))
+    const answers = Promise.all([
+      seal(OTHER, 0, 0),
+      seal(OTHER, 0, 1),
+      seal(OTHER, 1, 0),
+      seal('unknown', 0, 0),
+    ])
+    await endAll()
+    const codes = (await answers).map((answer) => (answer.ok ? 'sealed' : answer.error.code))
+    assert.deepEqual([codes, jobs.length], [['sealed', 'refused', 'refused', 'refused'], 1])
   })
 
   it('pushes only its own ballots out of the latest ones', async () => {

@@ -11,8 +11,8 @@ import {
   NetworkError,
   type Transport,
 } from '../../../network/index.ts'
+import type { Sealer } from '../../../node/keys/trustee/sealer.ts'
 import { MAX_OLDER_HOST_REQUESTS, MAX_OLDER_REQUESTS } from '../../../node/trustee/limits.ts'
-import type { Sealer } from '../../../node/trustee/sealer.ts'
 import { aRequest, aSignature, credentialOf } from '../../support/ledger/changes.ts'
 import { aStrike, cast, secretOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import {

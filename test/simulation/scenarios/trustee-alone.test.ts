@@ -2,19 +2,20 @@
  * Trustees without validators: the code of `psephos trustee run` as clients of whole nodes, over a network
  * and a clock in memory.
  */
+
 import { strict as assert } from 'node:assert'
 import { createRecount, trusteeViews } from '../../../client/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type Ceremony, electionCeremony, type Party } from '../../../core/ledger/index.ts'
 import { deriveTrusteePublicKey, SILENT, sleep, type Timer } from '../../../node/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
-import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { createClientBoard } from '../../../node/trustee/standalone/client-board.ts'
-import { Trustee } from '../../../node/trustee/trustee.ts'
+import { createShuffleVerifier } from '../../../node/trustee/standalone/shuffle-verifier.ts'
 import { createClient } from '../../support/client/client.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
 import { aRunningNetwork, castThrough, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
+import { createTrustee } from '../../support/trustees/create.ts'
 import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 
 const POLL_MS = 1000
@@ -57,7 +58,7 @@ async function startAlone(network: NodeNetwork, name: string): Promise<Alone> {
     checkShuffle,
   })
   const board = createClientBoard(publicKey, { client, clock, onPeers: () => {}, checkTally })
-  const trustee = new Trustee(
+  const trustee = createTrustee(
     { networkId, seed: seedOf(name) },
     {
       clock,

@@ -127,6 +127,7 @@ export const FURTHER_ENTRIES: readonly string[] = [
   'node/monitoring/index.ts',
   'node/home/index.ts',
   'node/keys/index.ts',
+  'node/keys/trustee/index.ts',
   'node/offline/index.ts',
   'node/safety/index.ts',
   'node/system/index.ts',
@@ -231,7 +232,7 @@ export function checkLedgerLayers(files: readonly SourceFile[]): readonly string
 export function parseFloors(readme: string): readonly string[] {
   const section = readme.split(/^## /m).find((text) => text.startsWith('Floors\n')) ?? ''
   const firstCells = section.match(/^\|[^|]*/gm)?.join('') ?? ''
-  return [...firstCells.matchAll(/`([\w.-]+)\/?`/g)].map(([, name]) => name!).reverse()
+  return [...firstCells.matchAll(/`([\w.-]+(?:\/[\w-]+)?)\/?`/g)].map(([, name]) => name!).reverse()
 }
 
 /**
@@ -246,6 +247,7 @@ export function checkFloors(
   const floorOf = (path: string): number | undefined => {
     if (!path.startsWith(`${top}/`)) return -1
     const [name = '', ...rest] = path.slice(top.length + 1).split('/')
+    if (floors.includes(`${name}/${rest[0]}`)) return floors.indexOf(`${name}/${rest[0]}`)
     if (floors.includes(name)) return floors.indexOf(name)
     return rest.length === 0 ? floors.length : undefined
   }

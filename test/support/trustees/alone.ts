@@ -36,15 +36,16 @@ import {
   createMemoryDecryptionRecords,
   type DecryptionRecords,
 } from '../../../node/safety/trustee-decryptions.ts'
-import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { createClientBoard } from '../../../node/trustee/standalone/client-board.ts'
-import { Trustee } from '../../../node/trustee/trustee.ts'
+import { createShuffleVerifier } from '../../../node/trustee/standalone/shuffle-verifier.ts'
+import type { Trustee } from '../../../node/trustee/trustee.ts'
 import type { ManualClock } from '../basics/manual-clock.ts'
 import { createClient } from '../client/client.ts'
 import { seededRandom } from '../ledger/ledger-builders.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 import { createInlineVerifier } from '../node/inline-verifier.ts'
 import type { NodeChain } from '../node/node-chain.ts'
+import { createTrustee } from './create.ts'
 import { createInlineMixer } from './inline-mixer.ts'
 import { seedOf } from './material.ts'
 import { electionWithCeremonyOn } from './on-chain.ts'
@@ -163,7 +164,7 @@ export async function startAloneOn(shown: ShownChain, name: string, options: Alo
     checkTally,
     loadWeightFacts: (record) => fetchWeightFacts(client, record),
   })
-  const trustee = new Trustee(
+  const trustee = createTrustee(
     { networkId, seed: seedOf(name), minVoters },
     {
       clock,

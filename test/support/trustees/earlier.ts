@@ -24,13 +24,13 @@ import {
   type Transaction,
   type Unsigned,
 } from '../../../core/ledger/index.ts'
+import { findDueTrusteeDuty } from '../../../node/keys/trustee/duty.ts'
 import {
   deriveCeremonySeed,
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { findDueTrusteeDuty } from '../../../node/trustee/duty.ts'
 import { seededRandom } from '../basics/parties.ts'
 import type { NodeChain } from '../node/node-chain.ts'
 import { seedOf, trusteeNamed } from './material.ts'

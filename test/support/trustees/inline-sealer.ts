@@ -1,5 +1,5 @@
 /** A trustee's envelopes without a thread, with randomness from a seed. */
-import { createInlineEnvelopeSealer, type Sealer } from '../../../node/trustee/sealer.ts'
+import { createInlineEnvelopeSealer, type Sealer } from '../../../node/keys/trustee/sealer.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 export function createInlineSealer(seed: string): Sealer {

@@ -6,9 +6,9 @@ import { toHex } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, modOrder, multiplySecret } from '../../../core/crypto/index.ts'
 import { trusteePlace } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/keys/files/key-files.ts'
+import { deriveDecryptionKey, type TrusteeIdentity } from '../../../node/keys/trustee/transactions.ts'
 import { decodeTrusteeRoots, timeToMonthNumber } from '../../../node/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { deriveDecryptionKey, type TrusteeIdentity } from '../../../node/trustee/transactions.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 type Chain = Pick<TrusteeIdentity, 'networkId' | 'transaction'>

@@ -27,9 +27,10 @@ import {
   type DecryptionRecords,
 } from '../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
-import { Trustee } from '../../../node/trustee/trustee.ts'
+import type { Trustee } from '../../../node/trustee/trustee.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
 import type { NodeChain } from '../node/node-chain.ts'
+import { createTrustee } from './create.ts'
 import { createInlineMixer } from './inline-mixer.ts'
 import { seedOf, trusteeNamed } from './material.ts'
 import type { TrusteeAdversary } from './tampering.ts'
@@ -56,7 +57,7 @@ export interface TrusteeChanges {
 export function startTrusteeOn(on: NodeChain, name: string, changes: TrusteeChanges = {}): Trustee {
   const { clock, networkId, chain } = on
   const board = createLocalTrusteeBoard(on)
-  const trustee = new Trustee(
+  const trustee = createTrustee(
     { networkId, seed: seedOf(name), ...changes.keys, minVoters: changes.minVoters ?? 0 },
     {
       clock,

@@ -15,10 +15,11 @@ import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
-import { Trustee } from '../../../node/trustee/trustee.ts'
+import type { Trustee } from '../../../node/trustee/trustee.ts'
 import { openChainStore } from '../../../storage/index.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
 import type { NodeNetwork } from '../node/node-network.ts'
+import { createTrustee } from './create.ts'
 import { seedOf } from './material.ts'
 import type { TrusteeAdversary } from './tampering.ts'
 
@@ -147,7 +148,7 @@ export function attachTrustee(
     loadBallot: () => assert.fail('a trustee reads no ballots'),
   }
   const board = createLocalTrusteeBoard({ chain, mempool, ballots })
-  const trustee = new Trustee(
+  const trustee = createTrustee(
     { networkId, seed: seedOf(name) },
     {
       clock,

@@ -14,9 +14,9 @@ import {
   type Unsigned,
 } from '../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
+import { buildCeremonyKeyContext } from '../../../node/keys/trustee/dkg-secrets.ts'
 import { deriveCeremonySeed, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
-import { buildCeremonyKeyContext } from '../../../node/trustee/dkg-secrets.ts'
 import { seedOf } from './material.ts'
 
 /** The name of the corrupted trustee, and the real board. */

@@ -4,7 +4,7 @@ import type { AnyBallot, RollEntry } from '../../../../core/election/index.ts'
 import type { ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
 import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../../core/ledger/index.ts'
-import type { SealJob } from '../../../../node/trustee/sealer.ts'
+import type { SealJob } from '../../../../node/keys/trustee/sealer.ts'
 
 export type SimulatedElectionKind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'
 

@@ -19,9 +19,9 @@ import {
   splitMixing,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
+import { findDueTrusteeDuty } from '../../../../node/keys/trustee/duty.ts'
+import { createMixJob } from '../../../../node/keys/trustee/publications.ts'
 import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
-import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
-import { createMixJob } from '../../../../node/trustee/publications.ts'
 import {
   aDraft,
   aPreparation,

@@ -1,8 +1,8 @@
 /** More elections of one administrator close at once than a trustee serves in one pass. */
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../../core/election/index.ts'
+import { findDueTrusteeDuty, isStandbyDecryption } from '../../../../node/keys/trustee/duty.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
-import { findDueTrusteeDuty, isStandbyDecryption } from '../../../../node/trustee/duty.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR } from '../../../../node/trustee/limits.ts'
 import { seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain, ballotOn, type NodeChain } from '../../../support/node/node-chain.ts'

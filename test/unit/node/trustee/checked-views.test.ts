@@ -3,48 +3,11 @@
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { refuse } from '../../../../core/base/index.ts'
-import { createAnyBallot } from '../../../../core/election/internal.ts'
-import { electionOf } from '../../../../core/ledger/index.ts'
 import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
-import { ALL_TYPES, answersOf } from '../../../support/ledger/mixing-builders.ts'
-import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
-import { heldBy } from '../../../support/trustees/material.ts'
-import {
-  aDraftOn,
-  electionWithCeremonyOn,
-  finaliseWaiting,
-  passTo,
-  recordOn,
-  startTrusteeOn,
-} from '../../../support/trustees/on-chain.ts'
+import type { NodeChain } from '../../../support/node/node-chain.ts'
+import { aClosedElection } from '../../../support/trustees/closed.ts'
 import { responsesTo } from '../../../support/trustees/shown.ts'
-
-/** A closed election whose only trustee wants ten voters, and has done what it may. */
-async function aClosedElection(
-  isRanked: boolean,
-  voters = [0],
-): Promise<{ on: NodeChain; view: ElectionWithCeremony }> {
-  const on = await aNodeChain()
-  const trustee = startTrusteeOn(on, 'A', { minVoters: 10 })
-  const type = isRanked ? 2 : 0
-  const { draft, registrars } = await aDraftOn(on, { ...heldBy(0, [], ['A']), questions: [ALL_TYPES[type]!] })
-  await on.extend(registrars)
-  while (recordOn(on, draft.uuid).phase === 'draft') await finaliseWaiting(on)
-  await passTo(on, draft.opensAt)
-  const election = electionOf(recordOn(on, draft.uuid))!
-  const random = seededRandom('ballots')
-  await on.extend(
-    voters.map((voter) =>
-      cast(createAnyBallot(election, secretOf(voter), [answersOf(voter)[type]!], random)),
-    ),
-  )
-  await passTo(on, draft.closesAt)
-  await finaliseWaiting(on)
-  await trustee.stop()
-  return { on, view: electionWithCeremonyOn(on, draft.uuid) }
-}
 
 const withVoters = ({ record, ceremony }: ElectionWithCeremony, voted: number): ElectionWithCeremony => ({
   record: { ...record, voted },

@@ -6,6 +6,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { base58Digits, createUuid } from '../../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { SILENT } from '../../../../node/index.ts'
+import { MixnetPublications } from '../../../../node/keys/trustee/publications.ts'
 import { MAX_TRUSTEE_LANES } from '../../../../node/safety/limits.ts'
 import { TallyChecks } from '../../../../node/safety/tally-checks.ts'
 import {
@@ -14,7 +15,6 @@ import {
 } from '../../../../node/safety/trustee-decryptions.ts'
 import { JobLanes } from '../../../../node/system/job-lanes.ts'
 import { TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
-import { MixnetPublications } from '../../../../node/trustee/publications.ts'
 import { createClientBoard } from '../../../../node/trustee/standalone/client-board.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {

@@ -1,9 +1,12 @@
 /** Which key a trustee takes for an election: its seed, or the key of a month. */
+
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { verifyShare } from '../../../../core/election/return-codes/index.ts'
 import { type ElectionDraft, returnKeyBody } from '../../../../core/ledger/index.ts'
 import { MAX_MONTHS_AHEAD } from '../../../../node/keys/limits.ts'
+import { deriveCeremonySecrets } from '../../../../node/keys/trustee/dkg-secrets.ts'
+import { LocalEnvelopeHolder } from '../../../../node/keys/trustee/envelopes.ts'
 import {
   deriveMonthKey,
   formatMonth,
@@ -11,7 +14,6 @@ import {
   type TrusteeKeys,
   timeToMonthNumber,
 } from '../../../../node/keys/trustee-months.ts'
-import { deriveCeremonySecrets } from '../../../../node/trustee/dkg-secrets.ts'
 import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { GENESIS_TIME, privateKeyOf, seededRandom, signed } from '../../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
@@ -155,8 +157,10 @@ describe('a trustee with month keys', () => {
     const { logger, lines } = aCollectedLog()
     const ask = (keys: TrusteeKeys): Promise<Uint8Array> =>
       new EnvelopeHandler(
-        { networkId, trustees: () => [keys] },
-        { chain, ballots, sealer: createInlineSealer('A'), random: seededRandom('A'), logger },
+        new LocalEnvelopeHolder(
+          { networkId, trustees: () => [keys] },
+          { chain, ballots, sealer: createInlineSealer('A'), random: seededRandom('A'), logger },
+        ),
       ).answerRequest({ uuid: draft.uuid }, 'a host', new AbortController().signal)
     const { returnKey } = recordOn(on, draft.uuid)
     assert.equal(unwrap(verifyShare(returnKey!, { networkId, uuid: draft.uuid }, await ask(keysOf('A')))), 1)

@@ -1,7 +1,7 @@
 /** The thread that seals the envelopes of return codes. */
 import { strict as assert } from 'node:assert'
 import { encodeAnyBallot } from '../../../../core/election/index.ts'
-import { ThreadSealer } from '../../../../node/trustee/sealer.ts'
+import { ThreadSealer } from '../../../../node/keys/trustee/sealer.ts'
 import { aBallot, aChain, aFrozenElection, beleniosOf } from '../../../support/ledger/ledger-builders.ts'
 
 describe('the thread that seals envelopes', () => {

@@ -2,14 +2,16 @@
  * The parties of an election with return codes. The printer sends its key, the trustees answer with the
  * product's `EnvelopeHandler`, and the device of each ballot asks them after every block.
  */
+
 import { toHex } from '../../../../../core/base/index.ts'
 import { type Ballot, ballotId } from '../../../../../core/election/index.ts'
 import * as codes from '../../../../../core/election/return-codes/index.ts'
 import { returnKeyBody, type TransactionOf } from '../../../../../core/ledger/index.ts'
 import { NetworkError } from '../../../../../network/index.ts'
 import { SILENT } from '../../../../../node/index.ts'
+import { LocalEnvelopeHolder } from '../../../../../node/keys/trustee/envelopes.ts'
+import { createInlineEnvelopeSealer, type SealJob } from '../../../../../node/keys/trustee/sealer.ts'
 import { EnvelopeHandler } from '../../../../../node/trustee/envelopes.ts'
-import { createInlineEnvelopeSealer, type SealJob } from '../../../../../node/trustee/sealer.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { RETURN_SECRET } from '../../../../support/ledger/return-codes.ts'
@@ -69,7 +71,7 @@ function startAnswering(
     const trick = world.isFaulty(name) ? world.plays.find(({ seals }) => seals)?.seals : undefined
     return trick ? trick(job, honestly) : honestly(job)
   }
-  const answers = new EnvelopeHandler(
+  const holder = new LocalEnvelopeHolder(
     { networkId, trustees: () => [{ seed: seedOf(name) }] },
     {
       chain: node.chain,
@@ -81,6 +83,7 @@ function startAnswering(
       logger: SILENT,
     },
   )
+  const answers = new EnvelopeHandler(holder)
   node.chain.onCommit((committed) => answers.afterCommit(committed))
   return ({ uuid, credential }) =>
     answers

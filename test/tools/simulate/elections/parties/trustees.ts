@@ -6,14 +6,15 @@ import { decodeTransaction, type TransactionOf } from '../../../../../core/ledge
 import type { HttpResponder } from '../../../../../network/index.ts'
 import { CountReviewer } from '../../../../../node/chain/count-reviewer.ts'
 import { SILENT } from '../../../../../node/index.ts'
+import type { TrusteeIdentity } from '../../../../../node/keys/trustee/transactions.ts'
 import { createMemoryDecryptionRecords } from '../../../../../node/safety/trustee-decryptions.ts'
 import { withMemoryScratch } from '../../../../../node/system/files/scratch.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
-import { createShuffleVerifier } from '../../../../../node/trustee/mixer.ts'
 import { createClientBoard } from '../../../../../node/trustee/standalone/client-board.ts'
-import type { TrusteeIdentity } from '../../../../../node/trustee/transactions.ts'
-import { Trustee } from '../../../../../node/trustee/trustee.ts'
+import { createShuffleVerifier } from '../../../../../node/trustee/standalone/shuffle-verifier.ts'
+import type { Trustee } from '../../../../../node/trustee/trustee.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
+import { createTrustee } from '../../../../support/trustees/create.ts'
 import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'
 import { seedOf, trusteeNamed } from '../../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
@@ -78,7 +79,7 @@ function startTrustee(world: ElectionWorld, name: string, reviewer: CountReviewe
       return world.madeUp.get(name)?.submit?.(bytes) ?? world.send(name, transaction)
     },
   }
-  return new Trustee(
+  return createTrustee(
     { networkId: world.site.networkId, seed: seedOf(name), minVoters: world.minVoters },
     {
       clock: world.clock,
@@ -106,7 +107,7 @@ export function boardOf(
   return createLocalTrusteeBoard({ chain, mempool, ballots, ...(reviewer && { reviewer }) })
 }
 
-/** Returns what `node/trustee/transactions.ts` needs to act for a trustee on this node. */
+/** Returns what `node/keys/trustee/transactions.ts` needs to act for a trustee on this node. */
 export function actorOn(site: SimulatedSite, name: string): TrusteeIdentity {
   const { transaction } = boardOf(site)
   const random = seededRandom(`trick of ${name}`)

@@ -8,12 +8,12 @@ const SEEDS = { from: 1, count: 40 }
 
 const UNBOUND_SECRETS: readonly Edit[] = [
   {
-    file: 'node/trustee/dkg-secrets.ts',
+    file: 'node/keys/trustee/dkg-secrets.ts',
     find: 'const value = derive(isEarlier)',
     replace: 'const value = derive(true)',
   },
   {
-    file: 'node/trustee/dkg-guard.ts',
+    file: 'node/keys/trustee/dkg-guard.ts',
     find: '(await decryptions.loadCeremonyRecord(file, subject)) ?? ',
     replace: '',
   },

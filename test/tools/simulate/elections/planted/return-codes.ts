@@ -2,7 +2,7 @@
 import type { PlantedBug } from '../../planted/types.ts'
 
 const ENVELOPES = 'core/election/return-codes/envelopes.ts'
-const ANSWERS = 'node/trustee/envelopes.ts'
+const ANSWERS = 'node/keys/trustee/envelopes.ts'
 const JUDGED = { convictedBy: ['digits'], seeds: { from: 1, count: 100 } } as const
 
 export const RETURN_CODES: readonly PlantedBug[] = [
@@ -59,8 +59,8 @@ export const RETURN_CODES: readonly PlantedBug[] = [
     edits: [
       {
         file: ANSWERS,
-        find: 'const id = ballotThatCounts(state, uuid, credential)',
-        replace: 'const id = (member[credential] ??= ballotThatCounts(state, uuid, credential))',
+        find: 'return ballotThatCounts(state, uuid, credential)',
+        replace: 'return (this[uuid + credential] ??= ballotThatCounts(state, uuid, credential))',
       },
     ],
     profile: 'no-envelopes',

@@ -2,7 +2,7 @@
  * Ensures that a trustee accepts only one draft for each election, and answers each step of a key ceremony
  * (DKG) only once (T24). Each answer is recorded on disk before it is sent.
  *
- * The trustee's secrets depend on the draft and on the ceremony's members (`trustee-secrets.ts`). So even
+ * The trustee's secrets depend on the draft and on the ceremony's members (`../trustee-secrets.ts`). So even
  * without this record, the trustee uses different secrets in a forged ceremony than in the real one. The
  * record is still needed for complaints, because a complaint reveals a share from the real ceremony. A
  * trustee either complains or publishes its key share, never both. It never complains after the election has
@@ -14,25 +14,26 @@
  * sends a dealing or complaint only if its own daemon has executed the chain, or if its operator allows it.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
-import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
-import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
-import { deriveCeremonyFileNumber, deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
-import type { DecryptionGate } from '../safety/decryption-gate.ts'
-import { MAX_TRUSTEE_LANES } from '../safety/limits.ts'
-import type { CeremonyRecord, DecryptionRecords } from '../safety/trustee-decryptions.ts'
-import type { TrusteeDuty } from '../safety/view-hashes.ts'
-import { hashCeremonyStepInputs, hashDraft } from '../safety/view-hashes.ts'
-import { JobLanes } from '../system/job-lanes.ts'
-import type { Clock } from '../system/time/clock.ts'
-import type { TrusteeBoard } from './board.ts'
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../../core/base/index.ts'
+import { type ElectionRecord, isDraft, type Transaction } from '../../../core/ledger/index.ts'
+import type { DecryptionGate } from '../../safety/decryption-gate.ts'
+import type { GateBoard } from '../../safety/gate-board.ts'
+import { MAX_TRUSTEE_LANES } from '../../safety/limits.ts'
+import type { CeremonyRecord, DecryptionRecords } from '../../safety/trustee-decryptions.ts'
+import type { TrusteeDuty } from '../../safety/view-hashes.ts'
+import { hashCeremonyStepInputs, hashDraft } from '../../safety/view-hashes.ts'
+import { JobLanes } from '../../system/job-lanes.ts'
+import type { Clock } from '../../system/time/clock.ts'
+import type { DutyRejection, DutyResult } from '../trustee-port.ts'
+import { deriveCeremonyFileNumber, deriveTrusteePublicKey } from '../trustee-secrets.ts'
 import { deriveCeremonySecrets } from './dkg-secrets.ts'
-import { MAX_SETTLED_ELECTIONS } from './limits.ts'
-import type { DutyRejection, DutyResult, TrusteeIdentity } from './transactions.ts'
+import { MAX_ENDED_CEREMONIES } from './limits.ts'
+import type { TrusteeIdentity } from './transactions.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
-  readonly board: Pick<TrusteeBoard, 'isExecuted'>
+  readonly board: Pick<GateBoard, 'isExecuted'>
   readonly decryptions: DecryptionRecords
   readonly gate: Pick<DecryptionGate, 'mayUseLegacySecrets'>
 }
@@ -44,9 +45,9 @@ export class DkgGuard {
   readonly #dependencies: Dependencies
   readonly #publicKey: Uint8Array
   /** The hashes of the drafts whose ceremony is recorded as finished. */
-  readonly #endedDrafts = new LruMap<true>(MAX_SETTLED_ELECTIONS)
+  readonly #endedDrafts = new LruMap<true>(MAX_ENDED_CEREMONIES)
   /** The hashes of the finished ceremonies in which this trustee's published keys match its seed. */
-  readonly #ownCeremonies = new LruMap<true>(MAX_SETTLED_ELECTIONS)
+  readonly #ownCeremonies = new LruMap<true>(MAX_ENDED_CEREMONIES)
   /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new JobLanes(MAX_TRUSTEE_LANES)
 

@@ -30,8 +30,8 @@ import {
   sha256Hex,
   toBigEndian,
   toHex,
-} from '../../core/base/index.ts'
-import type { AnyBallot } from '../../core/election/index.ts'
+} from '../../../core/base/index.ts'
+import type { AnyBallot } from '../../../core/election/index.ts'
 import {
   awaitedFor,
   electionOf,
@@ -43,24 +43,19 @@ import {
   type TransactionOf,
   ticketRow,
   trusteePlace,
-} from '../../core/ledger/index.ts'
-import type { Mixer } from '../chain/verifier/verifier.ts'
-import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
-import { type DecryptionGate, listRegistrarSuccessions } from '../safety/decryption-gate.ts'
-import type { OpenBatch } from '../safety/gate-board.ts'
-import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'
-import { hashCeremonyStepInputs, hashDraft, hashValuesToHex } from '../safety/view-hashes.ts'
-import type { Clock } from '../system/time/clock.ts'
+} from '../../../core/ledger/index.ts'
+import type { Mixer } from '../../chain/verifier/verifier.ts'
+import { type DecryptionGate, listRegistrarSuccessions } from '../../safety/decryption-gate.ts'
+import type { OpenBatch } from '../../safety/gate-board.ts'
+import type { DecryptionRecords } from '../../safety/trustee-decryptions.ts'
+import { hashCeremonyStepInputs, hashDraft, hashValuesToHex } from '../../safety/view-hashes.ts'
+import type { Clock } from '../../system/time/clock.ts'
+import type { DutyRejection, DutyResult } from '../trustee-port.ts'
+import { deriveTrusteePublicKey } from '../trustee-secrets.ts'
 import type { DkgGuard } from './dkg-guard.ts'
-import {
-  type DutyRejection,
-  type DutyResult,
-  deriveDecryptionKey,
-  signAsTrustee,
-  type TrusteeIdentity,
-} from './transactions.ts'
+import { deriveDecryptionKey, signAsTrustee, type TrusteeIdentity } from './transactions.ts'
 
-export interface TicketDependencies {
+interface TicketDependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly gate: Pick<DecryptionGate, 'mayDecryptTickets'>
   readonly decryptions: Pick<DecryptionRecords, 'recordTicketBatchDecryption'>

@@ -3,20 +3,45 @@
  * state of its key ceremony, and the trustee's public key.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
-import { assert } from '../../core/base/index.ts'
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { assert, toHex } from '../../../core/base/index.ts'
 import {
   awaitedPlaces,
   awaitsFindings,
   type CeremonyStep,
+  type ElectionRecord,
   isDraft,
   memberNumber,
   neededOwners,
   ownerOf,
   statusOf,
+  type Transaction,
   trusteePlace,
-} from '../../core/ledger/index.ts'
-import type { TrusteeDuty } from '../safety/view-hashes.ts'
+} from '../../../core/ledger/index.ts'
+import type { GateBoard, OpenBatch } from '../../safety/gate-board.ts'
+import { hashDutyInputs, hashValuesToHex, type TrusteeDuty } from '../../safety/view-hashes.ts'
+import type { DueDuty } from '../trustee-port.ts'
+
+/** What a key holder reads of the chain. `trustee/board.ts` extends it. */
+export interface DutyBoard extends GateBoard {
+  /** Returns the finalised elections in which this trustee may have a duty. */
+  elections(): Promise<readonly ElectionWithCeremony[]>
+  /**
+   * Returns the trustee's elections whose key ceremony had ended when `elections` was last called. The
+   * trustee uses them to record their drafts. This method is not needed if `isExecuted` is true.
+   */
+  resting?(): readonly ElectionRecord[]
+  /**
+   * Returns all elections that are being decrypted. This method is needed only if `elections` sometimes omits
+   * such elections. The trustee continues its background work for all of them, but sends transactions only
+   * for those that `elections` returns.
+   */
+  decrypting?(): readonly ElectionWithCeremony[]
+  /** Returns the batches of tickets in which this trustee may have a duty. */
+  batches(): Promise<readonly OpenBatch[]>
+  /** Returns a finalised transaction, checked against its id, or undefined if it is not available now. */
+  transaction(id: Uint8Array): Promise<Transaction | undefined>
+}
 
 const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, TrusteeDuty['kind']>> = {
   certificates: 'certificate',
@@ -26,6 +51,39 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, TrusteeDuty['kind'
    * In the step `keys`, a member checks the shares that it received, then publishes its key or a complaint.
    */
   keys: 'share',
+}
+
+export interface CurrentDuty {
+  readonly duty: TrusteeDuty
+  /** The hash of the inputs of the duty's work, which may need several transactions. */
+  readonly work: string
+  readonly due: DueDuty
+}
+
+/** Returns the current duty of the trustee with this key, with its hashes. Undefined if it has none. */
+export function describeCurrentDuty(
+  networkId: Uint8Array,
+  publicKey: Uint8Array,
+  election: ElectionWithCeremony,
+): CurrentDuty | undefined {
+  const duty = findDueTrusteeDuty(election, publicKey)
+  if (duty === undefined) return undefined
+
+  const { record, ceremony } = election
+  const { kind, mixing, index } = duty
+  const work = hashDutyInputs(networkId, duty, election)
+  // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
+  // step counter. So the key includes that counter, and the digest of the parts that are already final.
+  const step = mixing && (record.safeguards?.mixingSteps[index] ?? 0)
+  const due: DueDuty = {
+    key: hashValuesToHex(work, mixing?.before?.digest, step),
+    request: isDraft(record) ? 'takeCeremonyStep' : 'shuffleOrDecrypt',
+    administrator: toHex(record.administrator),
+    canWait: isDecryptionWithoutShuffles(duty),
+    isStandby: isStandbyDecryption(election, duty),
+    fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
+  }
+  return { duty, work, due }
 }
 
 /** Returns the current duty of the trustee with this key, or undefined if it has none. */
@@ -80,7 +138,7 @@ export function findNextDuty(
 }
 
 /** Whether the duty is a decryption without shuffles. It has no step or turn that a trustee could miss. */
-export function isDecryptionWithoutShuffles({ kind, mixing }: TrusteeDuty): boolean {
+function isDecryptionWithoutShuffles({ kind, mixing }: TrusteeDuty): boolean {
   return kind === 'decryption' && mixing === undefined
 }
 

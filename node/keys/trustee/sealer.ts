@@ -1,10 +1,10 @@
 /** Seals the envelopes of return codes on a thread of its own, so that consensus never waits for them. */
 import type { Worker } from 'node:worker_threads'
-import { LruMap, unwrap } from '../../core/base/index.ts'
-import type { Random } from '../../core/crypto/index.ts'
-import { decodeBallot, type Election, parseElection } from '../../core/election/index.ts'
-import { makeEnvelopes } from '../../core/election/return-codes/index.ts'
-import { startThread } from '../system/threads/start-thread.ts'
+import { LruMap, unwrap } from '../../../core/base/index.ts'
+import type { Random } from '../../../core/crypto/index.ts'
+import { decodeBallot, type Election, parseElection } from '../../../core/election/index.ts'
+import { makeEnvelopes } from '../../../core/election/return-codes/index.ts'
+import { startThread } from '../../system/threads/start-thread.ts'
 import { MAX_SEALER_ELECTIONS } from './limits.ts'
 
 /** The data for one member's answer to one ballot. */

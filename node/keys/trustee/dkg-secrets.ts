@@ -3,17 +3,19 @@
  * the public keys and commitments that the trustee already has on the chain.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
-import { type CodedError, concat, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
-import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../core/crypto/index.ts'
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { concat, equalBytes, ok, type Result, refuse } from '../../../core/base/index.ts'
+import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../../core/crypto/index.ts'
 import {
   type CeremonyKeys,
   ceremonyKeys,
   coefficientBytes,
   coefficientPoints,
-} from '../../core/election/index.ts'
-import { commitmentTo } from '../../core/ledger/index.ts'
-import { deriveMonthKey, formatMonth, type TrusteeKeys, timeToMonthNumber } from '../keys/trustee-months.ts'
+} from '../../../core/election/index.ts'
+import { commitmentTo } from '../../../core/ledger/index.ts'
+import { hashDraft } from '../../safety/view-hashes.ts'
+import { deriveMonthKey, formatMonth, type TrusteeKeys, timeToMonthNumber } from '../trustee-months.ts'
+import type { NoSecrets } from '../trustee-port.ts'
 import {
   type CeremonyKeyContext,
   type DealingKeyContext,
@@ -21,8 +23,7 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
-} from '../keys/trustee-secrets.ts'
-import { hashDraft } from '../safety/view-hashes.ts'
+} from '../trustee-secrets.ts'
 
 export interface AttemptSecrets {
   /** The key from which both `keys` and `secret` follow. */
@@ -40,14 +41,6 @@ export interface AttemptSecrets {
 export interface SecretHolder extends TrusteeKeys {
   readonly networkId: Uint8Array
 }
-
-/**
- * Why a trustee has no secrets for an election:
- * - `forgotten`: it has destroyed the key of the election's month.
- * - `too-far`: the election closes too far in the future for a month key.
- * - `other-seed`: its published keys do not match the keys of its home, so an operator must step in.
- */
-export type NoSecrets = CodedError<'forgotten' | 'too-far' | 'other-seed'>
 
 export function buildCeremonyKeyContext(
   networkId: Uint8Array,

@@ -5,7 +5,7 @@
  * from the first part. The ledger allows a trustee to start over in this way.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
+import type { ElectionWithCeremony } from '../../../client/index.ts'
 import {
   assert,
   concatAll,
@@ -14,7 +14,7 @@ import {
   type Result,
   reasonOf,
   toBigEndian,
-} from '../../core/base/index.ts'
+} from '../../../core/base/index.ts'
 import {
   type Announcement,
   announcementOf,
@@ -32,15 +32,16 @@ import {
   splitProvedDecryption,
   type TransactionOf,
   type Unsigned,
-} from '../../core/ledger/index.ts'
-import { PIECES_AT_ONCE } from '../chain/limits.ts'
-import type { Mixer } from '../chain/verifier/verifier.ts'
-import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../safety/limits.ts'
-import type { TrusteeDuty } from '../safety/view-hashes.ts'
-import { JobLanes } from '../system/job-lanes.ts'
-import type { Logger } from '../system/log/logger.ts'
-import type { Clock } from '../system/time/clock.ts'
-import { type DutyRejection, deriveDecryptionKey, type TrusteeIdentity } from './transactions.ts'
+} from '../../../core/ledger/index.ts'
+import { PIECES_AT_ONCE } from '../../chain/limits.ts'
+import type { Mixer } from '../../chain/verifier/verifier.ts'
+import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../../safety/limits.ts'
+import type { TrusteeDuty } from '../../safety/view-hashes.ts'
+import { JobLanes } from '../../system/job-lanes.ts'
+import type { Logger } from '../../system/log/logger.ts'
+import type { Clock } from '../../system/time/clock.ts'
+import type { DutyRejection } from '../trustee-port.ts'
+import { deriveDecryptionKey, type TrusteeIdentity } from './transactions.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>
 

@@ -1,11 +1,11 @@
 /** A worker thread that runs one mixnet job, such as a shuffle, and then exits. */
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
-import { adoptGenerators, knownGenerators } from '../../core/election/internal.ts'
-import { type MixJob, mix } from '../../core/ledger/index.ts'
-import { WORKER_NICENESS } from '../chain/verifier/limits.ts'
-import { reviveScratchBytes } from '../system/files/scratch.ts'
-import { systemRandom } from '../system/random.ts'
+import { adoptGenerators, knownGenerators } from '../../../core/election/internal.ts'
+import { type MixJob, mix } from '../../../core/ledger/index.ts'
+import { WORKER_NICENESS } from '../../chain/verifier/limits.ts'
+import { reviveScratchBytes } from '../../system/files/scratch.ts'
+import { systemRandom } from '../../system/random.ts'
 
 export interface MixerInput {
   readonly job: MixJob

@@ -5,9 +5,9 @@
  * `safety/decryption-gate.ts` decide whether a transaction may be sent.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
-import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
-import { modOrder, type Random } from '../../core/crypto/index.ts'
+import type { ElectionWithCeremony } from '../../../client/index.ts'
+import { assert, equalBytes, ok, type Result, refuse } from '../../../core/base/index.ts'
+import { modOrder, type Random } from '../../../core/crypto/index.ts'
 import {
   createCertificate,
   createComplaint,
@@ -28,7 +28,7 @@ import {
   polynomialAt,
   proveFactors,
   verifyPublicPolynomial,
-} from '../../core/election/index.ts'
+} from '../../../core/election/index.ts'
 import {
   allTrustees,
   applies,
@@ -44,14 +44,14 @@ import {
   type TransactionOf,
   type Unsigned,
   verifyAuthor,
-} from '../../core/ledger/index.ts'
-import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
-import type { TrusteeDuty } from '../safety/view-hashes.ts'
+} from '../../../core/ledger/index.ts'
+import type { TrusteeDuty } from '../../safety/view-hashes.ts'
+import type { DutyRejection, DutyResult } from '../trustee-port.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../trustee-secrets.ts'
 import {
   type AttemptSecrets,
   computeTrusteeKeyCommitment,
   deriveCeremonySecrets,
-  type NoSecrets,
   type SecretHolder,
 } from './dkg-secrets.ts'
 
@@ -60,15 +60,6 @@ export interface TrusteeIdentity extends SecretHolder {
   readonly pause: () => Promise<void>
   readonly transaction: (id: Uint8Array) => Promise<Transaction | undefined>
 }
-
-/**
- * The transaction that was created, or the reason why none was:
- * - `later`: try again later.
- * - `refused`: the trustee must not create the transaction.
- * - a code of {@link NoSecrets}: the trustee lacks the key.
- */
-export type DutyResult = Result<Transaction, DutyRejection>
-export type DutyRejection = CodedError<'later' | 'refused'> | NoSecrets
 
 export async function createDutyTransaction(
   actor: TrusteeIdentity,

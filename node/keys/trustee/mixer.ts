@@ -6,11 +6,10 @@
 
 import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
-import type { ShuffleVerifier } from '../../client/index.ts'
-import { CIPHERTEXT_BYTES, flatRows } from '../../core/ledger/index.ts'
-import type { Mixer } from '../chain/verifier/verifier.ts'
-import { collectUnderPressure } from '../system/process/garbage-collection.ts'
-import { startThread } from '../system/threads/start-thread.ts'
+import { CIPHERTEXT_BYTES, flatRows } from '../../../core/ledger/index.ts'
+import type { Mixer } from '../../chain/verifier/verifier.ts'
+import { collectUnderPressure } from '../../system/process/garbage-collection.ts'
+import { startThread } from '../../system/threads/start-thread.ts'
 import { MIXER_YOUNG_MIB } from './limits.ts'
 import type { MixerInput, MixerOutput } from './mixer-worker.ts'
 
@@ -58,8 +57,4 @@ function copyToSharedMemory(bytes: Uint8Array): Uint8Array {
   const copy = new Uint8Array(new SharedArrayBuffer(bytes.length))
   copy.set(bytes)
   return copy
-}
-
-export function createShuffleVerifier(mixer: Mixer): ShuffleVerifier {
-  return ({ json }, rows, shuffle, signal) => mixer({ kind: 'check', election: json, rows, shuffle }, signal)
 }

@@ -26,19 +26,19 @@ import { PeerReleases } from './monitoring/health/peer-releases.ts'
 import { createMetrics, type Metrics } from './monitoring/metrics/metrics.ts'
 import { type RunningNode, startNode } from './node.ts'
 import { PersistentPeers } from './persistent-peers.ts'
+import { PortOpener } from './system/http/port-opener.ts'
+import { STOP_GRACE_MS } from './system/limits.ts'
+import { parseListenAddress } from './system/listen-address.ts'
 import type { RootLogger } from './system/log/logger.ts'
 import { sizeHeapForBlock } from './system/process/garbage-collection.ts'
 import { type Service, startService } from './system/process/lifetime.ts'
 import { tryEnableNativeHasher } from './system/process/native-hasher.ts'
 import type { PartStack } from './system/process/part-stack.ts'
-import { startThread } from './system/threads/start-thread.ts'
 import type { Clock } from './system/time/clock.ts'
-import { refuseApiWhileBehind } from './web/api/catching-up.ts'
-import { chooseOtherHosts } from './web/hosts.ts'
-import { parseListenAddress, type RunningWeb, startWebServer } from './web/index.ts'
-import { STOP_GRACE_MS } from './web/limits.ts'
-import { computeConnectionLimitShares, readFileLimit } from './web/open-file-limit.ts'
-import { PortOpener } from './web/port-opener.ts'
+import { refuseApiWhileBehind } from './web-host/catching-up.ts'
+import { chooseOtherHosts } from './web-host/hosts.ts'
+import { computeConnectionLimitShares, readFileLimit } from './web-host/open-file-limit.ts'
+import { type RunningWeb, startWebServer } from './web-host/supervisor.ts'
 
 export interface DaemonOptions {
   readonly home: Home
@@ -189,7 +189,6 @@ async function servePages(running: Running, socketShare: number): Promise<Runnin
   const web = await startWebServer({
     ...home,
     ...ports,
-    startThread,
     registry: metrics?.registry,
     socketShare,
     answer: refuseApiWhileBehind(ports.answer, node.isProvenBehind),

@@ -52,7 +52,7 @@ export function withHttpResponder<T extends Transport>(
     await transport.takeTurn?.(from, work, signal)
     for await (const chunk of handler(from, request, signal)) {
       yield chunk
-      // Sending needs no turn, because another thread does it.
+      // Sending needs no turn, because another process does it.
       if (!IN_ONE_TURN.has(protocol)) await transport.takeTurn?.(from, work, signal)
     }
   }

@@ -2,6 +2,7 @@
  * Finds the files of the installed package. This module is two folders below the package's root, both in the
  * source and in each bundle of `dist/`.
  */
+import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 export const IS_SOURCE: boolean = import.meta.url.endsWith('.ts')
@@ -29,4 +30,13 @@ export function installedPath(path: string): string {
 /** Returns the path of a program's bundle, or of its source if this code runs from the source. */
 export function programPath(name: NodeProgram): string {
   return installedPath(NODE_PROGRAMS[name][IS_SOURCE ? 'source' : 'built'])
+}
+
+/** Returns the directory of the built pages. Throws if there are none. */
+export function requirePagesDirectory(): string {
+  const directory = installedPath('dist/pages')
+  if (existsSync(`${directory}/manifest.json`)) return directory
+  throw new Error(
+    `there are no pages in ${directory}: build them with npm run build, or install psephos again`,
+  )
 }

@@ -46,3 +46,13 @@ export const MAX_HTTP_CONNECTIONS = 64
 
 /** How long a query waits in its queue. After that, the browser should ask another node. */
 export const QUEUE_PATIENCE_MS = 5000
+
+/** How long to wait before the next attempt to open a port. */
+export const PORT_RETRY_MS = 2000
+/**
+ * How long a server that stops waits for its open responses. That is enough for the next block, which brings
+ * the waiting voters their receipts, and far less than the 10 seconds after which Docker kills a process.
+ */
+export const STOP_GRACE_MS = 3000
+/** How long the server then keeps its connections, so that its refusals are sent. */
+export const STOP_REFUSAL_MS = 200

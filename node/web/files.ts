@@ -4,14 +4,13 @@
  * directory, and `psephos pages check` compares them with the files on a server.
  */
 import { hash } from 'node:crypto'
-import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { encodeCheckpointFile, NO_CHANGES } from '../../client/index.ts'
 import { CHECKPOINT_FILE, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 import { equalBytes, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { networkIdOf } from '../../core/ledger/index.ts'
+import { requirePagesDirectory } from '../system/installation.ts'
 import { buildSiteHeaders, cacheControlOf, type HttpHeaders } from './headers.ts'
 
 /** The name under which the site serves the genesis file. */
@@ -56,8 +55,15 @@ export const SITE_WITH_GENESIS_BYTES_MAX = 32_768
 
 /** Returns the files of a site by name, each with its headers. */
 export async function loadSiteFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
-  const { site, genesis, checkpoint, address, directory = requirePagesDirectory() } = options
-  const built = await readFilesInDirectory(directory)
+  return buildSiteFiles(options, await readBuiltPages(options.directory ?? requirePagesDirectory()))
+}
+
+/** Like {@link loadSiteFiles}, with built pages that are read already. */
+export function buildSiteFiles(
+  options: SiteOptions,
+  built: ReadonlyMap<string, Uint8Array>,
+): ReadonlyMap<string, SiteFile> {
+  const { site, genesis, checkpoint, address } = options
   const contents = new Map([
     ...[...built].filter(([name]) => !name.endsWith(BROTLI)),
     [SITE_FILE, encodeSiteSettingsJson(options)] as const,
@@ -98,20 +104,8 @@ function encodeSiteSettingsJson({ site, genesis, checkpoint }: SiteOptions): Uin
   return fits ? withGenesis : utf8(JSON.stringify(settings))
 }
 
-/** Looks for the built pages next to the built `psephos` command, and in a checkout's `dist/`. */
-function requirePagesDirectory(): string {
-  const candidates = ['../pages', '../../dist/pages'].map((path) =>
-    fileURLToPath(new URL(path, import.meta.url)),
-  )
-  const directory = candidates.find((candidate) => existsSync(join(candidate, 'manifest.json')))
-  if (directory !== undefined) return directory
-
-  throw new Error(
-    `there are no pages in ${candidates[0]}: build them with npm run build, or install psephos again`,
-  )
-}
-
-async function readFilesInDirectory(directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
+/** Returns the content of each built file by its name. */
+export async function readBuiltPages(directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
   const names = (await readdir(directory)).sort()
   const files = names.map(
     async (name) => [name, new Uint8Array(await readFile(join(directory, name)))] as const,

@@ -1,17 +1,9 @@
 /** Limits of the web server. */
 import { assert } from '../../core/base/index.ts'
 import { KIB, MIB } from '../system/limits.ts'
-
-// ---- settings -------------------------------------------------------------------------------------------------------
+import { MAX_CONNECTIONS, MAX_HELD_BYTES, RPC_QUEUES } from '../web-link/limits.ts'
 
 // ---- connections ----------------------------------------------------------------------------------------------------
-/**
- * Maximum number of connections. A low limit of open files lowers it
- * (`./open-file-limit.ts`).
- */
-export const MAX_CONNECTIONS = 8192
-/** Maximum number of connections at the port for ACME, which only answers challenges and redirects. */
-export const MAX_CHALLENGE_CONNECTIONS = 1024
 /** The share of a lowered maximum above which a port is crowded. */
 export const CROWDED_SHARE = 0.5
 /**
@@ -19,8 +11,6 @@ export const CROWDED_SHARE = 0.5
  * a school or a mobile network may share one IP address.
  */
 export const MAX_HOST_SHARE = 0.5
-/** How long to wait before the next attempt to open a port. */
-export const PORT_RETRY_MS = 2000
 /** How long a TLS handshake may take. */
 export const HANDSHAKE_MS = 10_000
 /** Maximum bytes of a request's headers. The pages set no cookies, but browsers send those of a parent domain. */
@@ -77,17 +67,6 @@ export const CONNECTION_LIMITS: ConnectionLimits = {
   checkMs: 1000,
 }
 
-// ---- stopping -------------------------------------------------------------------------------------------------------
-/**
- * How long a server that stops waits for its open responses. That is enough for the next block, which brings
- * the waiting voters their receipts, and far less than the 10 seconds after which Docker kills a process.
- */
-export const STOP_GRACE_MS = 3000
-/** How long the server then keeps its connections, so that its refusals are sent. */
-export const STOP_REFUSAL_MS = 200
-/** How long the node waits for the web server's thread after the grace period. Then it stops anyway. */
-export const STOP_THREAD_MS = 5000
-
 // ---- one connection with HTTP/2 -------------------------------------------------------------------------------------
 /** Maximum number of open requests. Clients assume this number until they know the server's settings. */
 export const MAX_STREAMS = 100
@@ -106,11 +85,6 @@ export const MAX_HEADER_FIELDS = 256
 export const MAX_SESSION_MEGABYTES = 4
 
 // ---- unread answers -------------------------------------------------------------------------------------------------
-/**
- * How long a browser may take to read a response other than an election's archive: enough for a megabyte on
- * the slowest connection.
- */
-export const READING_MS = 300_000
 /** Maximum total size, in bytes, of the large responses and events that clients have not read yet. */
 export const MAX_UNREAD_BYTES: number = 256 * MIB
 /**
@@ -125,8 +99,6 @@ export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
 export const SMALL_RESPONSE_BYTES: number = 64 * KIB
 
 // ---- queries to the node --------------------------------------------------------------------------------------------
-/** Maximum bytes of requests that the node has not answered yet. */
-export const MAX_HELD_BYTES: number = 64 * MIB
 /**
  * Each received chunk of a request's body counts as at least this many bytes, because holding even a one-byte
  * chunk costs this much memory.
@@ -134,50 +106,15 @@ export const MAX_HELD_BYTES: number = 64 * MIB
 export const MIN_HELD_PART_BYTES = 256
 /** Maximum bytes of unanswered requests from one IP address: enough for thousands of ballots. */
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
-/**
- * The limits of the queues in which queries wait for the node. They are chosen so that a query gets its turn
- * within `QUEUE_PATIENCE_MS`.
- *
- * - `short` is for queries that the node answers from memory. One client IP address gets at most half of the
- *   slots.
- * - `voters` is for `voter`. It has more slots, because these queries cross to the node in batches.
- * - `boards` is for queries about ballots, which wait for the disk if their election has ended. It has more
- *   slots than the node lets wait (`../chain/limits.ts`), so live elections keep some.
- * - `ballots` has many slots, because a ballot keeps its slot until it is final.
- * - `envelopes` is for return codes, which wait for the trustee's thread (`../trustee/envelopes.ts`).
- * - `watch` is for clients that wait for a change. A client that finds no slot asks again and again instead.
- * - `events` is for the proofs from which clients derive events.
- * - `long` is for responses that take as long as the client needs to read them, such as archives. The node
- *   serves sixteen archives at once, and drops a slow reader when another client asks for an archive. So
- *   `long` must let more than sixteen queries through, or the node would never learn that other clients are
- *   waiting.
- */
-export const RPC_QUEUES = {
-  short: { atOnce: 8, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
-  /**
-   * The queue for the queries that the server itself makes to answer requests to `api/`. If these queries
-   * used the `short` queue, a visitor could fill their own share of that queue directly, and also fill the
-   * server's share through `api/`.
-   */
-  own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
-  voters: { atOnce: 256, atOncePerHost: 192, waiting: 4096, waitingPerHost: 2048 },
-  boards: { atOnce: 56, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
-  ballots: { atOnce: 1024, atOncePerHost: 768, waiting: 4096, waitingPerHost: 2048 },
-  envelopes: { atOnce: 256, atOncePerHost: 32, waiting: 4096, waitingPerHost: 2048 },
-  watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },
-  events: { atOnce: 2, atOncePerHost: 1, waiting: 2048, waitingPerHost: 256 },
-  long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
-} as const
 /** How long a refused browser should wait before it asks again. */
 export const RETRY_AFTER_S = 5
 /** How long a response that is the same for all clients is reused, unless a further block is final sooner. */
 export const SHARED_MS = 5000
 /** Maximum bytes of shared answers in memory. */
 export const MAX_SHARED_BYTES: number = 32 * MIB
-/** How long voters' queries are gathered before they cross to the node, if they keep coming. */
-export const GATHER_MS = 80
-/** The node collects this many bytes of a response before it sends them to the server's thread. */
-export const CROSSING_BYTES: number = 64 * KIB
+
+/** How long a translation, or its absence, is remembered. */
+export const TRANSLATION_MS = 2000
 
 // ---- the HTTP API ---------------------------------------------------------------------------------------------------
 /** How long the server and its clients may cache a response of the HTTP API (`api/`). */
@@ -207,37 +144,10 @@ export const LISTENER_PART_BYTES: number = 16 * KIB
 /** Maximum number of a block's transactions that are described between two pauses. */
 export const TRANSACTIONS_PER_SLICE = 16
 /**
- * Maximum number of chunks of all archives that are compressed at once. Compression shares four threads with
- * the node's database and files.
+ * Maximum number of chunks of all archives that are compressed at once. More would take the processor from the
+ * node.
  */
 export const MAX_COMPRESSED_CHUNKS = 1
-
-// ---- the thread -----------------------------------------------------------------------------------------------------
-/** How much the web server's thread lowers its priority, so that consensus gets the processor first. */
-export const THREAD_NICENESS = 5
-/** Maximum size of the thread's young generation. A larger one keeps ended streams in memory for longer. */
-export const THREAD_YOUNG_MIB = 24
-/**
- * Maximum size of the thread's old generation, far above its needs. With a larger one, V8 lets the heap grow
- * to four times its live objects, and closed connections keep their memory until they are collected. V8 has one
- * `--max-old-space-size` for all threads, so an operator who sets it replaces this limit.
- */
-export const THREAD_OLD_MIB = 1024
-/**
- * How long to wait before restarting the web server's thread after it has died. The wait doubles after each
- * failed restart, up to `RESTART_MAX_MS`.
- */
-export const RESTART_MS = 1000
-export const RESTART_MAX_MS = 60_000
-/** How often the web server's thread reports its metrics. */
-export const MEASUREMENTS_MS = 1000
-/** How often the certificate's files are checked for changes. */
-export const CERTIFICATE_CHECK_MS = 60_000
-/**
- * How long before a certificate expires the server starts to log warnings. Let's Encrypt renews a certificate
- * 30 days before it expires, so if only 14 days are left, the renewal has probably failed.
- */
-export const CERTIFICATE_WARNING_MS: number = 14 * 24 * 3_600_000
 
 assert(
   API_QUEUES.blocks.atOnce + API_QUEUES.ballots.atOnce < RPC_QUEUES.own.atOnce,

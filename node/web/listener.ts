@@ -7,7 +7,9 @@ import type { AddressInfo, Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { assert } from '../../core/base/index.ts'
 import { limitHttpPipeliningAndChunks } from '../../network/index.ts'
+import { acceptedSocketOf, ServerCloser } from '../system/http/server-closer.ts'
 import { requireListenAddress } from '../system/listen-address.ts'
+import type { TlsCertificate } from '../web-link/messages.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
 import { Http2Control } from './connections/http2.ts'
@@ -21,8 +23,6 @@ import {
   TLS_CHUNK_BYTES,
 } from './limits.ts'
 import { sendBusyResponse } from './rpc.ts'
-import { acceptedSocketOf, ServerCloser } from './server-closer.ts'
-import type { TlsCertificate } from './tls-certificate.ts'
 import { createTlsServer } from './tls-server.ts'
 
 export interface WebListener {

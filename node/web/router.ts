@@ -5,6 +5,7 @@
 import { hash } from 'node:crypto'
 import { isIP } from 'node:net'
 import { buildProtocolUrlPath, hostOfIp, WEB_PROTOCOLS } from '../../network/index.ts'
+import type { REQUEST_KINDS } from '../web-link/messages.ts'
 import { sendGzippedElectionArchive } from './api/download.ts'
 import type { EventStreams } from './api/events.ts'
 import type { Api } from './api/routes.ts'
@@ -12,10 +13,10 @@ import type { CallConnection, CallHandler, HttpCall } from './connections/call.t
 import { type HttpHeaders, PREFLIGHT_HEADERS } from './headers.ts'
 import { awaitInTime, type RpcOutcome, sendBusyResponse, type WebRpc } from './rpc.ts'
 import { type ReadyFile, sendFile } from './static.ts'
-import { loadTranslationFile } from './translations.ts'
+import type { LoadTranslation } from './translations.ts'
 
 /** The kinds of requests, for metrics. */
-export type WebRequestKind = 'file' | 'question' | 'api'
+export type WebRequestKind = (typeof REQUEST_KINDS)[number]
 
 const API_PREFIX = 'api/'
 
@@ -33,8 +34,7 @@ export interface ServedSite {
   /** Whether a proxy is in front of the server and reports the client's address. */
   readonly isProxied: boolean
   readonly rpc: WebRpc
-  /** The node's home directory, which holds the translated texts of elections. */
-  readonly home: string
+  readonly loadTranslation: LoadTranslation
   /** Answers requests for URLs below `api/`. */
   readonly api: Api
   readonly events: Pick<EventStreams, 'serve'>
@@ -140,9 +140,9 @@ async function serveApi(site: ServedSite, path: string, call: HttpCall): Promise
 }
 
 async function serveFile(site: ServedSite, path: string, call: HttpCall): Promise<RpcOutcome> {
-  const { files, headers, home, rpc } = site
+  const { files, headers, loadTranslation, rpc } = site
   const siteFile = files.get(path === '' ? 'index.html' : path)
-  const file = siteFile ?? (await loadTranslationFile(home, path, headers))
+  const file = siteFile ?? (await loadTranslation(path, headers))
   if (file === undefined || !isGetOrHead(call)) {
     const text = { ...headers, 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }
     if (file === undefined) call.send(404, text, 'There is no such page.\n')

@@ -18,26 +18,24 @@ import {
   type WholeResponse,
 } from '../../network/index.ts'
 import { MemoryQuota, type ReleaseSlot, RequestQueue } from '../system/request-queue.ts'
-import type { HttpCall } from './connections/call.ts'
-import { DATA_HEADERS } from './headers.ts'
 import {
   MAX_HELD_BYTES,
-  MAX_HELD_HOST_BYTES,
-  MAX_SHARED_BYTES,
+  QUEUE_BY_PROTOCOL,
+  type QueueName,
   READING_MS,
-  RETRY_AFTER_S,
   RPC_QUEUES,
-  SHARED_MS,
-} from './limits.ts'
+} from '../web-link/limits.ts'
+import { EVERYBODY, type REQUEST_OUTCOMES } from '../web-link/messages.ts'
+import type { BridgeClient } from './bridge.ts'
+import type { HttpCall } from './connections/call.ts'
+import { DATA_HEADERS } from './headers.ts'
+import { MAX_HELD_HOST_BYTES, MAX_SHARED_BYTES, RETRY_AFTER_S, SHARED_MS } from './limits.ts'
 import { readRpcBody } from './request-body.ts'
 import { ResponseCache } from './response-cache.ts'
-import type { BridgeClient } from './thread-bridge.ts'
 import { UnreadResponses } from './unread-responses.ts'
 
 /** How a request ended, for metrics. */
-export type RpcOutcome = 'done' | 'busy' | 'invalid' | 'failed'
-
-type QueueName = keyof typeof RPC_QUEUES
+export type RpcOutcome = (typeof REQUEST_OUTCOMES)[number]
 
 /**
  * The protocols whose answers all clients share until the next block. The `acts` protocol, which lists
@@ -57,29 +55,8 @@ const SHARED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
 ])
 /** A page's last query on the connection of its files, and on its other one. */
 const LAST_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['election', 'elections', 'cast'])
-const LONG_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
-  'archive',
-  'blocks',
-  'left-out',
-  'transactions',
-])
-/** The queue of each protocol with short responses, if it is not `short`. */
-const QUEUE_BY_PROTOCOL: Readonly<Partial<Record<Protocol, QueueName>>> = {
-  voter: 'voters',
-  ballot: 'boards',
-  voters: 'boards',
-  growth: 'boards',
-  submit: 'ballots',
-  cast: 'ballots',
-  envelopes: 'envelopes',
-  watch: 'watch',
-  records: 'events',
-  'count-end': 'events',
-}
 const ONE_ID_BYTES = encodeIds([new Uint8Array(32)]).length
 const HEADERS = { ...DATA_HEADERS, 'content-type': RESPONSE_TYPE, 'cache-control': 'no-store, no-transform' }
-/** The client name under which the server asks the node for a response that all clients will share. */
-const EVERYBODY = 'everybody'
 
 export class WebRpc {
   /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
@@ -161,7 +138,8 @@ export class WebRpc {
   /** Sends the response, or refuses if the queue is too long or clients have left too many bytes unread. */
   async #answerQuery(query: RpcRequest): Promise<RpcOutcome> {
     const { protocol, host, call } = query
-    if (LONG_PROTOCOLS.has(protocol) && !isSingleTransactionQuery(query)) return this.#streamResponse(query)
+    if (QUEUE_BY_PROTOCOL[protocol] === 'long' && !isSingleTransactionQuery(query))
+      return this.#streamResponse(query)
 
     const response = await this.#fetchWholeResponse(query)
     if (response === undefined || !this.unread.tryReserveMemory(host, response.length, call))
@@ -172,7 +150,7 @@ export class WebRpc {
 
   #streamResponse(query: RpcRequest): Promise<RpcOutcome> {
     const { protocol, call } = query
-    // Ignore failures here, because the node's thread logs them.
+    // Ignore failures here, because the node logs them.
     return this.serveLongResponse(query, (ask, signal) =>
       call.stream(HEADERS, encodeStreamedHttpBody(protocol, ask, { signal, onFailure: () => undefined })),
     )
@@ -234,8 +212,9 @@ export class WebRpc {
     }
   }
 
-  #acquireQueueSlot({ protocol, host, call }: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
-    const name = QUEUE_BY_PROTOCOL[protocol] ?? 'short'
+  #acquireQueueSlot(query: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
+    const { protocol, host, call } = query
+    const name = isSingleTransactionQuery(query) ? 'short' : (QUEUE_BY_PROTOCOL[protocol] ?? 'short')
     const queue = this.#queues[name]
     // The sender controls how long these take. So the queue may cancel them to make room for another host.
     const cancel = name === 'ballots' || name === 'watch' ? call.abort : undefined

@@ -1,230 +1,194 @@
-/**
- * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's queries about the
- * chain. If the thread dies, the node keeps running and starts a new thread.
- *
- * The thread closes its connections and then ends itself. The node never terminates it, because Node.js aborts
- * the whole process if a thread ends while HTTP/2 reads a request.
- */
-import { setTimeout as wait } from 'node:timers/promises'
-import type { Registry } from 'prom-client'
-import type { HttpResponder } from '../../network/index.ts'
+/** Puts the web server together: its ports, its certificate, the site's files, and the queries to the node. */
+import { randomBytes } from 'node:crypto'
+import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
+import { addTo, assert, ok, present, reasonOf, toHex } from '../../core/base/index.ts'
+import { networkIdOf } from '../../core/ledger/index.ts'
+import { PortOpener } from '../system/http/port-opener.ts'
 import { requireListenAddress } from '../system/listen-address.ts'
-import type { startThread } from '../system/threads/start-thread.ts'
-import type { ClosedPort } from './closed-port.ts'
-import {
-  RESTART_MAX_MS,
-  RESTART_MS,
-  STOP_GRACE_MS,
-  STOP_THREAD_MS,
-  THREAD_OLD_MIB,
-  THREAD_YOUNG_MIB,
-} from './limits.ts'
-import { createBridgeServer } from './thread-bridge.ts'
-import type {
-  SiteValidators,
-  ThreadLogLevel,
-  ToNode,
-  ToThread,
-  WebMeasurements,
-  WebThreadData,
-  WebThreadOptions,
-} from './thread-messages.ts'
-import { ThreadOutbox } from './thread-outbox.ts'
+import type { WriteLog } from '../system/log/levels.ts'
+import { systemClock } from '../system/time/clock.ts'
+import type { FrameWriter } from '../web-link/frames.ts'
+import { MAX_CONNECTIONS } from '../web-link/limits.ts'
+import type { Broker, TlsCertificate, ToNode, ToServer, WebReport, WebStart } from '../web-link/messages.ts'
+import { CertificateRenewal, type RenewalState } from './acme/renewal.ts'
+import { openApiReader } from './api/chain-reader.ts'
+import { EventStreams } from './api/events.ts'
+import { createPublicApiHandler } from './api/routes.ts'
+import { type BridgeClient, createBridgeClient } from './bridge.ts'
+import type { CallHandler } from './connections/call.ts'
+import { buildSiteFiles, readBuiltPages } from './files.ts'
+import { buildSiteHeaders } from './headers.ts'
+import { startHttpListener, type WebListener } from './listener.ts'
+import { createRouter } from './router.ts'
+import { WebRpc } from './rpc.ts'
+import { prepareStaticFiles } from './static.ts'
+import { createTranslationLoader } from './translations.ts'
 
-export interface WebOptions extends WebThreadOptions {
-  /** Answers queries about the chain. */
-  readonly answer: HttpResponder
-  readonly logger: Readonly<
-    Record<ThreadLogLevel, (message: string, fields?: Readonly<Record<string, unknown>>) => void>
-  >
-  /** Starts a thread (`node/system/threads/start-thread.ts`). */
-  readonly startThread: typeof startThread
-  /** The metrics registry, if metrics are enabled. */
-  readonly registry?: Registry | undefined
+interface NodeLink {
+  readonly writer: FrameWriter<ToNode>
+  readonly log: WriteLog
+  readonly broker: Broker
 }
 
-export interface RunningWeb {
-  /** The public address of the pages. */
-  readonly url: string
-  readonly port: number
-  /** Counts the failed attempts to get a certificate since the last success. Undefined without ACME. */
-  countCertificateFailures(): number | undefined
-  /** Lists the ports that the server keeps trying to open. */
-  listClosedPorts(): readonly ClosedPort[]
-  /** Counts the connections that were closed for lack of room. */
-  countRefusedConnections(): number
-  /** Changes the checkpoint, and the other nodes that the pages ask. */
-  setValidators(validators: SiteValidators): void
-  /** Ends the responses that all clients share. Call it after each block, with `RunningNode.isBusy`. */
-  afterCommit(isBusy: boolean): void
-  /** Closes the ports (`server-closer.ts`), and resolves when the thread has ended or is overdue. */
-  stop(graceMs?: number): Promise<void>
-}
+export class WebServer {
+  readonly #link: NodeLink
+  readonly #bridge: BridgeClient
+  readonly #rpc: WebRpc
+  readonly #opener: PortOpener
+  readonly #stopping = new AbortController()
+  /** The number of requests since the last report, under keys of the form "KIND OUTCOME". */
+  readonly #requestCounts = new Map<string, number>()
+  #hosts: readonly string[] = []
+  #checkpoint: Uint8Array | undefined
+  #certificate: TlsCertificate | undefined
+  #renewal: RenewalState | undefined
+  #events: EventStreams | undefined
+  #listener: WebListener | undefined
+  #route: CallHandler | undefined
+  #buildRouter: (() => CallHandler) | undefined
+  #port = 0
+  #isNodeBusy = false
+  #reportedCpu = { user: 0, system: 0 }
 
-/** Starts the server. Resolves after the first attempt, and keeps trying if that has failed. */
-export async function startWebServer(options: WebOptions): Promise<RunningWeb> {
-  const { settings, logger, registry } = options
-  // Load the metrics on demand, because commands import this module only to read the pages' settings.
-  const updateMetrics = registry && (await import('./metrics.ts')).createWebMetrics(registry)
-  let latest: WebMeasurements | undefined
-  let refusedCount = 0
-  const recordMeasurements = (measurements: WebMeasurements): void => {
-    latest = measurements
-    refusedCount += measurements.refused
-    updateMetrics?.(measurements)
+  constructor(link: NodeLink) {
+    this.#link = link
+    this.#bridge = createBridgeClient(link.writer, () => this.#isNodeBusy)
+    this.#rpc = new WebRpc(this.#bridge)
+    this.#opener = new PortOpener({ clock: systemClock, log: link.log })
   }
 
-  let validators: SiteValidators = { hosts: settings.hosts ?? [], checkpoint: options.checkpoint }
-  let reason = ''
-  const tryStartThread = async (listen: string): Promise<WebThread | undefined> => {
-    try {
-      // Start with the newest checkpoint, so that no page gets an older one in between.
-      return await startWebThread(
-        { ...options, checkpoint: validators.checkpoint },
-        listen,
-        recordMeasurements,
-      )
-    } catch (error) {
-      reason = (error as Error).message
-      return undefined
-    }
-  }
-  let thread = await tryStartThread(settings.listen)
+  /** Sends the first report after the first attempt at each port. */
+  async start(options: WebStart, genesis: Uint8Array): Promise<void> {
+    const { settings, socketShare } = options
+    const isProxied = settings.certificate === undefined && settings.acme === undefined
+    this.#buildRouter = await this.#prepareSite(options, genesis, isProxied)
+    this.#route = this.#buildRouter()
 
-  const { port } = thread ?? requireListenAddress(settings.listen)
-  // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
-  const listen = settings.listen.replace(/\d+$/, String(port))
-  const url = settings.address ?? `http://${listen}/`
-  const listClosedPorts = (): readonly ClosedPort[] =>
-    thread === undefined ? [{ setting: 'pages.listen', port, code: 'failed' }] : (latest?.closedPorts ?? [])
-  const isListening = listClosedPorts().every(({ setting }) => setting !== 'pages.listen')
-  if (isListening) logger.info('serving pages', { url })
-
-  const stopping = new AbortController()
-  const superviseThread = async (): Promise<void> => {
-    let pauseMs = RESTART_MS
-    while (!stopping.signal.aborted) {
-      if (thread !== undefined) {
-        reason = (await thread.ended).message
-        thread = undefined
-        pauseMs = RESTART_MS
-        continue
-      }
-
-      logger.error('the web pages are not served, and start again', { reason, inMs: pauseMs })
-      await wait(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined)
-      if (stopping.signal.aborted) return
-      pauseMs = Math.min(2 * pauseMs, RESTART_MAX_MS)
-
-      thread = await tryStartThread(listen)
-      thread?.send({ kind: 'validators', ...validators })
-      if (thread !== undefined) logger.info('serving pages again')
-    }
-
-    thread?.stop(0)
-    await thread?.ended
-  }
-  const supervision = superviseThread()
-
-  return {
-    url,
-    port,
-    listClosedPorts,
-    countRefusedConnections: () => refusedCount,
-    countCertificateFailures: () => latest?.certificateFailures,
-    setValidators: (next) => {
-      if (!areSameValidators(next, validators)) thread?.send({ kind: 'validators', ...next })
-      validators = next
-    },
-    afterCommit: (isBusy) => thread?.send({ kind: 'block', isBusy }),
-    stop: async (graceMs = STOP_GRACE_MS) => {
-      stopping.abort()
-      thread?.stop(graceMs)
-      await Promise.race([supervision, wait(graceMs + STOP_THREAD_MS, undefined, { ref: false })])
-    },
-  }
-}
-
-function areSameValidators(a: SiteValidators, b: SiteValidators): boolean {
-  return a.hosts.join() === b.hosts.join() && a.checkpoint?.join() === b.checkpoint?.join()
-}
-
-/** A thread that serves the pages. */
-interface WebThread {
-  readonly port: number
-  /** Resolves with the reason when the thread has ended. */
-  readonly ended: Promise<Error>
-  send(message: ToThread): void
-  /** Asks the thread to close its ports, and then to end. */
-  stop(graceMs: number): void
-}
-
-/** Resolves once the thread has tried to open `listen`. Rejects if the thread ends before that. */
-async function startWebThread(
-  options: WebOptions,
-  listen: string,
-  onMeasurements: (measurements: WebMeasurements) => void,
-): Promise<WebThread> {
-  const { startThread, answer, logger, directory, networkId, genesis, checkpoint, pages, socketShare } =
-    options
-  const settings = { ...options.settings, listen }
-  const closed = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
-  const data: WebThreadData = {
-    directory,
-    networkId,
-    genesis,
-    checkpoint,
-    pages,
-    socketShare,
-    settings,
-    closed,
-  }
-  const worker = startThread('web-worker', import.meta.url, data, {
-    resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB, maxOldGenerationSizeMb: THREAD_OLD_MIB },
-  })
-
-  const outbox = new ThreadOutbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
-  const bridge = createBridgeServer(outbox, answer, (protocol, error) =>
-    logger.error('a question of a web page failed', { protocol, reason: String(error) }),
-  )
-
-  const stop = (graceMs: number): void => worker.postMessage([{ kind: 'stop', graceMs } satisfies ToThread])
-  // `process.exit` ends all threads, for example after an uncaught error or a second signal.
-  const stopBeforeExit = (): void => {
-    stop(0)
-    Atomics.wait(closed, 0, 0, STOP_THREAD_MS)
-  }
-  process.once('exit', stopBeforeExit)
-
-  let failure = new Error('the thread of the web pages ended')
-  const ended = new Promise<Error>((resolve) => {
-    worker.once('error', (error: Error) => {
-      failure = error
+    this.#port = requireListenAddress(settings.listen).port
+    await this.#opener.open('pages.listen', settings.listen, async () => {
+      const tls = isProxied ? undefined : 'awaited'
+      const maxConnections = Math.ceil(socketShare * MAX_CONNECTIONS)
+      this.#listener = await startHttpListener(settings.listen, tls, (call) => this.#route?.(call), {
+        maxConnections,
+      })
+      this.#port = this.#listener.port
+      if (this.#certificate !== undefined) this.#listener.setCertificate(this.#certificate)
     })
-    worker.once('exit', () => {
-      process.off('exit', stopBeforeExit)
-      bridge.stop()
-      resolve(failure)
-    })
-  })
+    await this.#startRenewal(options)
+    this.#sendReport()
+  }
 
-  return new Promise((resolve, reject) => {
-    void ended.then(reject)
-    const handleMessage = (message: ToNode): unknown => {
-      switch (message.kind) {
-        case 'ready':
-          return resolve({ port: message.port, ended, send: (sent) => outbox.send(sent), stop })
-        case 'failed':
-          failure = new Error(message.reason)
-          return stop(0)
-        case 'log':
-          return logger[message.level](message.message, message.fields)
-        case 'measurements':
-          return onMeasurements(message.measurements)
-        default:
-          return bridge.handleRequest(message)
-      }
+  async stop(graceMs: number): Promise<void> {
+    this.#stopping.abort()
+    void this.#opener.stop()
+    await this.#listener?.close(graceMs)
+  }
+
+  handleMessage(message: Exclude<ToServer, { kind: 'start' | 'stop' | 'brokered' }>, body: Uint8Array): void {
+    switch (message.kind) {
+      case 'piece':
+        return void this.#bridge.handlePiece(message, body)
+      case 'ping':
+        return void this.#sendReport()
+      case 'certificate':
+        return void this.#useCertificate({ cert: Buffer.from(message.cert), key: Buffer.from(message.key) })
+      case 'validators':
+        this.#hosts = message.hosts
+        this.#checkpoint = body.length > 0 ? body : undefined
+        this.#route = this.#buildRouter?.()
+        return
+      case 'block':
+        this.#isNodeBusy = message.isBusy
+        this.#rpc.clearSharedResponses()
+        this.#events?.afterBlock()
     }
-    worker.on('message', (messages: readonly ToNode[]) => messages.forEach(handleMessage))
-  })
+  }
+
+  /** Returns a function that builds the router for the present validators. */
+  async #prepareSite(
+    { settings: { address, office, enrolment }, pages }: WebStart,
+    genesis: Uint8Array,
+    isProxied: boolean,
+  ): Promise<() => CallHandler> {
+    const { log, broker } = this.#link
+    const rpc = this.#rpc
+    const networkId = networkIdOf(genesis)
+    // Read the pages once, because an upgrade may replace them.
+    const built = await readBuiltPages(pages)
+    const read = await openApiReader({ genesis, networkId }, (...query) => rpc.queryNodeForApi(...query))
+    const { value: feed } = await read(async (client) => ok(client.eventFeed()))
+    const events = new EventStreams(feed, toHex(networkId), rpc.unread, (error) =>
+      log('error', 'the events cannot be read', { reason: reasonOf(error) }),
+    )
+    this.#events = events
+    const constant = {
+      networkId,
+      address,
+      isProxied,
+      rpc,
+      events,
+      loadTranslation: createTranslationLoader(broker),
+      api: createPublicApiHandler(read),
+      secret: randomBytes(32).toString('hex'),
+      countRequest: (kind: string, outcome: string) => addTo(this.#requestCounts, `${kind} ${outcome}`),
+    }
+
+    return () => {
+      const site: SiteSettings = {
+        network: toHex(networkId),
+        hosts: [OWN_HOST, ...this.#hosts],
+        ...present({ office, enrolment }),
+      }
+      const files = buildSiteFiles({ site, genesis, checkpoint: this.#checkpoint, address }, built)
+      const headers = buildSiteHeaders({ site, address })
+      return createRouter({ ...constant, files: prepareStaticFiles(files), headers })
+    }
+  }
+
+  /** Resolves after the first look at the ACME store. */
+  async #startRenewal({ settings, socketShare }: WebStart): Promise<void> {
+    const { acme, address } = settings
+    if (acme === undefined) return
+    assert(address !== undefined, 'settings with acme have an address')
+
+    const options = { ...settings, address, acme, socketShare }
+    const renewal = new CertificateRenewal(options, { ...this.#link, clock: systemClock })
+    await new Promise<void>((resolve) => {
+      void renewal.run((state) => {
+        const { current } = state
+        if (current !== undefined && current !== this.#certificate) this.#useCertificate(current)
+        this.#renewal = state
+        resolve()
+      }, this.#stopping.signal)
+    })
+  }
+
+  #useCertificate(certificate: TlsCertificate): void {
+    this.#certificate = certificate
+    this.#listener?.setCertificate(certificate)
+  }
+
+  #sendReport(): void {
+    const { current, problem, failures, closedPorts = [] } = this.#renewal ?? {}
+    const served = current && { beginsAt: current.beginsAt, expiresAt: current.expiresAt }
+    const requests = [...this.#requestCounts].map(([key, count]) => [...key.split(' '), count])
+    const cpu = process.cpuUsage()
+
+    this.#link.writer.send({
+      kind: 'report',
+      port: this.#port,
+      requests: requests as unknown as WebReport['requests'],
+      waiting: this.#rpc.waitingQueryCount,
+      connections: this.#listener?.countConnections() ?? 0,
+      refused: this.#listener?.takeRefusedCount() ?? 0,
+      closedPorts: [...this.#opener.listClosedPorts(), ...closedPorts],
+      cpu: {
+        user: Math.max(0, cpu.user - this.#reportedCpu.user),
+        system: Math.max(0, cpu.system - this.#reportedCpu.system),
+      },
+      acme: failures === undefined ? undefined : { served, problem, failures },
+    })
+    this.#requestCounts.clear()
+    this.#reportedCpu = cpu
+  }
 }

@@ -1,7 +1,7 @@
 /** Creates the servers that speak TLS, so that all offer the same versions and cipher suites. */
 import { createServer, type Server, type ServerOptions } from 'node:https'
 import type { SecureContextOptions } from 'node:tls'
-import type { TlsCertificate } from './tls-certificate.ts'
+import type { TlsCertificate } from '../web-link/messages.ts'
 
 /**
  * The suites of TLS 1.3, and those of TLS 1.2 that have forward secrecy and AEAD (RFC 9113, section 9.2.2). So

@@ -1,53 +1,40 @@
 /**
  * Serves the translations of election texts from `translations/` in the node's home directory. Each file is
- * named after its hash. A file is served only if its content matches that hash, so visitors cannot read any
- * other files in the directory.
+ * named after its hash, which the node checks (`../web-host/broker.ts`).
  */
-import { readFile, stat } from 'node:fs/promises'
-import { join } from 'node:path'
-import { readTranslations, TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
+import { readTranslations } from '../../client/index.ts'
+import type { Broker } from '../web-link/messages.ts'
 import type { HttpHeaders } from './headers.ts'
+import { MAX_SHARED_BYTES, TRANSLATION_MS } from './limits.ts'
+import { ResponseCache } from './response-cache.ts'
 import type { ReadyFile } from './static.ts'
 
-/** The name of the directory that holds the translations, both in a node's home and in the site's URLs. */
-const TRANSLATIONS = 'translations'
+/** Returns the file for a URL path, or undefined if the home has no such translation. */
+export type LoadTranslation = (urlPath: string, siteHeaders: HttpHeaders) => Promise<ReadyFile | undefined>
 
-/**
- * Caches the contents of the files whose hashes were checked, so that a visitor cannot make the server hash a
- * file again and again.
- */
-const verifiedFiles = new Map<string, Uint8Array>()
-
-/**
- * Returns the translation file for a URL path. Returns undefined if the file is missing or too large, or if
- * its hash does not match its name.
- */
-export async function loadTranslationFile(
-  home: string,
-  urlPath: string,
-  siteHeaders: HttpHeaders,
-): Promise<ReadyFile | undefined> {
-  const [, name] = /^translations\/([0-9a-f]{64}\.json)$/.exec(urlPath) ?? []
-  if (name === undefined) return undefined
-
-  const content = await readHashCheckedTranslation(join(home, TRANSLATIONS, name), name).catch(
-    () => undefined,
+export function createTranslationLoader(broker: Broker): LoadTranslation {
+  // A missing file counts as well, because visitors can invent hashes.
+  const cache = new ResponseCache<Uint8Array | undefined>(
+    TRANSLATION_MS,
+    MAX_SHARED_BYTES,
+    (content) => content?.length ?? 1024,
   )
-  if (content === undefined) return undefined
 
-  const headers = {
-    ...siteHeaders,
-    'content-type': 'application/json; charset=utf-8',
-    'cache-control': 'max-age=3600',
+  return async (urlPath, siteHeaders) => {
+    const [, hash] = /^translations\/([0-9a-f]{64})\.json$/.exec(urlPath) ?? []
+    if (hash === undefined) return undefined
+
+    const content = await cache.getOrLoad(hash, async () => {
+      const bytes = await broker({ kind: 'translation', hash })
+      return readTranslations(bytes, `${hash}.json`) && bytes
+    })
+    if (content === undefined) return undefined
+
+    const headers = {
+      ...siteHeaders,
+      'content-type': 'application/json; charset=utf-8',
+      'cache-control': 'max-age=3600',
+    }
+    return { name: urlPath, content, headers, etag: `W/"${hash.slice(0, 22)}"` }
   }
-  return { name: urlPath, content, headers, etag: `W/"${name.slice(0, 22)}"` }
-}
-
-async function readHashCheckedTranslation(path: string, name: string): Promise<Uint8Array | undefined> {
-  if ((await stat(path)).size > TRANSLATIONS_BYTES_MAX) return undefined
-
-  const content = verifiedFiles.get(path) ?? new Uint8Array(await readFile(path))
-  if (!verifiedFiles.has(path) && readTranslations(content, name) === undefined) return undefined
-  verifiedFiles.set(path, content)
-  return content
 }

@@ -1,8 +1,9 @@
 /** Limits the memory used by responses that clients have not finished reading. */
 
 import { MemoryQuota } from '../system/request-queue.ts'
+import { READING_MS } from '../web-link/limits.ts'
 import type { HttpCall } from './connections/call.ts'
-import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_RESPONSE_BYTES } from './limits.ts'
+import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, SMALL_RESPONSE_BYTES } from './limits.ts'
 
 export class UnreadResponses {
   readonly #quota = new MemoryQuota(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)

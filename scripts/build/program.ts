@@ -20,7 +20,6 @@ const PROGRAMS = [
   'apps/office/register/codes/issue-worker.ts',
   'apps/office/importing/drafts/appearance/picture-worker.ts',
   'apps/cli/load/ballot-worker.ts',
-  'node/web/web-worker.ts',
 ]
 
 /**

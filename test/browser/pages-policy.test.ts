@@ -4,10 +4,9 @@
  */
 import { strict as assert } from 'node:assert'
 import type { Browser, Page } from 'playwright-core'
-import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'
+import { genesisFile } from '../../core/ledger/index.ts'
 import { NetworkError } from '../../network/index.ts'
-import { startThread } from '../../node/system/threads/start-thread.ts'
-import { type RunningWeb, startWebServer } from '../../node/web/index.ts'
+import { type RunningWeb, startWebServer } from '../../node/web-host/supervisor.ts'
 import { startChromium } from '../support/browser/chromium.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'
 import { requireBuild } from '../support/processes/processes.ts'
@@ -28,13 +27,11 @@ describe('the headers of the pages', () => {
     web = await startWebServer({
       directory: '.',
       settings: { listen: '127.0.0.1:0' },
-      networkId: networkIdOf(genesis),
       genesis,
       answer: () => {
         throw new NetworkError('refused', 'there is no block yet')
       },
       logger: { error: silent, warn: silent, info: silent },
-      startThread,
     })
     const content = `<!doctype html><title>x</title><iframe src="${web.url}"></iframe>`
     foreign = await serve({ '/': { type: 'text/html', content } }, "default-src * 'unsafe-inline'")

@@ -9,11 +9,11 @@ import { readSettings, settingsPath } from '../../node/home/home.ts'
 import { loadHomeNote } from '../../node/home/notes.ts'
 import { formatSettingsYaml } from '../../node/home/settings.ts'
 import { RENEWAL_INFO_MS, RETRY_MS } from '../../node/web/acme/limits.ts'
+import { CertificateRenewal, type RenewalState } from '../../node/web/acme/renewal.ts'
 import { computeAcmeRenewalId } from '../../node/web/acme/renewal-info.ts'
-import { AcmeStore } from '../../node/web/acme/store.ts'
 import type { AcmeSettings } from '../../node/web/index.ts'
-import { keepTlsCertificateCurrent } from '../../node/web/pages-certificate.ts'
-import type { TlsCertificate } from '../../node/web/tls-certificate.ts'
+import { acmeFolderOf, createBroker } from '../../node/web-host/broker.ts'
+import type { TlsCertificate } from '../../node/web-link/messages.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aTlsServer } from '../support/node/tls-server.ts'
@@ -88,7 +88,7 @@ describe('a node with a certificate by ACME', () => {
       withPebble(home, 45 * 86_400, async (pebble) => {
         const paths: string[] = []
         const proxy = await aTlsServer(proxyOf(pebble.acme, paths))
-        const acme = { ...pebble.acme, directory: `https://127.0.0.1:${proxy.port}/dir` }
+        const acme = { ...pebble.acme, directory: `https://localhost:${proxy.port}/dir` }
         const settings = { listen: '127.0.0.1:0', address: `https://${NAME}/`, acme }
         const clock = createManualClock(Date.now())
         const stop = new AbortController()
@@ -98,17 +98,20 @@ describe('a node with a certificate by ACME', () => {
           await until('the renewal pauses', async () => clock.nextTimer())
         }
         const orders = (): number => new Set(paths.filter((path) => path.startsWith('/finalize'))).size
-        const state = await keepTlsCertificateCurrent(
-          { home, settings },
-          { clock, log: () => undefined, use: ({ cert }) => used.add(cert), signal: stop.signal },
-        )
+        const states: RenewalState[] = []
+        const state = (): RenewalState => states.at(-1)!
+        const broker = createBroker(home, settings)
+        void new CertificateRenewal(settings, { clock, log: () => undefined, broker }).run((next) => {
+          states.push(next)
+          if (next.current !== undefined) used.add(next.current.cert)
+        }, stop.signal)
         try {
           await afterPause(0)
           assert.deepEqual(state().problem, {
             reason: 'the authority answered with HTTP status 500',
             advice: 'wait: the authority has a fault, and the node tries again',
           })
-          const order = join(new AcmeStore(home, NAME, acme).folder, 'order.json')
+          const order = join(acmeFolderOf(home, settings.address, acme), 'order.json')
           assert.equal(statSync(order).mode & 0o077, 0)
           await afterPause(RETRY_MS)
           assert.deepEqual(
@@ -119,10 +122,6 @@ describe('a node with a certificate by ACME', () => {
           assert.deepEqual([used.size, orders()], [2, 2])
           const asked = paths.filter((path) => path.startsWith('/info/'))
           assert.deepEqual(asked, [`/info/${computeAcmeRenewalId([...used][0]!)}`])
-          await until('the note has the new certificate', async () => {
-            const { served, problem } = (await loadHomeNote(home, 'certificate'))!
-            return (served?.expiresAt === state().current?.expiresAt && problem === undefined) || undefined
-          })
         } finally {
           stop.abort()
           await proxy.close()
@@ -159,13 +158,17 @@ describe('a node with a certificate by ACME', () => {
           const server = { host: '127.0.0.1', port, servername: NAME, ca: root }
           await nextCertificate(server, await nextCertificate(server))
           await untilFailures(home, 0)
+          await until(
+            'the note has the certificate',
+            async () => (await loadHomeNote(home, 'certificate'))?.served,
+          )
           const { headers } = await fetch(`http://${acme.listen}//other.test/`, { redirect: 'manual' })
           assert.equal(headers.get('location'), `https://${NAME}//other.test/`)
           assert.doesNotMatch(node.log(), /PRIVATE KEY/)
         } finally {
           await node.stop()
         }
-        const { folder } = new AcmeStore(home, NAME, acme)
+        const folder = acmeFolderOf(home, `https://${NAME}/`, acme)
         for (const name of ['.', ...readdirSync(folder)])
           assert.equal(statSync(join(folder, name)).mode & 0o077, 0, name)
       }),

@@ -28,7 +28,6 @@ import {
 } from '../../core/ledger/index.ts'
 import { withHttpResponder } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
-import { startThread } from '../../node/system/threads/start-thread.ts'
 import type {
   BallotDetails,
   BlockDetails,
@@ -37,7 +36,7 @@ import type {
   ValidatorList,
 } from '../../node/web/api/chain-types.ts'
 import type { ApiFailure, ElectionDetails } from '../../node/web/api/types.ts'
-import { startWebServer } from '../../node/web/index.ts'
+import { startWebServer } from '../../node/web-host/supervisor.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { flipped } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
@@ -121,9 +120,9 @@ describe('the chain as JSON', () => {
     await writeFile(join(pages, 'index.html'), '<title>Vote</title>')
     await writeFile(join(directory, 'genesis.json'), genesis)
     trust = { genesis: unwrap(parseGenesis(genesis)), networkId: fromHex(hash('sha256', genesis))! }
-    const options = { directory, pages, genesis, networkId: network.networkId, checkpoint: scene.checkpoint }
+    const options = { directory, pages, genesis, checkpoint: scene.checkpoint }
     const settings = { listen: '127.0.0.1:0' }
-    const web = await startWebServer({ ...options, answer, startThread, settings, logger: SILENT })
+    const web = await startWebServer({ ...options, answer, settings, logger: SILENT })
     cleanups.push(() => web.stop())
     url = web.url
   })

@@ -9,8 +9,7 @@ import { genesisFile } from '../../core/ledger/index.ts'
 import { createHttpTransport } from '../../network/http/transport.ts'
 import { decodeChanges, encodeWatchRequest } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
-import { startThread } from '../../node/system/threads/start-thread.ts'
-import { startWebServer } from '../../node/web/index.ts'
+import { startWebServer } from '../../node/web-host/supervisor.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aWatchedChain } from '../support/client/watching-peers.ts'
@@ -89,11 +88,9 @@ describe('nginx with the configuration of the manual', () => {
         directory,
         pages: directory,
         settings: { listen: `127.0.0.1:${port}`, address: 'https://vote.athens.example/' },
-        networkId: chain.networkId,
         genesis: genesisFile(chain.genesis),
         answer: (_protocol, ...request) => node.answer(...request),
         logger: SILENT,
-        startThread,
       })
       const nginx = await startNginx(join(directory, 'nginx'), block, port)
       const client = createHttpTransport(chain.networkId)

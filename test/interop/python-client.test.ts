@@ -14,8 +14,7 @@ import { unwrap } from '../../core/base/index.ts'
 import { genesisFile } from '../../core/ledger/index.ts'
 import { withHttpResponder } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
-import { startThread } from '../../node/system/threads/start-thread.ts'
-import { startWebServer } from '../../node/web/index.ts'
+import { startWebServer } from '../../node/web-host/supervisor.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { createClient } from '../support/client/client.ts'
 import { aChange, aMotionFor } from '../support/ledger/governance-builders.ts'
@@ -88,7 +87,7 @@ describe('the light client in Python', () => {
     await mkdir(pages)
     await writeFile(join(pages, 'index.html'), '<title>Vote</title>')
     await writeFile(join(directory, 'genesis.json'), genesis)
-    const options = { directory, pages, genesis, networkId: network.networkId, answer, startThread }
+    const options = { directory, pages, genesis, answer }
     const web = await startWebServer({ ...options, settings: { listen: '127.0.0.1:0' }, logger: SILENT })
     cleanups.push(() => web.stop())
     url = web.url

@@ -11,7 +11,7 @@ import {
   loadBackupManifest,
 } from '../../../node/offline/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
-import { AcmeStore, hostnameOfUrl } from '../../../node/web/index.ts'
+import { AcmeStore, createBroker, hostnameOfUrl, sanitiseAcmeProblem } from '../../../node/web/index.ts'
 import { throttleProgress } from '../../office/base/index.ts'
 import type { CommandContext } from '../context.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
@@ -43,11 +43,15 @@ async function checkRenewal({
 }: PublicHome): Promise<readonly DoctorResult[]> {
   if (pages?.acme === undefined) return []
 
-  const failures = await new AcmeStore(directory, hostnameOfUrl(pages.address!), pages.acme).loadFailures()
+  const address = pages.address!
+  const failures = await new AcmeStore(hostnameOfUrl(address), createBroker(directory, pages)).loadFailures()
   const last = failures.findLast(({ reason }) => reason !== undefined)
-  if (last === undefined) return []
-  const text = `getting a certificate failed ${durationText(Date.now() - last.at)} ago: ${last.reason}`
-  return [resultMakers('certificate', 'claimed').fail(text, last.advice ?? "see the node's log")]
+  if (last?.reason === undefined) return []
+
+  // The web server has written this file, and is not trusted.
+  const { reason, advice } = sanitiseAcmeProblem({ ...last, reason: last.reason }, address)
+  const text = `getting a certificate failed ${durationText(Date.now() - last.at)} ago: ${reason}`
+  return [resultMakers('certificate', 'claimed').fail(text, advice)]
 }
 
 /** The node whose backup is expected, as far as the command knows it. */

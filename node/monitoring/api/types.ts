@@ -53,7 +53,7 @@ export interface HistorySample {
   readonly receivedBytes: number
   /** Bytes sent over libp2p. */
   readonly sentBytes: number
-  /** The resident memory of the process. Absent if the system does not tell. */
+  /** The resident memory of the node and its web server. Absent if the system does not tell. */
   readonly memoryBytes?: number
   /** Bytes that the node can still write. Absent if the file system does not tell. */
   readonly diskFreeBytes?: number

@@ -5,9 +5,9 @@
 
 import { present } from '../../../core/base/index.ts'
 import type { ClockFaults } from '../../safety/clock-check.ts'
+import type { ClosedPort } from '../../system/http/closed-port.ts'
 import { INCIDENT_MEMORY_MS } from '../../system/limits.ts'
 import type { Clock } from '../../system/time/clock.ts'
-import type { ClosedPort } from '../../web/closed-port.ts'
 
 /** A loss that has happened lately. */
 interface Loss {

@@ -20,8 +20,8 @@ import {
   SECOND_COUNT_WARNING,
 } from '../../safety/trustee-advice.ts'
 import type { WaitingDecryption } from '../../safety/trustee-decryptions.ts'
+import { describeClosedPort } from '../../system/http/closed-port.ts'
 import { CLOCK_HOLD_MS } from '../../system/limits.ts'
-import { describeClosedPort } from '../../web/closed-port.ts'
 import type { Retirement } from '../tolerance/monitor.ts'
 import { describeClockDoubt } from './checks.ts'
 import type { CopyReport } from './copies.ts'

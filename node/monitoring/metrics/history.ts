@@ -69,8 +69,10 @@ async function takeMetricsSample({
     isCatchingUp,
     ballots: countAllBallots(node.chain.state()),
     mempool: node.mempool.size,
-    ...present({ memoryBytes: measureResidentBytes(), diskFreeBytes }),
+    ...present({ diskFreeBytes }),
   }
+  const nodeBytes = measureResidentBytes()
+  const memoryBytes = nodeBytes && nodeBytes + (await sumSeries(registry, 'psephos_pages_memory_bytes'))
 
   const isWorkingTime = ({ metricName, labels }: Series): unknown =>
     metricName?.endsWith('_sum') && labels.step !== 'waiting-for-work'
@@ -79,6 +81,7 @@ async function takeMetricsSample({
 
   return {
     ...gauges,
+    ...present({ memoryBytes }),
     blocks: await sumSeries(registry, 'psephos_consensus_blocks_total'),
     rounds: await sumSeries(registry, 'psephos_consensus_rounds_total'),
     consensusMs: Math.round(

@@ -10,3 +10,10 @@ export type LogLevel = (typeof LOG_LEVELS)[number]
 /** Log formats. `auto` is `pretty` on a terminal and `json` elsewhere. */
 export const LOG_FORMATS = ['auto', 'json', 'pretty'] as const
 export type LogFormat = (typeof LOG_FORMATS)[number]
+
+/** Writes one line of a log. */
+export type WriteLog = (
+  level: 'error' | 'warn' | 'info',
+  message: string,
+  fields: Readonly<Record<string, unknown>>,
+) => void

@@ -26,3 +26,5 @@ export const ATTEMPT_MS = 300_000
 export const MAX_RESPONSE_BYTES: number = 64 * 1024
 /** Maximum length of a failure's reason, which quotes the authority. */
 export const MAX_REASON_LENGTH = 600
+/** Maximum time between two looks at the wall clock. */
+export const MAX_SLEEP_MS = 60_000

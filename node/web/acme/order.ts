@@ -5,8 +5,9 @@
 import { Agent } from 'node:https'
 import { axios, Client, crypto, type Order } from 'acme-client'
 import { reasonOf } from '../../../core/base/index.ts'
-import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
 import type { AcmeSettings } from '../../home/pages-settings.ts'
+import { ACME_ADVICE } from '../../web-link/messages.ts'
+import type { AuthorityConnection } from './connection.ts'
 import { AcmeError } from './error.ts'
 import { ATTEMPT_MS, AUTHORITY_SILENCE_MS, HOUR_MS, MAX_DEMANDED_MS, MAX_RESPONSE_BYTES } from './limits.ts'
 import { type AcmeStore, generatePrivateKey, type OpenOrder } from './store.ts'
@@ -16,8 +17,7 @@ export interface AcmeOrder {
   readonly name: string
   readonly store: AcmeStore
   readonly now: number
-  /** The root certificates for the connection to the authority. Default: those of Node.js. */
-  readonly roots: Buffer | undefined
+  readonly connection: AuthorityConnection
   /** The responses to open challenges by token, which the caller serves on port 80. */
   readonly answers: Map<string, string>
 }
@@ -43,10 +43,10 @@ class AuthorityRefusal extends Error {
 const TOO_MANY_REQUESTS = 429
 const BAD_NONCE = 'urn:ietf:params:acme:error:badNonce'
 
-/** Returns a chain of certificates and its private key, in PEM. A thread runs one order at a time. */
+/** Returns a chain of certificates and its private key, in PEM. A process runs one order at a time. */
 export async function orderTlsCertificate(order: AcmeOrder): Promise<Buffer> {
-  const { acme, name, store, now, roots } = order
-  const observations = configureAcmeHttpClient(roots)
+  const { acme, name, store, now, connection } = order
+  const observations = configureAcmeHttpClient(connection)
   const accountKey = await store.ensureAccountKey()
   const client = new Client({ directoryUrl: acme.directory, accountKey, backoffMin: 1000 })
 
@@ -63,11 +63,8 @@ export async function orderTlsCertificate(order: AcmeOrder): Promise<Buffer> {
 }
 
 function chooseAcmeFailureAdvice(error: unknown, { isChallengeInvalid }: Observations, name: string): string {
-  if (isChallengeInvalid)
-    return `check that every address of ${name} leads to this machine, and that port 80 is open to everybody`
-  if (error instanceof AuthorityRefusal && error.isTemporary)
-    return 'wait: the authority has a fault, and the node tries again'
-  return 'check pages.acme, and that this machine can reach the authority; an own one needs pages.acme.trust'
+  if (isChallengeInvalid) return ACME_ADVICE.challenge.replace('NAME', name)
+  return error instanceof AuthorityRefusal && error.isTemporary ? ACME_ADVICE.temporary : ACME_ADVICE.settings
 }
 
 async function ensureAccount(client: Client, { email, agreeToTerms }: AcmeSettings): Promise<void> {
@@ -124,9 +121,9 @@ async function completeOrder(client: Client, { name, store, now, answers }: Acme
 }
 
 /** Limits the requests of the library. The result changes as responses arrive. */
-function configureAcmeHttpClient(roots: Buffer | undefined): Readonly<Observations> {
+function configureAcmeHttpClient(connection: AuthorityConnection): Readonly<Observations> {
   Object.assign(axios.defaults, {
-    httpsAgent: new Agent({ ca: roots, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }),
+    httpsAgent: new Agent(connection),
     proxy: false,
     maxRedirects: 0,
     maxContentLength: MAX_RESPONSE_BYTES,
@@ -152,7 +149,7 @@ function configureAcmeHttpClient(roots: Buffer | undefined): Readonly<Observatio
     if (status === TOO_MANY_REQUESTS || (status >= 500 && retryAfter !== undefined)) {
       const reason = `the authority demands a pause: ${data?.detail ?? `HTTP status ${status}`}`
       const pauseMs = parseRetryAfterMs(String(retryAfter))
-      observations.pause ??= new AcmeError(reason, 'wait; a restart does not help', pauseMs)
+      observations.pause ??= new AcmeError(reason, ACME_ADVICE.pause, pauseMs)
     }
 
     // After a bad nonce, the library repeats the request.

@@ -8,7 +8,7 @@ import type { IncomingMessage } from 'node:http'
 import { get } from 'node:https'
 import * as z from 'zod'
 import { fromJson } from '../../../core/base/index.ts'
-import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
+import type { AuthorityConnection } from './connection.ts'
 import { AUTHORITY_SILENCE_MS, MAX_RESPONSE_BYTES } from './limits.ts'
 
 const DIRECTORY = z.object({ renewalInfo: z.string() })
@@ -42,14 +42,14 @@ export function computeAcmeRenewalId(pem: Buffer): string | undefined {
 export async function fetchSuggestedRenewalTime(
   directory: string,
   pem: Buffer,
-  roots: Buffer | undefined,
+  connection: AuthorityConnection,
 ): Promise<number | undefined> {
   try {
     const id = computeAcmeRenewalId(pem)
     if (id === undefined) return undefined
 
-    const { renewalInfo } = DIRECTORY.parse(await fetchJson(directory, roots))
-    const info = await fetchJson(`${renewalInfo.replace(/\/$/, '')}/${id}`, roots)
+    const { renewalInfo } = DIRECTORY.parse(await fetchJson(directory, connection))
+    const info = await fetchJson(`${renewalInfo.replace(/\/$/, '')}/${id}`, connection)
     const { start, end } = INFO.parse(info).suggestedWindow
 
     // The hash spreads certificates over the window, and gives the same time after a restart.
@@ -61,15 +61,14 @@ export async function fetchSuggestedRenewalTime(
 }
 
 /** Returns undefined for a refusal or a response that is too long. */
-async function fetchJson(url: string, ca: Buffer | undefined): Promise<unknown> {
+async function fetchJson(url: string, connection: AuthorityConnection): Promise<unknown> {
   const options = {
-    ca,
+    ...connection,
     agent: false,
     headers: { 'user-agent': 'psephos' },
-    autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS,
     signal: AbortSignal.timeout(AUTHORITY_SILENCE_MS),
   }
-  // A later error also ends the response's stream. Without a listener, it would end the thread.
+  // A later error also ends the response's stream. Without a listener, it would end the server.
   const request = get(url, options).on('error', () => undefined)
   const [response] = (await once(request, 'response')) as [IncomingMessage]
 

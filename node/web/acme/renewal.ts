@@ -3,37 +3,52 @@
  * counted, and never thrown: the node goes on, with the old certificate if it has one.
  */
 import { assert, reasonOf } from '../../../core/base/index.ts'
+import type { HomeNotes } from '../../home/notes.ts'
 import {
   type AcmeSettings,
   acmeListenAddressOf,
   hostnameOfUrl,
   type PagesSettings,
 } from '../../home/pages-settings.ts'
+import type { ClosedPort } from '../../system/http/closed-port.ts'
+import { PortOpener } from '../../system/http/port-opener.ts'
+import { PORT_RETRY_MS } from '../../system/limits.ts'
+import type { WriteLog } from '../../system/log/levels.ts'
 import { type Clock, sleep } from '../../system/time/clock.ts'
-import { CERTIFICATE_CHECK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
+import { MAX_CHALLENGE_CONNECTIONS } from '../../web-link/limits.ts'
+import { ACME_ADVICE, type Broker, type DatedCertificate } from '../../web-link/messages.ts'
 import { startHttpListener, type WebListener } from '../listener.ts'
-import { PortOpener } from '../port-opener.ts'
-import type { ThreadLog, WebThreadOptions } from '../thread-messages.ts'
-import { type CertificateState, loadAcmeRootCertificates } from '../tls-certificate.ts'
 import { computeNextAttemptTime } from './backoff.ts'
 import { createAcmeChallengeHandler } from './challenges.ts'
+import { loadConnectionOptions } from './connection.ts'
 import { AcmeError } from './error.ts'
-import { MAX_HOURLY_FAILURES, REISSUE_MS, RENEWAL_INFO_MS } from './limits.ts'
+import { MAX_HOURLY_FAILURES, MAX_SLEEP_MS, REISSUE_MS, RENEWAL_INFO_MS } from './limits.ts'
 import { fetchSuggestedRenewalTime } from './renewal-info.ts'
 import { AcmeStore, type FailedAttempt, type IssuedCertificate, parseIssuedTlsCertificate } from './store.ts'
 
-export interface RenewalOptions extends PagesSettings, Pick<WebThreadOptions, 'socketShare'> {
-  readonly home: string
+export interface RenewalOptions extends PagesSettings {
+  /** The share of the usual number of connections for which the process has files. Default: 1. */
+  readonly socketShare?: number
   readonly address: string
   readonly acme: AcmeSettings
 }
 
+/** What a renewal reports after each change. */
+export interface RenewalState extends Pick<HomeNotes['certificate'], 'problem'> {
+  /** Has the port for challenges while it cannot be opened. */
+  readonly closedPorts: readonly ClosedPort[]
+  readonly current: DatedCertificate | undefined
+  /** Number of failed attempts since the last success. */
+  readonly failures: number
+}
+
 export class CertificateRenewal {
+  readonly #broker: Broker
   readonly #options: RenewalOptions
   readonly #name: string
   readonly #store: AcmeStore
   readonly #clock: Clock
-  readonly #log: ThreadLog
+  readonly #log: WriteLog
   readonly #opener: PortOpener
   readonly #answers = new Map<string, string>()
   #challenges: WebListener | undefined
@@ -42,19 +57,23 @@ export class CertificateRenewal {
   #failuresSinceStart = 0
   /** When to ask for the renewal time again, by the monotonic clock. */
   #askAt = 0
-  #report = (_: CertificateState): void => undefined
+  #report = (_: RenewalState): void => undefined
 
-  constructor(options: RenewalOptions, { clock, log }: { readonly clock: Clock; readonly log: ThreadLog }) {
+  constructor(
+    options: RenewalOptions,
+    { clock, log, broker }: { readonly clock: Clock; readonly log: WriteLog; readonly broker: Broker },
+  ) {
     this.#options = options
     this.#name = hostnameOfUrl(options.address)
-    this.#store = new AcmeStore(options.home, this.#name, options.acme)
+    this.#store = new AcmeStore(this.#name, broker)
+    this.#broker = broker
     this.#clock = clock
     this.#log = log
     this.#opener = new PortOpener({ clock, log })
   }
 
   /** Reports the stored certificate, each new one and each failure, until the signal aborts. */
-  async run(report: (state: CertificateState) => void, signal?: AbortSignal): Promise<void> {
+  async run(report: (state: RenewalState) => void, signal?: AbortSignal): Promise<void> {
     this.#report = report
     this.#current = await this.#store.loadCertificate()
     await this.#startChallengeListener()
@@ -66,7 +85,7 @@ export class CertificateRenewal {
       await this.#refreshRenewalTime()
       const leftMs = this.#computeNextOrderTime() - this.#clock.now()
       // Sleep in short steps, because the wall clock can jump.
-      if (leftMs > 0) await sleep(this.#clock, Math.min(leftMs, CERTIFICATE_CHECK_MS), signal)
+      if (leftMs > 0) await sleep(this.#clock, Math.min(leftMs, MAX_SLEEP_MS), signal)
       else await this.#renewCertificate().catch((error: unknown) => this.#recordFailure(error))
     }
 
@@ -107,10 +126,9 @@ export class CertificateRenewal {
     if (current === undefined || this.#isRenewalDue() || this.#clock.monotonic() < this.#askAt) return
     this.#askAt = this.#clock.monotonic() + RENEWAL_INFO_MS
 
-    const { home, acme } = this.#options
-    const roots = await loadAcmeRootCertificates(home, acme)
-    if (!roots.ok) return
-    const renewAt = await fetchSuggestedRenewalTime(acme.directory, current.cert, roots.value)
+    const connection = await loadConnectionOptions(this.#broker).catch(() => undefined)
+    if (connection === undefined) return
+    const renewAt = await fetchSuggestedRenewalTime(this.#options.acme.directory, current.cert, connection)
     if (renewAt === undefined || renewAt >= current.renewAt) return
 
     this.#current = { ...current, renewAt }
@@ -138,7 +156,7 @@ export class CertificateRenewal {
     this.#askAt = this.#clock.monotonic() + RENEWAL_INFO_MS
     await this.#store.saveCertificate(issued)
     if (this.#isRenewalDue())
-      throw new AcmeError('the new certificate seems old', 'set the clock of this machine by NTP', REISSUE_MS)
+      throw new AcmeError('the new certificate seems old', ACME_ADVICE.clock, REISSUE_MS)
 
     await this.#store.saveFailures([])
     this.#failures = []
@@ -150,18 +168,16 @@ export class CertificateRenewal {
   }
 
   async #fetchNewCertificate(): Promise<IssuedCertificate> {
-    const { home, acme } = this.#options
-    const roots = await loadAcmeRootCertificates(home, acme)
-    if (!roots.ok) throw new AcmeError(roots.error.detail, 'correct pages.acme.trust')
+    const connection = await loadConnectionOptions(this.#broker)
 
     // The library is large, and a node needs it once in many weeks.
     const { orderTlsCertificate } = await import('./order.ts')
     const pem = await orderTlsCertificate({
-      acme,
+      acme: this.#options.acme,
       name: this.#name,
       store: this.#store,
       now: this.#clock.now(),
-      roots: roots.value,
+      connection,
       answers: this.#answers,
     })
 
@@ -169,7 +185,7 @@ export class CertificateRenewal {
     if (issued !== undefined) return issued
     throw new AcmeError(
       'the authority sent no certificate for this name and key',
-      'report this to the authority',
+      ACME_ADVICE.report,
       REISSUE_MS,
     )
   }
@@ -187,9 +203,7 @@ export class CertificateRenewal {
 
   async #recordFailure(error: unknown): Promise<void> {
     const { message, advice, pauseMs } =
-      error instanceof AcmeError
-        ? error
-        : new AcmeError(reasonOf(error), "check that the node's user can use this file")
+      error instanceof AcmeError ? error : new AcmeError(reasonOf(error), ACME_ADVICE.file)
     const failure = { at: this.#clock.now(), pauseMs, reason: message, advice }
     this.#failures = [...this.#failures, failure].slice(-MAX_HOURLY_FAILURES)
     this.#failuresSinceStart++
@@ -210,9 +224,9 @@ export class CertificateRenewal {
   }
 }
 
-function toCertificateProblem({ reason, advice }: FailedAttempt): NonNullable<CertificateState['problem']> {
+function toCertificateProblem({ reason, advice }: FailedAttempt): NonNullable<RenewalState['problem']> {
   return {
     reason: reason ?? 'the node stopped during the attempt',
-    advice: advice ?? 'wait for the next one',
+    advice: advice ?? ACME_ADVICE.stopped,
   }
 }

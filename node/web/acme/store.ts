@@ -1,19 +1,15 @@
 /**
  * Stores the account's key, the certificate, the open order and the failed attempts in a home's folder
- * `acme/`. Only the node's user can read them. A certificate shares one file with its key, so a crash cannot
+ * `acme/`. The node reads and writes them (`../../web-host/broker.ts`). A certificate shares one file with its key, so a crash cannot
  * separate the two.
  */
 
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto'
-import { readFile, rm } from 'node:fs/promises'
-import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
-import { fromJson, sha256Hex } from '../../../core/base/index.ts'
-import { createPrivateDirectory } from '../../../storage/writes.ts'
-import type { AcmeSettings } from '../../home/pages-settings.ts'
-import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
-import type { DatedCertificate } from '../tls-certificate.ts'
+import { fromJson } from '../../../core/base/index.ts'
+import { MAX_TEXT_LENGTH } from '../../web-link/limits.ts'
+import type { AcmeEntry, Broker, DatedCertificate } from '../../web-link/messages.ts'
 import {
   MAX_DEMANDED_MS,
   MAX_HOURLY_FAILURES,
@@ -50,20 +46,18 @@ const FAILURES = z.array(
   z.object({
     at: z.number(),
     pauseMs: z.number().max(MAX_DEMANDED_MS),
-    reason: z.string().optional(),
-    advice: z.string().optional(),
+    reason: z.string().max(MAX_TEXT_LENGTH).optional(),
+    advice: z.string().max(MAX_TEXT_LENGTH).optional(),
   }),
 )
 
 export class AcmeStore {
-  readonly folder: string
   readonly #name: string
+  readonly #broker: Broker
 
-  /** Each name and authority have their own folder, so a change of either brings a new certificate. */
-  constructor(home: string, name: string, { directory }: AcmeSettings) {
-    const authority = sha256Hex(directory).slice(0, 8)
-    this.folder = join(home, 'acme', `${name}-${authority}`)
+  constructor(name: string, broker: Broker) {
     this.#name = name
+    this.#broker = broker
   }
 
   async ensureAccountKey(): Promise<Buffer> {
@@ -84,7 +78,7 @@ export class AcmeStore {
   /** Stores the certificate, which ends the open order. */
   async saveCertificate({ cert }: IssuedCertificate): Promise<void> {
     await this.#save('certificate.pem', cert)
-    await rm(join(this.folder, 'order.json'), { force: true })
+    await this.#broker({ kind: 'save', entry: 'order.json' })
   }
 
   /** Returns undefined if the order is missing, damaged or too old. */
@@ -108,13 +102,13 @@ export class AcmeStore {
     return this.#save('failures.json', Buffer.from(JSON.stringify(failures.slice(-MAX_HOURLY_FAILURES))))
   }
 
-  #load(file: string): Promise<Buffer | undefined> {
-    return readFile(join(this.folder, file)).catch(() => undefined)
+  async #load(entry: AcmeEntry): Promise<Buffer | undefined> {
+    const bytes = await this.#broker({ kind: 'load', entry })
+    return bytes.length === 0 ? undefined : Buffer.from(bytes)
   }
 
-  async #save(file: string, content: Buffer): Promise<void> {
-    await createPrivateDirectory(this.folder)
-    await replaceFileAtomically(join(this.folder, file), content, 0o600)
+  async #save(entry: AcmeEntry, content: Buffer): Promise<void> {
+    await this.#broker({ kind: 'save', entry }, content)
   }
 }
 

@@ -9,7 +9,7 @@ import { type Client, type ClientError, connect, wrapReader } from '../../../cli
 import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { CLIENT_ONLY, type HttpResponder, type Protocol, type Transport } from '../../../network/index.ts'
-import { API_CLIENT } from './catching-up.ts'
+import { API_CLIENT } from '../../web-link/messages.ts'
 
 /** A value that the client library read, with the node's raw responses that prove the value. */
 export interface ProvenValue<T> {

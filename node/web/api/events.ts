@@ -159,7 +159,7 @@ export class EventStreams {
     }
     this.#reading ??= readAll()
       .catch((error) => {
-        // A fault here must not end the thread, which also serves the voters.
+        // A fault here must not end the server, which also serves the voters.
         if (!(error instanceof PsephosError)) this.#onFault(error)
         this.#hasFailed = true
         this.#isStale = true

@@ -1,14 +1,7 @@
 /** A client's connection, from its first byte on. */
-import type { CallConnection, HttpCall } from './call.ts'
 
-/** The acts on a connection that depend on its protocol. */
-export interface ConnectionControl {
-  /** Closes the connection so that the client loses no response. */
-  close(): void
-  destroy(): void
-  /** Applies the protocol's own limits. It is called at regular intervals. */
-  enforceLimits?(now: number): void
-}
+import type { ConnectionControl } from '../../system/http/server-closer.ts'
+import type { CallConnection, HttpCall } from './call.ts'
 
 export class WebConnection implements CallConnection {
   readonly host: string

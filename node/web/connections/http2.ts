@@ -14,6 +14,7 @@ import {
 } from 'node:http2'
 import type { TLSSocket } from 'node:tls'
 import { createTinyChunkLimiter } from '../../../network/index.ts'
+import type { ConnectionControl } from '../../system/http/server-closer.ts'
 import {
   type ConnectionLimits,
   MAX_CONTROL_FRAMES,
@@ -25,7 +26,7 @@ import {
   MAX_STREAMS,
 } from '../limits.ts'
 import type { CallHandler, CallWire, HttpCall } from './call.ts'
-import type { ConnectionControl, WebConnection } from './connection.ts'
+import type { WebConnection } from './connection.ts'
 import type { ConnectionTable } from './table.ts'
 
 const OPTIONS = {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import type { RequestListener } from 'node:http'
 import { join } from 'node:path'
 import { checkSettings } from '../../../node/home/settings.ts'
+import type { WriteLog } from '../../../node/system/log/levels.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
 import { computeNextAttemptTime } from '../../../node/web/acme/backoff.ts'
 import { HOUR_MS, MAX_DEMANDED_MS, MAX_RESPONSE_BYTES, OPEN_ORDER_MS } from '../../../node/web/acme/limits.ts'
@@ -11,7 +12,7 @@ import { CertificateRenewal, type RenewalOptions } from '../../../node/web/acme/
 import { computeAcmeRenewalId, fetchSuggestedRenewalTime } from '../../../node/web/acme/renewal-info.ts'
 import { AcmeStore, type FailedAttempt, parseIssuedTlsCertificate } from '../../../node/web/acme/store.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
-import type { ThreadLog } from '../../../node/web/thread-messages.ts'
+import { createBroker } from '../../../node/web-host/broker.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aTlsServer } from '../../support/node/tls-server.ts'
@@ -34,9 +35,11 @@ yNQwCgYIKoZIzj0EAwIDRwAwRAIge09+S5TZAlw5tgtiVvuERV6cT4mfutXIlwTb
 +FYN/8oCIClDsqBklhB9KAelFiYt9+6FDj3z4KGVelYM5MdsO3pK
 -----END CERTIFICATE-----`)
 
+type HomeOptions = RenewalOptions & { readonly home: string }
+
 async function withAuthority(
   answer: RequestListener,
-  use: (options: RenewalOptions) => Promise<void>,
+  use: (options: HomeOptions) => Promise<void>,
 ): Promise<void> {
   const { port, close } = await aTlsServer(answer)
   const directory = `https://127.0.0.1:${port}/`
@@ -46,13 +49,11 @@ async function withAuthority(
 }
 
 /** Starts a renewal at the time `now`, and returns the fields of the first error that it logs. */
-async function firstError(
-  options: RenewalOptions,
-  now = systemClock.now(),
-): Promise<Record<string, unknown>> {
+async function firstError(options: HomeOptions, now = systemClock.now()): Promise<Record<string, unknown>> {
   const stop = new AbortController()
-  const log: ThreadLog = (level, _, fields) => level === 'error' && stop.abort(fields)
-  await new CertificateRenewal(options, { clock: createManualClock(now), log }).run(
+  const broker = createBroker(options.home, options)
+  const log: WriteLog = (level, _, fields) => level === 'error' && stop.abort(fields)
+  await new CertificateRenewal(options, { clock: createManualClock(now), log, broker }).run(
     () => undefined,
     stop.signal,
   )
@@ -98,7 +99,8 @@ describe('the renewal by ACME', () => {
 
   it('gives up an order that has been open for too long', () =>
     inTemporaryDirectory(async (home) => {
-      const store = new AcmeStore(home, NAME, { directory: 'https://127.0.0.1/', agreeToTerms: true })
+      const acme = { directory: 'https://127.0.0.1/', agreeToTerms: true } as const
+      const store = new AcmeStore(NAME, createBroker(home, { acme, address: `https://${NAME}/` }))
       const order = { at: 0, url: 'https://127.0.0.1/order', key: '' }
       await store.saveOrder(order)
       assert.deepEqual(await store.loadOrder(OPEN_ORDER_MS - 1), order)
@@ -117,7 +119,7 @@ describe('the renewal by ACME', () => {
     await withAuthority(answer, async ({ acme }) => {
       const ask = (suggestedWindow: object, status = 200, bytes = 0): Promise<number | undefined> => {
         next = { status, body: JSON.stringify({ suggestedWindow }).padEnd(bytes) }
-        return fetchSuggestedRenewalTime(acme.directory, RFC_9773, fixture('local.pem'))
+        return fetchSuggestedRenewalTime(acme.directory, RFC_9773, { ca: fixture('local.pem') })
       }
       const time = (await ask({ start, end }, 200, MAX_RESPONSE_BYTES))!
       assert.ok(Date.parse(start) <= time && time <= Date.parse(end))
@@ -174,7 +176,7 @@ describe('the renewal by ACME', () => {
     withAuthority(
       (_, response) => void response.end('x'.repeat(MAX_RESPONSE_BYTES + 1)),
       async (options) => {
-        await new AcmeStore(options.home, NAME, options.acme).saveCertificate(ISSUED)
+        await new AcmeStore(NAME, createBroker(options.home, options)).saveCertificate(ISSUED)
         for (const [change, cause] of [
           [{}, /maxContentLength/],
           [{ trust: undefined }, /self-signed certificate/],
@@ -199,13 +201,13 @@ describe('the renewal by ACME', () => {
         const acme = { ...options.acme, listen: `127.0.0.1:${port}` }
         const stop = new AbortController()
         const seen: string[] = []
-        await new CertificateRenewal({ ...options, acme }, { clock: systemClock, log: () => {} }).run(
-          ({ closedPorts, failures }) => {
-            if (seen.push(`${closedPorts?.[0]?.code ?? 'open'} ${failures}`) === 1) void close()
-            if (failures === 1) stop.abort()
-          },
-          stop.signal,
-        )
+        await new CertificateRenewal(
+          { ...options, acme },
+          { clock: systemClock, log: () => {}, broker: createBroker(options.home, options) },
+        ).run(({ closedPorts, failures }) => {
+          if (seen.push(`${closedPorts?.[0]?.code ?? 'open'} ${failures}`) === 1) void close()
+          if (failures === 1) stop.abort()
+        }, stop.signal)
         assert.deepEqual(seen, ['EADDRINUSE 0', 'open 0', 'open 1'])
       },
     ))

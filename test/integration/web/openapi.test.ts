@@ -18,11 +18,11 @@ import { SILENT } from '../../../node/index.ts'
 import { createOperatorEndpoints } from '../../../node/monitoring/api/endpoints.ts'
 import { startOperatorHttpServer } from '../../../node/monitoring/api/server.ts'
 import { createMetrics } from '../../../node/monitoring/metrics/metrics.ts'
-import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
 import { createAcmeChallengeHandler } from '../../../node/web/acme/challenges.ts'
-import { parseListenAddress, startWebServer } from '../../../node/web/index.ts'
+import { parseListenAddress } from '../../../node/web/index.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
+import { startWebServer } from '../../../node/web-host/supervisor.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDeclaredMayor } from '../../support/client/declared.ts'
 import { decrypt, type EndingScene, MOTION } from '../../support/client/ending-scenes.ts'
@@ -114,8 +114,8 @@ describe('the OpenAPI document', () => {
       await writeFile(join(directory, translation), translated)
       await withNode(chain, async ({ networkId, genesis, answer }, fill) => {
         const settings = { listen: '127.0.0.1:0', office: { name: 'Town hall' } }
-        const options = { directory, pages, settings, networkId, genesis: genesisFile(genesis) }
-        const web = await startWebServer({ ...options, answer, startThread, logger: SILENT })
+        const options = { directory, pages, settings, genesis: genesisFile(genesis) }
+        const web = await startWebServer({ ...options, answer, logger: SILENT })
         try {
           await call(web.url, [['/api/elections.json', 503]])
           await fill()

@@ -12,9 +12,9 @@ import {
 } from '../../../network/index.ts'
 import { SUBMISSION_PATIENCE_MS } from '../../../node/mempool/limits.ts'
 import { QUEUE_PATIENCE_MS } from '../../../node/system/limits.ts'
-import { RPC_QUEUES } from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
+import { RPC_QUEUES } from '../../../node/web-link/limits.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { aBridge, type TestBridge } from '../../support/node/bridge.ts'
 

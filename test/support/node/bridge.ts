@@ -1,43 +1,38 @@
-/** Both ends of the bridge between a node and its web thread, over a real channel in one thread. */
-import { MessageChannel } from 'node:worker_threads'
+/** Both ends of the bridge between a node and its web server, with real frames in one process. */
 import type { HttpResponder } from '../../../network/index.ts'
-import {
-  type BridgeClient,
-  type BridgeRequest,
-  type BridgeResponse,
-  createBridgeServer,
-  createThreadBridgeClient,
-} from '../../../node/web/thread-bridge.ts'
-import { ThreadOutbox } from '../../../node/web/thread-outbox.ts'
+import { type BridgeClient, createBridgeClient } from '../../../node/web/bridge.ts'
+import { QueryResponder } from '../../../node/web-host/responder.ts'
+import { createFrameReader, FrameWriter } from '../../../node/web-link/frames.ts'
+import type { BridgeRequest, BridgeResponse } from '../../../node/web-link/messages.ts'
 
 export interface TestBridge extends BridgeClient {
   /** The batches that have reached the node. */
-  readonly batches: (readonly BridgeRequest[])[]
-  readonly pieces: BridgeResponse[]
+  readonly batches: Uint8Array[]
   readonly failures: unknown[]
-  /** Tells the node that the thread has ended. */
-  readonly stop: () => void
+  readonly node: QueryResponder
+  /** Tells the node that the server has ended. */
   readonly close: () => void
 }
 
-/** Connects a node that answers like this with an asking thread. */
+/** Connects a node that answers like this with an asking server. */
 export function aBridge(answer: HttpResponder): TestBridge {
-  const { port1, port2 } = new MessageChannel()
-  const seen: Pick<TestBridge, 'batches' | 'pieces' | 'failures'> = { batches: [], pieces: [], failures: [] }
-  const toThread = new ThreadOutbox<BridgeResponse>((pieces, buffers) =>
-    port1.postMessage(pieces, [...buffers]),
+  const seen: Pick<TestBridge, 'batches' | 'failures'> = { batches: [], failures: [] }
+  const toServer = new FrameWriter<BridgeResponse>(
+    createFrameReader((piece, bytes) => asker.handlePiece(piece as BridgeResponse, bytes)),
   )
-  const node = createBridgeServer(toThread, answer, (_, error) => seen.failures.push(error))
-  const asker = createThreadBridgeClient(
-    new ThreadOutbox<BridgeRequest>((batch, buffers) => port2.postMessage(batch, [...buffers])),
+  const node = new QueryResponder({
+    answer,
+    send: (piece, chunks) => toServer.send(piece, chunks),
+    awaitRoom: () => undefined,
+    onFailure: (_, error) => seen.failures.push(error),
+    onExcess: () => seen.failures.push('excess'),
+  })
+  const read = createFrameReader((request, body) => node.handleRequest(request as BridgeRequest, body))
+  const asker: BridgeClient = createBridgeClient(
+    new FrameWriter<BridgeRequest>((batch) => {
+      seen.batches.push(batch)
+      read(batch)
+    }),
   )
-  port1.on('message', (batch: readonly BridgeRequest[]) => {
-    seen.batches.push(batch)
-    batch.forEach(node.handleRequest)
-  })
-  port2.on('message', (pieces: readonly BridgeResponse[]) => {
-    seen.pieces.push(...pieces)
-    pieces.forEach(asker.handlePiece)
-  })
-  return { ...asker, ...seen, stop: node.stop, close: () => port1.close() }
+  return { ...asker, ...seen, node, close: () => node.stop() }
 }

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { createMetrics, type Metrics } from '../../../node/monitoring/metrics/metrics.ts'
-import { createWebMetrics } from '../../../node/web/metrics.ts'
+import { createWebMetrics } from '../../../node/web-host/metrics.ts'
 import { aNodeNetwork, type NodeNetwork, nameOf } from './node-network.ts'
 
 /** One line of the text format. */

@@ -4,13 +4,12 @@ import { readFileSync } from 'node:fs'
 import type { RequestListener } from 'node:http'
 import { createServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
-import type { TlsCertificate } from '../../../node/web/tls-certificate.ts'
+import type { TlsCertificate } from '../../../node/web-link/messages.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../programs/pebble.ts'
 
 export const LOCAL_CERTIFICATE: TlsCertificate = {
   cert: readFileSync(SERVER_CERTIFICATE),
   key: readFileSync(SERVER_KEY),
-  expiresAt: 0,
 }
 
 export async function aTlsServer(

@@ -2,8 +2,9 @@ import { strict as assert } from 'node:assert'
 import { MAX_WEBSOCKET_SOCKETS } from '../../../network/index.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { MAX_HTTP_CONNECTIONS, RESERVED_FILES } from '../../../node/system/limits.ts'
-import { MAX_CHALLENGE_CONNECTIONS, MAX_CONNECTIONS } from '../../../node/web/limits.ts'
-import { computeConnectionLimitShares } from '../../../node/web/open-file-limit.ts'
+import { SERVER_RESERVED_FILES } from '../../../node/web-host/limits.ts'
+import { computeConnectionLimitShares } from '../../../node/web-host/open-file-limit.ts'
+import { MAX_CHALLENGE_CONNECTIONS, MAX_CONNECTIONS } from '../../../node/web-link/limits.ts'
 
 const ALL_PORTS: NodeSettings = {
   name: 'city',
@@ -20,8 +21,9 @@ describe('the limit of open files', () => {
     for (const limit of [512, 1024, 4096, 10_000]) {
       const { peers, pages } = computeConnectionLimitShares(limit, ALL_PORTS)
       const ofPages = pages * (MAX_CONNECTIONS + MAX_CHALLENGE_CONNECTIONS)
-      const used = 2 * peers * MAX_WEBSOCKET_SOCKETS + ofPages + 2 * MAX_HTTP_CONNECTIONS
-      assert.ok(peers > 0 && pages > 0 && used + RESERVED_FILES < limit, `${limit}`)
+      const used = 2 * peers * MAX_WEBSOCKET_SOCKETS + 2 * MAX_HTTP_CONNECTIONS
+      assert.ok(peers > 0 && used + RESERVED_FILES < limit, `${limit}`)
+      assert.ok(pages > 0 && Math.floor(ofPages) + SERVER_RESERVED_FILES <= limit, `${limit}`)
     }
   })
 

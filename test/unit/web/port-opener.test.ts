@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
+import { PortOpener } from '../../../node/system/http/port-opener.ts'
+import { PORT_RETRY_MS } from '../../../node/system/limits.ts'
 import { parseListenAddress } from '../../../node/system/listen-address.ts'
-import { PORT_RETRY_MS } from '../../../node/web/limits.ts'
-import { PortOpener } from '../../../node/web/port-opener.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 
 describe('a port that cannot be opened', () => {

@@ -1,4 +1,4 @@
-/** The server of the pages, on its thread: files, queries and limits over real connections. */
+/** The server of the pages, in its own process: files, queries and limits over real connections. */
 import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
@@ -9,7 +9,6 @@ import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { Worker } from 'node:worker_threads'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
@@ -20,15 +19,11 @@ import {
   NetworkError,
   PROTOCOL_LIMITS,
 } from '../../../network/index.ts'
-import { startThread } from '../../../node/system/threads/start-thread.ts'
-import {
-  type PagesSettings,
-  type RunningWeb,
-  startWebServer,
-  type WebOptions,
-} from '../../../node/web/index.ts'
-import { MAX_HEADER_BYTES, SHARED_MS, STOP_THREAD_MS } from '../../../node/web/limits.ts'
+import { installedPath, NODE_PROGRAMS } from '../../../node/system/installation.ts'
+import type { PagesSettings } from '../../../node/web/index.ts'
+import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
+import { type RunningWeb, startWebServer, type WebOptions } from '../../../node/web-host/supervisor.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
@@ -42,7 +37,6 @@ const SCRIPT = 'go()'.padEnd(3000)
 
 interface Started {
   readonly web: RunningWeb
-  readonly workers: readonly Worker[]
   readonly log: readonly string[]
 }
 
@@ -51,30 +45,22 @@ async function serve(
   directory: string,
   answer: HttpResponder,
   settings: Partial<PagesSettings> = {},
-  start: typeof startThread = startThread,
 ): Promise<Started> {
   await writeFile(join(directory, 'index.html'), PAGE)
   for (const name of ['vote-ABCD2345.js', 'widget.js']) await writeFile(join(directory, name), SCRIPT)
   await writeFile(join(directory, 'vote-ABCD2345.js.br'), brotliCompressSync(SCRIPT))
-  const workers: Worker[] = []
   const log: string[] = []
   const note = (message: string): void => void log.push(message)
   const options: WebOptions = {
     directory,
     pages: directory,
     settings: { listen: '127.0.0.1:0', ...settings },
-    networkId: NETWORK,
     genesis: GENESIS,
     answer,
     logger: { error: note, warn: note, info: note },
-    startThread: (name, ...data) => {
-      assert.equal(name, 'web-worker')
-      const worker = start(name, ...data)
-      workers.push(worker)
-      return worker
-    },
+    program: installedPath(NODE_PROGRAMS.web.built),
   }
-  return { web: await startWebServer(options), workers, log }
+  return { web: await startWebServer(options), log }
 }
 
 /** Sends a request as it is, and returns the response with its body as it came. */
@@ -289,9 +275,9 @@ describe('the server of the pages', () => {
     assert.match(Buffer.concat(await raw.toArray()).toString(), /^HTTP\/1\.1 400 /)
   })
 
-  it('starts again at the same port if its thread dies', async () => {
-    const { workers, log } = started
-    await workers[0]?.terminate()
+  it('starts again at the same port if its process is killed', async () => {
+    const { web, log } = started
+    process.kill(web.pid!, 'SIGKILL')
     await until(() => log.includes('serving pages again'))
     assert.equal((await ask(url)).status, 200)
     assert.equal(log[1], 'the web pages are not served, and start again')
@@ -325,21 +311,21 @@ describe('the server of the pages with a certificate', () => {
       }
     }))
 
-  it('stops with GOAWAY, and ends its thread only after the node has answered a waiting voter', () =>
+  it('stops with GOAWAY, ignores signals, and ends only after the node has answered a waiting voter', () =>
     inTemporaryDirectory(async (directory) => {
       const [certificate, key] = ['local.pem', 'local.key'].map((name) => join(CERTIFICATES, name))
       let stopped: Promise<unknown> | undefined
       const answer: HttpResponder = async function* () {
+        for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.kill(web.pid!, signal)
         stopped = Promise.all([web.stop(MAX_WAIT_MS), web.stop(MAX_WAIT_MS)])
         await once(session, 'goaway')
         yield Buffer.from('the receipt')
       }
-      const { web, workers } = await serve(directory, answer, {
+      const { web } = await serve(directory, answer, {
         address: 'https://localhost/',
         certificate,
         key,
       })
-      const exited = once(workers[0]!, 'exit')
       const session = connect(`https://127.0.0.1:${web.port}`, { ca: await readFile(certificate!) })
 
       const cast = session
@@ -348,11 +334,11 @@ describe('the server of the pages with a certificate', () => {
 
       assert.match(await text(cast), /the receipt/)
       await stopped
-      assert.deepEqual(await exited, [0])
+      assert.equal(web.pid, undefined)
       await web.stop()
     }))
 
-  it('ends its thread although it still waits for its port and for a certificate authority', () =>
+  it('ends although it still waits for its port and for a certificate authority', () =>
     inTemporaryDirectory(async (directory) => {
       const silent = createServer().listen(0, '127.0.0.1')
       await once(silent, 'listening')
@@ -360,29 +346,14 @@ describe('the server of the pages with a certificate', () => {
       const taken = `127.0.0.1:${(silent.address() as AddressInfo).port}`
       const acme = { directory: `https://${taken}/`, agreeToTerms: true, listen: '127.0.0.1:0' } as const
       const settings = { listen: taken, address: 'https://localhost/', acme }
-      const { web, workers } = await serve(directory, NO_QUESTION, settings)
+      const { web } = await serve(directory, NO_QUESTION, settings)
       const [order] = await ordering
-      const exited = once(workers[0]!, 'exit')
 
       await web.stop(MAX_WAIT_MS)
 
-      assert.deepEqual(await exited, [0])
+      assert.equal(web.pid, undefined)
       order.destroy()
       silent.close()
-    }))
-
-  it('lets the node stop if its thread is overdue, and does not terminate the thread', () =>
-    inTemporaryDirectory(async (directory) => {
-      const deaf = `const { parentPort } = require('node:worker_threads')
-        parentPort.on('message', () => {}).postMessage([{ kind: 'ready', port: 1 }])`
-      const start = (): Worker => new Worker(deaf, { eval: true, execArgv: [] })
-      const { web, workers } = await serve(directory, NO_QUESTION, {}, start)
-
-      // The time limit has passed at once.
-      await web.stop(1 - STOP_THREAD_MS)
-
-      assert.notEqual(workers[0]!.threadId, -1)
-      await workers[0]!.terminate()
     }))
 
   it('speaks TLS, and finds its files below the path of its address', async () => {

@@ -7,8 +7,9 @@ import { MAX_ENROLMENT_SERVERS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../node
 import { type HomeNotes, loadHomeNote } from '../../../node/home/notes.ts'
 import { type CheckedSettings, checkSettings } from '../../../node/home/settings.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
-import { keepTlsCertificateCurrent } from '../../../node/web/pages-certificate.ts'
-import { readTlsCertificate, type TlsCertificate } from '../../../node/web/tls-certificate.ts'
+import { createCertificateNote, followOwnCertificate } from '../../../node/web-host/pages-certificate.ts'
+import { readTlsCertificate } from '../../../node/web-host/tls-certificate.ts'
+import type { TlsCertificate } from '../../../node/web-link/messages.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { until } from '../../support/processes/processes.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -116,15 +117,18 @@ describe("the operator's own certificate", () => {
       const errors: string[] = []
       const stop = new AbortController()
       const settings = { ...TLS, address: 'https://localhost/', certificate: 'site.pem', key: 'site.key' }
-      await keepTlsCertificateCurrent(
+      const note = createCertificateNote(home, assert.fail)
+      await followOwnCertificate(
         { home, settings, everyMs: 10 },
         {
           clock: systemClock,
           log: (level, message) => level === 'error' && errors.push(message),
           use: (certificate) => used.push(certificate),
+          saveNote: note.save,
           signal: stop.signal,
         },
       )
+      await note.flush()
       try {
         assert.match((await loadHomeNote(home, 'certificate'))?.problem?.reason ?? '', /expired on 2020-/)
         assert.equal(used.length, 0)

@@ -12,10 +12,14 @@ import {
   withCompanionLine,
 } from '../../../../core/election/rules/index.ts'
 import { companionOf, draftBody } from '../../../../core/ledger/index.ts'
-import { loadTranslationFile } from '../../../../node/web/translations.ts'
+import { createTranslationLoader } from '../../../../node/web/translations.ts'
+import { createBroker } from '../../../../node/web-host/broker.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { COMPANION, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
+
+const loadTranslationFile = (home: string, path: string): Promise<{ content: Uint8Array } | undefined> =>
+  createTranslationLoader(createBroker(home, {}))(path, {})
 
 const DRAFT = aDraft({ questions: RULED_QUESTIONS })
 const TRANSLATIONS = {
@@ -31,7 +35,7 @@ describe('translations of an election', () => {
       assert.equal(text, DRAFT.description)
       const path = (await saveTranslations({ ...DRAFT, translations: TRANSLATIONS }, home)) ?? ''
       assert.equal(basename(path), file)
-      const served = await loadTranslationFile(home, `translations/${file}`, {})
+      const served = await loadTranslationFile(home, `translations/${file}`)
       assert.deepEqual(served && readTranslations(served.content, file), TRANSLATIONS)
     }))
 
@@ -41,7 +45,7 @@ describe('translations of an election', () => {
       const changed = (await readFile(path, 'utf8')).replace('Ja', 'Nein')
       await writeFile(path, changed)
       assert.equal(readTranslations(new TextEncoder().encode(changed), basename(path)), undefined)
-      assert.equal(await loadTranslationFile(home, `translations/${basename(path)}`, {}), undefined)
+      assert.equal(await loadTranslationFile(home, `translations/${basename(path)}`), undefined)
     }))
 
   it('serve no other file of the home', () =>
@@ -53,7 +57,7 @@ describe('translations of an election', () => {
         'translations/',
         'translations/x.json',
       ])
-        assert.equal(await loadTranslationFile(home, path, {}), undefined)
+        assert.equal(await loadTranslationFile(home, path), undefined)
     }))
 
   it('are refused if the election has no such text, or a language does not exist', () => {

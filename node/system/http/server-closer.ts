@@ -9,8 +9,16 @@
  */
 import type { Server, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
-import type { ConnectionControl } from './connections/connection.ts'
-import { STOP_GRACE_MS, STOP_REFUSAL_MS } from './limits.ts'
+import { STOP_GRACE_MS, STOP_REFUSAL_MS } from '../limits.ts'
+
+/** The acts on a connection that depend on its protocol. */
+export interface ConnectionControl {
+  /** Closes the connection so that the client loses no response. */
+  close(): void
+  destroy(): void
+  /** Applies the protocol's own limits. It is called at regular intervals. */
+  enforceLimits?(now: number): void
+}
 
 /** Answers the requests that have no response yet. It gets the responses of those that came over HTTP/1.1. */
 type RefuseOpen = (responses: readonly ServerResponse[]) => void

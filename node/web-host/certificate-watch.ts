@@ -2,13 +2,9 @@
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok, type Result } from '../../core/base/index.ts'
+import type { DatedCertificate } from '../web-link/messages.ts'
 import { CERTIFICATE_CHECK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
-import {
-  type CertificateError,
-  type CertificateSettings,
-  type DatedCertificate,
-  readTlsCertificate,
-} from './tls-certificate.ts'
+import { type CertificateError, type CertificateSettings, readTlsCertificate } from './tls-certificate.ts'
 
 const DAY_MS = 24 * 3_600_000
 

@@ -1,21 +1,21 @@
 /** Opens the ports for pages, ACME and metrics. A validator needs none of them, so no failure stops it. */
-import { reasonOf } from '../../core/base/index.ts'
-import { requireListenAddress } from '../system/listen-address.ts'
-import { type Clock, sleep } from '../system/time/clock.ts'
+import { reasonOf } from '../../../core/base/index.ts'
+import { PORT_RETRY_MS } from '../limits.ts'
+import { requireListenAddress } from '../listen-address.ts'
+import type { WriteLog } from '../log/levels.ts'
+import { type Clock, sleep } from '../time/clock.ts'
 import { type ClosedPort, describeClosedPort } from './closed-port.ts'
-import { PORT_RETRY_MS } from './limits.ts'
-import type { ThreadLog } from './thread-messages.ts'
 
 type Setting = ClosedPort['setting']
 
 export class PortOpener {
   readonly #clock: Clock
-  readonly #log: ThreadLog
+  readonly #log: WriteLog
   readonly #closed = new Map<Setting, ClosedPort>()
   readonly #stopping = new AbortController()
   readonly #retries: Promise<void>[] = []
 
-  constructor({ clock, log }: { readonly clock: Clock; readonly log: ThreadLog }) {
+  constructor({ clock, log }: { readonly clock: Clock; readonly log: WriteLog }) {
     this.#clock = clock
     this.#log = log
   }

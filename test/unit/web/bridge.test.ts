@@ -1,11 +1,11 @@
-/** Queries between two threads, over a real channel. */
+/** Queries between the web server and the node, in real frames. */
 import { strict as assert } from 'node:assert'
 import { type HttpResponder, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
-import { CROSSING_BYTES } from '../../../node/web/limits.ts'
-import type { BridgeClient } from '../../../node/web/thread-bridge.ts'
+import type { BridgeClient } from '../../../node/web/bridge.ts'
+import { CROSSING_BYTES } from '../../../node/web-host/limits.ts'
 import { aBridge, type TestBridge } from '../../support/node/bridge.ts'
 
-/** Connects a node that answers like this with an asking thread, and calls `use` with the thread's side. */
+/** Connects a node that answers like this with an asking server, and calls `use` with the server's side. */
 async function across(
   answer: HttpResponder,
   use: (ask: BridgeClient['ask'], bridge: TestBridge) => Promise<void>,
@@ -66,7 +66,7 @@ describe('queries that cross to the node', () => {
     })
   })
 
-  it('end on the node when the thread ends', async () => {
+  it('end on the node when the server ends', async () => {
     let end = (): void => undefined
     const ended = new Promise<void>((resolve) => {
       end = resolve
@@ -78,9 +78,9 @@ describe('queries that cross to the node', () => {
         end()
       }
     }
-    await across(answer, async (ask, { stop }) => {
+    await across(answer, async (ask, { close }) => {
       await ask('archive', 'web-1', body, signal)[Symbol.asyncIterator]().next()
-      stop()
+      close()
       await ended
     })
   })
@@ -120,17 +120,6 @@ describe('queries that cross to the node', () => {
         await ended
       })
     })
-
-  it('send nothing of the node but the response', async () => {
-    const memory = new Uint8Array(64).fill(1)
-    async function* answer(): AsyncGenerator<Uint8Array> {
-      yield memory.subarray(8, 10)
-    }
-    await across(answer, async (ask, { pieces }) => {
-      for await (const chunk of ask('summary', 'web-1', body, signal)) assert.equal(chunk.length, 2)
-      assert.equal(pieces[0]?.bytes.buffer.byteLength, 2)
-    })
-  })
 
   it('tell the reason of a refusal, and nothing of a failure', async () => {
     const refusal: HttpResponder = () => {

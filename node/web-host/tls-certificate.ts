@@ -1,37 +1,17 @@
-/** Reads and checks a server's TLS certificate. */
+/**
+ * Reads and checks a server's TLS certificate. The results have only certificates and the key that fits them,
+ * and no other byte of the files. So a setting that names one of the node's secrets reveals nothing.
+ */
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
-import type { HomeNotes } from '../home/notes.ts'
 import { type AcmeSettings, hostnameOfUrl, type PagesSettings } from '../home/pages-settings.ts'
-import type { ClosedPort } from './closed-port.ts'
+import type { DatedCertificate } from '../web-link/messages.ts'
 
 export type CertificateSettings = Pick<PagesSettings, 'certificate' | 'key' | 'address'>
-
-/** A certificate with its chain, and its private key, both in PEM. */
-export interface TlsCertificate {
-  readonly cert: Buffer
-  readonly key: Buffer
-  /** When the certificate expires, in milliseconds since 1970. */
-  readonly expiresAt: number
-}
-
-/** A certificate and the beginning of its lifetime, in milliseconds since 1970. */
-export interface DatedCertificate extends TlsCertificate {
-  readonly beginsAt: number
-}
-
-/** What the source of a certificate reports after each change. */
-export interface CertificateState extends Pick<HomeNotes['certificate'], 'problem'> {
-  /** Has the port for ACME while it cannot be opened. */
-  readonly closedPorts?: readonly ClosedPort[]
-  readonly current?: DatedCertificate | undefined
-  /** Number of failed attempts since the last success. Undefined without ACME. */
-  readonly failures?: number
-}
 
 /**
  * Why a TLS certificate or its key is unusable. `code` is the setting that points to the faulty file, and
@@ -91,8 +71,11 @@ export async function readTlsCertificate(
       `is for ${formatSubjectNames(leaf)}, not for ${host}: get one for this name`,
     )
 
-  const pair = { cert: pems.certificate, key: pems.key }
-  if (tryParse(() => createSecureContext(pair)) === undefined)
+  const pair = {
+    cert: extractCertificates(pems.certificate),
+    key: Buffer.from(privateKey.export({ type: 'pkcs8', format: 'pem' })),
+  }
+  if (pair.cert.length === 0 || tryParse(() => createSecureContext(pair)) === undefined)
     return refuseFile(
       'certificate',
       'is not in PEM, has a damaged chain or has too weak a key: get a new one',
@@ -109,12 +92,19 @@ export async function loadAcmeRootCertificates(
 
   const path = resolve(directory, trust)
   try {
-    const roots = await readFile(path)
+    const roots = extractCertificates(await readFile(path))
     const isPem = tryParse(() => new X509Certificate(roots.toString())) !== undefined
     return isPem ? ok(roots) : refuse('trust', `${path} is not a certificate in PEM`)
   } catch (error) {
     return refuse('trust', `${path} cannot be read (${(error as NodeJS.ErrnoException).code})`)
   }
+}
+
+function extractCertificates(file: Buffer): Buffer {
+  const blocks = file
+    .toString()
+    .match(/-----BEGIN ((?:TRUSTED |X509 )?CERTIFICATE)-----[^-]*(?:-----END \1-----)?/g)
+  return Buffer.from(blocks?.map((block) => `${block}\n`).join('') ?? '')
 }
 
 function tryParse<T>(parse: () => T): T | undefined {

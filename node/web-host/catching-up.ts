@@ -1,8 +1,6 @@
 /** Keeps `api/` from describing an old state as the present one. */
-import { type HttpResponder, NetworkError } from '../../../network/index.ts'
-
-/** The client name under which `api/` asks its node. */
-export const API_CLIENT = 'this node'
+import { type HttpResponder, NetworkError } from '../../network/index.ts'
+import { API_CLIENT } from '../web-link/messages.ts'
 
 /**
  * Refuses the queries of `api/` while the node is behind, so that `api/` answers 503. Other clients still get

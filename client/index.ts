@@ -20,11 +20,10 @@ export { auditFigures } from './archive/audit-figures.ts'
 export { archivedBallots } from './archive/ballots.ts'
 export { createBoardCheck } from './archive/board-check.ts'
 export * from './archive/companion.ts'
-export type { ShuffleVerifier } from './archive/count.ts'
 export * from './archive/declaration.ts'
 export { type ArchiveSink, type CertifiedExport, noBoardText } from './archive/export.ts'
 export { factorProofsOf, proofsFileOf } from './archive/proofs.ts'
-export { createRecount, type TallyCheck, type TallyCheckOptions } from './archive/recount.ts'
+export { createRecount } from './archive/recount.ts'
 export type { UrnCounts } from './archive/urn.ts'
 export { type Client, wrapReader } from './connection/client.ts'
 export { type ClientConnection, connect, createClientTransport } from './connection/connect.ts'
@@ -110,13 +109,6 @@ export * from './records/condense.ts'
 export { type ActLocale, actSentence, withPhraseText } from './records/phrases.ts'
 export { provingBlock } from './records/proving-block.ts'
 export { signatureIn } from './records/registrars.ts'
-export {
-  isCountHeld,
-  mayHoldCount,
-  mayNeedOperators,
-  revealsVotes,
-  type WeightFacts,
-} from './records/secrecy.ts'
 export { madeStrikes, namedByEnough } from './records/strikes.ts'
 export * from './records/trustees.ts'
 export type * from './records/types.ts'

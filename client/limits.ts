@@ -220,8 +220,6 @@ export const MEMBERS_TIMEOUT_MS = 5000
  * village that votes on one device while the network is down.
  */
 export const PENDING_BALLOTS_MAX = 1024
-/** Number of ballots that a recount verifies in one batch. */
-export const RECOUNT_BATCH = 256
 /**
  * How long one peer may take to send a batch of replaced ballots. Fetching the same ballots one by one would
  * take about as long.

@@ -8,10 +8,9 @@ import type { UnsignedAnyBallot } from '../core/election/index.ts'
 import type {
   Amendment,
   BlockHeader,
-  Ceremony,
   Conviction,
-  ElectionRecord,
   ElectionSummary,
+  ElectionWithCeremony,
   Genesis,
   Governance,
   Institution,
@@ -28,23 +27,6 @@ export interface TrustRoot {
   readonly checkpoint?: Checkpoint | undefined
   /** Set if the genesis file has carriage returns, which psephos never writes. */
   readonly hasOtherLineEnds?: true
-}
-
-/** The record of an election, and its key ceremony, finished or in progress. */
-export interface ElectionWithCeremony {
-  readonly record: ElectionRecord
-  readonly ceremony: Ceremony
-  /**
-   * The exchanges whose trustees have yet to decrypt the credentials of paper voters. This field is present
-   * only while the tally waits for those decryptions.
-   */
-  readonly exchanges?: readonly ExchangeCeremony[]
-}
-
-/** The key ceremony of an exchange, and the exchange's number within its election. */
-export interface ExchangeCeremony {
-  readonly number: number
-  readonly ceremony: Ceremony
 }
 
 /** An election as certified by a quorum. */

@@ -12,31 +12,28 @@
 import { batchesOf, ok, reasonOf, refuse, toHex, unique } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import {
+  BoardCounter,
+  type CountVerifier,
   decodeTransaction,
+  type ElectionWithCeremony,
   MAX_TRANSACTION_BYTES,
+  RECOUNT_BATCH,
+  ReviewedShuffles,
+  type ShuffleVerifier,
+  type TallyCheck,
+  type TallyCheckOptions,
   type Transaction,
   type TransactionOf,
   transactionId,
 } from '../../core/ledger/index.ts'
 import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
 import { asResult } from '../error.ts'
-import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
+import { RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
 import { fetchResponseChunks } from '../rpc/query.ts'
-import type { ElectionWithCeremony } from '../types.ts'
-import { BoardCounter, type CountVerifier, type ShuffleVerifier, type TallyCheck } from './count.ts'
 import { receiveParts } from './download-limits.ts'
-import { ReviewedShuffles } from './reviewed-shuffles.ts'
 
 interface TransactionReader {
   transaction(id: Uint8Array): Promise<Transaction | undefined>
-}
-
-export type { TallyCheck }
-
-export interface TallyCheckOptions {
-  readonly signal: AbortSignal
-  /** Called from time to time with the number of verified ballots. */
-  readonly onProgress: (ballots: number) => void
 }
 
 interface RecountClock {

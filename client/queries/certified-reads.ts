@@ -42,6 +42,7 @@ import {
   decodeElectionProof,
   type ElectionProof,
   type ElectionRecord,
+  type ElectionWithCeremony,
   electionOf,
   verifyBallot,
   verifyElection,
@@ -60,7 +61,7 @@ import type { HeaderClient } from '../light/light-client.ts'
 import { queryUntilCurrent } from '../light/reached-heights.ts'
 import { READ_AWAY_MS, READ_IN_LINE_MS, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
-import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'
+import type { CertifiedElection, SignedHead, TrustRoot } from '../types.ts'
 import { backOffMs } from './back-off.ts'
 
 /**

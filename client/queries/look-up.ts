@@ -12,6 +12,7 @@ import { type CodedError, LruMap, memoize, ok, type Result, sortBy, toHex } from
 import {
   closingOf,
   countedBallotIn,
+  type ElectionWithCeremony,
   isDraft,
   isUnusedSpare,
   membershipOf,
@@ -29,7 +30,7 @@ import {
 } from '../limits.ts'
 import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
 import type { ChangeHint } from '../rpc/query.ts'
-import type { CertifiedElection, ElectionWithCeremony, SignedHead } from '../types.ts'
+import type { CertifiedElection, SignedHead } from '../types.ts'
 import { fetchApiElection } from './api-election.ts'
 import { certifiedVoterIn, statusFrom } from './ballots.ts'
 import {

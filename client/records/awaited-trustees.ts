@@ -7,13 +7,15 @@ import { maxOf, sortNumbers } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   type ElectionRecord,
+  type ElectionWithCeremony,
+  type ExchangeCeremony,
   type MissingDecryptions,
   missingDecryptions,
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes, withVotes } from '../queries/certified-reads.ts'
-import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
+import type { CertifiedElection } from '../types.ts'
 
 /**
  * Lists the exchanges in which the trustees still have to decrypt a batch of tickets. These tickets belong to

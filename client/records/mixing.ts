@@ -10,12 +10,12 @@ import {
   allTrustees,
   type ElectionDraft,
   type ElectionRecord,
+  type ElectionWithCeremony,
   MAX_MIXING_PART_BYTES,
   type Mixing,
   placeOfOwner,
   statusOf,
 } from '../../core/ledger/index.ts'
-import type { ElectionWithCeremony } from '../types.ts'
 import { type ActPhrase, phrase, withPhraseText } from './phrases.ts'
 import type { RecordedAct } from './types.ts'
 

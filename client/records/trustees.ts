@@ -13,25 +13,26 @@ import {
   awaitsValidators,
   type CeremonyStep,
   type ElectionDraft,
+  type ElectionWithCeremony,
   faultText,
   hasEndedWithoutResult,
   isDecryptingOrTallied,
   isDraft,
   leastToDecrypt,
   type MixingFaultKind,
+  mayNeedOperators,
   memberNumber,
   missingDecryptions,
   ownerOf,
   placeOfOwner,
+  revealsVotes,
   statusOf,
   stepText,
 } from '../../core/ledger/index.ts'
 import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
-import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
-import { mayNeedOperators, revealsVotes } from './secrecy.ts'
 
 export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited-trustees.ts'
 

@@ -5,6 +5,7 @@
 
 import type { AnyQuestion, BoardHead, Counts } from '../election/index.ts'
 import type { ReturnKey } from '../election/return-codes/index.ts'
+import type { Ceremony } from './types/ceremony.ts'
 import type { Changes, Course } from './types/changes.ts'
 import type { Ending, MadeUnstrike, Reconciliation, Secrecy } from './types/ending.ts'
 import type { Mixing, Review } from './types/mixing.ts'
@@ -262,4 +263,21 @@ export interface BlockMoment {
   readonly bounds?: Parameters
   /** The protocol version's rule of the same name. */
   readonly maxBlockMixed?: number | undefined
+}
+
+/** The record of an election, and its key ceremony, finished or in progress. */
+export interface ElectionWithCeremony {
+  readonly record: ElectionRecord
+  readonly ceremony: Ceremony
+  /**
+   * The exchanges whose trustees have yet to decrypt the credentials of paper voters. This field is present
+   * only while the tally waits for those decryptions.
+   */
+  readonly exchanges?: readonly ExchangeCeremony[]
+}
+
+/** The key ceremony of an exchange, and the exchange's number within its election. */
+export interface ExchangeCeremony {
+  readonly number: number
+  readonly ceremony: Ceremony
 }

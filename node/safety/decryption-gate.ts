@@ -18,7 +18,6 @@
  *   share that it received. This works even after a proper restore.
  */
 
-import { type ElectionWithCeremony, revealsVotes } from '../../client/index.ts'
 import {
   assert,
   concat,
@@ -37,6 +36,7 @@ import {
   closingOf,
   draftedAt,
   type ElectionRecord,
+  type ElectionWithCeremony,
   type FlatRows,
   hasEnded,
   isDraft,
@@ -44,6 +44,7 @@ import {
   leastToDecrypt,
   maxCountDurationMs,
   provisionsOf,
+  revealsVotes,
   type Succession,
   statusOf,
   successionsOf,

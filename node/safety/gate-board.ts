@@ -1,6 +1,12 @@
 /** Defines what the decryption gate reads of the chain. `keys/trustee/duty.ts` extends it. */
-import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions, WeightFacts } from '../../client/index.ts'
-import type { ElectionRecord, TicketBatch } from '../../core/ledger/index.ts'
+import type {
+  ElectionRecord,
+  ElectionWithCeremony,
+  TallyCheck,
+  TallyCheckOptions,
+  TicketBatch,
+  WeightFacts,
+} from '../../core/ledger/index.ts'
 
 /**
  * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), together with

@@ -3,9 +3,13 @@
  * each election.
  */
 
-import { type ElectionWithCeremony, isCountHeld, mayHoldCount } from '../../client/index.ts'
 import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
-import type { FlatRows } from '../../core/ledger/index.ts'
+import {
+  type ElectionWithCeremony,
+  type FlatRows,
+  isCountHeld,
+  mayHoldCount,
+} from '../../core/ledger/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'

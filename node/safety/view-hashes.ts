@@ -4,7 +4,6 @@
  * result of a check, it uses the hash of the input data as the key.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
 import { concat, memoize, sha256Hex, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import {
@@ -12,6 +11,7 @@ import {
   type Ceremony,
   type ElectionDraft,
   type ElectionRecord,
+  type ElectionWithCeremony,
   encodeTransaction,
   isDraft,
   ownerOf,

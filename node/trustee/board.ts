@@ -3,12 +3,12 @@
  * inside a daemon uses the daemon's chain, and a standalone trustee asks peers.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
   decodeTransaction,
   type ElectionStatus,
+  type ElectionWithCeremony,
   electionCeremony,
   electionRecord,
   flatRows,

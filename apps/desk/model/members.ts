@@ -6,7 +6,6 @@ import {
   allRecords,
   type CertifiedElection,
   type ElectionGroup,
-  type ElectionWithCeremony,
   followCopies,
   readOriginals,
 } from '../../../client/index.ts'
@@ -17,6 +16,7 @@ import {
   closingOf,
   type ElectionRecord,
   type ElectionStatus,
+  type ElectionWithCeremony,
   hasEnded,
   hasEndedWithoutResult,
   isRoster,

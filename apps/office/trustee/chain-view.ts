@@ -1,6 +1,6 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
-import type { Client, ElectionWithCeremony, TrustRoot } from '../../../client/index.ts'
-import { electionCeremony, elections } from '../../../core/ledger/index.ts'
+import type { Client, TrustRoot } from '../../../client/index.ts'
+import { type ElectionWithCeremony, electionCeremony, elections } from '../../../core/ledger/index.ts'
 import { loadCheckedState, openMigratedStore } from '../../../node/offline/index.ts'
 import type { Database } from '../../../storage/index.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'

@@ -7,13 +7,13 @@
  * an election that has ended stays so.
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { shell, unique, without } from '../../../core/base/index.ts'
 import { fewestToBlock } from '../../../core/election/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   canOpenOnlineBallots,
   type ElectionStatus,
+  type ElectionWithCeremony,
   hasEnded,
   hasResult,
   isDraft,

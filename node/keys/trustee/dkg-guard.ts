@@ -14,9 +14,13 @@
  * sends a dealing or complaint only if its own daemon has executed the chain, or if its operator allows it.
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, isDraft, type Transaction } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  type ElectionWithCeremony,
+  isDraft,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
 import type { DecryptionGate } from '../../safety/decryption-gate.ts'
 import type { GateBoard } from '../../safety/gate-board.ts'
 import { MAX_TRUSTEE_LANES } from '../../safety/limits.ts'

@@ -3,7 +3,6 @@
  * the public keys and commitments that the trustee already has on the chain.
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { concat, equalBytes, ok, type Result, refuse } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../../core/crypto/index.ts'
 import {
@@ -12,7 +11,7 @@ import {
   coefficientBytes,
   coefficientPoints,
 } from '../../../core/election/index.ts'
-import { commitmentTo } from '../../../core/ledger/index.ts'
+import { commitmentTo, type ElectionWithCeremony } from '../../../core/ledger/index.ts'
 import { hashDraft } from '../../safety/view-hashes.ts'
 import { deriveMonthKey, formatMonth, type TrusteeKeys, timeToMonthNumber } from '../trustee-months.ts'
 import type { NoSecrets } from '../trustee-port.ts'

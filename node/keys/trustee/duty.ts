@@ -3,13 +3,13 @@
  * state of its key ceremony, and the trustee's public key.
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { assert, toHex } from '../../../core/base/index.ts'
 import {
   awaitedPlaces,
   awaitsFindings,
   type CeremonyStep,
   type ElectionRecord,
+  type ElectionWithCeremony,
   isDraft,
   memberNumber,
   neededOwners,

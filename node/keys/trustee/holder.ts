@@ -8,10 +8,15 @@
  * 4. Before a decryption, the rules allow it, and its record is on disk (`safety/decryption-gate.ts`).
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { AssertionFailure, assert, ok, refuse, toHex } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
-import { isPaused, ownerOf, statusOf, withStep } from '../../../core/ledger/index.ts'
+import {
+  type ElectionWithCeremony,
+  isPaused,
+  ownerOf,
+  statusOf,
+  withStep,
+} from '../../../core/ledger/index.ts'
 import type { Mixer } from '../../chain/verifier/verifier.ts'
 import { DecryptionGate } from '../../safety/decryption-gate.ts'
 import type { OpenBatch } from '../../safety/gate-board.ts'

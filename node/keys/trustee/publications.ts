@@ -5,7 +5,6 @@
  * from the first part. The ledger allows a trustee to start over in this way.
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import {
   assert,
   concatAll,
@@ -21,6 +20,7 @@ import {
   applies,
   CIPHERTEXT_BYTES,
   type ElectionRecord,
+  type ElectionWithCeremony,
   electionOf,
   type FlatRows,
   flatRows,

@@ -5,7 +5,6 @@
  * `safety/decryption-gate.ts` decide whether a transaction may be sent.
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { assert, equalBytes, ok, type Result, refuse } from '../../../core/base/index.ts'
 import { modOrder, type Random } from '../../../core/crypto/index.ts'
 import {
@@ -34,6 +33,7 @@ import {
   applies,
   certificateOf,
   contextOf,
+  type ElectionWithCeremony,
   electionOf,
   memberNumber,
   polynomialOf,

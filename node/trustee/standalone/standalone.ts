@@ -18,11 +18,10 @@ import {
   createRecount,
   PsephosError,
   type TrustRoot,
-  type WeightFacts,
   wrapReader,
 } from '../../../client/index.ts'
 import { Mutex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import type { ElectionRecord, WeightFacts } from '../../../core/ledger/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { createPrivateDirectory } from '../../../storage/writes.ts'

@@ -5,12 +5,12 @@ import { MOTION_CREDENTIALS_MAX } from '../../../apps/office/base/limits.ts'
 import { attachCompanion } from '../../../apps/office/importing/drafts/translations.ts'
 import { requestId } from '../../../apps/office/network/queries/request-status.ts'
 import { requireRoom } from '../../../apps/office/register/codes/motion-rolls.ts'
-import { mayHoldCount } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   closingOf,
   companionOf,
   madeChanges,
+  mayHoldCount,
   memberUuid,
   openRequests,
   provisionsOf,

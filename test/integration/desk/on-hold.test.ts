@@ -5,9 +5,13 @@ import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { mail } from '../../../apps/desk/model/tasks/mail.ts'
 import type { ElectionSnapshot } from '../../../apps/desk/model/tasks/task.ts'
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  type ElectionWithCeremony,
+  electorateUuid,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { openWithCodes } from '../../support/client/voters-with-codes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'

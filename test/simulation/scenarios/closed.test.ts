@@ -1,9 +1,9 @@
 /** Pools, trustees and the pace of blocks while the count of an election waits, and after it has failed. */
 import { strict as assert } from 'node:assert'
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
+  type ElectionWithCeremony,
   encodeTransaction,
   liveElections,
   memberUuid,

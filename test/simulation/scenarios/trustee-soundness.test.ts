@@ -4,9 +4,8 @@
  */
 
 import { strict as assert } from 'node:assert'
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { addToTally, type Ballot, emptyTally, encodeTally } from '../../../core/election/index.ts'
-import type { Transaction } from '../../../core/ledger/index.ts'
+import type { ElectionWithCeremony, Transaction } from '../../../core/ledger/index.ts'
 import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 import { aBallot, aGenesis, aStrike, cast } from '../../support/ledger/ledger-builders.ts'

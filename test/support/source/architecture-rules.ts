@@ -210,7 +210,7 @@ const LEDGER_LAYERS: readonly string[] = [
     'ballots',
     'count',
   ],
-  ...['kinds', 'blocks', 'proofs', 'loading'],
+  ...['kinds', 'blocks', 'proofs', 'loading', 'trustee'],
 ]
 
 /** Finds files of the ledger that import more than types from a higher layer, or that have no layer. */

@@ -4,11 +4,12 @@
 
 import { strict as assert } from 'node:assert'
 import { fetchWeightFacts } from '../../../apps/office/acts/consequences/public-figures.ts'
-import { createRecount, type ElectionWithCeremony } from '../../../client/index.ts'
+import { createRecount } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { computeResult, decodePartialDecryption, decodeTally } from '../../../core/election/index.ts'
 import {
   decodeTransaction,
+  type ElectionWithCeremony,
   type Genesis,
   ownerOf,
   subjectOf,

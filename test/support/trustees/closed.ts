@@ -1,7 +1,6 @@
 /** Builds an election that waits for its only trustee's decryption. */
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
-import { electionOf } from '../../../core/ledger/index.ts'
+import { type ElectionWithCeremony, electionOf } from '../../../core/ledger/index.ts'
 import { cast, secretOf, seededRandom } from '../ledger/ledger-builders.ts'
 import { ALL_TYPES, answersOf } from '../ledger/mixing-builders.ts'
 import { aNodeChain, type NodeChain } from '../node/node-chain.ts'

@@ -1,10 +1,9 @@
 /** Checks what the key files in trustees' homes can still open. */
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, modOrder, multiplySecret } from '../../../core/crypto/index.ts'
-import { trusteePlace } from '../../../core/ledger/index.ts'
+import { type ElectionWithCeremony, trusteePlace } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/keys/files/key-files.ts'
 import { deriveDecryptionKey, type TrusteeIdentity } from '../../../node/keys/trustee/transactions.ts'
 import { decodeTrusteeRoots, timeToMonthNumber } from '../../../node/keys/trustee-months.ts'

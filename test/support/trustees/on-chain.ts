@@ -4,7 +4,6 @@
  */
 
 import { strict as assert } from 'node:assert'
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { outageThresholdMs } from '../../../core/ledger/dkg/deadlines.ts'
 import {
   applies,
@@ -12,6 +11,7 @@ import {
   closingOf,
   type ElectionDraft,
   type ElectionRecord,
+  type ElectionWithCeremony,
   electionCeremony,
   electionRecord,
   liveElections,

@@ -1,8 +1,12 @@
 /** Shows a standalone trustee any state that a dishonest quorum could certify. */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
-import { decodeTransaction, type Transaction, transactionId } from '../../../core/ledger/index.ts'
+import {
+  decodeTransaction,
+  type ElectionWithCeremony,
+  type Transaction,
+  transactionId,
+} from '../../../core/ledger/index.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
 import type { NodeChain } from '../node/node-chain.ts'
 import { startTrusteeOn, type TrusteeChanges } from './on-chain.ts'

@@ -3,11 +3,11 @@
  * seed, sees what the trustee submits, and changes it, withholds it, or submits something else.
  */
 
-import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { type CeremonyKeys, ceremonyKeys } from '../../../core/election/index.ts'
 import {
   decodeTransaction,
+  type ElectionWithCeremony,
   encodeTransaction,
   signTransaction,
   type Transaction,

@@ -33,9 +33,16 @@ import { singleRegister } from '../../../apps/office/register/codes/changes/adde
 import { copyCodes } from '../../../apps/office/register/codes/changes/copy.ts'
 import type { VoterAnswers } from '../../../apps/office/register/codes/changes/identity.ts'
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
-import { isCountHeld, mayHoldCount, readOriginals } from '../../../client/index.ts'
+import { readOriginals } from '../../../client/index.ts'
 import { sumOf, utf8 } from '../../../core/base/index.ts'
-import { agreedTotals, type ElectionRecord, registrarSeatOf, statusOf } from '../../../core/ledger/index.ts'
+import {
+  agreedTotals,
+  type ElectionRecord,
+  isCountHeld,
+  mayHoldCount,
+  registrarSeatOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { aGroup } from '../../support/groups.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'

@@ -1,9 +1,14 @@
 /** What clients and trustees without a validator read of a count that validators reviewed. */
 import { strict as assert } from 'node:assert'
-import { ReviewedShuffles } from '../../../client/archive/reviewed-shuffles.ts'
 import { asResult } from '../../../client/index.ts'
 import { ok } from '../../../core/base/index.ts'
-import { type ElectionRecord, electionCeremony, encodeRecord, resultOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  electionCeremony,
+  encodeRecord,
+  ReviewedShuffles,
+  resultOf,
+} from '../../../core/ledger/index.ts'
 import { createShuffleVerifier } from '../../../node/trustee/standalone/shuffle-verifier.ts'
 import { aHub, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'

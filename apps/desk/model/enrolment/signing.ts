@@ -2,10 +2,13 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { mapAsync, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  type ElectionWithCeremony,
+  hasEndedWithoutResult,
+} from '../../../../core/ledger/index.ts'
 import { fetchEnrolled } from '../../../enrolment/serving/facts.ts'
 import {
   type ApprovedSession,

@@ -1,11 +1,6 @@
 /** The tasks after the vote. */
 
-import {
-  type ElectionWithCeremony,
-  mayNeedOperators,
-  missingForTickets,
-  missingNames,
-} from '../../../../client/index.ts'
+import { missingForTickets, missingNames } from '../../../../client/index.ts'
 import {
   agreedTotals,
   allTrustees,
@@ -13,12 +8,14 @@ import {
   awaitsValidators,
   closingOf,
   type ElectionRecord,
+  type ElectionWithCeremony,
   hasCountBegun,
   hasEndedWithoutResult,
   hasResult,
   isBeforeCount,
   isRoster,
   lacksRequiredPaperTotals,
+  mayNeedOperators,
   missingDecryptions,
   provisionsOf,
   statusOf,

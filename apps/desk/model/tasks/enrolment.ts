@@ -3,12 +3,12 @@
  * exchange's roll. The election's own roll is then derived from the results of the exchanges.
  */
 
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { compact, countWhere, fromHex, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn, isReserveOf } from '../../../../core/election/internal.ts'
 import {
   companionOf,
   type ElectionRecord,
+  type ElectionWithCeremony,
   hasCountBegun,
   hasEndedWithoutResult,
   hasResult,

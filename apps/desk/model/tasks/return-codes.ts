@@ -1,7 +1,6 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
 
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import { type ElectionWithCeremony, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { awaitsReturnKey, isPrinter } from '../../../office/acts/index.ts'
 import type { GroupSelection } from '../members.ts'
 import { provisionsIn } from '../members.ts'

@@ -3,8 +3,12 @@
  * from its snapshot.
  */
 
-import { currentRecords, type ElectionGroup, type ElectionWithCeremony } from '../../../../client/index.ts'
-import { type ElectionRecord, registrarSeatOf } from '../../../../core/ledger/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import {
+  type ElectionRecord,
+  type ElectionWithCeremony,
+  registrarSeatOf,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { VacantSeat } from '../../../office/acts/index.ts'
 import {

@@ -7,7 +7,7 @@
  * protocol version 7, `approve` refuses the act without that acceptance.
  */
 
-import { type Client, isCountHeld, mayHoldCount, revealsVotes } from '../../../../client/index.ts'
+import type { Client } from '../../../../client/index.ts'
 import { collect, groupBy, sumOf, unique } from '../../../../core/base/index.ts'
 import {
   agreedTotals,
@@ -20,15 +20,18 @@ import {
   findFatalBallotShortage,
   hasResult,
   isBeforeCount,
+  isCountHeld,
   isDisclosureReason,
   isMeetingMotion,
   isSameRegistrarAct,
   leastToDecrypt,
+  mayHoldCount,
   membershipOf,
   memberUuid,
   openingOf,
   type PaperTotals,
   provisionsOf,
+  revealsVotes,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/office.ts'

@@ -1,12 +1,6 @@
 /** Reads what an observer can subtract: earlier paper totals, and the weights of the voters behind each figure. */
 
-import {
-  type Client,
-  namedByEnough,
-  readOriginals,
-  signatureIn,
-  type WeightFacts,
-} from '../../../../client/index.ts'
+import { type Client, namedByEnough, readOriginals, signatureIn } from '../../../../client/index.ts'
 import { collect, fromHex, groupBy, indexBy, tabulate, toHex } from '../../../../core/base/index.ts'
 import type { RollEntry } from '../../../../core/election/index.ts'
 import {
@@ -16,6 +10,7 @@ import {
   type ElectionRecord,
   type PaperTotals,
   type Transaction,
+  type WeightFacts,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../base/error.ts'
 import { recordsIn } from '../../network/queries/records.ts'

@@ -9,7 +9,6 @@ import {
   custodyOf,
   type ElectionFigures,
   type ElectionGroup,
-  type ElectionWithCeremony,
   type GroupResult,
   gapOf,
   pollFigures,
@@ -24,6 +23,7 @@ import { compact, setOf, unique } from '../../../../core/base/index.ts'
 import { addCounts, type Counts } from '../../../../core/election/index.ts'
 import {
   closingOf,
+  type ElectionWithCeremony,
   eligibleOf,
   isRoster,
   openingOf,

@@ -1,6 +1,5 @@
 /** Reveals other coefficients than those it committed to, with matching shares and signatures. */
 
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { deriveScalar } from '../../../../core/crypto/index.ts'
 import {
@@ -13,6 +12,7 @@ import {
 } from '../../../../core/election/index.ts'
 import {
   contextOf,
+  type ElectionWithCeremony,
   memberNumber,
   type Transaction,
   type TransactionOf,

@@ -3,11 +3,11 @@
  * it committed to or another one (T17).
  */
 
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { assert, unwrap } from '../../../../core/base/index.ts'
 import {
   awaitedPlaces,
   decodeTransaction,
+  type ElectionWithCeremony,
   encodeTransaction,
   trusteePlace,
 } from '../../../../core/ledger/index.ts'

@@ -1,9 +1,15 @@
 /** The types that the world, the parties, the tricks and the checkers of an election under attack share. */
-import type { ElectionWithCeremony, Entry } from '../../../../client/index.ts'
+import type { Entry } from '../../../../client/index.ts'
 import type { AnyBallot, RollEntry } from '../../../../core/election/index.ts'
 import type { ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../../core/election/rules/index.ts'
-import type { Decoded, ElectionDraft, PaperTotals, Transaction } from '../../../../core/ledger/index.ts'
+import type {
+  Decoded,
+  ElectionDraft,
+  ElectionWithCeremony,
+  PaperTotals,
+  Transaction,
+} from '../../../../core/ledger/index.ts'
 import type { SealJob } from '../../../../node/keys/trustee/sealer.ts'
 
 export type SimulatedElectionKind = 'plain' | 'weighted' | 'lists' | 'ranked' | 'exchanged' | 'paper' | 'poll'

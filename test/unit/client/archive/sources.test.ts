@@ -1,11 +1,10 @@
 /** Exports and recounts tell the faults of a peer from those of the election. */
 
 import { strict as assert } from 'node:assert'
-import { BoardCounter } from '../../../../client/archive/count.ts'
 import { exportArchive } from '../../../../client/archive/export.ts'
 import { createReader } from '../../../../client/connection/connect.ts'
 import { PsephosError } from '../../../../client/error.ts'
-import { asResult, type Client, createRecount, type TallyCheck } from '../../../../client/index.ts'
+import { asResult, type Client, createRecount } from '../../../../client/index.ts'
 import { equalBytes, ok, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import {
@@ -18,7 +17,13 @@ import {
   readArchive,
   writeArchive,
 } from '../../../../core/election/index.ts'
-import { electionCeremony, electionRecord, encodeTransaction } from '../../../../core/ledger/index.ts'
+import {
+  BoardCounter,
+  electionCeremony,
+  electionRecord,
+  encodeTransaction,
+  type TallyCheck,
+} from '../../../../core/ledger/index.ts'
 import { decodeIds } from '../../../../network/index.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {

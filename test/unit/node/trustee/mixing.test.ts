@@ -2,11 +2,11 @@
  * Trustees that shuffle and decrypt the ballots of an election with rankings, with nobody at the keyboard.
  */
 import { strict as assert } from 'node:assert'
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { createAnyBallot } from '../../../../core/election/internal.ts'
 import {
   type ElectionDraft,
+  type ElectionWithCeremony,
   electionOf,
   type Mixing,
   resultOf,

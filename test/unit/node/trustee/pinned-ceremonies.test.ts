@@ -1,11 +1,11 @@
 /** T24: a trustee keeps to one draft and one ceremony, whatever else a quorum of validators certifies. */
 import { strict as assert } from 'node:assert'
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { decodePublicPolynomial } from '../../../../core/election/index.ts'
 import { encodeShuffle } from '../../../../core/election/internal.ts'
 import {
   type ElectionDraft,
+  type ElectionWithCeremony,
   electionOf,
   flatRows,
   NEWEST_VERSION,

@@ -1,7 +1,11 @@
 /** Plain readings of blocks and records that several checkers need. */
-import type { ElectionWithCeremony } from '../../../../../client/index.ts'
 import { ballotId, type RollEntry } from '../../../../../core/election/index.ts'
-import type { ElectionDraft, ElectionRecord, Transaction } from '../../../../../core/ledger/index.ts'
+import type {
+  ElectionDraft,
+  ElectionRecord,
+  ElectionWithCeremony,
+  Transaction,
+} from '../../../../../core/ledger/index.ts'
 import type { Final } from '../types.ts'
 
 export function hex(bytes: Uint8Array): string {

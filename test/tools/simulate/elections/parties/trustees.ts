@@ -1,8 +1,12 @@
 /** The trustees run the product's `Trustee`: in a node, or as a client if they have no validator. */
 
-import { createRecount, type ElectionWithCeremony } from '../../../../../client/index.ts'
+import { createRecount } from '../../../../../client/index.ts'
 import { toHex, unwrap } from '../../../../../core/base/index.ts'
-import { decodeTransaction, type TransactionOf } from '../../../../../core/ledger/index.ts'
+import {
+  decodeTransaction,
+  type ElectionWithCeremony,
+  type TransactionOf,
+} from '../../../../../core/ledger/index.ts'
 import type { HttpResponder } from '../../../../../network/index.ts'
 import { CountReviewer } from '../../../../../node/chain/count-reviewer.ts'
 import { SILENT } from '../../../../../node/index.ts'

@@ -4,10 +4,11 @@
  */
 
 import { createReader } from '../../../../../client/connection/connect.ts'
-import { type ElectionWithCeremony, type TrustRoot, wrapReader } from '../../../../../client/index.ts'
+import { type TrustRoot, wrapReader } from '../../../../../client/index.ts'
 import { fromUtf8, quorum, unwrap } from '../../../../../core/base/index.ts'
 import {
   type Decoded,
+  type ElectionWithCeremony,
   electionCeremony,
   elections,
   type Genesis,

@@ -1,10 +1,11 @@
 /** What the parties of a run share: the time, the node, and the way from a party to the node's pool. */
 import { createHash } from 'node:crypto'
 import { createReader } from '../../../../../client/connection/connect.ts'
-import { type Client, type ElectionWithCeremony, wrapReader } from '../../../../../client/index.ts'
+import { type Client, wrapReader } from '../../../../../client/index.ts'
 import {
   type Decoded,
   type ElectionRecord,
+  type ElectionWithCeremony,
   electionCeremony,
   electionRecord,
   protocolVersionAt,

@@ -3,16 +3,16 @@
  * registrars have not accepted. From protocol version 7 on, the ledger seals such ballots, so only a faulty quorum
  * brings them before a trustee. Before that version, the ledger does not read the registrars' acceptance.
  */
-import { equalVoters, weightGroups } from '../../core/election/index.ts'
+import { equalVoters, weightGroups } from '../../election/index.ts'
+import { applies } from '../protocol-version.ts'
+import { madeChanges } from '../record/course.ts'
 import {
-  applies,
   countsEveryBallot,
-  type ElectionRecord,
   isDisclosureReason,
   isOnlineCountAccepted,
-  madeChanges,
   mustStaySealed,
-} from '../../core/ledger/index.ts'
+} from '../record/secrecy.ts'
+import type { ElectionRecord } from '../types.ts'
 
 /** What decides, beside its record, whether a tally is a disclosure. */
 export interface WeightFacts {

@@ -26,7 +26,7 @@ import {
   sumBigInts,
   toHex,
   unique,
-} from '../../core/base/index.ts'
+} from '../../base/index.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -45,18 +45,14 @@ import {
   parseOwned,
   parseSetup,
   tracker,
-} from '../../core/election/index.ts'
-import { sortRow } from '../../core/election/internal.ts'
-import {
-  CIPHERTEXT_BYTES,
-  electionOf,
-  type FlatRows,
-  headAfterReview,
-  isTrusteesShuffle,
-  neededOwners,
-  rowsAfter,
-} from '../../core/ledger/index.ts'
-import { RECOUNT_BATCH } from '../limits.ts'
+} from '../../election/index.ts'
+import { CIPHERTEXT_BYTES, sortRow } from '../../election/internal.ts'
+import { headAfterReview } from '../count/board.ts'
+import { isTrusteesShuffle } from '../mixing/mixing-work.ts'
+import type { FlatRows } from '../mixing/mixnet.ts'
+import { rowsAfter } from '../mixing/review-job.ts'
+import { electionOf } from '../record/belenios-election.ts'
+import { neededOwners } from '../record/trustees.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 
 /**
@@ -66,6 +62,12 @@ import type { ElectionWithCeremony } from '../types.ts'
  * - `wrong-tally`: a quorum certified a wrong tally or an invalid shuffle.
  */
 export type TallyCheck = Result<FlatRows, CodedError<'later' | 'wrong-tally'>>
+
+export interface TallyCheckOptions {
+  readonly signal: AbortSignal
+  /** Called from time to time with the number of verified ballots. */
+  readonly onProgress: (ballots: number) => void
+}
 
 interface BallotToVerify {
   readonly election: AnyElection
@@ -109,6 +111,8 @@ interface WeightedBallot {
   readonly weight: bigint
 }
 
+/** Number of ballots that a recount verifies in one batch. */
+export const RECOUNT_BATCH = 256
 /** Maximum number of data files that may precede one event in the archive. */
 const MAX_UNNAMED_FILES = 4
 

@@ -3,17 +3,13 @@
  * their pieces, not from the archive. So a later check of the same election continues after the last verified
  * shuffle, and reads no ballot again.
  */
-import { LruMap, ok, refuse, toHex } from '../../core/base/index.ts'
-import {
-  electionOf,
-  type FlatRows,
-  isTrusteesWork,
-  type LoadPiece,
-  loadWork,
-  rowsAfter,
-} from '../../core/ledger/index.ts'
+import { LruMap, ok, refuse, toHex } from '../../base/index.ts'
+import { isTrusteesWork } from '../mixing/mixing-work.ts'
+import type { FlatRows } from '../mixing/mixnet.ts'
+import { type LoadPiece, loadWork, rowsAfter } from '../mixing/review-job.ts'
+import { electionOf } from '../record/belenios-election.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { findShufflerShortage, type ShuffleVerifier, type TallyCheck } from './count.ts'
+import { findShufflerShortage, type ShuffleVerifier, type TallyCheck } from './board-counter.ts'
 
 /** Maximum number of elections whose verified ciphertexts are kept. */
 const MAX_CACHED = 4

@@ -3,7 +3,7 @@
  * re-exports it. esbuild puts a module into a script if any chain of imports leads to it, even one that the
  * script does not use. So through `index.ts`, a voter or a command would load all rarely needed parts.
  *
- * It also rewrites `const { name } = await import(…)` for a room of the office.
+ * It also rewrites `const { name } = await import(…)` for a package of the office.
  *
  * It relies on the formatter's layout of imports. An import that it does not recognise stays as it is.
  */

@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './by-name.ts'
 export * from './code-change/code-change.ts'
 export * from './code-change/named-voter.ts'

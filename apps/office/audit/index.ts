@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export { startAuditThreads } from './audit-threads.ts'
 export * from './companion.ts'
 export * from './export.ts'

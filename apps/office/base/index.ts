@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './diagnostics/issue.ts'
 export * from './diagnostics/key-gap.ts'
 export * from './diagnostics/message.ts'

@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './ballots/count-file.ts'
 export * from './ballots/count-text.ts'
 export * from './ballots/mapping.ts'

@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './letters/address-file.ts'
 export * from './letters/back.ts'
 export * from './letters/description.ts'

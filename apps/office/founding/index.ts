@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './checkpoint.ts'
 export * from './dictation.ts'
 export * from './founder-home.ts'

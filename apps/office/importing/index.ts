@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './drafts/appearance/copy.ts'
 export * from './drafts/appearance/limits.ts'
 export * from './drafts/appearance/load.ts'

@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './audience.ts'
 export * from './bounces.ts'
 export * from './cast.ts'

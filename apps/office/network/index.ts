@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './connection.ts'
 export * from './party-names.ts'
 export * from './proxy.ts'

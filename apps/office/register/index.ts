@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './codes/changes/added.ts'
 export * from './codes/changes/copy.ts'
 export * from './codes/changes/identity.ts'

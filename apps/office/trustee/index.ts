@@ -1,4 +1,4 @@
-/** The files of this room that other apps may use. */
+/** The files of this package that other apps may use. */
 export * from './chain-view.ts'
 export * from './forget.ts'
 export * from './forget-plan.ts'

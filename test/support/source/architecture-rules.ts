@@ -35,8 +35,8 @@ export const ALLOWED_IMPORTS: Readonly<Record<SourceFolder, readonly SourceFolde
 /** Folders whose single files an app may import, so that a command loads no more than it needs. */
 const OPEN_FOLDERS: readonly SourceFolder[] = ['apps/locales', 'apps/enrolment']
 
-/** The entry of a room of the office. */
-const ROOM_ENTRY = /^apps\/office\/\w+\/index\.ts$/
+/** The entry of a package of the office. */
+const PACKAGE_ENTRY = /^apps\/office\/\w+\/index\.ts$/
 
 /** Folders whose functions depend only on their arguments, so that every validator computes the same. */
 export const PURE_FOLDERS: readonly SourceFolder[] = [...CORE, 'consensus']
@@ -188,7 +188,7 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
 /** Whether the file at `path` may enter another folder at `target`. */
 function mayEnter(path: string, folder: NonNullable<ReturnType<typeof folderOf>>, target: string): boolean {
   const isPage = folderOf(path) === 'apps/pages'
-  if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target) || ROOM_ENTRY.test(target))
+  if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target) || PACKAGE_ENTRY.test(target))
     return true
   if (target === `${folder}/${BROWSER_ENTRY}` && (path === FOR_PAGES || isPage)) return true
   return OPEN_FOLDERS.includes(folder) || (target === FOR_PAGES && isPage)
@@ -228,38 +228,38 @@ export function checkLedgerLayers(files: readonly SourceFile[]): readonly string
   })
 }
 
-/** Returns the folders and files that the table under "Floors" in a README names, from the last to the first. */
-export function parseFloors(readme: string): readonly string[] {
-  const section = readme.split(/^## /m).find((text) => text.startsWith('Floors\n')) ?? ''
+/** Returns the folders and files that the table under "Layers" in a README names, from the last to the first. */
+export function parseLayers(readme: string): readonly string[] {
+  const section = readme.split(/^## /m).find((text) => text.startsWith('Layers\n')) ?? ''
   const firstCells = section.match(/^\|[^|]*/gm)?.join('') ?? ''
   return [...firstCells.matchAll(/`([\w.-]+(?:\/[\w-]+)?)\/?`/g)].map(([, name]) => name!).reverse()
 }
 
 /**
- * Finds folders in `top` that have no floor, and imports from a higher floor, even of types. A file directly
- * in `top` stands above all floors, unless it is a floor itself.
+ * Finds folders in `top` that have no layer, and imports from a higher layer, even of types. A file directly
+ * in `top` stands above all layers, unless it is a layer itself.
  */
-export function checkFloors(
+export function checkLayers(
   files: readonly SourceFile[],
   top: string,
-  floors: readonly string[],
+  layers: readonly string[],
 ): readonly string[] {
-  const floorOf = (path: string): number | undefined => {
+  const layerOf = (path: string): number | undefined => {
     if (!path.startsWith(`${top}/`)) return -1
     const [name = '', ...rest] = path.slice(top.length + 1).split('/')
-    if (floors.includes(`${name}/${rest[0]}`)) return floors.indexOf(`${name}/${rest[0]}`)
-    if (floors.includes(name)) return floors.indexOf(name)
-    return rest.length === 0 ? floors.length : undefined
+    if (layers.includes(`${name}/${rest[0]}`)) return layers.indexOf(`${name}/${rest[0]}`)
+    if (layers.includes(name)) return layers.indexOf(name)
+    return rest.length === 0 ? layers.length : undefined
   }
 
   return files
     .filter(({ path }) => path.startsWith(`${top}/`))
     .flatMap((file) => {
-      const own = floorOf(file.path)
-      if (own === undefined) return [`${file.path}: its folder has no floor`]
+      const own = layerOf(file.path)
+      if (own === undefined) return [`${file.path}: its folder has no layer`]
       return importsOf(file)
-        .filter(({ specifier }) => (floorOf(resolveImport(file.path, specifier) ?? '') ?? -1) > own)
-        .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher floor`)
+        .filter(({ specifier }) => (layerOf(resolveImport(file.path, specifier) ?? '') ?? -1) > own)
+        .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher layer`)
     })
 }
 

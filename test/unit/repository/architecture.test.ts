@@ -8,14 +8,14 @@ import { join } from 'node:path'
 import { EXTERNAL } from '../../../scripts/build/settings.ts'
 import {
   checkDeskLayers,
-  checkFloors,
   checkFolders,
   checkIndexes,
+  checkLayers,
   checkLedgerLayers,
   checkListTypes,
   checkPurity,
   importsOf,
-  parseFloors,
+  parseLayers,
 } from '../../support/source/architecture-rules.ts'
 import {
   aSourceFile,
@@ -66,11 +66,11 @@ describe('the architecture', () => {
     )
   })
 
-  const rooms = ['importing', 'counting', 'register', 'documents'].map((room) => `apps/office/${room}`)
-  for (const top of ['node', 'client', 'network', 'apps/office', ...rooms]) {
-    it(`keeps the folders of ${top}/ on the floors that its README shows`, () => {
-      const floors = parseFloors(readFileSync(join(ROOT, top, 'README.md'), 'utf8'))
-      assert.deepEqual(checkFloors(PRODUCT, top, floors), [])
+  const packages = ['importing', 'counting', 'register', 'documents'].map((name) => `apps/office/${name}`)
+  for (const top of ['node', 'client', 'network', 'apps/office', ...packages]) {
+    it(`keeps the folders of ${top}/ in the layers that its README shows`, () => {
+      const layers = parseLayers(readFileSync(join(ROOT, top, 'README.md'), 'utf8'))
+      assert.deepEqual(checkLayers(PRODUCT, top, layers), [])
     })
   }
 
@@ -196,9 +196,9 @@ describe('the architecture', () => {
   it('has an index.ts in every folder that re-exports and does nothing else', () => {
     // Nothing imports the command line, and other apps import the enrolment server's files directly.
     const folders = SOURCE_FOLDERS.filter((folder) => !/^apps\/(?:cli|enrolment|office)/.test(folder))
-    const entered = parseFloors(readFileSync(join(ROOT, 'apps/office/README.md'), 'utf8'))
-      .filter((room) => room !== 'library')
-      .map((room) => `apps/office/${room}`)
+    const entered = parseLayers(readFileSync(join(ROOT, 'apps/office/README.md'), 'utf8'))
+      .filter((name) => name !== 'library')
+      .map((name) => `apps/office/${name}`)
     assert.deepEqual(checkIndexes(PRODUCT, [...folders, ...entered]), [])
   })
 
@@ -284,9 +284,9 @@ describe('the check of imports', () => {
     ])
   })
 
-  it('rejects imports from a higher floor or from the top, and folders without a floor', () => {
-    const floors = parseFloors(
-      '## Floors\n\n| `high/` | b |\n| `low/`, `limits.ts` | a |\n\n## More\n\n| `new/` | c |\n',
+  it('rejects imports from a higher layer or from the top, and folders without a layer', () => {
+    const layers = parseLayers(
+      '## Layers\n\n| `high/` | b |\n| `low/`, `limits.ts` | a |\n\n## More\n\n| `new/` | c |\n',
     )
     const files = [
       aSourceFile('node/low/a.ts', "import type { B } from '../high/deep/b.ts'"),
@@ -295,11 +295,11 @@ describe('the check of imports', () => {
       aSourceFile('node/node.ts', "import './high/a.ts'"),
       aSourceFile('node/new/a.ts', ''),
     ]
-    assert.deepEqual(checkFloors(files, 'node', floors), [
-      'node/low/a.ts:1: imports ../high/deep/b.ts from a higher floor',
-      'node/high/a.ts:3: imports ../node.ts from a higher floor',
-      'node/limits.ts:1: imports ./low/a.ts from a higher floor',
-      'node/new/a.ts: its folder has no floor',
+    assert.deepEqual(checkLayers(files, 'node', layers), [
+      'node/low/a.ts:1: imports ../high/deep/b.ts from a higher layer',
+      'node/high/a.ts:3: imports ../node.ts from a higher layer',
+      'node/limits.ts:1: imports ./low/a.ts from a higher layer',
+      'node/new/a.ts: its folder has no layer',
     ])
   })
 })

@@ -56,3 +56,6 @@ export const PORT_RETRY_MS = 2000
 export const STOP_GRACE_MS = 3000
 /** How long the server then keeps its connections, so that its refusals are sent. */
 export const STOP_REFUSAL_MS = 200
+
+/** How long a child may take to confine itself. It starts Node.js twice, at a low priority. */
+export const CONFINING_MS = 60_000

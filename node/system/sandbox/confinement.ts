@@ -21,10 +21,7 @@ export interface SandboxPlan {
   readonly command: readonly string[]
   /** The files and folders that the program may read, besides those of Node.js and the system. */
   readonly readable: readonly string[]
-  /**
-   * The TCP ports to which the program may connect. Without any, it can only listen. With some, it may also look
-   * up names, and kernels before Linux 6.7 let it connect to all ports.
-   */
+  /** The TCP ports to which the program may connect. Before Linux 6.7, one port allows all. It may always listen. */
   readonly outgoingPorts: readonly number[]
   /** By how much its priority is lower than the node's. */
   readonly niceness: number

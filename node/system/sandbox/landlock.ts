@@ -5,8 +5,7 @@
  * The rules need only ABI 1 (Linux 5.13). `seccomp.ts` denies on all kernels what later ABIs add, except
  * that it cannot tell ports apart.
  */
-import { closeSync, fstatSync, openSync, readFileSync, realpathSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { closeSync, fstatSync, openSync, readFileSync } from 'node:fs'
 import type { SandboxPlan } from './confinement.ts'
 import type { SystemCall } from './system-calls.ts'
 
@@ -22,12 +21,14 @@ const READ_DIR = 8n
 const ALL_RIGHTS = (1n << 13n) - 1n
 const CONNECT_TCP = 2n
 const PORTS_ABI = 4
-const DNS_PORT = 53
 /** Abstract Unix sockets and signals. */
 const SCOPES = 3n
 const SCOPES_ABI = 6
 
-/** What Node.js and the C library read. `/usr/share/nodejs` has parts of Debian's Node.js. */
+/**
+ * What Node.js and the C library read. `/usr/share/nodejs` has parts of Debian's Node.js. A rule follows a file, not
+ * its name, so the parent must supply what the system replaces over time, such as addresses and TLS roots.
+ */
 const SYSTEM_PATHS = [
   '/dev/null',
   '/proc/self',
@@ -38,22 +39,10 @@ const SYSTEM_PATHS = [
   '/usr/share/zoneinfo',
   '/etc/ssl/openssl.cnf',
   '/etc/pki/tls/openssl.cnf',
-  '/etc/hosts',
-  '/etc/host.conf',
-  '/etc/gai.conf',
-  '/etc/nsswitch.conf',
-]
-const TLS_ROOTS = [
-  '/etc/ssl/certs',
-  '/etc/ssl/cert.pem',
-  '/etc/pki/ca-trust/extracted',
-  '/usr/share/ca-certificates',
-  '/usr/local/share/ca-certificates',
 ]
 
 /** Needs `no_new_privs`. Leaves out the paths that are missing. */
 export function restrictFiles(call: SystemCall, { readable, outgoingPorts }: SandboxPlan): void {
-  const mayConnect = outgoingPorts.length > 0
   const abi = call('landlock_create_ruleset', 0, 0, CREATE_RULESET_VERSION)
   // An older kernel accepts the fields that it does not know if they are zero.
   const attributes = Buffer.alloc(24)
@@ -72,10 +61,9 @@ export function restrictFiles(call: SystemCall, { readable, outgoingPorts }: San
     closeSync(fd)
   }
   for (const path of listRuntimeFiles()) allow(path, READ_FILE | EXECUTE)
-  for (const path of [...SYSTEM_PATHS, ...readable, ...(mayConnect ? listClientFiles() : [])])
-    allow(path, READ_FILE)
+  for (const path of [...SYSTEM_PATHS, ...readable]) allow(path, READ_FILE)
 
-  for (const port of mayConnect && abi >= PORTS_ABI ? [...outgoingPorts, DNS_PORT] : []) {
+  for (const port of abi >= PORTS_ABI ? outgoingPorts : []) {
     const rule = Buffer.alloc(16)
     rule.writeBigUInt64LE(CONNECT_TCP, 0)
     rule.writeBigUInt64LE(BigInt(port), 8)
@@ -94,26 +82,8 @@ function tryOpenPath(path: string): number | undefined {
   }
 }
 
-/** Lists Node.js and its libraries, wherever they are installed, and those that look up names for glibc. */
-function listRuntimeFiles(): readonly string[] {
-  const mapped = readFileSync('/proc/self/maps', 'utf8').match(/(?<= )\/.*\.so(?:\.\d+)*$/gm) ?? []
-  const folder = dirname(mapped.find((path) => /\/libc[.-]/.test(path)) ?? '/lib/libc.so')
-  const resolvers = ['libresolv', 'libnss_dns', 'libnss_files'].map((name) => `${folder}/${name}.so.2`)
-  return [process.execPath, ...new Set(mapped), ...resolvers]
-}
-
-/** Lists the files that say which name servers to ask, and which certificate authorities to trust. */
-function listClientFiles(): readonly string[] {
-  const { NODE_EXTRA_CA_CERTS = '', SSL_CERT_FILE = '', SSL_CERT_DIR = '' } = process.env
-  return [findResolverFiles(), ...TLS_ROOTS, NODE_EXTRA_CA_CERTS, SSL_CERT_FILE, ...SSL_CERT_DIR.split(':')]
-}
-
-/** A rule follows a file, not its name. systemd-resolved and others replace the file in a folder of their own. */
-function findResolverFiles(): string {
-  try {
-    const path = realpathSync('/etc/resolv.conf')
-    return /^\/run\/[^/]+\//.test(path) ? dirname(path) : path
-  } catch {
-    return ''
-  }
+/** Lists Node.js and its libraries, wherever they are installed. */
+function listRuntimeFiles(): ReadonlySet<string> {
+  const libraries = readFileSync('/proc/self/maps', 'utf8').match(/(?<= )\/.*\.so(?:\.\d+)*$/gm) ?? []
+  return new Set([process.execPath, ...libraries])
 }

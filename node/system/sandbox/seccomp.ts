@@ -24,7 +24,7 @@ const FIRST_UNKNOWN_CALL = 424
 const PR_SET_SECCOMP = 22
 const SECCOMP_MODE_FILTER = 2
 const [AF_INET, AF_INET6] = [2, 10]
-const [IPPROTO_TCP, IPPROTO_UDP] = [6, 17]
+const IPPROTO_TCP = 6
 const [F_SETOWN, F_SETOWN_EX] = [8, 15]
 const [FIONREAD, FIONBIO, FIOCLEX] = [0x541b, 0x5421, 0x5451]
 /** All bits of a socket's type but that of `SOCK_STREAM`. */
@@ -35,6 +35,7 @@ const CLONE_THREAD = 0x1_0000
 const MSG_FASTOPEN = 0x2000_0000
 const PRIO_PROCESS = 0
 
+const CONNECT: CallNumbers = [42, 203]
 // biome-ignore format: a table
 const DENIED: Readonly<Record<string, CallNumbers>> = {
   // Change or watch a file without opening it.
@@ -83,15 +84,19 @@ const withBit = (index: number, bit: number): Check => [
 
 type Rules = Readonly<Record<string, readonly [CallNumbers, ...Check[]]>>
 
-function listRules(mayConnect: boolean): Rules {
+function listRules(): Rules {
   const onlySelf = onlyValues(0, 0, process.pid)
-  // Unix sockets lead to the user's systemd, which starts any program, and to `NOTIFY_SOCKET`.
-  const onlyInternet = onlyValues(0, AF_INET, AF_INET6)
-  const always: Rules = {
+  return {
     open: [[2], withoutBits(1, WRITING)],
     openat: [[257, 56], withoutBits(2, WRITING)],
-    // Landlock's rules for ports cover neither MPTCP nor TCP Fast Open, which connects without `connect`.
-    socket: [[41, 198], onlyInternet, onlyValues(2, 0, IPPROTO_TCP, IPPROTO_UDP)],
+    // Only TCP. Unix sockets lead to the user's systemd, which starts any program, and to `NOTIFY_SOCKET`.
+    socket: [
+      [41, 198],
+      onlyValues(0, AF_INET, AF_INET6),
+      withoutBits(1, NOT_STREAM),
+      onlyValues(2, 0, IPPROTO_TCP),
+    ],
+    // TCP Fast Open connects without `connect`.
     sendto: [[44, 206], withoutBits(3, MSG_FASTOPEN)],
     sendmsg: [[46, 211], withoutBits(2, MSG_FASTOPEN)],
     sendmmsg: [[307, 269], withoutBits(3, MSG_FASTOPEN)],
@@ -107,13 +112,6 @@ function listRules(mayConnect: boolean): Rules {
     sched_setscheduler: [[144, 119], onlySelf],
     sched_setparam: [[142, 118], onlySelf],
     sched_setattr: [[314, 274], onlySelf],
-  }
-  if (mayConnect) return always
-
-  return {
-    ...always,
-    socket: [[41, 198], onlyInternet, withoutBits(1, NOT_STREAM), onlyValues(2, 0, IPPROTO_TCP)],
-    connect: [[42, 203], [DENY]],
   }
 }
 
@@ -132,9 +130,9 @@ export function restrictSystemCalls(call: SystemCall, mayConnect: boolean): void
     const number = numberOfCall(numbers)
     if (number !== undefined) program.push([JUMP_IF_EQUAL, 0, body.length, number], ...body)
   }
+  if (!mayConnect) addRule(CONNECT, [DENY])
   for (const numbers of Object.values(DENIED)) addRule(numbers, [DENY])
-  for (const [numbers, ...checks] of Object.values(listRules(mayConnect)))
-    addRule(numbers, [...checks.flat(), ALLOW])
+  for (const [numbers, ...checks] of Object.values(listRules())) addRule(numbers, [...checks.flat(), ALLOW])
   program.push(ALLOW)
 
   // systemd's `@system-service` has `prctl`, but not `seccomp`.

@@ -6,11 +6,12 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { getPriority, setPriority } from 'node:os'
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
 import { installedPath, programPath } from '../installation.ts'
+import { CONFINING_MS } from '../limits.ts'
 import { type Confinement, PLAN_VARIABLE, REPORT_FD, type SandboxPlan } from './confinement.ts'
 
 export interface ConfinedOptions extends Omit<SandboxPlan, 'command' | 'parentPid'> {
@@ -27,16 +28,12 @@ export interface ConfinedChild {
 }
 
 /** All else stays with the node: credentials of the TPM or of a passphrase command, `NOTIFY_SOCKET`, and so on. */
-const PASSED_VARIABLES =
-  /^(?:TZ|LANG|LC_ALL|GLIBC_TUNABLES|LD_LIBRARY_PATH|NODE_EXTRA_CA_CERTS|NODE_USE_SYSTEM_CA|SSL_CERT_(?:FILE|DIR))$/
-/** The options in `NODE_OPTIONS` that say which certificate authorities to trust. */
-const PASSED_OPTIONS = /--use-(?:system|openssl)-ca\b/g
+const PASSED_VARIABLES = /^(?:TZ|LANG|LC_ALL|GLIBC_TUNABLES|LD_LIBRARY_PATH)$/
 
 /** Resolves before the program handles any input. Rejects if the child cannot be started. */
 export async function startConfined(options: ConfinedOptions): Promise<ConfinedChild> {
   const program = await findBundle(options.program)
-  const trust = process.env.NODE_OPTIONS?.match(PASSED_OPTIONS) ?? []
-  const command = ['--disable-sigusr1', ...trust, ...options.nodeOptions, program]
+  const command = ['--disable-sigusr1', ...options.nodeOptions, program]
   const startUnconfined = async (confinement: Confinement): Promise<ConfinedChild> => {
     const child = await spawnNode(command)
     if (child.pid !== undefined) setPriority(child.pid, Math.min(getPriority() + options.niceness, 19))
@@ -48,11 +45,13 @@ export async function startConfined(options: ConfinedOptions): Promise<ConfinedC
     return startUnconfined({ isConfined: false, reason: 'other-system', detail: `${platform} ${arch}` })
 
   const entry = await findBundle(programPath('confine'))
-  const { outgoingPorts, niceness, secrets, previous } = options
+  const { outgoingPorts, niceness, previous } = options
+  const secrets = options.secrets.map((path) => resolve(path))
   const readable = [dirname(entry), dirname(program), ...options.readable]
   const plan: SandboxPlan = { command, readable, outgoingPorts, niceness, secrets, parentPid: process.pid }
   const child = await spawnNode(['--disable-sigusr1', '--no-warnings', entry], plan)
-  const confinement = await readReport(child)
+  const deadline = setTimeout(() => child.kill('SIGKILL'), CONFINING_MS)
+  const confinement = await readReport(child).finally(() => clearTimeout(deadline))
   if (isInSandbox(confinement)) return { child, confinement }
 
   child.kill('SIGKILL')
@@ -82,6 +81,7 @@ async function spawnNode(
 
   const child = spawn(process.execPath, command, {
     env,
+    cwd: '/',
     stdio: plan === undefined ? 'pipe' : ['pipe', 'pipe', 'pipe', 'pipe'],
     // A session of its own has no terminal to read or type into.
     detached: process.platform !== 'win32',
@@ -93,7 +93,7 @@ async function spawnNode(
 
 /** Waits for the report of `confine.ts`. Throws if another process has ended the child, because that shows nothing. */
 async function readReport(child: ChildProcessWithoutNullStreams): Promise<Confinement> {
-  const exited = new Promise((resolve) => child.once('exit', resolve))
+  const exited = once(child, 'exit').catch(() => undefined)
   const report = await text(child.stdio[REPORT_FD] as Readable)
   if (report !== '') return JSON.parse(report)
 

@@ -20,7 +20,7 @@ export interface Drift {
   /** What a run of setup changes. */
   readonly changes: readonly SetupChange[]
   readonly isRunning: boolean
-  /** Whether the node runs with other settings than the plan has. Setup restarts it only under systemd. */
+  /** Whether the node runs with other settings or another unit than the plan has. Setup restarts it only under systemd. */
   readonly needsRestart: boolean
   /** Whether the operator must agree to the preview. */
   readonly needsAgreement: boolean
@@ -42,7 +42,9 @@ export async function findDrift(
   const hasUnit = choices.service === 'systemd'
   const isRunning = hasNetwork && (await (hasUnit ? isActive(home) : isAnswering(home, context)))
   const isEdited = hasNewSettings(plan) || token !== undefined
-  const needsRestart = isRunning && (isEdited || (await listOutdatedSettings(home)).length > 0)
+  // A new unit applies only from the next start.
+  const needsUnit = hasUnit && (hasNetwork || enters) && !(await isServiceInstalled(home, context.self))
+  const needsRestart = isRunning && (isEdited || needsUnit || (await listOutdatedSettings(home)).length > 0)
   const hasNewChoices = !isDeepStrictEqual(present(choices), stored)
   const isStored = await isPassphraseStored(home, choices.service, options)
   const folder = folderOf(choices)
@@ -53,7 +55,7 @@ export async function findDrift(
     token: token !== undefined,
     passphrase: !isStored,
     network: enters,
-    service: hasUnit && (hasNetwork || enters) && !(await isServiceInstalled(home, context.self)),
+    service: needsUnit,
     start: (hasNetwork || enters) && !isRunning && choices.service !== 'none',
     restart: hasUnit && (needsRestart || (isRunning && !isStored)),
     backup:

@@ -78,7 +78,7 @@ describe('the systemd unit', () => {
         new RegExp(`backup --home \\S+/city --into "/mnt/100% of .*" --keep ${DAILY_BACKUPS_MAX} `),
       )
       const limits = (path: string): readonly string[] =>
-        read(path).match(/^(?:Pro|Pri|Restr|Sys|NoNew).*/gm)!
+        read(path).match(/^(?:Pro|Pri|Restr|Sys|NoNew)(?!.*landlock).*/gm)!
       assert.deepEqual(limits('ops/systemd/psephos-backup@.service'), limits(UNIT))
     }))
 

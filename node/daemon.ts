@@ -36,6 +36,7 @@ import { tryEnableNativeHasher } from './system/process/native-hasher.ts'
 import type { PartStack } from './system/process/part-stack.ts'
 import type { Clock } from './system/time/clock.ts'
 import { refuseApiWhileBehind } from './web-host/catching-up.ts'
+import { listSecretPaths, recordConfinement } from './web-host/confinement.ts'
 import { chooseOtherHosts } from './web-host/hosts.ts'
 import { computeConnectionLimitShares, readFileLimit } from './web-host/open-file-limit.ts'
 import { type RunningWeb, startWebServer } from './web-host/supervisor.ts'
@@ -46,6 +47,8 @@ export interface DaemonOptions {
   readonly peers?: readonly string[]
   /** The name of this release, such as `0.6.0`. */
   readonly releaseName?: string
+  /** The file that gave the passphrase. The web server must be unable to open it. */
+  readonly passphraseFile?: string | undefined
   readonly logger: RootLogger
   readonly signal?: AbortSignal
 }
@@ -127,7 +130,7 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
 
   const running = { home, logger, stack, node, ports, peers, checkpoints, metrics }
   const httpUrl = await serveOperator(running, opener, token)
-  web = await servePages(running, shares.pages)
+  web = await servePages(running, shares.pages, options.passphraseFile)
   if (home.keys.validator) stack.defer('the hand-over of keys', watchHandOvers(home, node.setKeys, logger))
   keepHomeMarked(running)
   followChain(running, web)
@@ -181,7 +184,11 @@ async function serveOperator(
   return http?.url
 }
 
-async function servePages(running: Running, socketShare: number): Promise<RunningWeb | undefined> {
+async function servePages(
+  running: Running,
+  socketShare: number,
+  passphraseFile: string | undefined,
+): Promise<RunningWeb | undefined> {
   const { home, stack, node, ports, checkpoints, metrics } = running
   const { pages } = home.settings
   if (pages === undefined) return undefined
@@ -195,6 +202,8 @@ async function servePages(running: Running, socketShare: number): Promise<Runnin
     settings: { ...pages, hosts: chooseOtherHosts(pages, home.genesis) },
     genesis: await readFile(genesisPath(home.directory)),
     checkpoint: checkpoints.encodeCheckpointFile(),
+    listSecrets: () => listSecretPaths(home.directory, passphraseFile),
+    onConfinement: (confinement) => recordConfinement(home, confinement, running.logger),
   })
   stack.defer('the web server', () => web.stop(graceOf(stack)))
   return web

@@ -1,6 +1,6 @@
 /**
- * Saves and loads the notes in a home: the last backup, any damage, the settings in use, and the state of the pages'
- * certificate. They tell the operator what to do (`../monitoring/health/operator-tasks.ts`). A further note carries the operator's
+ * Saves and loads the notes in a home: the last backup, any damage, the settings in use, the pages' certificate, and
+ * the web server's confinement. They tell the operator what to do (`../monitoring/health/operator-tasks.ts`). A further note carries the operator's
  * confirmation of the clock to the node. A missing or damaged note allows nothing, so it counts as no note.
  * They hold no secret.
  */
@@ -13,6 +13,7 @@ import { systemFiles } from '../../storage/index.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { encodeJsonFile, loadJsonFile } from '../system/files/json-files.ts'
 import { KIB } from '../system/limits.ts'
+import { type Confinement, UNCONFINED_REASONS } from '../system/sandbox/confinement.ts'
 import { setupChoicesPath } from './service.ts'
 
 /** Maximum size of a note, which has a few times, two sentences and a list of heights. */
@@ -59,6 +60,8 @@ export interface HomeNotes {
     /** Why the node could not get or read a certificate at its last attempt. */
     readonly problem?: { readonly reason: string; readonly advice: string } | undefined
   }
+  /** It is not in the node's report, because any peer can ask for that. */
+  readonly confinement: Confinement
 }
 
 export const NOTE_FILES: Readonly<Record<keyof HomeNotes, string>> = {
@@ -67,6 +70,7 @@ export const NOTE_FILES: Readonly<Record<keyof HomeNotes, string>> = {
   clock: 'confirmed-clock.json',
   running: 'running-settings.json',
   certificate: 'pages-certificate.json',
+  confinement: 'pages-confinement.json',
 }
 
 const COUNT = z.int().nonnegative()
@@ -99,6 +103,10 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
     served: z.object({ beginsAt: z.number(), expiresAt: z.number() }).optional(),
     problem: z.object({ reason: z.string(), advice: z.string() }).optional(),
   }),
+  confinement: z.union([
+    z.object({ isConfined: z.literal(true) }),
+    z.object({ isConfined: z.literal(false), reason: z.enum(UNCONFINED_REASONS), detail: z.string() }),
+  ]),
 }
 
 /** Loads a note. Returns undefined if it is missing or unreadable, and never rejects. */

@@ -2,10 +2,12 @@
 
 export { type HttpServer, startOperatorHttpServer } from './api/server.ts'
 export { formatShortDuration } from './health/checks.ts'
+export { adviseOnConfinement, describeConfinement } from './health/confinement.ts'
 export type { Diagnostics } from './health/diagnostics.ts'
 export { loadHomeFacts } from './health/home-facts.ts'
 export { BACKUP_AGE_MS, HIGH_CLOCK_OFFSET_MS } from './health/limits.ts'
 export {
+  isOwnReport,
   listOperatorTasks,
   type OperatorTask,
   type OperatorTaskCode,

@@ -39,6 +39,7 @@ export {
 export { tryEnableNativeHasher } from './process/native-hasher.ts'
 export { listRuntimeWarnings } from './process/runtime-warnings.ts'
 export { systemRandom } from './random.ts'
+export type { Confinement } from './sandbox/confinement.ts'
 export { startThread } from './threads/start-thread.ts'
 export { runOnThreads } from './threads/thread-pool.ts'
 export { type Clock, sleep, systemClock, type Timer } from './time/clock.ts'

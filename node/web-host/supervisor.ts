@@ -5,6 +5,7 @@
 
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { setTimeout as wait } from 'node:timers/promises'
+import { isDeepStrictEqual } from 'node:util'
 import type { Registry } from 'prom-client'
 import { RateLimiter, reasonOf } from '../../core/base/index.ts'
 import type { HttpResponder } from '../../network/index.ts'
@@ -52,8 +53,10 @@ export interface WebOptions extends Pick<SiteValidators, 'checkpoint'>, Pick<Ser
   readonly pages?: string | undefined
   /** The path of the server's program. Default: that of this release. */
   readonly program?: string | undefined
-  /** Paths that the server must not be able to open. The sandbox tries them at each start. */
-  readonly secrets?: readonly string[] | undefined
+  /** Lists the paths that the server must not be able to open. The sandbox tries them at each start. */
+  readonly listSecrets?: () => Promise<readonly string[]>
+  /** Gets the result of the first start, and each later one that differs. It must not reject. */
+  readonly onConfinement?: (confinement: Confinement) => Promise<void>
   /** The share of the usual number of connections for which the server has files. Default: 1. */
   readonly socketShare?: number | undefined
   /** Answers queries about the chain. */
@@ -132,11 +135,6 @@ export class RunningWeb {
 
   get #listen(): string {
     return this.#options.settings.listen.replace(/\d+$/, String(this.#port))
-  }
-
-  /** Whether the server was confined at its last start. */
-  confinement(): Confinement | undefined {
-    return this.#confinement
   }
 
   /** Counts the failed attempts to get a certificate since the last success. Undefined without ACME. */
@@ -230,7 +228,7 @@ export class RunningWeb {
   }
 
   async #launchProcess(pages: string): Promise<ChildProcessWithoutNullStreams> {
-    const { settings, program = programPath('web'), secrets = [] } = this.#options
+    const { settings, program = programPath('web'), listSecrets, onConfinement } = this.#options
     const { child, confinement } = await startConfined({
       program,
       nodeOptions: [
@@ -241,9 +239,10 @@ export class RunningWeb {
       // An authority's directory may name other hosts.
       outgoingPorts: settings.acme ? [443, Number(new URL(settings.acme.directory).port || 443)] : [],
       niceness: SERVER_NICENESS,
-      secrets,
+      secrets: (await listSecrets?.()) ?? [],
       previous: this.#confinement,
     })
+    if (!isDeepStrictEqual(confinement, this.#confinement)) await onConfinement?.(confinement)
     this.#confinement = confinement
     return child
   }

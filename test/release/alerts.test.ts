@@ -83,6 +83,12 @@ const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'keys' | 'limit' | 'retir
     ({ lone }) =>
       saveHomeNote(lone.homes[0]!, 'certificate', { served: { beginsAt: 0, expiresAt: Date.now() } }),
   ],
+  confinement: [
+    'PsephosTask',
+    'lone',
+    ({ lone }) =>
+      saveHomeNote(lone.homes[0]!, 'confinement', { isConfined: false, reason: 'filtered', detail: '' }),
+  ],
   motion: ['PsephosTask', 'pair', ({ pair }) => proposeUpgrade(pair.homes[1]!)],
   release: ['PsephosTask', 'lone', ({ lone }) => proposeUpgrade(lone.homes[0]!)],
   decryption: [

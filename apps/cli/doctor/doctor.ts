@@ -9,7 +9,7 @@ import { serverAddress } from '../../office/hosting/index.ts'
 import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import type { StatusReport } from '../operating/report.ts'
-import { loadTasks } from '../operating/status.ts'
+import { consultHome } from '../operating/status.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { checkChain } from './chain.ts'
 import {
@@ -24,7 +24,7 @@ import { checkBackup, checkHomeFiles } from './files.ts'
 import { checkPeer, findPublishedAddresses } from './peer.ts'
 import { checkReach, isThisMachine, type Reachability } from './reach.ts'
 import { checkSite } from './site.ts'
-import { taskResults } from './tasks.ts'
+import { confinementResult, taskResults } from './tasks.ts'
 
 interface DoctorOptions {
   readonly network?: string
@@ -140,8 +140,10 @@ async function examineNode(
   } else findings.push(PORTS.notChecked('its port for other nodes is unknown', 'mend the pages first'))
 
   const isProtocolTold = hasFinding(findings, 'protocol', 'warn')
-  const tasks = await loadTasks(report, options)
+  const { tasks, webServer } = await consultHome(report, home)
   findings.push(...taskResults(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))
+  if (home && webServer && !tasks.some(({ code }) => code === 'confinement'))
+    findings.push(confinementResult(webServer, home.directory))
   if (isHere)
     findings.push(
       PORTS.notChecked("the node's machine cannot see its firewall", 'repeat this on another machine'),

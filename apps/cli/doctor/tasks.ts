@@ -1,5 +1,11 @@
 /** Shows the operator's tasks as results. */
-import type { OperatorTask, OperatorTaskCode } from '../../../node/monitoring/index.ts'
+import {
+  adviseOnConfinement,
+  describeConfinement,
+  type OperatorTask,
+  type OperatorTaskCode,
+} from '../../../node/monitoring/index.ts'
+import type { Confinement } from '../../../node/system/index.ts'
 import { oneLine } from '../../office/base/index.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 
@@ -18,4 +24,11 @@ export function taskResults(tasks: readonly OperatorTask[]): readonly DoctorResu
     const advice = command.startsWith('psephos doctor') ? instead : oneLine(command)
     return [resultMakers('health', basis)[urgency === 'now' ? 'fail' : 'warn'](text, advice)]
   })
+}
+
+/** For a node that has no task `confinement`. So the result is no warning, even if the web server is not confined. */
+export function confinementResult(confinement: Confinement, home: string): DoctorResult {
+  const { ok, notChecked } = resultMakers('health', 'claimed')
+  const text = `the web server is ${describeConfinement(confinement)}`
+  return confinement.isConfined ? ok(text) : notChecked(text, adviseOnConfinement(confinement, home).advice)
 }

@@ -6,12 +6,14 @@
 import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, listText, without } from '../../../core/base/index.ts'
 import {
+  describeConfinement,
   type OperatorTask,
   type PeerRelease,
   type Story,
   tellStory,
   URGENCIES,
 } from '../../../node/monitoring/index.ts'
+import type { Confinement } from '../../../node/system/index.ts'
 import {
   count,
   FOR_SCRIPTS,
@@ -33,7 +35,11 @@ export const PIPE_STATES = {
   unknown: 'unknown',
 } as const
 
-export function reportText(report: StatusReport, tasks: readonly OperatorTask[] = []): string {
+export function reportText(
+  report: StatusReport,
+  tasks: readonly OperatorTask[] = [],
+  webServer?: Confinement,
+): string {
   const story = tellStory(report, tasks)
   const peers = report.peers.map(({ id, height, addresses, ...release }) => [
     id,
@@ -49,7 +55,7 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
     pairs([
       ['health', healthLine(report, story)],
       ['network', `${report.network} (${report.networkId})`],
-      ...factRows(report, FOR_SCRIPTS),
+      ...factRows(report, FOR_SCRIPTS, webServer),
     ]),
     '',
     validatorsTable(report),
@@ -59,7 +65,11 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
 }
 
 /** Lists the node's block, release, addresses and work. */
-export function factRows(report: StatusReport, wording: Wording): readonly (readonly [string, string])[] {
+export function factRows(
+  report: StatusReport,
+  wording: Wording,
+  webServer: Confinement | undefined,
+): readonly (readonly [string, string])[] {
   const addresses = report.addresses.join(' ')
   const proofs = proofsLine(report)
   return [
@@ -71,6 +81,7 @@ export function factRows(report: StatusReport, wording: Wording): readonly (read
     wording.isForPerson ? ['proofs', `verified: ${proofs}`] : ['proofs verified', proofs],
     ['peer id', report.peerId],
     ['addresses', wording.isForPerson ? withoutPeerIds(addresses) : addresses],
+    ...(webServer ? [['web server', oneLine(describeConfinement(webServer))] as const] : []),
     ['pool', mempoolText(report)],
     ['elections', electionsLine(report)],
   ]

@@ -1,6 +1,7 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 
 import { type OperatorTask, type Story, tellStory } from '../../../node/monitoring/index.ts'
+import type { Confinement } from '../../../node/system/index.ts'
 import { FOR_PERSON, oneLine, pairs } from '../../office/base/index.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
@@ -21,6 +22,7 @@ export function reportView(
   report: StatusReport,
   tasks: readonly OperatorTask[],
   nameOf: (peer: string) => string,
+  webServer?: Confinement,
 ): readonly OutputPassage[] {
   const peers = report.peers.map(({ id, height, addresses, ...release }) => [
     nameOf(id),
@@ -30,7 +32,11 @@ export function reportView(
   ])
 
   return [
-    pairs([['network', report.network], ['network id', report.networkId], ...factRows(report, FOR_PERSON)]),
+    pairs([
+      ['network', report.network],
+      ['network id', report.networkId],
+      ...factRows(report, FOR_PERSON, webServer),
+    ]),
     ...(peers.length === 0
       ? []
       : ['', { rows: [['peer', 'height', 'release', 'address'], ...peers.sort()] }]),

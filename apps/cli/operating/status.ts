@@ -9,12 +9,13 @@ import { get, type IncomingMessage } from 'node:http'
 import { ignoreError, toHex } from '../../../core/base/index.ts'
 import { loadCheckpointRoot, type PublicHome, readHome } from '../../../node/home/index.ts'
 import {
+  isOwnReport,
   listOperatorTasks,
   loadHomeFacts,
   type OperatorTask,
   tellStory,
 } from '../../../node/monitoring/index.ts'
-import { parseListenAddress } from '../../../node/system/index.ts'
+import { type Confinement, parseListenAddress } from '../../../node/system/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
 import { arePeersNamed, peerName } from '../peer-names.ts'
@@ -47,15 +48,16 @@ export async function runStatus(
     return (await import('./ask-node.ts')).fetchNamedReport(options, context, isTerminal)
   }
   const { report, validators } = await fetch().catch(async (error: unknown) => {
-    const lines = taskLines(await loadTasksOfHome(undefined, home))
+    const lines = taskLines((await consultHome(undefined, home)).tasks)
     if (lines.length > 0) sayAdvice(context, ...lines)
     throw error
   })
 
-  const tasks = await loadTasksOfHome(report, home)
-  if (isTerminal) sayAdvice(context, ...reportView(report, tasks, (peer) => peerName(validators, peer)))
-  else context.say(reportText(report, tasks))
-  context.end({ ...report, tasks, story: tellStory(report, tasks) })
+  const { tasks, webServer } = await consultHome(report, home)
+  const nameOf = (peer: string): string => peerName(validators, peer)
+  if (isTerminal) sayAdvice(context, ...reportView(report, tasks, nameOf, webServer))
+  else context.say(reportText(report, tasks, webServer))
+  context.end({ ...report, webServer, tasks, story: tellStory(report, tasks) })
 }
 
 /**
@@ -82,14 +84,17 @@ export async function loadTasks(
   report: StatusReport | undefined,
   options: Pick<ConnectionOptions, 'home'>,
 ): Promise<readonly OperatorTask[]> {
-  return loadTasksOfHome(report, await readHomeIfSound(options))
+  return (await consultHome(report, await readHomeIfSound(options))).tasks
 }
 
-async function loadTasksOfHome(
+/** Lists the tasks. If the report is of the home's own node, also says whether its web server is confined. */
+export async function consultHome(
   report: StatusReport | undefined,
   home: PublicHome | undefined,
-): Promise<readonly OperatorTask[]> {
-  return listOperatorTasks(report, home && (await loadHomeFacts(home)), Date.now())
+): Promise<{ readonly tasks: readonly OperatorTask[]; readonly webServer: Confinement | undefined }> {
+  const facts = home && (await loadHomeFacts(home))
+  const webServer = facts && report && isOwnReport(facts, report) ? facts.confinement : undefined
+  return { tasks: listOperatorTasks(report, facts, Date.now()), webServer }
 }
 
 async function readHomeIfSound({ home }: Pick<ConnectionOptions, 'home'>): Promise<PublicHome | undefined> {

@@ -34,6 +34,7 @@ export async function loadHomeFacts({
     changedAt: genesis.practice === true ? undefined : await readKeyChangeTime(directory),
     hasLaterKeys: (await listKeySetNumbers(directory).catch(() => [])).length > 1,
     certificate: hasCertificate ? await loadHomeNote(directory, 'certificate') : undefined,
+    confinement: settings.pages && (await loadHomeNote(directory, 'confinement')),
     outdatedSettings: await listOutdatedSettings(directory),
   }
 }

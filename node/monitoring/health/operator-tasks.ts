@@ -24,6 +24,7 @@ import { describeClosedPort } from '../../system/http/closed-port.ts'
 import { CLOCK_HOLD_MS } from '../../system/limits.ts'
 import type { Retirement } from '../tolerance/monitor.ts'
 import { describeClockDoubt } from './checks.ts'
+import { adviseOnConfinement, describeConfinement } from './confinement.ts'
 import type { CopyReport } from './copies.ts'
 import type { Diagnostics } from './diagnostics.ts'
 import {
@@ -70,6 +71,8 @@ export interface HomeFacts {
   /** Whether a rotation has added keys to the home. */
   readonly hasLaterKeys?: boolean
   readonly certificate?: HomeNotes['certificate'] | undefined
+  /** The result of the web server's last start. */
+  readonly confinement?: HomeNotes['confinement'] | undefined
   /** The settings that have changed since the node took them. */
   readonly outdatedSettings?: readonly string[]
 }
@@ -127,6 +130,7 @@ const RULES = {
   log: listDroppedLogTasks,
   visitors: listRefusedVisitorTasks,
   restart: listRestartTasks,
+  confinement: listConfinementTasks,
 } satisfies Record<string, (facts: Facts) => Tasks>
 
 /** The kinds of task, in the order of the list. */
@@ -143,7 +147,7 @@ export function listOperatorTasks(
   return TASK_CODES.flatMap((code) => RULES[code](facts).map((task) => ({ code, ...task })))
 }
 
-function isOwnReport({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
+export function isOwnReport({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
   return peerId === undefined ? name === report.name : peerId === report.peerId
 }
 
@@ -284,6 +288,17 @@ function listRestartTasks({ home, node, atHome }: Facts): Tasks {
   if (node === undefined || !home?.outdatedSettings?.length) return []
   const text = `The node still has its old settings for ${listText(home.outdatedSettings)}. Restart it, once this succeeds:`
   return [{ urgency: 'soon', text, command: shell`psephos status --can-stop ${atHome}` }]
+}
+
+/** A practice network and a node without keys have nothing to protect. Other systems than Linux have no cure. */
+function listConfinementTasks({ home, node }: Facts): Tasks {
+  if (node === undefined || home?.changedAt === undefined) return []
+  const { confinement, directory } = home
+  if (confinement?.isConfined !== false || confinement.reason === 'other-system') return []
+
+  const { advice, command } = adviseOnConfinement(confinement, directory)
+  const text = `The web server is ${describeConfinement(confinement)}. A flaw in it could expose the keys. ${advice}`
+  return [{ urgency: 'soon', text, command }]
 }
 
 /** Returns undefined if the certificate has enough time left. */

@@ -252,6 +252,10 @@ const READINGS: Readonly<Record<string, Reading>> = {
       'Bad: above 0.5 means that the machine is too slow or shared.',
     ({ vitals: { eventLoopLagMs } }) => eventLoopLagMs && eventLoopLagMs / 1000,
   ),
+  pages_confined: defineUnlabelledGauge(
+    '1 if the web server is confined, so that it cannot reach the keys. Bad: 0; see psephos status.',
+    ({ home }) => home?.confinement && Number(home.confinement.isConfined),
+  ),
 
   elections: {
     help: 'Elections by phase.',

@@ -81,6 +81,9 @@ const motion = (isAwaited: boolean, kind: 'upgrade' | 'offices' = 'offices'): Ch
   motions: [{ kind, proposer: 'University', until: 700, isAwaited }],
 })
 const nightly = (ageMs: number): Changes => ({ home: { ...aged(ageMs).home, backupFolder: '/mnt/backups' } })
+const unconfined = (reason: 'filtered' | 'unproven' | 'other-system'): Changes => ({
+  home: { confinement: { isConfined: false, reason, detail: '' } },
+})
 const faults = (some: Partial<NonNullable<NodeFacts['faults']>>): Changes => ({
   faults: { closedPorts: [], isShortOfFiles: false, ...some },
 })
@@ -145,6 +148,12 @@ describe("the operator's tasks", () => {
       ['limit soon', { nearLimits: [{ limit: 'places', name: 'Clerk', used: 50_000, max: 65_536 }] }],
       ['log soon', faults({ droppedLogLines: { count: 1, agoMs: 0 } })],
       ['visitors soon', faults({ refusedVisitors: { count: 1, agoMs: 0 } })],
+      ['', { home: { confinement: { isConfined: true } } }],
+      ['confinement soon', unconfined('filtered')],
+      ['confinement soon', unconfined('unproven')],
+      ['', unconfined('other-system')],
+      // A practice network, or a node without keys.
+      ['', { home: { ...unconfined('filtered').home, changedAt: undefined } }],
       ['', { ...AT_RISK, isCatchingUp: true }],
     ]
     for (const [expected, changes] of cases) {

@@ -3,14 +3,26 @@
  * is the suite's only new installation and build of the source, so it also shows that the pages are reproducible.
  */
 import { strict as assert } from 'node:assert'
-import { execFileSync, execSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { execSync } from 'node:child_process'
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join, relative } from 'node:path'
+import { basename, dirname, join, relative } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { manifestIn } from '../../scripts/build/packages.ts'
 import { MAX_BUILD_MS } from '../support/basics/max-wait.ts'
-import { requireBuild } from '../support/processes/processes.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { requireBuild, startProcess } from '../support/processes/processes.ts'
+import { fetchProbe, listUnrefused, probeSource } from '../support/processes/web-probe.ts'
 import { aBuildah, type Buildah, buildImage } from '../support/programs/buildah.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { instructionsOf } from '../support/source/dockerfile-rules.ts'
@@ -34,11 +46,17 @@ function copy(paths: readonly string[], from: string, to: string): void {
   }
 }
 
-/**
- * Builds with a directory for each stage, founds a network, and returns the directory of the last stage. That
- * stage's `RUN` is left out, because it writes to the system's directories.
- */
-function foundInDirectories(directory: string): string {
+interface Image {
+  /** The directory of its files. */
+  readonly root: string
+  /** Its root as its programs see it. */
+  readonly inside: string
+  /** The words that run a program in it. */
+  readonly enter: readonly string[]
+}
+
+/** Builds with a directory for each stage. The last stage's `RUN` is left out, because it writes to the system's directories. */
+function buildInDirectories(directory: string): Image {
   const context = join(directory, 'context')
   const build = join(directory, 'build')
   const image = join(directory, 'image')
@@ -55,24 +73,17 @@ function foundInDirectories(directory: string): string {
     if (option === '--from=build')
       copy([relative('/psephos', source!), target!], build, join(image, 'psephos'))
   }
-  execFileSync(process.execPath, ['psephos/dist/program/main.js', 'testnet', 'town'], { cwd: image })
-  assert.ok(existsSync(join(image, 'town/genesis.json')))
-  return image
+  mkdirSync(join(image, 'data'))
+  mkdirSync(join(image, 'usr/local/bin'), { recursive: true })
+  symlinkSync(join(image, 'psephos/dist/program/main.js'), join(image, 'usr/local/bin/psephos'))
+  return { root: image, inside: image, enter: ['env', `PATH=${image}/usr/local/bin:${process.env.PATH}`] }
 }
 
-/** Builds the image, founds a network as its user, and returns the directory of the container's files. */
-function foundInContainer(buildah: Buildah): string {
+function buildContainer(buildah: Buildah): Image {
   buildImage(buildah, DOCKERFILE, ROOT, 'psephos')
   const container = buildah('from', '--pull-never', 'psephos')
-  buildah(
-    'run',
-    '--isolation=chroot',
-    container,
-    'sh',
-    '-c',
-    'psephos testnet town && test -s town/genesis.json',
-  )
-  return buildah('mount', container)
+  const enter = [...buildah.command, 'run', '--isolation=chroot', container]
+  return { root: buildah('mount', container), inside: '', enter }
 }
 
 /** Returns the built pages of a checkout by name. Compressed files are decompressed. */
@@ -89,6 +100,7 @@ function pagesIn(checkout: string): ReadonlyMap<string, Buffer> {
 describe("the Dockerfile's steps", () => {
   let directory = ''
   let installed = ''
+  let image: Image
 
   before('build a program that runs with the files of the image alone', function () {
     skipWithout(this, LINUX)
@@ -97,14 +109,34 @@ describe("the Dockerfile's steps", () => {
     const bases = STEPS.filter(({ name }) => name === 'FROM').map(({ text }) => text.split(' ')[0]!)
     const buildah = aBuildah(directory, bases)
     this.test!.parent!.title += buildah === undefined ? ' (in directories)' : ' (with buildah)'
-    const image = buildah === undefined ? foundInDirectories(directory) : foundInContainer(buildah)
-    installed = join(image, 'psephos')
+    image = buildah === undefined ? buildInDirectories(directory) : buildContainer(buildah)
+    installed = join(image.root, 'psephos')
   })
   after(() => directory && rmSync(directory, { recursive: true, force: true }))
 
   it('leave the database in the image, and no tool of the build', () => {
     assert.ok(existsSync(join(installed, 'node_modules/classic-level')))
     assert.ok(!existsSync(join(installed, 'node_modules/esbuild')))
+  })
+
+  it("found a network as the image's user, whose web server can reach neither the keys nor the node", async () => {
+    const port = await reservePorts(5)
+    const [home, passphraseFile] = [`${image.inside}/data/town/node-1`, `${image.inside}/data/passphrase`]
+    const probe = probeSource({ port, home, passphraseFile, nodePort: port + 2 })
+    appendFileSync(join(installed, 'dist/web/main.js'), probe)
+    const script = `set -e
+      echo correct horse battery staple > ${passphraseFile}
+      psephos testnet ${dirname(home)} --validators 1 --base-port ${port + 2} --passphrase-file ${passphraseFile} >&2
+      echo "pages: { listen: '127.0.0.1:${port + 1}' }" >> ${home}/node.yaml
+      exec psephos start --home ${home} --passphrase-file ${passphraseFile} --json`
+
+    const node = await startProcess(home, [], 'unused', [...image.enter, 'sh', '-c', script])
+    try {
+      assert.deepEqual(listUnrefused(await fetchProbe(port)), [])
+      assert.match(node.log(), /the web server is confined/)
+    } finally {
+      await node.stop()
+    }
   })
 
   it('make the same web pages as this checkout, and these name their release', () => {

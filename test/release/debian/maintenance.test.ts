@@ -7,6 +7,12 @@ import {
   SECRET,
   type TerminalUser,
 } from '../../support/journeys/person.ts'
+import {
+  assertAllOpen,
+  listUnrefused,
+  type ProbeResults,
+  probeSource,
+} from '../../support/processes/web-probe.ts'
 import { type SystemdMachine, withMachines } from './lan.ts'
 import { mediaOfSuite } from './media.ts'
 import {
@@ -38,6 +44,7 @@ describe('the Debian package under systemd', () => {
       await root.runs(`test ${NPM_LINK} -ef /usr/bin/psephos`)
       await setUpWithTpm(city, root)
       await usesPackagedUnits(root)
+      await probeWebServer(city, root)
       await loseBackupFolder(city, root)
       await losePort(city, root)
       await maintain(root)
@@ -65,7 +72,7 @@ async function linkLikeNpm(root: TerminalUser): Promise<void> {
   await root.runs(`install -D /dev/null ${NPM_FOLDER}/main.js && ln -sr ${NPM_FOLDER}/main.js ${NPM_LINK}`)
 }
 
-/** Sets the node up, and then changes all measurements of the boot, as an update of the firmware could. */
+/** Sets the node up, and then changes all measurements of the boot, as an update of the firmware could. The next step restarts it. */
 async function setUpWithTpm(machine: SystemdMachine, root: TerminalUser): Promise<void> {
   await machine.addTpm()
   root.terminal.type(`${ALONE} ${OWN_TLS} --backup /mnt/backups`)
@@ -79,7 +86,32 @@ async function setUpWithTpm(machine: SystemdMachine, root: TerminalUser): Promis
   await hidesPassphrase(machine, passphrase)
 
   await root.runs('for pcr in $(seq 0 16) 23; do tpm2_pcrevent -Q $pcr /etc/hostname || exit; done')
-  await root.runs('systemctl restart psephos@node')
+}
+
+/** Runs an intruder in the web server, first with the filter of release 0.10's unit, and then with the package's. */
+async function probeWebServer(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  const [bundle, dropIn] = ['/usr/lib/psephos/dist/web/main.js', '/run/systemd/system/psephos@.service.d']
+  const passphraseFile = '/run/credentials/psephos@node.service/passphrase'
+  const fetchProbe = async (): Promise<ProbeResults> => {
+    await holds(machine, 'curl -sf 127.0.0.1:8000')
+    return JSON.parse((await machine.ask('curl -sf 127.0.0.1:8000'))!)
+  }
+  const fetchStatus = async () => JSON.parse((await machine.ask(`psephos status --home ${HOME} --json`))!)
+  root.computer.write('probe.js', probeSource({ port: 8000, home: HOME, passphraseFile, nodePort: 7000 }))
+  await root.runs(`cp ${bundle} web.js && cat probe.js >> ${bundle} && mkdir ${dropIn}`)
+  root.computer.write(`${dropIn}/old.conf`, '[Service]\nSystemCallFilter=~landlock_create_ruleset\n')
+
+  await root.runs('systemctl daemon-reload && systemctl restart psephos@node')
+  assertAllOpen(await fetchProbe())
+  await townAt(machine, root).hasBlock()
+  assert.equal((await fetchStatus()).webServer.reason, 'filtered')
+
+  await root.runs(`rm -r ${dropIn} && psephos status --home DIR`)
+  await root.pastes(`psephos setup --home ${HOME} && systemctl restart`)
+  assert.deepEqual(listUnrefused(await fetchProbe()), [])
+  assert.deepEqual((await fetchStatus()).webServer, { isConfined: true })
+  await townAt(machine, root).hasBlock()
+  await root.runs(`cat web.js > ${bundle}`)
 }
 
 /** Follows the node's advice after its TPM has failed, and again after the machine has got a new one. */

@@ -9,7 +9,7 @@ import { MAX_BUILD_MS } from '../basics/max-wait.ts'
 import { findProgram } from './needs.ts'
 
 /** Runs a command of `buildah`, and returns what it prints. Throws if it fails. */
-export type Buildah = (...words: readonly string[]) => string
+export type Buildah = ((...words: readonly string[]) => string) & { readonly command: readonly string[] }
 
 /** The programs of the base image, apart from npm. It has no C compiler, so the wide kernel is not built. */
 const PROGRAMS = ['node', 'sh', 'env', 'chmod', 'ln', 'install']
@@ -46,7 +46,8 @@ function addUsers(root: string): void {
  */
 export function aBuildah(directory: string, names: readonly string[]): Buildah | undefined {
   const store = ['--storage-driver=vfs', `--root=${directory}/images`, `--runroot=${directory}/running`]
-  const buildah: Buildah = (...words) => outputOf('buildah', ...store, ...words)
+  const run = (...words: readonly string[]): string => outputOf('buildah', ...store, ...words)
+  const buildah: Buildah = Object.assign(run, { command: ['buildah', ...store] })
   const root = join(directory, 'base')
   copyPrograms(root)
   addUsers(root)

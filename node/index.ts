@@ -4,7 +4,7 @@
  */
 
 export { PROGRESS_INTERVAL_MS } from './chain/limits.ts'
-export { isPeerOfValidator } from './chain/validators/validator-peers.ts'
+export { isPeerOfValidator, peerName } from './chain/validators/validator-peers.ts'
 export { createVerifierPool } from './chain/verifier/verifier-pool.ts'
 export { computeBlockIntervalMs } from './consensus/block-pacing.ts'
 export { MAX_CLOCK_LEAD_MS } from './consensus/limits.ts'

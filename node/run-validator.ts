@@ -1,10 +1,153 @@
-/** Runs the daemon in the validator's own process. */
+/** Runs the validator's process: reads the request, starts the daemon, and tells the user or the parent. */
+import { ignoreError, toHex } from '../core/base/index.ts'
+import { peerName } from './chain/validators/validator-peers.ts'
 import { startDaemon } from './daemon.ts'
-import { loadHomeWithKeys } from './keys/files/home-keys.ts'
-import { createLogger, createLogStream } from './system/log/logger.ts'
+import { adviseStatus, adviseStopping, namePresetHome } from './home/advice.ts'
+import { readHome } from './home/home.ts'
+import { applyDefaultSettings } from './home/settings.ts'
+import { decodeUnlockedKeys } from './keys/unlocked-keys.ts'
+import {
+  type ChildMessage,
+  listReadyLines,
+  type ParentMessage,
+  type ReadyReport,
+  type RunningValidator,
+  readRequest,
+  type StartRequest,
+  toReadyJson,
+} from './launch/request.ts'
+import { createLogger, type LogStream, openDaemonLog } from './system/log/logger.ts'
+import { type CommandFailure, describeCrash, describeFailure } from './system/process/failure.ts'
+import { catchUncaught, listenForEnd } from './system/process/own-process.ts'
+import { runNotifying } from './system/process/systemd.ts'
+import { allowsColours, colourWords, columnsOf, printable } from './system/terminal/text.ts'
+import { wrapLine } from './system/terminal/wrap.ts'
+import { loadVersion } from './system/version.ts'
 
-export async function runValidator(): Promise<void> {
-  const home = await loadHomeWithKeys(process.argv.at(-1) ?? '')
-  const logger = createLogger(home.settings.logLevel, await createLogStream('auto'))
-  await (await startDaemon({ home, logger })).done
+const STARTED_BY_HAND: CommandFailure = {
+  code: 'usage',
+  detail: 'this program is a part of psephos. To start a node: psephos start --home DIR',
+  exitCode: 2,
+}
+
+/** Starts the daemon of a request in this process. The log goes to standard error by default. */
+export async function startValidator(
+  request: StartRequest,
+  {
+    log,
+    ...options
+  }: { readonly signal: AbortSignal; readonly releaseName: string; readonly log?: LogStream },
+): Promise<RunningValidator> {
+  const keys = decodeUnlockedKeys(request.keys)
+  const stored = await readHome(request.home)
+  const { pagesListen: listen, logLevel, peers = [], passphraseFile } = request
+  const settings = listen === undefined ? stored.settings : { ...stored.settings, pages: { listen } }
+  const home = { ...stored, settings, keys, peerId: keys.peerId }
+
+  const nameOf = (peer: string): string => peerName(home.genesis.validators, peer)
+  const stream = log ?? (await openDaemonLog(applyDefaultSettings(settings).logFormat, nameOf))
+  const logger = createLogger(logLevel ?? settings.logLevel, stream)
+  const daemon = await startDaemon({ ...options, home, logger, peers, passphraseFile })
+
+  const report = {
+    name: settings.name,
+    network: toHex(home.networkId),
+    addresses: daemon.addresses(),
+    closedPorts: daemon.diagnostics().faults?.closedPorts,
+    pagesUrl: daemon.pagesUrl,
+    httpUrl: daemon.httpUrl,
+  }
+  return { report, reload: () => void daemon.reload(), done: daemon.done }
+}
+
+/** Runs the validator until it stops, and returns the exit code. Never rejects. */
+export async function runValidator(stop: AbortSignal, onHangUp: (act: () => void) => void): Promise<number> {
+  const crashed = catchUncaught().catch((error: unknown) => ({ error, failure: describeCrash(error) }))
+  let request: StartRequest | undefined
+  let isReady = false
+
+  const serve = async (given: StartRequest, signal: AbortSignal, tell: (report: ReadyReport) => void) => {
+    const starting = startValidator(given, { signal, releaseName: loadVersion() })
+    const reload = (): void => void starting.then((running) => running.reload(), ignoreError)
+    onHangUp(reload)
+    process.on('message', (message: ParentMessage) => message === 'reload' && reload())
+
+    const { report, done } = await starting
+    tell(report)
+    isReady = true
+    await done
+  }
+
+  const run = async (): Promise<undefined> => {
+    const given = readRequest()
+    request = given
+    if (given === undefined) return
+    if (process.send)
+      return void (await serve(given, listenToParent(stop), (report) => tellParent({ report })))
+
+    const { isJson, stopsWithStdin } = given.command ?? {}
+    const stops = stopsWithStdin ? [stop, listenForEnd(process.stdin[Symbol.asyncIterator]())] : [stop]
+    await runNotifying(
+      () => AbortSignal.any(stops),
+      (signal, notify) =>
+        serve(given, signal(), (report) => {
+          if (isJson) printJson({ ok: true, ...toReadyJson(report) })
+          else print(process.stdout, listReadyLines(report, columnsOf(process.stdout)))
+          notify()
+        }),
+    )
+  }
+
+  const failed = run().catch((error: unknown) => {
+    if (request !== undefined && !process.send) adviseStopping(error, request.home)
+    return { error, failure: describeFailure(error, true) }
+  })
+  const ending = await Promise.race([failed, crashed])
+  if (ending === undefined && request !== undefined) return 0
+
+  const { error, failure } = ending ?? { error: undefined, failure: STARTED_BY_HAND }
+  if (process.send && request !== undefined) await tellParent({ failure })
+  else printFailure(failure, request, isReady)
+  if (request?.command?.isDebug && error instanceof Error) process.stderr.write(`${error.stack}\n`)
+  return failure.exitCode
+}
+
+/** Returns a signal that also fires when the parent asks for the stop, or ends. */
+function listenToParent(stop: AbortSignal): AbortSignal {
+  const asked = new AbortController()
+  process.on('message', (message: ParentMessage) => message === 'stop' && asked.abort())
+  process.on('disconnect', () => asked.abort())
+  if (!process.connected) asked.abort()
+  return AbortSignal.any([stop, asked.signal])
+}
+
+function tellParent(message: ChildMessage): Promise<unknown> {
+  return new Promise((resolve) => process.send?.(message, resolve))
+}
+
+/** Prints a failure as every command does. With `--json`, standard output has only one object. */
+function printFailure(failure: CommandFailure, request: StartRequest | undefined, isReady: boolean): void {
+  const { home, peers, command } = request ?? {}
+  const { code } = failure
+  const presetHome = command?.isPresetHome ? home : undefined
+  const detail = namePresetHome(failure, presetHome)
+  const text = printable(`${code}: ${detail}`)
+  const columns = columnsOf(process.stderr)
+
+  if (columns === undefined) process.stderr.write(`error: ${text}\n`)
+  else {
+    const lines = [`${allowsColours() ? colourWords('error:', 'fail') : 'error:'} ${text}`]
+    const advice = home !== undefined && peers === undefined && adviseStatus(failure, home, !!presetHome)
+    if (advice) lines.push(printable(advice))
+    process.stderr.write(`${lines.flatMap((line) => wrapLine(line, columns)).join('\n')}\n`)
+  }
+  if (command?.isJson && !isReady) printJson({ ok: false, error: { code, detail } })
+}
+
+function print(stream: NodeJS.WriteStream, lines: readonly string[]): void {
+  stream.write(`${printable(lines.join('\n'))}\n`)
+}
+
+function printJson(value: object): void {
+  process.stdout.write(`${JSON.stringify(value)}\n`)
 }

@@ -1,5 +1,6 @@
 /** Defines the types of the context that every command receives from the process. */
 
+import type { StartValidator } from '../../node/launch/index.ts'
 import type { GivenArgs, RepeatedOptions } from './advice.ts'
 import type { FullScreen } from './operating/screen.ts'
 import type { CommandOutput } from './output.ts'
@@ -28,6 +29,8 @@ export interface CommandEnvironment extends Pick<Prompter, 'signal'> {
    * signals.
    */
   readonly onHangUp?: (act: () => void) => void
+  /** Starts the validator for `psephos start`. Default: as a child process. */
+  readonly startValidator?: StartValidator
   readonly version: string
   /** The command line that runs this program again: the executable and its first arguments. */
   readonly self: readonly string[]

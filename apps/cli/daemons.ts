@@ -12,7 +12,6 @@ import { type ClosedPort, describeClosedPort } from '../../node/web/index.ts'
 import { OfficeError, unwritable } from '../office/base/index.ts'
 import { untilAborted } from './abort.ts'
 import { DAEMON_START_TIMEOUT_MS, DAEMON_STOP_TIMEOUT_MS } from './limits.ts'
-import { daemonEnvironment } from './memory.ts'
 
 export interface RunningDaemons {
   readonly pids: readonly number[]
@@ -103,7 +102,7 @@ function launchDaemon(
   const log = openLog(logOf(node))
   const args = [...self, 'start', '--home', node.home, ...(node.options ?? []), '--json', '--stop-with-stdin']
   if (passphrase !== undefined) args.push('--passphrase-file', '-')
-  const child = spawn(executable, args, { stdio: ['pipe', 'pipe', log], env: daemonEnvironment() })
+  const child = spawn(executable, args, { stdio: ['pipe', 'pipe', log] })
   close(log, () => {})
 
   // An error on this pipe means that the daemon has already ended.

@@ -171,9 +171,6 @@ export const ADMISSION_S_MAX: number = 7 * 86_400
 /** Minimum number of blocks in which the motion of an admission can become final. */
 export const ADMISSION_BLOCKS_MIN = 12
 
-/** Maximum number of attempts to notify systemd. Each fails if a busy systemd takes over 5 seconds. */
-export const NOTIFY_ATTEMPTS_MAX = 6
-
 /** How long `testnet --sample` waits for one step, in seconds. Up to 100 trustees share one machine. */
 export const SAMPLE_STEP_S = 900
 

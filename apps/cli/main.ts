@@ -3,21 +3,13 @@
  * The entry point of the `psephos` executable. Scripts call `--version` often, so it is answered without
  * loading any commands.
  */
-import { readFileSync, writeSync } from 'node:fs'
-import { closeUnwantedDebugger, ignoreUserSignals } from './user-signals.ts'
-
-/**
- * Reads the version from package.json, which is two folders above this file, both in the source and in the
- * build.
- */
-function loadVersion(): string {
-  try {
-    const { name, version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
-    return name === 'psephos' ? String(version) : 'unknown'
-  } catch {
-    return 'unknown'
-  }
-}
+import { writeSync } from 'node:fs'
+import {
+  closeUnwantedDebugger,
+  enableCompileCache,
+  ignoreUserSignals,
+  loadVersion,
+} from '../../node/system/index.ts'
 
 const [first, ...others] = process.argv.slice(2)
 if ((first === '--version' || first === '-V') && others.length === 0) print(`${loadVersion()}\n`)
@@ -25,9 +17,6 @@ else void run()
 
 async function run(): Promise<void> {
   ignoreUserSignals()
-  const command = process.argv.slice(2).find((word) => !word.startsWith('-'))
-  if (command === 'start') (await import('./memory.ts')).restartWithMemorySettings()
-  const { enableCompileCache } = await import('./compile-cache.ts')
   enableCompileCache()
   const { runProcess } = await import('./process.ts')
 

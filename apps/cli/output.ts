@@ -13,6 +13,7 @@
  */
 
 import { assert } from '../../core/base/index.ts'
+import { COLUMNS_USUAL, columnsOf, cutTo } from '../../node/system/index.ts'
 import {
   FOR_PERSON,
   FOR_SCRIPTS,
@@ -22,16 +23,7 @@ import {
   toJson,
   type Wording,
 } from '../office/base/index.ts'
-import {
-  COLUMNS_USUAL,
-  columnsOf,
-  layOut,
-  type OutputPassage,
-  type OutputSink,
-  plainText,
-  selectPassages,
-} from './layout/layout.ts'
-import { cutTo } from './layout/wrap.ts'
+import { layOut, type OutputPassage, type OutputSink, plainText, selectPassages } from './layout/layout.ts'
 import { withRemedy } from './remedies.ts'
 
 const ERASE_LINE = '\r\x1b[K'

@@ -2,14 +2,6 @@
 import type { GenesisValidator } from '../../core/ledger/index.ts'
 import { isPeerOfValidator } from '../../node/index.ts'
 
-/** Returns the name of the validator whose node has this peer id. Any other peer keeps its id. */
-export function peerName(
-  validators: readonly Pick<GenesisValidator, 'name' | 'addresses'>[],
-  peer: string,
-): string {
-  return validators.find((validator) => isPeerOfValidator(validator, peer))?.name ?? peer
-}
-
 /** Whether each of these peers is the node of a validator. */
 export function arePeersNamed(
   validators: readonly Pick<GenesisValidator, 'addresses'>[],

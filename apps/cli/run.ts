@@ -2,17 +2,20 @@
  * Runs one command. Takes the arguments and the standard streams, prints any error as one line, and returns
  * the exit code.
  */
+
 import { CommanderError } from 'commander'
+import { namePresetHome } from '../../node/home/index.ts'
+import { COLUMNS_USUAL, columnsOf, describeCrash, type ExitCode } from '../../node/system/index.ts'
 import { OfficeError } from '../office/base/index.ts'
 import { repeatOptions } from './advice.ts'
 import { type Command, fullName, type Invocation, withInner } from './command.ts'
 import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'
-import { describeCrash, type ExitCode, failureOf } from './error.ts'
+import { failureOf } from './error.ts'
 import { adviceFor } from './failure-advice.ts'
-import { nameHomeVariable, presetHome, settleHome } from './home-variable.ts'
+import { presetHome, settleHome } from './home-variable.ts'
 import { layOutHelp } from './layout/help.ts'
 import { helpScreen, WELCOME } from './layout/help-screen.ts'
-import { atTerminal, COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/layout.ts'
+import { atTerminal, type OutputSink } from './layout/layout.ts'
 import { type CommandOutput, createOutput } from './output.ts'
 import { createProgram } from './program.ts'
 import { createQuestions } from './prompter.ts'
@@ -125,7 +128,8 @@ export async function runCommandLine(
 
     const failure = isDaemon && error === crash ? describeCrash(error) : failureOf(error, isDaemon)
     const command = findCommand(args, program)
-    output.fail(failure.code, nameHomeVariable(failure, command))
+    const isPreset = command.getOptionValueSource('home') === 'env'
+    output.fail(failure.code, namePresetHome(failure, isPreset ? command.opts().home : undefined))
     const advice = adviceFor(failure, command)
     if (advice !== undefined) output.show(atTerminal(advice))
     if (args.includes('--debug') && error instanceof Error) stderr.write(`${error.stack ?? ''}\n`)

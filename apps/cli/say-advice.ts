@@ -1,8 +1,8 @@
 /** Fits advice to a person at a terminal. Pipes keep the released text. */
 
+import { omitHome } from '../../node/home/index.ts'
 import { FOR_PERSON } from '../office/base/index.ts'
 import type { CommandContext } from './context.ts'
-import { omitHome } from './home-variable.ts'
 import type { OutputPassage } from './layout/layout.ts'
 
 /**

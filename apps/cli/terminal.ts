@@ -1,10 +1,12 @@
 /** Asks questions at the terminal. Secret input is never shown and never kept in a history. */
+
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
 import { setImmediate } from 'node:timers/promises'
+import { COLUMNS_USUAL, columnsOf } from '../../node/system/index.ts'
 import { OfficeError } from '../office/base/index.ts'
 import type { PromptTerminal } from './context.ts'
-import { COLUMNS_USUAL, columnsOf, layOut, plainText } from './layout/layout.ts'
+import { layOut, plainText } from './layout/layout.ts'
 
 /** Minimum number of columns that a question leaves for its answer. */
 const ANSWER_COLUMNS_MIN = 8

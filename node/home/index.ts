@@ -1,5 +1,6 @@
 /** Exports an institution's directory: its settings, card and records, its owner and its service. */
 
+export { adviseStatus, adviseStopping, NEEDING_TYPED_HOME, namePresetHome, omitHome } from './advice.ts'
 export {
   type Card,
   decodeCard,

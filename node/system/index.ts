@@ -1,6 +1,6 @@
-/** Exports what all programs need of the machine: clock, randomness, durable files, log, threads, errors. */
+/** Exports what all programs need of the machine: clock, randomness, durable files, log, terminal, process. */
 
-export { NodeError } from './error.ts'
+export { hasStableCode, NodeError } from './error.ts'
 export {
   createDirectoryAtomically,
   createFileAtomically,
@@ -22,12 +22,14 @@ export { parseListenAddress } from './listen-address.ts'
 export { LOG_FORMATS, type LogFormat, type LogLevel } from './log/levels.ts'
 export {
   createLogger,
-  createLogStream,
   type Logger,
   type LogStream,
+  openDaemonLog,
   type RootLogger,
   SILENT,
 } from './log/logger.ts'
+export { enableCompileCache } from './process/compile-cache.ts'
+export { type CommandFailure, describeCrash, describeFailure, type ExitCode } from './process/failure.ts'
 export { collectAfterLargeCount, keepHeapSmall } from './process/garbage-collection.ts'
 export {
   createServiceStopHandle,
@@ -37,11 +39,25 @@ export {
   toAdvisedError,
 } from './process/lifetime.ts'
 export { tryEnableNativeHasher } from './process/native-hasher.ts'
+export { catchUncaught, flushOutput, listenForEnd, listenForStop, onHangUp } from './process/own-process.ts'
 export { listRuntimeWarnings } from './process/runtime-warnings.ts'
+export { runNotifying } from './process/systemd.ts'
+export { closeUnwantedDebugger, ignoreUserSignals } from './process/user-signals.ts'
 export { systemRandom } from './random.ts'
 export type { Confinement } from './sandbox/confinement.ts'
+export { wordsOf } from './terminal/line-breaks.ts'
+export {
+  allowsColours,
+  COLUMNS_USUAL,
+  type ColouredState,
+  colourWords,
+  columnsOf,
+  printable,
+} from './terminal/text.ts'
+export { blanksBefore, cutTo, fill, shorten, type WrapOptions, wordsIn, wrapLine } from './terminal/wrap.ts'
 export { startThread } from './threads/start-thread.ts'
 export { runOnThreads } from './threads/thread-pool.ts'
 export { type Clock, sleep, systemClock, type Timer } from './time/clock.ts'
 export { fetchNtpState, hasSystemd, type NtpState } from './time/machine-time.ts'
 export { computeIntlZoneOffset, loadTimeZoneData } from './time/time-zones.ts'
+export { loadVersion } from './version.ts'

@@ -2,7 +2,7 @@
  * Finds the files of the installed package. This module is two folders below the package's root, both in the
  * source and in each bundle of `dist/`.
  */
-import { existsSync } from 'node:fs'
+import { accessSync, constants, existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 export const IS_SOURCE: boolean = import.meta.url.endsWith('.ts')
@@ -39,4 +39,14 @@ export function requirePagesDirectory(): string {
   throw new Error(
     `there are no pages in ${directory}: build them with npm run build, or install psephos again`,
   )
+}
+
+/** Returns a path that starts Node.js. Its own may be gone, or in a folder that the home's owner cannot enter. */
+export function findNodeExecutable(): string {
+  try {
+    accessSync(process.execPath, constants.X_OK)
+    return process.execPath
+  } catch {
+    return process.platform === 'linux' ? '/proc/self/exe' : process.execPath
+  }
 }

@@ -1,9 +1,9 @@
 /** Defines the results of `psephos doctor`, and writes them for people. */
 
 import { countWhere, present } from '../../../core/base/index.ts'
+import { shorten } from '../../../node/system/index.ts'
 import { count, FOR_SCRIPTS, oneLine, type Wording } from '../../office/base/index.ts'
 import type { OutputPassage } from '../layout/layout.ts'
-import { shorten } from '../layout/wrap.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'
 

@@ -1,12 +1,11 @@
 /** Implements `psephos enrolment run` and `status`. */
 
-import { createLogger, type LogLevel } from '../../../node/system/index.ts'
+import { createLogger, type LogLevel, openDaemonLog } from '../../../node/system/index.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import { untilAborted } from '../abort.ts'
 import type { CommandContext } from '../context.ts'
-import { createDaemonLog } from '../daemon-log.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 
 interface Configured {
@@ -22,7 +21,7 @@ export async function runEnrolmentServer(
   context: CommandContext,
 ): Promise<void> {
   const settings = await readSettings(config, context.warn)
-  const logger = createLogger(logLevel, await createDaemonLog(settings.logFormat, context))
+  const logger = createLogger(logLevel, context.log ?? (await openDaemonLog(settings.logFormat)))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)
 

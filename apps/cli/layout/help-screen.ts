@@ -5,10 +5,9 @@
 
 import { Help, type Option } from 'commander'
 import { intersect, sortBy, unique, without } from '../../../core/base/index.ts'
+import { COLUMNS_USUAL, fill, wordsIn } from '../../../node/system/index.ts'
 import { type Command, fullName } from '../command.ts'
 import { readsHomeVariable } from '../home-variable.ts'
-import { COLUMNS_USUAL } from './layout.ts'
-import { fill, wordsIn } from './wrap.ts'
 
 /** Maximum lines of a screen. A terminal has 24, and also shows the typed command and the next prompt. */
 const LINES_MAX = 22

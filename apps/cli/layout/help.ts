@@ -1,7 +1,6 @@
 /** Lays out help texts. Unlike other output, they are wrapped in pipes, too, and quote no other party. */
 
-import { COLUMNS_USUAL } from './layout.ts'
-import { type WrapOptions, wordsIn, wrapLine } from './wrap.ts'
+import { COLUMNS_USUAL, type WrapOptions, wordsIn, wrapLine } from '../../../node/system/index.ts'
 
 /** Maximum width of help texts. Longer lines are hard to read. */
 const COLUMNS_MAX = 100

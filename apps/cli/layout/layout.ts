@@ -4,19 +4,13 @@
  */
 
 import { compact } from '../../../core/base/index.ts'
+import { blanksBefore, type ColouredState, colourWords, wrapLine } from '../../../node/system/index.ts'
 import { type Optional, oneLine, printable, table } from '../../office/base/index.ts'
 import { drawTable, findTable } from './tables.ts'
-import { blanksBefore, wrapLine } from './wrap.ts'
-
-/** The width of a terminal that reports none. */
-export const COLUMNS_USUAL = 80
-
-/** The ANSI codes of green, yellow and red. */
-const COLOURS = { ok: 32, warn: 33, fail: 31 } as const
 
 /** Words of psephos that name a state. */
 export interface MarkedText {
-  readonly state: keyof typeof COLOURS
+  readonly state: ColouredState
   readonly text: string
 }
 
@@ -77,11 +71,6 @@ export interface OutputSink {
   readonly errored?: unknown
 }
 
-/** Returns the present width of a stream's terminal, or undefined if the stream is no terminal. */
-export function columnsOf({ isTTY, columns }: OutputSink): number | undefined {
-  return isTTY ? columns || COLUMNS_USUAL : undefined
-}
-
 /** Returns the text for a pipe, which is neither wrapped nor coloured. */
 export function plainText(passages: readonly OutputPassage[]): string {
   const textOf = (span: TextSpan): string => (typeof span === 'string' ? span : span.text)
@@ -102,8 +91,7 @@ export function layOut(
 ): readonly string[] {
   const paint = (span: TextSpan, clean: (text: string) => string): string => {
     if (typeof span === 'string') return clean(span)
-    // Each word has its own codes, because a line can break between them.
-    return clean(span.text).replace(/\S+/g, hasColours ? `\x1b[${COLOURS[span.state]}m$&\x1b[39m` : '$&')
+    return hasColours ? colourWords(clean(span.text), span.state) : clean(span.text)
   }
 
   return joinTexts(selectPassages('atTerminal', passages)).flatMap((passage) => {

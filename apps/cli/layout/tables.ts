@@ -2,10 +2,10 @@
  * Fits tables into a terminal, without leaving anything out. The widest columns wrap first. If that is not
  * enough, the table is divided, or each row becomes a list.
  */
+
 import widthOf from 'fast-string-width'
 import { maxOf, tabulate } from '../../../core/base/index.ts'
-import { wordsOf } from './line-breaks.ts'
-import { blanksBefore, fill, wrapLine } from './wrap.ts'
+import { blanksBefore, fill, wordsOf, wrapLine } from '../../../node/system/index.ts'
 
 /** A column's cells, of which the first is its heading. */
 export interface TerminalColumn {

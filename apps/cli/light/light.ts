@@ -25,6 +25,7 @@ import type { EventOptions } from '../../../client/records/index.ts'
 import { durationText, fromHex, isoTime, present, shell, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
+import { peerName } from '../../../node/index.ts'
 import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
 import { openLevelDatabase, StorageError } from '../../../storage/index.ts'
 import {
@@ -55,7 +56,6 @@ import { loadNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
-import { peerName } from '../peer-names.ts'
 import { countInWords } from '../wording.ts'
 
 export interface LightOptions extends ConnectionOptions {

@@ -1,18 +1,24 @@
 /**
- * `psephos start --home DIR`: runs a daemon until it receives SIGINT or SIGTERM. With `--observe`, the daemon
- * does not vote on blocks.
+ * `psephos start --home DIR`: unlocks the keys, and hands over to the validator's program, which runs until it
+ * receives SIGINT or SIGTERM. With `--observe`, it does not vote on blocks.
  */
 
-import { ignoreError, toHex } from '../../../core/base/index.ts'
-import { applyDefaultSettings, dropRootPermanently } from '../../../node/home/index.ts'
-import { startDaemon } from '../../../node/index.ts'
-import { type Home, loadHomeWithKeys, type PassphraseProvider } from '../../../node/keys/index.ts'
-import { createLogger, type LogLevel, type RootLogger } from '../../../node/system/index.ts'
+import { close } from 'node:fs'
+import { resolve } from 'node:path'
+import { promisify } from 'node:util'
+import { ignoreError } from '../../../core/base/index.ts'
+import { dropRootPermanently } from '../../../node/home/index.ts'
+import {
+  encodeUnlockedKeys,
+  type Home,
+  loadHomeWithKeys,
+  type PassphraseProvider,
+} from '../../../node/keys/index.ts'
+import { forkValidator, listReadyLines, toReadyJson } from '../../../node/launch/index.ts'
+import { type LogLevel, listenForEnd } from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import { createDaemonLog } from '../daemon-log.ts'
-import { atTerminal, inPipe } from '../layout/layout.ts'
 import { loadPresentPassphrase } from '../passphrase.ts'
-import { withHomePassphrase } from '../setup/stored-passphrase.ts'
+import { findReadableFiles, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { keysIn } from '../wording.ts'
 import { type ObserveOptions, openObserver, refuseObserveOptions } from './observe.ts'
 
@@ -31,58 +37,44 @@ export interface StartCommandOptions extends DaemonOptions, ObserveOptions {
   readonly observe?: boolean
 }
 
-interface PreparedDaemon {
-  readonly home: Home
-  readonly logger: RootLogger
-  readonly signal: AbortSignal
-  readonly releaseName: string
-}
-
-/** Runs the daemon, prints one line when it is ready, and resolves when it has stopped gracefully. */
+/** Runs the validator, and resolves when it has stopped gracefully, unless it takes the place of this process. */
 export async function runStart(options: StartCommandOptions, context: CommandContext): Promise<void> {
   if (!options.observe) refuseObserveOptions(options)
   const open = (ask: PassphraseProvider): Promise<Home> => openObserver(options, context, ask)
-  const prepared = await prepareDaemon(options, context, options.observe ? open : undefined)
-  const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
-  context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(ignoreError))
-  const daemon = await starting
+  const { home, signal } = await unlockHome(options, context, options.observe ? open : undefined)
 
-  const addresses = daemon.addresses()
-  const { networkId, settings } = prepared.home
-  const { name } = settings
-  const served = [
-    ['pages', daemon.pagesUrl],
-    ['dashboard', daemon.httpUrl && `${daemon.httpUrl}/`],
-    ['metrics', daemon.httpUrl && `${daemon.httpUrl}/metrics`],
-    ...addresses.map((address) => ['peers', address]),
-  ]
-  context.say(
-    inPipe(`${name} is ready: ${addresses.join(' ')}`),
-    // For a person, "ready" means what /readyz means. The log says when that holds.
-    atTerminal(
-      `${name} has started. Ctrl+C stops it.`,
-      ...served.flatMap(([what = '', url]) => (url ? [{ verbatim: `  ${what.padEnd(9)}  ${url}` }] : [])),
-    ),
-  )
+  const file = options.passphraseFile ?? (await findReadableFiles(options.home))[0]
+  // The validator would inherit this descriptor, and with it the passphrase.
+  const descriptor = Number(/^\/(?:dev|proc\/self)\/fd\/(\d+)$/.exec(file ?? '')?.[1])
+  if (descriptor > 2) await promisify(close)(descriptor).catch(ignoreError)
 
-  const closedPorts = daemon.diagnostics().faults?.closedPorts
-  context.end({
-    ready: true,
-    name,
-    network: toHex(networkId),
-    pid: process.pid,
-    addresses,
-    closedPorts,
-  })
-  await daemon.done
+  const request = {
+    home: options.home,
+    keys: encodeUnlockedKeys(home.keys),
+    peers: options.peer,
+    logLevel: options.logLevel,
+    passphraseFile: file === undefined || file === '-' || descriptor >= 0 ? undefined : resolve(file),
+    command: {
+      isJson: context.isJson,
+      isPresetHome: context.given.presetHome !== undefined,
+      stopsWithStdin: options.stopWithStdin === true,
+    },
+  }
+  const starting = (context.startValidator ?? forkValidator)(request, signal)
+  context.onHangUp?.(() => void starting.then(({ reload }) => reload(), ignoreError))
+
+  const { report, done } = await starting
+  context.say(...listReadyLines(report, context.columns('stdout')).map((verbatim) => ({ verbatim })))
+  context.end(toReadyJson(report))
+  await done
 }
 
-/** Opens the home of a daemon, and creates its logger and the signal that stops it. */
-export async function prepareDaemon(
+/** Opens the home of a daemon with its keys, and gives up root's rights. The signal stops the daemon. */
+export async function unlockHome(
   options: DaemonOptions,
   context: CommandContext,
   open: (ask: PassphraseProvider) => Promise<Home> = (ask) => loadHomeWithKeys(options.home, ask),
-): Promise<PreparedDaemon> {
+): Promise<{ readonly home: Home; readonly signal: () => AbortSignal }> {
   const input = options.stopWithStdin ? context.stdin[Symbol.asyncIterator]() : undefined
   const home = await (input && options.passphraseFile === '-'
     ? open(() =>
@@ -94,16 +86,10 @@ export async function prepareDaemon(
     : withHomePassphrase({ ...options, retryMs: Number.POSITIVE_INFINITY }, context, open))
   dropRootPermanently()
 
-  const { settings } = home
-  const logger = createLogger(
-    options.logLevel ?? settings.logLevel,
-    await createDaemonLog(applyDefaultSettings(settings).logFormat, context, home.genesis.validators),
-  )
-
-  const stop = new AbortController()
-  if (input) void awaitEnd(input).then(() => stop.abort())
-  const signal = AbortSignal.any([context.signal(), stop.signal])
-  return { home, logger, signal, releaseName: context.version }
+  return {
+    home,
+    signal: () => (input ? AbortSignal.any([context.signal(), listenForEnd(input)]) : context.signal()),
+  }
 }
 
 /** Yields the bytes up to the first line feed, and leaves the input open. */
@@ -113,13 +99,5 @@ async function* readFirstLine(input: AsyncIterator<Uint8Array | string>): AsyncI
     const end = chunk.indexOf('\n')
     yield end < 0 ? chunk : chunk.subarray(0, end + 1)
     if (end >= 0) return
-  }
-}
-
-async function awaitEnd(input: AsyncIterator<unknown>): Promise<void> {
-  try {
-    while (!(await input.next()).done);
-  } catch {
-    // Treat a broken pipe as the end of the input.
   }
 }

@@ -5,9 +5,11 @@
  * Scripts run this command often, so it loads the client and libp2p only if the node's own HTTP server does
  * not give the report. That server does not prove who it is, so `--can-stop` never relies on it.
  */
+
 import { get, type IncomingMessage } from 'node:http'
 import { ignoreError, toHex } from '../../../core/base/index.ts'
 import { loadCheckpointRoot, type PublicHome, readHome } from '../../../node/home/index.ts'
+import { peerName } from '../../../node/index.ts'
 import {
   isOwnReport,
   listOperatorTasks,
@@ -18,7 +20,7 @@ import {
 import { type Confinement, parseListenAddress } from '../../../node/system/index.ts'
 import type { ConnectionOptions } from '../../office/network/index.ts'
 import type { CommandContext } from '../context.ts'
-import { arePeersNamed, peerName } from '../peer-names.ts'
+import { arePeersNamed } from '../peer-names.ts'
 import { sayAdvice } from '../say-advice.ts'
 import type { NamedReport } from './ask-node.ts'
 import { receiveReport, type StatusReport } from './report.ts'

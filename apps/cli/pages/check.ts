@@ -1,6 +1,7 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
 import { compact, fromHex, mapAsync, unique } from '../../../core/base/index.ts'
+import { shorten } from '../../../node/system/index.ts'
 import type { Wording } from '../../office/base/index.ts'
 import { count, idText, indent, OfficeError, throttleProgress } from '../../office/base/index.ts'
 import {
@@ -12,7 +13,6 @@ import {
   serverAddress,
 } from '../../office/hosting/index.ts'
 import type { CommandContext } from '../context.ts'
-import { shorten } from '../layout/wrap.ts'
 
 /** Maximum length of an HTTP header's value in the output. */
 const VALUE_LENGTH = 300

@@ -5,7 +5,6 @@ import { open, readFile } from 'node:fs/promises'
 import { logPath, pidPath } from '../../../node/home/index.ts'
 import { OfficeError, replaceFile } from '../../office/base/index.ts'
 import { detachChild } from '../detached.ts'
-import { daemonEnvironment } from '../memory.ts'
 import { asHomeOwner, findOtherOwner } from '../operating/owner.ts'
 
 /** Starts the node, and waits until it is ready. Fails with the node's own error if it cannot start. */
@@ -21,7 +20,6 @@ export async function startInBackground(
     uid: owner?.uid,
     gid: owner?.gid,
     detached: true,
-    env: daemonEnvironment(),
     stdio: ['ignore', 'pipe', log.fd],
   })
   const { ok, error } = (await detachChild(node).finally(() => log.close())) as {

@@ -171,7 +171,7 @@ export async function findPassphraseOption(
 }
 
 /** Returns the files in which setup has stored the passphrase, if this user can read them. */
-async function findReadableFiles(home: string): Promise<readonly string[]> {
+export async function findReadableFiles(home: string): Promise<readonly string[]> {
   try {
     const choices = await loadChoices(home)
     // Another user's home with the same name must not get the service's passphrase.

@@ -4,7 +4,8 @@
  */
 
 import { shell, toHex } from '../../../core/base/index.ts'
-import { createSettingsReloader, readPartialHome } from '../../../node/home/index.ts'
+import { applyDefaultSettings, createSettingsReloader, readPartialHome } from '../../../node/home/index.ts'
+import { peerName } from '../../../node/index.ts'
 import {
   DISCLOSURE_WARNING,
   describeCountPatience,
@@ -13,12 +14,12 @@ import {
   SECOND_COUNT_WARNING,
   type WaitingDecryption,
 } from '../../../node/safety/index.ts'
-import { systemClock } from '../../../node/system/index.ts'
+import { createLogger, openDaemonLog, systemClock } from '../../../node/system/index.ts'
 import { joinLines, OfficeError, oneLine } from '../../office/base/index.ts'
 import { knownPeers, trustOf } from '../../office/network/index.ts'
 import { startTrustee } from '../../office/trustee/index.ts'
 import type { CommandContext } from '../context.ts'
-import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
+import { type DaemonOptions, unlockHome } from '../operating/start.ts'
 import { sayDeclined } from '../prompter.ts'
 
 /**
@@ -29,8 +30,13 @@ export async function runTrustee(
   options: DaemonOptions & { readonly poll: number },
   context: CommandContext,
 ): Promise<void> {
-  const { home, logger, signal } = await prepareDaemon(options, context)
-  const { settings } = home
+  const { home, signal: listen } = await unlockHome(options, context)
+  const { settings, genesis } = home
+  const nameOf = (peer: string): string => peerName(genesis.validators, peer)
+  const log = context.log ?? (await openDaemonLog(applyDefaultSettings(settings).logFormat, nameOf))
+  const logger = createLogger(options.logLevel ?? settings.logLevel, log)
+  const signal = listen()
+
   const trust = await trustOf({ home: home.directory })
   context.onHangUp?.(await createSettingsReloader(home, { logger }))
   const peers = options.peer ?? [...settings.peers, ...knownPeers(trust)]

@@ -34,6 +34,7 @@ import {
   isUpcoming,
   provisionsOf,
 } from '../../../core/ledger/index.ts'
+import { peerName } from '../../../node/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { quorumPreview } from '../../office/acts/index.ts'
 import {
@@ -53,7 +54,6 @@ import { readCredential } from '../credential.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { readSecretText, requireOneStdin } from '../passphrase.ts'
-import { peerName } from '../peer-names.ts'
 import { askYesOrNo } from '../prompter.ts'
 import { createBallotFiles } from './ballot-files.ts'
 import { type ElectionRead, introduceElection } from './introduction.ts'

@@ -110,17 +110,3 @@ export function ignoring(...codes: readonly string[]): (error: unknown) => undef
     if (!isFailure(error, ...codes)) throw error
   }
 }
-
-/** The names of the error classes that carry a stable code and a message meant for users. */
-const KNOWN: ReadonlySet<string> = new Set([
-  'OfficeError',
-  'PsephosError',
-  'NodeError',
-  'StorageError',
-  'NetworkError',
-])
-
-/** Whether any layer of psephos has thrown `error` on purpose. */
-export function hasStableCode(error: unknown): error is Error & { readonly code: string } {
-  return error instanceof Error && KNOWN.has(error.name) && 'code' in error
-}

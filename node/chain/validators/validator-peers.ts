@@ -50,3 +50,11 @@ function isProposal(payload: Uint8Array): boolean {
   const signed = decodeSigned(envelope.value.message.subarray(0, SIGNED_BYTES))
   return signed.ok && signed.value.statement.kind === 'proposal'
 }
+
+/** Returns the name of the validator whose node has this peer id. Any other peer keeps its id. */
+export function peerName(
+  validators: readonly Pick<GenesisValidator, 'name' | 'addresses'>[],
+  peer: string,
+): string {
+  return validators.find((validator) => isPeerOfValidator(validator, peer))?.name ?? peer
+}

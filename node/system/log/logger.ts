@@ -5,7 +5,10 @@
  * The level `error` means that an operator must act. The level `info` writes a line per non-empty block, and
  * `debug` writes about one line per network message.
  */
+
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
+import { allowsColours, columnsOf } from '../terminal/text.ts'
+import { wrapLine } from '../terminal/wrap.ts'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './levels.ts'
 import { openStderrLogWriter } from './writer.ts'
 
@@ -58,8 +61,17 @@ export interface LogTerminal {
 /** The number of digits of a block id at a terminal, with which a finalised block takes one line. */
 const BLOCK_ID_DIGITS = 8
 
-/** Returns a log stream that writes to stderr, because commands print their results to stdout. */
-export async function createLogStream(format: LogFormat, terminal?: LogTerminal): Promise<LogStream> {
+/**
+ * Opens a daemon's log on stderr, because commands print their results to stdout. At a terminal, `nameOf` names
+ * the peers.
+ */
+export async function openDaemonLog(
+  format: LogFormat,
+  nameOf: LogTerminal['nameOf'] = (peer) => peer,
+): Promise<LogStream> {
+  const { stderr } = process
+  const wrap = (line: string): readonly string[] => wrapLine(line, columnsOf(stderr)!)
+  const terminal = stderr.isTTY ? { hasColours: allowsColours(), wrap, nameOf } : undefined
   const stream = openStderrLogWriter()
   if (format === 'json' || (format === 'auto' && terminal === undefined)) return stream
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { chmodSync, mkdirSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { createPrivateFolder } from '../../../apps/cli/compile-cache.ts'
+import { createPrivateFolder } from '../../../node/system/process/compile-cache.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 describe('the folder of the compile cache', () => {

@@ -1,9 +1,11 @@
 /** Runs a command line in this process, with its streams in memory. */
+
 import assert from 'node:assert/strict'
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { describeProgram } from '../../../apps/cli/program.ts'
 import { type ProcessEnvironment, runCommandLine } from '../../../apps/cli/run.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import type { LogStream } from '../../../node/system/log/logger.ts'
 import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { assertFields } from '../promises/json-fields.ts'
 import { findUnparsedCommands } from '../source/printed-commands.ts'
@@ -48,7 +50,7 @@ export async function runCommandIn(
       yield input
     })(),
     // A daemon would otherwise open this process's stderr, and listen for its exit.
-    log: { write: () => undefined },
+    ...runDaemonsHere(environment.log ?? { write: () => undefined }),
     scryptN: MIN_SCRYPT_N,
     signal: () => signal,
     self: ['psephos'],
@@ -62,6 +64,17 @@ export async function runCommandIn(
   for (const line of (stdout + stderr).match(/^ +psephos .*/gm) ?? [])
     assert.deepEqual(findUnparsedCommands(line, PROGRAM), [])
   return { exitCode, stdout, stderr }
+}
+
+/** Lets `psephos start` run the validator in this process, whose code is loaded and optimised already. */
+export function runDaemonsHere(log: LogStream): Pick<ProcessEnvironment, 'log' | 'startValidator'> {
+  return {
+    log,
+    startValidator: async (request, signal) => {
+      const { startValidator } = await import('../../../node/run-validator.ts')
+      return startValidator(request, { signal: signal(), releaseName: '1.2.3', log })
+    },
+  }
 }
 
 function checkFields(args: readonly string[], stdout: string): void {

@@ -15,7 +15,7 @@ import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { memoizeSignatures } from '../consensus/memoized-signatures.ts'
 import { assertFields } from '../promises/json-fields.ts'
-import { runCommand } from './command-line.ts'
+import { runCommand, runDaemonsHere } from './command-line.ts'
 
 /** The executable of the build. */
 export const MAIN: string = fileURLToPath(new URL('../../../dist/program/main.js', import.meta.url))
@@ -231,7 +231,7 @@ async function startHere(home: string, args: readonly string[]): Promise<NodePro
       stdin: Readable.from([]),
       stdout: { write: resolve },
       stderr,
-      log: stderr,
+      ...runDaemonsHere(stderr),
       scryptN: MIN_SCRYPT_N,
       signal: () => stopping.signal,
       self: [process.execPath, MAIN],

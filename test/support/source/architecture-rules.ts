@@ -126,6 +126,7 @@ export const FURTHER_ENTRIES: readonly string[] = [
   'network/http-requests.ts',
   'node/monitoring/index.ts',
   'node/home/index.ts',
+  'node/launch/index.ts',
   'node/keys/index.ts',
   'node/keys/trustee/index.ts',
   'node/offline/index.ts',

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
 import { Command } from 'commander'
 import * as fc from 'fast-check'
-import { wrapLine } from '../../../apps/cli/layout/wrap.ts'
 import { oneLine } from '../../../apps/office/base/format/text.ts'
 import { lastArgument, optionArgs, shell } from '../../../core/base/index.ts'
+import { wrapLine } from '../../../node/system/terminal/wrap.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 
 const PIECES = [

@@ -5,7 +5,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { completeCommands, repeatOptions } from '../../../apps/cli/advice.ts'
-import { omitHome } from '../../../apps/cli/home-variable.ts'
+import { omitHome } from '../../../node/home/advice.ts'
 import { type CommandRun, runCommand, runCommandIn } from '../../support/processes/command-line.ts'
 
 describe('PSEPHOS_HOME', () => {

@@ -1,19 +1,22 @@
 /**
- * Founds and runs a practice network: one node in the desk's process. The node has no address for peers, and
+ * Founds and runs a practice network: one node in a child process. The node has no address for peers, and
  * serves its pages on 127.0.0.1. Its folder is that of a desk, with the node's keys and `data/` added.
  */
+
 import { dirname } from 'node:path'
+import { ignoreError } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import { type Daemon, startDaemon } from '../../../../node/index.ts'
 import {
   createHome,
   createPracticeKey,
   deriveTrusteePublicKey,
+  encodeUnlockedKeys,
   loadHomeWithKeys,
   saveKey,
 } from '../../../../node/keys/index.ts'
-import { createDirectoryAtomically, NodeError, SILENT, systemRandom } from '../../../../node/system/index.ts'
+import { forkValidator } from '../../../../node/launch/index.ts'
+import { createDirectoryAtomically, NodeError, systemRandom } from '../../../../node/system/index.ts'
 import { describeClosedPort } from '../../../../node/web/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { makePrivateDirectory } from '../../../office/base/index.ts'
@@ -56,24 +59,34 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
   })
 }
 
+export interface PracticeNode {
+  readonly pagesUrl: string
+  /** Rejects if the node fails. */
+  readonly done: Promise<void>
+  stop(): Promise<void>
+}
+
 /** Starts the node. It takes the port of its last run if that is free, so that printed links still work. */
-export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
-  const home = await loadHomeWithKeys(folder.path)
-  const startAt = async (port: string): Promise<Daemon> => {
-    const daemon = await startDaemon({
-      home: { ...home, settings: { ...home.settings, pages: { listen: `127.0.0.1:${port}` } } },
-      logger: { ...SILENT, setLevel: () => {} },
-    })
-    const closed = daemon.diagnostics().faults?.closedPorts[0]
-    if (closed === undefined) return daemon
-    await daemon.stop()
+export async function startPracticeNode(folder: DeskFolder): Promise<PracticeNode> {
+  const keys = encodeUnlockedKeys((await loadHomeWithKeys(folder.path)).keys)
+  const startAt = async (port: string): Promise<PracticeNode> => {
+    const stopping = new AbortController()
+    const request = { home: folder.path, keys, pagesListen: `127.0.0.1:${port}` }
+    const { report, done } = await forkValidator(request, () => stopping.signal)
+    const stop = (): Promise<void> => {
+      stopping.abort()
+      return done.catch(ignoreError)
+    }
+    const closed = report.closedPorts?.[0]
+    if (closed === undefined) return { pagesUrl: report.pagesUrl!, done, stop }
+    await stop()
     throw new NodeError('failed', describeClosedPort(closed))
   }
 
   const [before] = (await folder.settings.read()).page
   const node = await (before ? startAt(new URL(before).port).catch(() => startAt('0')) : startAt('0'))
   try {
-    if (node.pagesUrl !== before) await saveAddress(folder, node.pagesUrl!)
+    if (node.pagesUrl !== before) await saveAddress(folder, node.pagesUrl)
     return node
   } catch (error) {
     await node.stop()

@@ -102,7 +102,7 @@ export class Practice {
     const trust = (await folder.trust())!
     const node = await (await import('./network.ts')).startPracticeNode(folder)
     node.done.catch(this.#fail)
-    const network = new NetworkCache(trust, { peers: [node.pagesUrl!] })
+    const network = new NetworkCache(trust, { peers: [node.pagesUrl] })
     this.#running = {
       desk: { folder, network, work: new BackgroundWork(), keyring: new Keyring(folder) },
       node,

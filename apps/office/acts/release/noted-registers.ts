@@ -2,11 +2,12 @@
  * Gives a release the registers of a registrar who works with commands or a program. The signing of a roll notes
  * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
  */
+
 import type { ElectionGroup } from '../../../../client/index.ts'
 import { collect, fromHex, unique } from '../../../../core/base/index.ts'
 import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import { hasStableCode } from '../../../../node/system/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
-import { hasStableCode } from '../../base/error.ts'
 import { cancelledWithSpares, requirePapers } from '../../network/queries/papers.ts'
 import { recordsIn, uuidsOf } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'

@@ -1,6 +1,10 @@
 /** Formats values as human-readable text, as aligned columns, and as JSON. */
+
 import { assert, toHex } from '../../../../core/base/index.ts'
 import type { Counts } from '../../../../core/election/index.ts'
+import { printable } from '../../../../node/system/index.ts'
+
+export { printable }
 
 /**
  * Encodes a value as JSON, with each bigint as a number. All bigints here are far below 2^53. A value with
@@ -25,15 +29,6 @@ export function toInteger(value: bigint): number {
 
 export function toIntegers(counts: Counts): readonly (readonly number[])[] {
   return counts.map((row) => row.map(toInteger))
-}
-
-/**
- * Returns untrusted text as terminals, pages and letters show it. Direction marks are dropped, because one in
- * a name could make the number beside it read backwards. Soft hyphens and joiners stay, because they belong to
- * the spelling. All other control characters except line feeds and tabs become U+FFFD.
- */
-export function printable(text: string): string {
-  return text.replace(/[\p{Bidi_Control}\u070f]/gu, '').replace(/[^\P{C}\n\t\u00ad\u200c\u200d]/gu, '\ufffd')
 }
 
 /**

@@ -2,7 +2,7 @@
  * Makes SIGUSR1 and SIGUSR2 harmless. Tools such as logrotate send them to many daemons. By default, SIGUSR2 ends
  * Node.js, and SIGUSR1 opens its debugger, through which every user of the machine could read the keys.
  *
- * The option `--disable-sigusr1` would do half of this, but each start would have to give it.
+ * The option `--disable-sigusr1` does half of this. The validator has it, but commands start without options.
  */
 
 const DEBUGGER_OPTION = /--inspect(?:-brk|-wait)?(?![\w-])/

@@ -33,6 +33,7 @@ import { guardLostChain } from './safety/lost-chain.ts'
 import { findReachableAddress } from './safety/peer-heads.ts'
 import { HomeGuards } from './safety/restored-home.ts'
 import { openDecryptionRecords } from './safety/trustee-decryptions.ts'
+import { makeClosable } from './system/files/closable-files.ts'
 import { portableFiles } from './system/files/portable-files.ts'
 import { createFileScratchSpace } from './system/files/scratch.ts'
 import type { RootLogger } from './system/log/logger.ts'
@@ -97,7 +98,7 @@ async function openStorage(home: Home, { logger, stack, peers }: AdapterDependen
   const { directory } = home
   const paths = dataPaths(directory)
   const isPractice = home.genesis.practice === true
-  const files = isPractice ? portableFiles : systemFiles
+  const files = makeClosable(isPractice ? portableFiles : systemFiles)
   await requireLinkedData(directory)
   await files.prepare(paths.database)
 
@@ -113,7 +114,9 @@ async function openStorage(home: Home, { logger, stack, peers }: AdapterDependen
   const database = await (isPractice
     ? openAppendOnlyFileDatabase(paths.database)
     : openScrubbedLevelDatabase(paths.database, scrub))
+  // The database's lock keeps other processes out of the home, so it closes after the files.
   stack.own('the database', database)
+  stack.own('the files of the home', files)
 
   const height = await loadLastHeight(database)
   const knowsOthers = home.genesis.validators.length > 1 || peers.addresses.length > 0

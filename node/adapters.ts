@@ -2,14 +2,8 @@
 
 import os from 'node:os'
 import { present } from '../core/base/index.ts'
+import { type HttpResponder, type Libp2pTransport, withHttpResponder } from '../network/index.ts'
 import {
-  createLibp2pTransport,
-  type HttpResponder,
-  type Libp2pTransport,
-  withHttpResponder,
-} from '../network/index.ts'
-import {
-  createMemoryLastSigned,
   createMemoryWal,
   loadLastHeight,
   openAppendOnlyFileDatabase,
@@ -24,7 +18,7 @@ import { dataPaths } from './home/home.ts'
 import { requireLinkedData } from './home/lost-data.ts'
 import { loadHomeNote, openDamageRecorder } from './home/notes.ts'
 import { applyDefaultSettings } from './home/settings.ts'
-import type { Home } from './keys/files/home-keys.ts'
+import type { HomeKeyPorts, UnlockedHome } from './keys/unlocked-keys.ts'
 import { startMachineMonitor } from './monitoring/health/machine.ts'
 import type { Metrics } from './monitoring/metrics/metrics.ts'
 import type { NodePorts } from './node.ts'
@@ -55,11 +49,12 @@ export interface AdapterDependencies {
 }
 
 export type Adapters = NodePorts &
+  Pick<HomeKeyPorts, 'watchRotations'> &
   Required<Pick<NodePorts, 'machine'>> &
   Pick<Libp2pTransport, 'setPersistentPeers'> & { readonly answer: HttpResponder }
 
 /** Opens the adapters, and registers on the stack each one that must be closed. */
-export async function openAdapters(home: Home, dependencies: AdapterDependencies): Promise<Adapters> {
+export async function openAdapters(home: UnlockedHome, dependencies: AdapterDependencies): Promise<Adapters> {
   const { logger, stack, peers, metrics, isResting, isBusy } = dependencies
   const clock = systemClock
   const storage = await openStorage(home, dependencies)
@@ -94,7 +89,7 @@ export async function openAdapters(home: Home, dependencies: AdapterDependencies
  * The only node of a practice network must also run on Windows, which cannot sync a directory, and without
  * native code. So it uses `portableFiles`, and keeps its chain in one file.
  */
-async function openStorage(home: Home, { logger, stack, peers }: AdapterDependencies) {
+async function openStorage(home: UnlockedHome, { logger, stack, peers }: AdapterDependencies) {
   const { directory } = home
   const paths = dataPaths(directory)
   const isPractice = home.genesis.practice === true
@@ -121,12 +116,13 @@ async function openStorage(home: Home, { logger, stack, peers }: AdapterDependen
   const height = await loadLastHeight(database)
   const knowsOthers = home.genesis.validators.length > 1 || peers.addresses.length > 0
   if (home.keys.validator && height === 0) await guardLostChain(directory, knowsOthers, files)
-  const guards = home.keys.validator && (await HomeGuards.open(directory, height, files))
+  const { recovery, ...keyPorts } = await home.keys.openPorts(home, height, files)
+  stack.own('the key holder', keyPorts.keyHolder)
+  const guards = recovery && (await HomeGuards.open(directory, recovery, files))
   const wal = stack.own('the WAL', guards?.wal ?? createMemoryWal())
-  const lastSigned = stack.own('the last-signed record', guards?.lastSigned ?? createMemoryLastSigned())
 
   const decryptions = openDecryptionRecords(directory, files)
-  const storage = { ...damage, database, guards, wal, lastSigned, decryptions }
+  const storage = { ...damage, ...keyPorts, database, guards, wal, decryptions }
   if (isPractice) return storage
   return {
     ...storage,
@@ -136,10 +132,9 @@ async function openStorage(home: Home, { logger, stack, peers }: AdapterDependen
 }
 
 /** Creates the transport, which holds nothing until the node starts it. */
-function createTransport(home: Home, { logger, peers, metrics, socketShare }: AdapterDependencies) {
-  return createLibp2pTransport({
+function createTransport(home: UnlockedHome, { logger, peers, metrics, socketShare }: AdapterDependencies) {
+  return home.keys.createTransport({
     networkId: home.networkId,
-    privateKey: home.keys.network,
     listen: home.settings.listen,
     bootstrap: peers.addresses,
     gossip: true,
@@ -157,7 +152,7 @@ function createTransport(home: Home, { logger, peers, metrics, socketShare }: Ad
 }
 
 /** A practice network has nothing to lose, so it believes its clock whatever that shows. */
-function createMachineTime({ genesis, directory }: Home): MachineTime | undefined {
+function createMachineTime({ genesis, directory }: UnlockedHome): MachineTime | undefined {
   if (genesis.practice === true) return undefined
   return {
     fetchNtpState,

@@ -11,9 +11,8 @@ import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { genesisPath } from './home/home.ts'
 import { markHasBlocks } from './home/lost-data.ts'
 import { createSettingsReloader } from './home/reload.ts'
-import type { Home } from './keys/files/home-keys.ts'
-import { watchHandOvers } from './keys/hand-over.ts'
 import { readHttpToken } from './keys/private-file.ts'
+import type { UnlockedHome } from './keys/unlocked-keys.ts'
 import { DASHBOARD } from './monitoring/api/dashboard.ts'
 import { createOperatorEndpoints } from './monitoring/api/endpoints.ts'
 import { type HttpServer, startOperatorHttpServer } from './monitoring/api/server.ts'
@@ -42,7 +41,7 @@ import { computeConnectionLimitShares, readFileLimit } from './web-host/open-fil
 import { type RunningWeb, startWebServer } from './web-host/supervisor.ts'
 
 export interface DaemonOptions {
-  readonly home: Home
+  readonly home: UnlockedHome
   /** Multiaddrs of further peers to stay connected with, besides those in the settings. */
   readonly peers?: readonly string[]
   /** The name of this release, such as `0.6.0`. */
@@ -80,7 +79,7 @@ export function startDaemon(options: DaemonOptions): Promise<Daemon> {
 
 /** What the parts around the node work with. */
 interface Running {
-  readonly home: Home
+  readonly home: UnlockedHome
   readonly logger: RootLogger
   readonly stack: PartStack
   readonly node: RunningNode
@@ -131,7 +130,7 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
   const running = { home, logger, stack, node, ports, peers, checkpoints, metrics }
   const httpUrl = await serveOperator(running, opener, token)
   web = await servePages(running, shares.pages, options.passphraseFile)
-  if (home.keys.validator) stack.defer('the hand-over of keys', watchHandOvers(home, node.setKeys, logger))
+  stack.defer('the hand-over of keys', ports.watchRotations(logger))
   keepHomeMarked(running)
   followChain(running, web)
 

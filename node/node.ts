@@ -10,13 +10,7 @@ import { sumOf, toHex } from '../core/base/index.ts'
 import { arithmetic, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
-import {
-  type ChainStore,
-  type Database,
-  type LastSigned,
-  MAX_WAL_BYTES,
-  type WriteAheadLog,
-} from '../storage/index.ts'
+import { type ChainStore, type Database, MAX_WAL_BYTES, type WriteAheadLog } from '../storage/index.ts'
 import { BlockSync } from './block-sync/block-sync.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
 import { BallotRecheck } from './chain/ballot-recheck.ts'
@@ -37,10 +31,9 @@ import { ConsensusReactor } from './consensus/reactor.ts'
 import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
-import { type HomeKeys, type KeySet, listKeySets } from './keys/key-set.ts'
-import { TrusteeHolders } from './keys/trustee/holders.ts'
 import { runMixThread } from './keys/trustee/mixer.ts'
 import { type Sealer, ThreadSealer } from './keys/trustee/sealer.ts'
+import type { KeyPorts } from './keys/unlocked-keys.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
 import { buildDiagnostics, type Diagnostics, stripDiskSpace } from './monitoring/health/diagnostics.ts'
@@ -75,7 +68,6 @@ export interface NodeOptions {
   readonly name: string
   readonly genesis: Genesis
   readonly networkId: Uint8Array
-  readonly keys: Omit<HomeKeys, 'network'>
   /** If a tally has fewer voters than this, the trustee asks the operator before it decrypts. Default: 0. */
   readonly trusteeMinVoters?: number
   /** The protocol versions that this node can execute. Default: all that this release knows. */
@@ -89,16 +81,15 @@ export interface NodeOptions {
 }
 
 /** A node's interfaces to the outside world. The node starts and stops the transport. The caller owns the rest. */
-export interface NodePorts {
+export interface NodePorts extends KeyPorts {
   readonly clock: Clock
   /** With it, the node checks the wall clock (`safety/clock-rule.ts`). Without it, any time is believed. */
   readonly machineTime?: MachineTime | undefined
   readonly transport: Transport
   readonly database: Database
   readonly wal: WriteAheadLog
-  readonly lastSigned: LastSigned
   /**
-   * The owner of `wal` and `lastSigned`, with which a validator recovers (`safety/safety.ts`).
+   * The owner of `wal`, with which a validator recovers (`safety/safety.ts`).
    * Without it, the node trusts its disk, and stops if that proves wrong.
    */
   readonly guards?: HomeGuards | undefined
@@ -141,8 +132,6 @@ export interface RunningNode extends MonitoredNode {
   readonly isProvenBehind: () => boolean
   /** Returns the light block at a height that the chain has reached. */
   lightBlock(height: number): Promise<SentLightBlock>
-  /** Replaces the node's key sets (`keys/files/key-sets.ts`). */
-  setKeys(sets: readonly KeySet[]): Promise<void>
 }
 
 /** Starts a node. Its parts are registered on the stack, which stops them and is told their failures. */
@@ -176,11 +165,6 @@ export async function startNode(
     mempool: parts.mempool,
     lightBlock: (height) => loadLightBlock(height, parts),
     queues: () => listQueueFillLevels(parts),
-    setKeys: (sets) => {
-      parts.validatorSets.setKeys(sets)
-      parts.holders.setKeys(sets)
-      return parts.trustees.setHolders(parts.holders.list())
-    },
   }
 }
 
@@ -188,12 +172,12 @@ type Parts = Awaited<ReturnType<typeof createParts>>
 
 /** Creates all parts of a node, each after the parts that it depends on. */
 async function createParts(options: NodeOptions, ports: NodePorts, stack: PartStack) {
-  const { name, networkId, keys, pin } = options
+  const { name, networkId, pin } = options
   const {
     machineTime,
     transport,
     wal,
-    lastSigned,
+    keyHolder,
     random,
     verifier,
     meter = NO_METER,
@@ -209,7 +193,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   const timedPorts = { ...ports, database: strain.timeWrites(ports.database) }
   const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, timedPorts, logger)
   stack.own('the chain', chain)
-  const validatorSets = new ValidatorSets(listKeySets(keys), chain)
+  const validatorSets = new ValidatorSets(chain, keyHolder)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
 
@@ -229,11 +213,11 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
 
   const sync = new BlockSync(network, { ...common, blocks })
-  const rest = new RestScheduler(network, { ...common, wal, publish, sync })
+  const rest = new RestScheduler(network, { ...common, wal, keyHolder, publish, sync })
   const consensus = new ConsensusReactor(network, {
     ...common,
     wal,
-    lastSigned,
+    keyHolder,
     sync,
     rest,
     publish,
@@ -260,7 +244,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
   )
 
   const clockCheck = guardedClock && new ClockCheck({ ...common, clock: guardedClock, machineTime })
-  const hasKeys = (keys.validator ?? keys.trusteeSeed) !== undefined
+  const hasKeys = validatorSets.ownKeys.length + trustees.list().length > 0
   const safety: Safety = new Safety(
     { ...network, hasKeys, lastStop },
     {
@@ -295,7 +279,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     ...network,
     name,
     wal,
-    lastSigned,
+    keyHolder,
     guards,
     verifier,
     peers,
@@ -319,7 +303,6 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     clockCheck,
     trustees,
     sealer,
-    holders,
     envelopes: new EnvelopeHandler(holders.envelopes),
     reviewer,
     recheck,
@@ -505,8 +488,8 @@ function listQueueFillLevels({
 
 /** Creates the parts that count elections. */
 function createReviewerAndTrustees(
-  { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
-  { random, mixer = runMixThread, scratch = withMemoryScratch }: NodePorts,
+  { networkId, trusteeMinVoters: minVoters = 0 }: NodeOptions,
+  { keyHolder, openTrustees, random, mixer = runMixThread, scratch = withMemoryScratch }: NodePorts,
   dependencies: CommonDependencies & {
     readonly validatorSets: ValidatorSets
     readonly mempool: Mempool
@@ -516,17 +499,18 @@ function createReviewerAndTrustees(
     readonly decideCount: Safety['decideCount']
   },
 ) {
-  const reviewer = new CountReviewer(() => dependencies.validatorSets.signer?.privateKey, {
+  const reviewer = new CountReviewer(() => dependencies.validatorSets.currentKey, {
     ...dependencies,
+    keyHolder,
     mixer,
     scratch,
     onChange: () => trustees.refreshDuties(),
   })
   const board = createLocalTrusteeBoard({ ...dependencies, reviewer })
-  const holders = new TrusteeHolders(
-    listKeySets(keys),
+  const holders = openTrustees(
     { networkId, minVoters },
     { ...dependencies, random, board, mixer },
+    (): Promise<void> => trustees.setHolders(holders.list()),
   )
   const trustees: Trustees = new Trustees(holders.list(), { ...dependencies, board })
   return { reviewer, holders, trustees }

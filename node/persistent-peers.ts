@@ -2,17 +2,16 @@
 
 import { interleaveValidatorAddresses, multiaddrToPageUrl } from '../client/index.ts'
 import { equalBytes } from '../core/base/index.ts'
-import { publicKeyOf } from '../core/crypto/index.ts'
 import type { Genesis } from '../core/ledger/index.ts'
 import type { Libp2pTransport } from '../network/index.ts'
 import { selectDialableAddressesOfOnePeer } from '../network/multiaddrs.ts'
 import type { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { isPeerOfValidator } from './chain/validators/validator-peers.ts'
-import type { Home } from './keys/files/home-keys.ts'
+import type { UnlockedHome } from './keys/unlocked-keys.ts'
 import type { RootLogger } from './system/log/logger.ts'
 
 export class PersistentPeers {
-  readonly #home: Home
+  readonly #home: UnlockedHome
   readonly #more: readonly string[]
   readonly #checkpoints: CheckpointUpdater
   readonly #logger: RootLogger
@@ -23,7 +22,12 @@ export class PersistentPeers {
   #addresses: readonly string[]
 
   /** `more` has the multiaddrs of further peers, besides those in the settings. */
-  constructor(home: Home, more: readonly string[], checkpoints: CheckpointUpdater, logger: RootLogger) {
+  constructor(
+    home: UnlockedHome,
+    more: readonly string[],
+    checkpoints: CheckpointUpdater,
+    logger: RootLogger,
+  ) {
     this.#home = home
     this.#more = more
     this.#checkpoints = checkpoints
@@ -59,7 +63,7 @@ export class PersistentPeers {
   /** Skips unusable addresses, because the ledger does not filter them out. */
   #listOtherValidators(): readonly string[] {
     const { keys, peerId } = this.#home
-    const ownKey = keys.validator === undefined ? undefined : publicKeyOf(keys.validator)
+    const ownKey = keys.validator
     const others = this.genesis.validators.filter(
       (validator) =>
         !(ownKey && equalBytes(validator.publicKey, ownKey)) && !isPeerOfValidator(validator, peerId),

@@ -1,6 +1,6 @@
 /**
- * Opens the two files that guard against double signing: the WAL and the last-signed record. Also detects
- * whether either file was lost.
+ * Detects whether one of the two files that guard against double signing was lost: the WAL or the last-signed
+ * record.
  *
  * Both files are created on a node's first start, before anything is signed. Later they are replaced but
  * never removed. A missing file must therefore have been lost, unless the node's home directory is new. A
@@ -12,9 +12,9 @@
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'
-import { openLastSigned, readLastSigned, saveLastSigned } from './last-signed.ts'
-import type { DurableFiles, LastSigned, WriteAheadLog } from './types.ts'
-import { openWal, readWal } from './wal.ts'
+import { readLastSigned, saveLastSigned } from './last-signed.ts'
+import type { DurableFiles } from './types.ts'
+import { readWal } from './wal.ts'
 
 export interface GuardPaths {
   readonly journal: string
@@ -22,14 +22,14 @@ export interface GuardPaths {
 }
 
 /**
- * Opens a validator's WAL and last-signed record, or creates them in a new home directory. Rejects with
- * `missing` or `damaged`.
+ * Checks a validator's WAL and last-signed record before they are opened, and creates the record in a new home.
+ * Rejects with `missing` or `damaged`.
  */
-export async function openDoubleSignGuards(
+export async function prepareDoubleSignGuards(
   paths: GuardPaths,
   chainHeight: number,
   files: DurableFiles = systemFiles,
-): Promise<{ readonly wal: WriteAheadLog; readonly lastSigned: LastSigned }> {
+): Promise<void> {
   const record = await readLastSigned(paths.lastSigned, files)
   const journal = await readWal(paths.journal, files)
 
@@ -50,13 +50,6 @@ export async function openDoubleSignGuards(
   }
 
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)
-  const wal = await openWal(paths.journal, files)
-  try {
-    return { wal, lastSigned: await openLastSigned(paths.lastSigned, files) }
-  } catch (error) {
-    await wal.close().catch(() => undefined)
-    throw error
-  }
 }
 
 function createMissingGuardFileError(file: string, purpose: string): StorageError {

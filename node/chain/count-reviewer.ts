@@ -13,7 +13,6 @@
  *   that result before it finds the error, or miss the error after a restart.
  */
 import { assert, equalBytes, present, reasonOf } from '../../core/base/index.ts'
-import { publicKeyOf } from '../../core/crypto/index.ts'
 import {
   checkTransaction,
   type ElectionRecord,
@@ -29,10 +28,10 @@ import {
   reviewedBy,
   reviewInput,
   reviewJob,
-  signTransaction,
   statusOf,
   type Transaction,
 } from '../../core/ledger/index.ts'
+import type { KeyHolder } from '../keys/key-holder.ts'
 import { NodeError } from '../system/error.ts'
 import type { ScratchSpace } from '../system/files/scratch.ts'
 import type { Timer } from '../system/time/clock.ts'
@@ -45,6 +44,7 @@ import type { Mixer } from './verifier/verifier.ts'
 interface Dependencies extends Omit<CommonDependencies, 'transport'> {
   readonly mempool: { add(bytes: Uint8Array, from: undefined, isOurs: boolean): Promise<unknown> }
   readonly ballots: Pick<BoardArchive, 'loadPiece'>
+  readonly keyHolder: Pick<KeyHolder, 'signFinding'>
   readonly mixer: Mixer
   readonly scratch: ScratchSpace
   /** Called when {@link CountReviewer.findVerifiedCiphertexts} may have a new answer. */
@@ -58,6 +58,8 @@ interface Progress {
   rows: FlatRows
   /** What this node found about a further work. */
   latest: (Reviewed & { readonly work: ReviewedWork }) | undefined
+  /** Whether a finding waits for the key holder. */
+  isSigning?: boolean
 }
 
 export class CountReviewer {
@@ -71,7 +73,7 @@ export class CountReviewer {
   #retryAt = 0
   #isAllowed = false
 
-  /** `findKey` returns the validator's present private key, if this node has one. */
+  /** `findKey` returns the validator's present public key, if this node has one. */
   constructor(findKey: () => Uint8Array | undefined, dependencies: Dependencies) {
     this.#findKey = findKey
     this.#dependencies = dependencies
@@ -138,7 +140,7 @@ export class CountReviewer {
     if (work === undefined || latest === undefined || !isSameCountStep(latest.work, work)) return work
 
     if (work.outcome === undefined) {
-      this.#submitFinding(record, latest)
+      this.#submitFinding(record, progress, latest).catch(this.#dependencies.onFailure)
       return undefined
     }
     if (!equalBytes(outcomeRoot(work.outcome), outcomeRoot(latest.outcome))) {
@@ -169,18 +171,24 @@ export class CountReviewer {
     }
   }
 
-  #submitFinding(record: ElectionRecord, { outcome }: Reviewed): void {
+  async #submitFinding(record: ElectionRecord, progress: Progress, { outcome }: Reviewed): Promise<void> {
+    const { chain, keyHolder } = this.#dependencies
     const key = this.#findKey()
-    if (key === undefined) return
+    if (key === undefined || progress.isSigning) return
 
-    const state = this.#dependencies.chain.state()
-    const subject = findingSubject(state, record)
+    const subject = findingSubject(chain.state(), record)
     assert(subject !== undefined, 'open work has a subject')
-    const about = { uuid: record.draft.uuid, subject, ...present({ outcome }) }
-    const body = { kind: 'finding', validator: publicKeyOf(key), ...about } as const
+    progress.isSigning = true
+    const finding = await keyHolder.signFinding(key, {
+      uuid: record.draft.uuid,
+      subject,
+      ...present({ outcome }),
+    })
+    progress.isSigning = false
+    if (!finding.ok || !this.#isAllowed || this.#abort.signal.aborted) return
 
-    const finding = signTransaction(state.networkId, body, key)
-    if (checkTransaction(state, finding, state.head.time + 1).ok) this.#addToMempool(finding)
+    const state = chain.state()
+    if (checkTransaction(state, finding.value, state.head.time + 1).ok) this.#addToMempool(finding.value)
   }
 
   #addToMempool(transaction: Transaction): void {

@@ -42,7 +42,7 @@ export class StoredBlocks {
   constructor(dependencies: StoredBlocksDependencies) {
     const { chain } = dependencies
     this.#dependencies = dependencies
-    this.#validatorSets = new ValidatorSets([], chain)
+    this.#validatorSets = new ValidatorSets(chain)
     chain.onCommit(({ height, block, certificate }) => {
       this.#newest.set(height, { block: block.bytes, certificate })
       this.#newest.delete(height - MAX_FRESH_BLOCKS)

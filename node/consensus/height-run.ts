@@ -294,7 +294,9 @@ export class HeightRun {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
         // Sign nothing if this height is already final. A peer may have delivered the final block while the
         // current input was being processed, and this `HeightRun` cannot end until that input is done.
-        const message = this.#isFinal() ? undefined : await this.#signer.signAndPublish(request.draft)
+        const message = this.#isFinal()
+          ? undefined
+          : await this.#signer.signAndPublish(request.draft, () => this.#isActive)
         if (message === undefined) this.#pendingEffects.drop(request)
         else this.hasSigned = true
         return message

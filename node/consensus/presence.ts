@@ -52,7 +52,7 @@ export class Presence {
   /** Whether each validator that is not absent has taken part in this height, or in a later one. */
   haveAllReached(height: number): boolean {
     const absent = this.findAbsent()
-    return this.#listSigns().every((sign, index) => sign.height >= height || absent.includes(index))
+    return this.#listSigns().every((last, index) => last.height >= height || absent.includes(index))
   }
 
   #listSigns(): readonly { readonly silentMs: number; readonly hasLeft: boolean; readonly height: number }[] {

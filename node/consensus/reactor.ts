@@ -25,6 +25,7 @@ import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import { encodeMessageWithBlock } from '../chain/validators/consensus-message.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
+import type { KeyHolder } from '../keys/key-holder.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { TwinDetector, type TwinDetectorDependencies } from '../safety/twin-detection.ts'
 import type { QueueFill } from '../system/meter.ts'
@@ -48,6 +49,7 @@ import { SignerRateLimits } from './signer-rate-limits.ts'
 export interface ConsensusReactorDependencies
   extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence' | 'presence' | 'rest'> {
   readonly mempool: Mempool
+  readonly keyHolder: KeyHolder
   readonly rest: RestScheduler
   readonly sync: BlockSync
   readonly transport: Transport
@@ -97,7 +99,11 @@ export class ConsensusReactor {
     )
 
     this.#evidence = new EvidenceSubmitter(options, dependencies)
-    this.#submitIfSeatOffered = createSeatAcceptor(options, dependencies)
+    this.#submitIfSeatOffered = createSeatAcceptor(
+      options,
+      dependencies,
+      () => this.#runner.isVotingAllowed && !this.#stopping.signal.aborted,
+    )
 
     this.#assembly = new BlockAssembly({
       ...dependencies,
@@ -131,7 +137,7 @@ export class ConsensusReactor {
   /** Turns this node's voting on or off. */
   setMayAct(isAllowed: boolean): void {
     this.#runner.setVotingAllowed(isAllowed)
-    if (isAllowed) this.#submitIfSeatOffered()
+    this.#submitIfSeatOffered()
   }
 
   afterCommit(committed: CommittedBlock): void {
@@ -139,7 +145,7 @@ export class ConsensusReactor {
     this.#latestVotes.followNewKeys(committed.state)
     this.#evidence.afterCommit(committed)
     this.#runner.afterCommit(committed)
-    if (this.#runner.isVotingAllowed) this.#submitIfSeatOffered()
+    this.#submitIfSeatOffered()
   }
 
   async stop(): Promise<void> {
@@ -364,7 +370,7 @@ export class ConsensusReactor {
    */
   resumeAfterWalUnlock(): void {
     // Check our latest known votes now. They could not be checked while the last-signed record was locked.
-    for (const { publicKey } of this.#options.validatorSets.ownKeys) {
+    for (const publicKey of this.#options.validatorSets.ownKeys) {
       const ownVote = this.#latestVotes.highestVoteOf(publicKey)
       if (ownVote !== undefined) this.#twinDetector.checkStatement(ownVote)
     }

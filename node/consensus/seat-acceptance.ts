@@ -5,37 +5,47 @@
  * is final.
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
-import { awaitedSeat, encodeTransaction, SETTLED_AHEAD, signTransaction } from '../../core/ledger/index.ts'
-import type { ConsensusOptions, OwnKey } from '../chain/validators/validator-sets.ts'
+import { awaitedSeat, encodeTransaction, SETTLED_AHEAD } from '../../core/ledger/index.ts'
+import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
+import type { KeyHolder } from '../keys/key-holder.ts'
 import type { EvidenceSubmitterDependencies } from './evidence.ts'
 
+interface Dependencies extends EvidenceSubmitterDependencies {
+  readonly keyHolder: Pick<KeyHolder, 'signAcceptance'>
+}
+
 /**
- * Returns a function that submits an acceptance if the validators have offered this validator a seat. Call it
- * only when the node has caught up and could vote.
+ * Returns a function that submits an acceptance if the validators have offered this validator a seat. It does
+ * nothing unless `mayAct` says that the node has caught up and could vote.
  */
 export function createSeatAcceptor(
-  { networkId, validatorSets }: ConsensusOptions,
-  { chain, mempool, logger, onFailure }: EvidenceSubmitterDependencies,
+  { validatorSets }: ConsensusOptions,
+  { chain, mempool, keyHolder, logger, onFailure }: Dependencies,
+  mayAct: () => boolean,
 ): () => void {
   /** Height of the latest decision for which this node has submitted an acceptance. */
   let lastAcceptedDecision = 0
+  /** Whether the key holder has yet to answer. A slow one then gets no further request with each block. */
+  let isSigning = false
 
-  function submitFor({ publicKey: validator, privateKey }: OwnKey): void {
+  async function submitFor(validator: Uint8Array): Promise<void> {
     const state = chain.state()
     const awaited = awaitedSeat(state, validator)
     if (awaited === undefined || awaited.measure.from <= state.head.height + SETTLED_AHEAD) return
 
     const { decided, measure } = awaited
     // A node signs for one seat only, so a second seat would be silent.
-    const held = validatorSets.ownSeatAt(measure.from)?.signer.publicKey
+    const held = validatorSets.ownSeatAt(measure.from)?.publicKey
     const changes = measure.kind === 'offices' ? measure.changes : []
     if (held && !changes.some(({ leaving }) => leaving && equalBytes(leaving, held))) return
 
-    const acceptance = signTransaction(networkId, { kind: 'acceptance', validator, decided }, privateKey)
+    const acceptance = await keyHolder.signAcceptance(validator, { decided })
+    if (!acceptance.ok || !mayAct()) return
+
     const isFirstAttempt = lastAcceptedDecision !== decided
     lastAcceptedDecision = decided
 
-    mempool.add(encodeTransaction(acceptance), undefined, true).then(({ code, detail }) => {
+    mempool.add(encodeTransaction(acceptance.value), undefined, true).then(({ code, detail }) => {
       if (code !== 'accepted' && code !== 'known')
         logger.debug('the mempool refuses the acceptance of a seat for now', { code, detail })
       else if (isFirstAttempt)
@@ -43,5 +53,11 @@ export function createSeatAcceptor(
     }, onFailure)
   }
 
-  return () => validatorSets.ownKeys.forEach(submitFor)
+  return () => {
+    if (isSigning || !mayAct()) return
+    isSigning = true
+    Promise.all(validatorSets.ownKeys.map(submitFor)).then(() => {
+      isSigning = false
+    }, onFailure)
+  }
 }

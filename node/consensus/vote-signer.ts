@@ -1,5 +1,5 @@
 /**
- * Signs and sends this validator's messages at one height. Each signature is first checked against the
+ * Signs and sends this validator's messages at one height. The key holder checks each statement against the
  * last-signed record, so that the validator never signs two conflicting statements. Messages are repeated
  * until the height ends, because gossip can lose messages and other validators may have been offline.
  */
@@ -12,17 +12,14 @@ import type {
   Timing,
   ValidatorSet,
 } from '../../consensus/index.ts'
-import { authenticate, statementBytes } from '../../consensus/index.ts'
+import { authenticate } from '../../consensus/index.ts'
 import { assert } from '../../core/base/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
-import type { LastSigned } from '../../storage/index.ts'
 import type { Publish } from '../chain/validators/consensus-message.ts'
-import {
-  attachedBlockId,
-  encodeMessageWithBlock,
-  signingSlotOf,
-} from '../chain/validators/consensus-message.ts'
+import { attachedBlockId, encodeMessageWithBlock } from '../chain/validators/consensus-message.ts'
 import type { OwnSeat } from '../chain/validators/validator-sets.ts'
+import type { KeyHolder } from '../keys/key-holder.ts'
+import { signingSlotOf } from '../keys/signing-rules.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import { isShortRoundChange, stripRoundChangePrepares } from './short-round-change.ts'
@@ -38,7 +35,7 @@ export interface VoteSignerOptions {
 
 export interface VoteSignerDependencies {
   readonly clock: Clock
-  readonly lastSigned: LastSigned
+  readonly keyHolder: Pick<KeyHolder, 'signStatement'>
   readonly logger: Logger
   readonly publish: Publish
 }
@@ -63,20 +60,17 @@ export class VoteSigner {
   /**
    * Signs and sends a draft message. The inputs that led to the draft must already be synced to the WAL
    * on disk. Returns undefined if the last-signed record does not allow the signature, for example because
-   * this validator signed a later statement before a crash.
+   * this validator signed a later statement before a crash. If `maySend` is false once the signature has come,
+   * the message waits for the next repetition.
    */
-  async signAndPublish(draft: Draft): Promise<AuthenticMessage | undefined> {
+  async signAndPublish(draft: Draft, maySend: () => boolean): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options
     const { statement, ...attachments } = draft
     assert(statement.height === height, 'a height signs its own statements only')
 
-    const slot = signingSlotOf(statement)
-    const signature = await this.#dependencies.lastSigned.sign(
-      slot,
-      statementBytes(networkId, statement),
-      (bytes) => self.signer.sign(bytes),
-    )
+    const signature = await this.#dependencies.keyHolder.signStatement(self.publicKey, statement)
     if (!signature.ok) {
+      const slot = signingSlotOf(statement)
       this.#dependencies.logger.info('a statement is not signed', { ...slot, code: signature.error.code })
       return undefined
     }
@@ -88,7 +82,7 @@ export class VoteSigner {
     assert(message.ok, 'our own messages are authentic')
 
     this.rememberForResending(message.value)
-    this.#publish(message.value)
+    if (maySend()) this.#publish(message.value)
     return message.value
   }
 

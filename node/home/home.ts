@@ -93,7 +93,7 @@ export const BACKUP_MANIFEST = 'backup.json'
 
 /**
  * Paths of a node's stored data. `restored` and `keyInUse` mark a home that must recover
- * (`safety/restored-home.ts`). `copyWait` and `consent` exist only during a start (`safety/consent.ts`), and
+ * (`safety/restored-home.ts`). `copyWait` and `consent` exist only during a start (`consent.ts`), and
  * `scratch` only for a moment (`system/files/scratch.ts`). `keyLock` holds no data (`key-lock.ts`).
  */
 export type DataPaths = Readonly<

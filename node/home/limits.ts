@@ -57,3 +57,8 @@ export const MAX_HOSTS = 32
 export const MAX_ENROLMENT_SERVERS = 32
 /** Maximum length of a setting that holds a URL, a path, or a contact detail of the election office. */
 export const MAX_TEXT_LENGTH = 256
+
+/** Maximum number of elections that are named before a consent. */
+export const MAX_NAMED_ELECTIONS = 100
+/** Maximum size of a file that marks a home. The largest one lists the peers of the settings. */
+export const MAX_MARK_BYTES = 1_048_576

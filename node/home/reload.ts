@@ -8,9 +8,8 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { Mutex, reasonOf } from '../../core/base/index.ts'
-import type { Home } from '../keys/files/home-keys.ts'
 import type { RootLogger } from '../system/log/logger.ts'
-import { readSettings } from './home.ts'
+import { type PublicHome, readSettings } from './home.ts'
 import { removeHomeNote, saveHomeNote } from './notes.ts'
 import { hashSettings } from './running-settings.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'
@@ -26,7 +25,7 @@ export interface ReloadableParts {
  * the outcome. Calls of the function run one at a time, and never reject.
  */
 export async function createSettingsReloader(
-  { directory, settings, warnings = [] }: Pick<Home, 'directory' | 'settings' | 'warnings'>,
+  { directory, settings, warnings = [] }: Pick<PublicHome, 'directory' | 'settings' | 'warnings'>,
   { logger, keepPeers }: ReloadableParts,
 ): Promise<() => Promise<void>> {
   const warn = (reason: string): void => logger.warn('a setting may be misread', { reason })

@@ -41,8 +41,7 @@ export {
   settlePendingForgettingRecords,
 } from './files/trustee-forgotten.ts'
 export { handOverKeySets } from './hand-over.ts'
-export type { KeyHolder } from './key-holder.ts'
-export { type KeySet, listKeySets } from './key-set.ts'
+export { type KeySet, listKeySets, type NodeKeys } from './key-set.ts'
 export { MAX_KEY_FILE_BYTES, MAX_KEY_SETS } from './limits.ts'
 export { readHttpToken, readKeyFile, requireHttpToken } from './private-file.ts'
 export {
@@ -57,4 +56,4 @@ export {
   timeToMonthNumber,
 } from './trustee-months.ts'
 export { deriveTrusteePublicKey, deriveTrusteeSigningKey } from './trustee-secrets.ts'
-export { encodeUnlockedKeys } from './unlocked-keys.ts'
+export { encodeUnlockedKeys, hideKeys } from './unlocked-keys.ts'

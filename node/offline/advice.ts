@@ -3,7 +3,7 @@
  * and `restore` print these as `loss` and `next`.
  */
 import { assert, isoTime, listText, optionArgs, shell } from '../../core/base/index.ts'
-import type { ConsentWait, LiveElection } from '../safety/consent.ts'
+import type { ConsentWait, LiveElection } from '../home/consent.ts'
 import type { OtherNode, RespondingNode } from '../safety/peer-heads.ts'
 import { describeLastSignedSlot } from '../safety/signed-slots.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'

@@ -9,7 +9,7 @@ import type { GenesisValidator, State } from '../../core/ledger/index.ts'
 import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 import { dataPaths, genesisPath, pathExists } from '../home/home.ts'
 import { requireLinkedData } from '../home/lost-data.ts'
-import { isHomeMarkedRestored } from '../safety/restored-home.ts'
+import { isHomeMarkedRestored } from '../home/marks.ts'
 import type { Signatory } from '../safety/signed-slots.ts'
 import type { OnHeight } from './check-chain.ts'
 import {

@@ -4,18 +4,12 @@
  */
 
 import { relative } from 'node:path'
-import { fromHex, hasErrorCode, toHex } from '../../core/base/index.ts'
-import { publicKeyOf } from '../../core/crypto/index.ts'
-import { derivePeerName } from '../../network/index.ts'
-import { systemFiles } from '../../storage/index.ts'
+import { fromHex } from '../../core/base/index.ts'
+import type { KeyRole } from '../home/home.ts'
 import { homeKeyFiles, type KeyFile } from '../home/home.ts'
 import { accessNamedPath } from '../home/owner.ts'
-import { decodeKeyFile, type PassphraseProvider } from '../keys/files/key-files.ts'
-import { isKeystore } from '../keys/files/keystore.ts'
-import type { NodeKeys } from '../keys/key-set.ts'
-import { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
-import { decodeTrusteeRoots } from '../keys/trustee-months.ts'
-import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
+import { inspectKeyFile, type KeyCondition } from '../keys/files/inspect-key.ts'
+import type { PassphraseProvider } from '../keys/files/key-files.ts'
 import { NodeError } from '../system/error.ts'
 import { describeDamageOrRethrow } from './check-chain.ts'
 
@@ -41,7 +35,7 @@ export interface KeyClaim {
   readonly isSigned: boolean
 }
 
-export type KeyClaims = { readonly [K in keyof NodeKeys]-?: KeyClaim | undefined }
+export type KeyClaims = { readonly [K in KeyRole]-?: KeyClaim | undefined }
 
 export interface KeyCheckOptions {
   /** Without it, encrypted keys stay closed, and only their form is checked. */
@@ -59,12 +53,6 @@ export interface CheckedKeys {
   readonly peerId: string | undefined
 }
 
-const PUBLIC_NAMES: Readonly<Record<keyof NodeKeys, (secret: Uint8Array) => string>> = {
-  network: derivePeerName,
-  validator: (secret) => toHex(publicKeyOf(secret)),
-  trusteeSeed: (secret) => toHex(deriveTrusteePublicKey(decodeTrusteeRoots(secret).seed)),
-}
-
 /** Checks the keys against the claims for each set, by its number. Fails with `passphrase-wrong` if the passphrase opens none of them. */
 export async function checkHomeKeys(
   directory: string,
@@ -74,11 +62,11 @@ export async function checkHomeKeys(
   const faults: FileDamage[] = []
   const conditions = new Set<KeyCondition['is']>()
 
-  const check = async (set: number, role: keyof NodeKeys): Promise<string | undefined> => {
+  const check = async (set: number, role: KeyRole): Promise<string | undefined> => {
     const file = homeKeyFiles(directory, set)[role]
     const [path, claim] = [relative(directory, file.path), claimsBySet.get(set)?.[role]]
     const source = options.replaced?.get(path) ?? file.path
-    const key = await accessNamedPath(source, () => tryDecryptKeyFile({ ...file, path: source }, options.ask))
+    const key = await accessNamedPath(source, () => inspectKey(role, { ...file, path: source }, options.ask))
     conditions.add(key.is)
 
     if (key.is === 'missing' && (role === 'network' || claim !== undefined))
@@ -87,7 +75,7 @@ export async function checkHomeKeys(
     if (key.is !== 'plain' && key.is !== 'opened') return claim?.name
 
     // A backup may have an earlier key under this name. A killed `keys retire` leaves a later set's key here.
-    const name = PUBLIC_NAMES[role](key.secret)
+    const { name } = key
     const isNamed = [...claimsBySet].some(([number, claims]) => number >= set && claims[role]?.name === name)
     if ((key.is === 'opened' && source === file.path) || claim === undefined || isNamed) return name
     faults.push({ path, kind: 'file', what: `${source} is not the key that ${claim.file} names` })
@@ -126,35 +114,19 @@ export async function readPublicKeys(
 ): Promise<readonly string[]> {
   const names: string[] = []
   for (const role of ['validator', 'trusteeSeed'] as const) {
-    const key = await tryDecryptKeyFile(homeKeyFiles(directory, set)[role], ask)
-    if ('secret' in key) names.push(PUBLIC_NAMES[role](key.secret))
+    const key = await inspectKey(role, homeKeyFiles(directory, set)[role], ask)
+    if ('name' in key) names.push(key.name)
   }
   return names
 }
 
-type KeyCondition =
-  | { readonly is: 'missing' | 'locked' }
-  | { readonly is: 'plain' | 'opened'; readonly secret: Uint8Array }
-  | { readonly is: 'damaged' | 'refused'; readonly what: string }
-
-async function tryDecryptKeyFile(
-  { path, purpose }: KeyFile,
+function inspectKey(
+  role: KeyRole,
+  file: KeyFile,
   ask: PassphraseProvider | undefined,
 ): Promise<KeyCondition> {
-  try {
-    const file = await systemFiles.read(path, MAX_KEY_FILE_BYTES)
-    if (file === undefined) return { is: 'missing' }
-    return {
-      is: isKeystore(file) ? 'opened' : 'plain',
-      secret: await decodeKeyFile(path, file, purpose, ask),
-    }
-  } catch (error) {
-    if (hasErrorCode(error, 'passphrase-missing')) return { is: 'locked' }
-    if (hasErrorCode(error, 'passphrase-wrong'))
-      return { is: 'refused', what: `${path} does not open with the passphrase of the other keys` }
-    const what = hasErrorCode(error, 'key-invalid')
-      ? (error as NodeError).message
-      : describeDamageOrRethrow(error)
-    return { is: 'damaged', what }
-  }
+  return inspectKeyFile(role, file, ask).catch((error: unknown) => ({
+    is: 'damaged',
+    what: describeDamageOrRethrow(error),
+  }))
 }

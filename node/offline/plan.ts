@@ -317,7 +317,7 @@ export function areSigningGuardsSound(database: DatabaseCondition, guards: Guard
   return guards.journal.is === 'sound' && guards.lastSigned.is === 'sound' && !isWalOutdated(database, guards)
 }
 
-/** Whether `data/` looks as if no node had ever run in it. `openDoubleSignGuards` lets such a home start. */
+/** Whether `data/` looks as if no node had ever run in it. `prepareDoubleSignGuards` lets such a home start. */
 export function isNewHome(database: DatabaseCondition, { journal, lastSigned }: GuardConditions): boolean {
   const isJournalNew = journal.is === 'missing' || (journal.is === 'sound' && journal.height === 0)
   const isRecordNew =

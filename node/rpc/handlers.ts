@@ -3,7 +3,7 @@
  * in `election-queries.ts`.
  */
 
-import { decodeSigned, encodeSigned, reachedBytes } from '../../consensus/index.ts'
+import { decodeSigned, encodeSigned } from '../../consensus/index.ts'
 import { toHex, utf8 } from '../../core/base/index.ts'
 import { subjectOf } from '../../core/ledger/index.ts'
 import {
@@ -23,7 +23,7 @@ import {
   MAX_ACT_HEIGHTS,
   parseIdPrefixQuery,
 } from '../../network/index.ts'
-import type { ChainStore, LastSigned } from '../../storage/index.ts'
+import type { ChainStore } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from '../block-sync/limits.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
@@ -32,10 +32,10 @@ import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { KeyHolder } from '../keys/key-holder.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { Safety } from '../safety/safety.ts'
-import { mayReportHeight } from '../safety/signing-recovery.ts'
 import type { Witnesses } from '../safety/witnesses.ts'
 import type { EnvelopeHandler } from '../trustee/envelopes.ts'
 import { createArchiveHandler } from './archive.ts'
@@ -57,7 +57,7 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly ballots: BoardArchive
   readonly mempool: Mempool
   readonly consensus: ConsensusReactor
-  readonly lastSigned: LastSigned
+  readonly keyHolder: Pick<KeyHolder, 'signHeight'>
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<BlockSync, 'isCaughtUp' | 'listNodePeers'>
   readonly witnesses: Pick<Witnesses, 'recordMissingBlock'>
@@ -199,7 +199,7 @@ function* iterateRequestedIds(request: Uint8Array, signal: AbortSignal): Generat
 
 /** Serves this node's height, diagnostics, and the latest votes that it has heard. */
 function serveNodeQueries(dependencies: RpcDependencies): void {
-  const { transport, chain, clock, consensus, validatorSets, lastSigned, sync, diagnostics } = dependencies
+  const { transport, chain, clock, consensus, validatorSets, keyHolder, sync, diagnostics } = dependencies
 
   transport.handle('status', async function* () {
     const { networkId, head } = chain.state()
@@ -217,23 +217,24 @@ function serveNodeQueries(dependencies: RpcDependencies): void {
   })
 
   // A restored validator sends this request to learn our height (`safety/signing-recovery.ts`). Answer only
-  // if this node is a validator, has caught up with its peers, and has signed nothing above the height of its
-  // next block.
+  // if this node is a validator and has caught up with its peers. The key holder refuses if it has signed above
+  // the height of the next block.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = requireWellFormed(decodeReachedRequest(request))
     if (dependencies.safety.twinProbe.isOwnNonce(nonce)) return
 
-    const { networkId, head } = chain.state()
+    const { head } = chain.state()
     const self = validatorSets.ownSeatAt(head.height + 1)
-    const isCurrent = sync.isCaughtUp && dependencies.safety.mayAct
-    if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.lastSlot(), head.height)) return
+    const isCurrent = (): boolean => sync.isCaughtUp && dependencies.safety.mayAct
+    if (self === undefined || !isCurrent()) return
 
     // The certificate is missing while the last block is damaged.
     const certificate = head.height === 0 ? new Uint8Array(0) : chain.head()?.certificate
     if (certificate === undefined) return
 
-    const signature = self.signer.sign(reachedBytes(networkId, nonce, head.height))
-    yield encodeReached({ validator: self.index, signature, certificate })
+    const signature = await keyHolder.signHeight(self.publicKey, nonce, head.height)
+    if (signature.ok && isCurrent())
+      yield encodeReached({ validator: self.index, signature: signature.value, certificate })
   })
 
   transport.handle('around', createRelayHandler(dependencies))

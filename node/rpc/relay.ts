@@ -132,7 +132,7 @@ function findValidatorBehindSentry({
   peers,
 }: RelayDependencies): PeerName | undefined {
   const page = pageAddress && normaliseWebAddress(pageAddress)
-  if (!page || validatorSets.signer !== undefined) return undefined
+  if (!page || validatorSets.currentKey !== undefined) return undefined
 
   const publishers = validatorSets
     .currentAmendedGenesis()

@@ -21,8 +21,8 @@
 
 import * as z from 'zod'
 import type { DurableFiles } from '../../storage/index.ts'
+import { MAX_MARK_BYTES } from '../home/limits.ts'
 import { encodeJsonFile, loadJsonFile } from '../system/files/json-files.ts'
-import { MAX_MARK_BYTES } from './limits.ts'
 
 export interface CleanStop {
   /** The height of the validator's last block. */

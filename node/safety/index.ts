@@ -1,6 +1,6 @@
 /** Exports what commands need of the guards: the consent of an operator, and the records of a trustee. */
 
-export { type ConsentWait, OperatorConsent } from './consent.ts'
+export { type ConsentWait, OperatorConsent } from '../home/consent.ts'
 export {
   DISCLOSURE_WARNING,
   describeCountPatience,

@@ -14,14 +14,10 @@ export const COUNT_PATIENCE_MS = 3_600_000
 export const TWIN_WATCH_MS = 120_000
 /** How long a validator answers its peers after it has found a fork. They poll it several times by then. */
 export const FORK_NOTICE_MS = 10_000
-/** Maximum number of elections that are named before a consent. */
-export const MAX_NAMED_ELECTIONS = 100
 /** Maximum number of blocks that a running copy misses because its validator stops. */
 export const MAX_COPY_LAG = 2
 /** Maximum number of decryptions whose wait for a live copy is remembered. A forgotten one waits anew. */
 export const MAX_AWAITED_DECRYPTIONS = 4096
-/** Maximum size of a file that marks a home. The largest one lists the peers of the settings. */
-export const MAX_MARK_BYTES = 1_048_576
 /**
  * Maximum number of times that the chain may grow while a validator that every block needs is silent. Late
  * peers can explain a few.

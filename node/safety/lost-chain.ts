@@ -2,7 +2,7 @@
 import { type DurableFiles, readLastSigned } from '../../storage/index.ts'
 import { dataPaths, pathExists } from '../home/home.ts'
 import { createLostDataError, hasHadBlocks } from '../home/lost-data.ts'
-import { isHomeMarkedRestored, markHomeRestored } from './restored-home.ts'
+import { isHomeMarkedRestored, markHomeRestored } from '../home/marks.ts'
 
 /**
  * Checks a validator's home without blocks, before its guards are opened. If the home is not new, it recovers

@@ -18,21 +18,21 @@ import type { SigningSlot } from '../../storage/index.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
 import { STATUS_INTERVAL_MS } from '../block-sync/limits.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { signingSlotOf } from '../chain/validators/consensus-message.ts'
 import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import { isVotingBarred } from '../chain/validators/wal-record.ts'
+import { type ConsentWait, formatShortBlockName, listElectionsTakingBallots } from '../home/consent.ts'
+import { createTwinError } from '../home/marks.ts'
+import { signingSlotOf } from '../keys/signing-rules.ts'
 import type { CleanStop } from './clean-stop.ts'
 import type { ClockCheck } from './clock-check.ts'
 import type { ClockDoubt } from './clock-rule.ts'
-import { type ConsentWait, formatShortBlockName, listElectionsTakingBallots } from './consent.ts'
 import { MAX_AWAITED_DECRYPTIONS, TWIN_WATCH_MS } from './limits.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
 import type { Answer, CountFacts, NodeFacts, OtherValidator } from './rules.ts'
 import { consentMarksTrustee, decide, findLostHeight, listMissingValidators } from './rules.ts'
 import { SigningRecovery } from './signing-recovery.ts'
 import type { DecryptionRecords, MarkCause } from './trustee-decryptions.ts'
-import { createTwinError } from './twin-detection.ts'
 import { TwinProbe } from './twin-probe.ts'
 import type { Witness, Witnesses } from './witnesses.ts'
 
@@ -109,8 +109,8 @@ export class Safety {
     this.#startedAt = dependencies.clock.monotonic()
     this.#diskTime = dependencies.chain.state().head.time
 
-    const { lastStop } = options
-    const hasVoted = this.#seat !== undefined && dependencies.guards?.lastSigned.lastSlot() !== undefined
+    const [{ lastStop }, { guards }] = [options, dependencies]
+    const hasVoted = this.#seat !== undefined && (guards?.isLocked || guards?.savedSlot !== undefined)
     this.#lastStop = lastStop?.isUnchecked ? 'unchecked' : hasVoted && !lastStop ? 'unclean' : 'clean'
   }
 
@@ -324,7 +324,7 @@ export class Safety {
     const known = witnesses.list()
     const copies = witnesses.listCopies(this.#request?.lagged)
     const heard = consensus.highestOwnVote()
-    const recorded = guards?.isLocked ? guards.slotAtLock : guards?.lastSigned.lastSlot()
+    const recorded = guards?.savedSlot
     const { since, growths } = this.#standstill
     const { parameters } = this.#options.validatorSets.currentAmendedGenesis()
 

@@ -17,8 +17,8 @@ import { assert, equalBytes } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
-import { signingSlotOf } from '../chain/validators/consensus-message.ts'
 import { decodeWalRecord, hasVotingBar } from '../chain/validators/wal-record.ts'
+import { signingSlotOf } from '../keys/signing-rules.ts'
 
 export interface Signatory {
   readonly networkId: Uint8Array

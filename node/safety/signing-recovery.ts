@@ -18,7 +18,7 @@
  * therefore still runs, and stops this node (`./twin-detection.ts`).
  *
  * **By consent.** If the others are no quorum, no block comes and no proof exists. The operators then compare
- * their last block H, and confirm it one after another (`consent.ts`). A confirmed validator votes at H + 1,
+ * their last block H, and confirm it one after another (`../home/consent.ts`). A confirmed validator votes at H + 1,
  * after the last round in which a peer has heard it. No height gets a second final block if:
  *
  * - A1: no block after H was ever final,
@@ -64,11 +64,6 @@ import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { planSkippedHeight, type VotingStart } from './restored-home.ts'
 import { createSigningBarrier } from './signed-slots.ts'
-
-/** Whether a validator's last signature is at most one height above its last block. */
-export function mayReportHeight(last: SigningSlot | undefined, height: number): boolean {
-  return (last?.height ?? 0) <= height + 1
-}
 
 /** Whether the others of n validators are a quorum without this one. */
 export function canOthersFormQuorum(n: number): boolean {
@@ -152,9 +147,8 @@ export class SigningRecovery {
   /** Asks through a peer for validators that this node cannot reach. A false answer may not be its fault. */
   async #fetchHeightsThroughRelay(peer: PeerName, nonce: Uint8Array, signal: AbortSignal): Promise<void> {
     const { transport, onOwnVote } = this.#dependencies
-    const { signer } = this.#options.validatorSets
-    assert(signer !== undefined, 'only a validator recovers')
-    const validator = signer.publicKey
+    const validator = this.#options.validatorSets.currentKey
+    assert(validator !== undefined, 'only a validator recovers')
     const request = encodeAroundRequest({ nonce, validator, hops: MAX_RELAY_HOPS })
 
     for await (const chunk of transport.request(peer, 'around', request, signal)) {

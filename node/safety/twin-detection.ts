@@ -21,16 +21,18 @@ import { decodeSigned, MAX_ROUND, statementBytes } from '../../consensus/index.t
 import { LruMap } from '../../core/base/index.ts'
 import { verifySignature } from '../../core/crypto/index.ts'
 import { encodeStatementRequest, NetworkError, type PeerName, type Transport } from '../../network/index.ts'
-import { compareSlots, type LastSigned, type SigningSlot } from '../../storage/index.ts'
+import { compareSlots, type SigningSlot } from '../../storage/index.ts'
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import { PENALTY_BAD_STATEMENT } from '../chain/limits.ts'
-import { signingSlotOf } from '../chain/validators/consensus-message.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
-import { NodeError } from '../system/error.ts'
+import { createTwinError } from '../home/marks.ts'
+import type { KeyHolder } from '../keys/key-holder.ts'
+import { signingSlotOf } from '../keys/signing-rules.ts'
+import type { NodeError } from '../system/error.ts'
 import type { Logger } from '../system/log/logger.ts'
 
 export interface TwinDetectorDependencies {
-  readonly lastSigned: LastSigned
+  readonly keyHolder: Pick<KeyHolder, 'lastSlot' | 'mayHaveSigned'>
   readonly transport: Transport
   readonly logger: Logger
   /** Begins a recovery because of an unknown statement, and returns whether that was still possible. */
@@ -67,8 +69,7 @@ export class TwinDetector {
    * directory.
    */
   #isUnrecorded(statement: Statement): boolean {
-    const bytes = statementBytes(this.#options.networkId, statement)
-    return !this.#dependencies.lastSigned.mayHaveSigned(signingSlotOf(statement), bytes)
+    return !this.#dependencies.keyHolder.mayHaveSigned(statement)
   }
 
   get highestOwnVoteHeard(): Statement | undefined {
@@ -100,7 +101,7 @@ export class TwinDetector {
   checkOwnEvidence({ first }: Evidence): void {
     if (!this.#hasOurValidatorIndex(first)) return
 
-    const last = this.#dependencies.lastSigned.lastSlot()
+    const last = this.#dependencies.keyHolder.lastSlot()
     const slot = signingSlotOf(first.statement)
     const isDealtWith = last?.round === MAX_ROUND && last.height >= slot.height
     if (!isDealtWith) this.#stopNode(slot)
@@ -116,7 +117,7 @@ export class TwinDetector {
 
     try {
       // An old disk does not know which of its keys has signed last.
-      for (const { publicKey: validator } of this.#options.validatorSets.ownKeys) {
+      for (const validator of this.#options.validatorSets.ownKeys) {
         const request = encodeStatementRequest({ validator })
         for await (const chunk of transport.request(peer, 'statement', request, signal)) {
           if (!this.checkEncodedStatement(chunk))
@@ -143,15 +144,15 @@ export class TwinDetector {
 
     const { statement, signature } = signed.value
     const message = statementBytes(networkId, statement)
-    const key = validatorSets.ownKeys.find(({ publicKey }) => verifySignature(message, signature, publicKey))
+    const key = validatorSets.ownKeys.find((publicKey) => verifySignature(message, signature, publicKey))
     if (key === undefined) return false
     if (validatorSets.listGuardedKeysAt(statement.height).includes(key)) this.#checkOwnStatement(statement)
     return true
   }
 
   #stopNode(slot: SigningSlot): void {
-    const { logger, lastSigned, onFailure } = this.#dependencies
-    const last = lastSigned.lastSlot()
+    const { logger, keyHolder, onFailure } = this.#dependencies
+    const last = keyHolder.lastSlot()
     const fields = {
       height: slot.height,
       heard: describeSigningSlot(slot),
@@ -162,12 +163,6 @@ export class TwinDetector {
     const heard = `the key of this validator has signed ${describeSigningSlot(slot)}`
     onFailure(createTwinError(`${heard}, and the last that this home signed is ${describeSigningSlot(last)}`))
   }
-}
-
-/** Creates the error that stops a validator with a twin. `toAdvisedError` adds the command that comes next. */
-export function createTwinError(finding: string): NodeError {
-  const advice = 'If a copy of this home runs on another machine, keep only one of them for good'
-  return new NodeError('key-in-use', `${finding}. ${advice}`)
 }
 
 function describeSigningSlot(slot: SigningSlot | undefined): string {

@@ -46,7 +46,7 @@ export class TwinProbe {
   /** Returns whether a twin answers through this peer. Asks each peer until it has answered or refused. */
   async findTwinThrough(peer: PeerName, signal: AbortSignal): Promise<boolean> {
     const { transport, random } = this.#dependencies
-    const validator = this.#options.validatorSets.signer?.publicKey
+    const validator = this.#options.validatorSets.currentKey
     if (validator === undefined || this.#asked.has(peer)) return false
     this.#asked.set(peer, true)
     this.#nonce ??= random(NONCE_BYTES)
@@ -74,6 +74,6 @@ export class TwinProbe {
     // The answer names its own height, so only the keys that have not lost their seats count.
     return this.#options.validatorSets
       .listGuardedKeysAt(Number.POSITIVE_INFINITY)
-      .some(({ publicKey }) => verifySignature(bytes, answer.value.signature, publicKey))
+      .some((publicKey) => verifySignature(bytes, answer.value.signature, publicKey))
   }
 }

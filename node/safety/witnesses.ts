@@ -120,7 +120,7 @@ export class Witnesses {
     if (!this.isOnlyValidator) return []
 
     const { peers, chain, transport, clock } = this.#dependencies
-    const self = { key: this.#sets.signer?.publicKey, peer: transport.self }
+    const self = { key: this.#sets.currentKey, peer: transport.self }
     return selectLiveCopyAddresses(peers(), chain.state(), self).map((address) => {
       const witness = this.#track(requirePeerIdInAddress(address))
       if (lagged.includes(address)) witness.hasLagged = true
@@ -163,10 +163,7 @@ export class Witnesses {
 
   /** Asks a witness once whether it has heard this disk's last votes. Later votes would prove nothing. */
   async askAboutOutage(peer: PeerName, guards: HomeGuards, signal: AbortSignal): Promise<void> {
-    const [witness, keys] = [
-      this.#known.get(peer),
-      this.#sets.ownKeys.map(({ publicKey }) => toHex(publicKey)),
-    ]
+    const [witness, keys] = [this.#known.get(peer), this.#sets.ownKeys.map(toHex)]
     if (witness === undefined || witness.hasLasted !== undefined || keys.length === 0) return
 
     const { transport } = this.#dependencies
@@ -175,7 +172,7 @@ export class Witnesses {
         const report = REPORT.safeParse(fromJson(chunk)).data
         const heard = report?.validators.find(({ publicKey }) => keys.includes(publicKey))?.lastHeard
         const isRecent =
-          heard !== undefined && heard.height + 1 >= (guards.lastSigned.lastSlot()?.height ?? 0)
+          heard !== undefined && !guards.isLocked && heard.height + 1 >= (guards.savedSlot?.height ?? 0)
         witness.hasLasted = isRecent && !guards.hasSigned
         witness.isUnchecked = report?.isUnchecked === true
       }

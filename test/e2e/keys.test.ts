@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
-import { loadHomeWithKeys } from '../../node/index.ts'
+import { loadHomeWithKeys } from '../../node/keys/index.ts'
 import {
   expectFailure,
   HERE,

@@ -5,7 +5,8 @@ import type { DoctorResult } from '../../apps/cli/doctor/check-results.ts'
 import { fetchReport } from '../../apps/cli/operating/report.ts'
 import { type Daemon, startDaemon } from '../../node/daemon.ts'
 import { saveHomeNote } from '../../node/home/notes.ts'
-import { createLogger, loadHomeWithKeys } from '../../node/index.ts'
+import { createLogger } from '../../node/index.ts'
+import { hideKeys, loadHomeWithKeys } from '../../node/keys/index.ts'
 import type { OperatorTask } from '../../node/monitoring/health/operator-tasks.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../support/processes/command-line.ts'
@@ -72,7 +73,7 @@ describe('the release of a node', () => {
       let log = ''
       const logger = createLogger('info', { write: (line: string) => (log += line) })
       const start = async (home: string, releaseName: string): Promise<Daemon> =>
-        startDaemon({ home: await loadHomeWithKeys(home), logger, releaseName })
+        startDaemon({ home: hideKeys(await loadHomeWithKeys(home)), logger, releaseName })
       const daemons = [await start(first, '7.0.0'), await start(second, '7.1.0')]
       const untilHeard = (release: string): Promise<true> =>
         until(`release ${release} is heard`, async () => {

@@ -17,11 +17,12 @@ import { decodeWalRecord } from '../../node/chain/validators/wal-record.ts'
 import { dataPaths, readHome } from '../../node/home/home.ts'
 import { loadHomeWithKeys } from '../../node/keys/files/home-keys.ts'
 import { loadKey } from '../../node/keys/files/key-files.ts'
-import { openDoubleSignGuards, openLevelDatabase } from '../../storage/index.ts'
+import { openLevelDatabase } from '../../storage/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import { runCommand } from '../support/processes/command-line.ts'
 import { releasedFiles } from '../support/releases/old-database.ts'
+import { openDoubleSignGuards } from '../support/storage/guards.ts'
 
 describe('what the released version wrote', () => {
   let directory: string

@@ -6,6 +6,7 @@
 import { shell, toHex } from '../../../core/base/index.ts'
 import { applyDefaultSettings, createSettingsReloader, readPartialHome } from '../../../node/home/index.ts'
 import { peerName } from '../../../node/index.ts'
+import { hideKeys } from '../../../node/keys/index.ts'
 import {
   DISCLOSURE_WARNING,
   describeCountPatience,
@@ -40,7 +41,13 @@ export async function runTrustee(
   const trust = await trustOf({ home: home.directory })
   context.onHangUp?.(await createSettingsReloader(home, { logger }))
   const peers = options.peer ?? [...settings.peers, ...knownPeers(trust)]
-  const trustee = await startTrustee({ home, peers, pollMs: options.poll * 1000, logger, signal })
+  const trustee = await startTrustee({
+    home: hideKeys(home),
+    peers,
+    pollMs: options.poll * 1000,
+    logger,
+    signal,
+  })
 
   const publicKey = toHex(trustee.publicKey)
   context.say(`The trustee ${settings.name} is running: ${publicKey}`)

@@ -1,31 +1,13 @@
 /**
- * Helpers that derive values from consensus messages: map keys for statements, the id of the attached block,
- * and a statement's *slot*. A slot is a combination of height, round and kind. A validator may sign only one
- * statement for each slot.
+ * Helpers that derive values from consensus messages: map keys for statements, and the id of the attached block.
  */
 
-import type {
-  BlockId,
-  Input,
-  Message,
-  Signed,
-  State,
-  Statement,
-  StatementKind,
-} from '../../../consensus/index.ts'
+import type { BlockId, Input, Message, Signed, State } from '../../../consensus/index.ts'
 import { encodeMessage } from '../../../consensus/index.ts'
 import { present } from '../../../core/base/index.ts'
 import { encodeReferring, type WholeBlock } from '../../../core/ledger/index.ts'
 import type { Topic } from '../../../network/index.ts'
 import { encodeEnvelope } from '../../../network/index.ts'
-import type { SigningSlot } from '../../../storage/index.ts'
-
-/** Order of the statements within a round (`SigningSlot`). */
-const STEP: Readonly<Record<StatementKind, number>> = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 }
-
-export function signingSlotOf({ height, round, kind }: Statement): SigningSlot {
-  return { height, round, step: STEP[kind] }
-}
 
 /** Returns a map key for a statement's signer and slot (height, round and kind). */
 export function signerAndSlotKey({ validator, statement: { height, round, kind } }: Signed): string {

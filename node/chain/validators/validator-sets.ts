@@ -9,7 +9,6 @@
 
 import type { Signed, ValidatorSet } from '../../../consensus/index.ts'
 import { equalBytes, memoize, toHex } from '../../../core/base/index.ts'
-import { createSigner, type Signer } from '../../../core/crypto/index.ts'
 import {
   type Genesis,
   genesisAt,
@@ -18,16 +17,12 @@ import {
   validatorsAt,
 } from '../../../core/ledger/index.ts'
 import { judgeKey } from '../../home/key-standing.ts'
-import type { KeySet } from '../../keys/key-set.ts'
+import type { KeyHolder } from '../../keys/key-holder.ts'
 import type { CheckpointPin } from '../chain.ts'
-
-export interface OwnKey extends Signer {
-  readonly privateKey: Uint8Array
-}
 
 export interface OwnSeat {
   readonly index: number
-  readonly signer: OwnKey
+  readonly publicKey: Uint8Array
 }
 
 /** Caches one set for each list of keys, so that the same list always gives the same object. */
@@ -35,38 +30,32 @@ const setOf = memoize((keys: readonly Uint8Array[]): ValidatorSet => ({ keys }))
 
 export class ValidatorSets {
   readonly #chain: { readonly state: () => State }
-  #ownKeys: readonly OwnKey[] = []
+  readonly #keyHolder: Pick<KeyHolder, 'listValidatorKeys'> | undefined
 
-  constructor(sets: readonly KeySet[], chain: { readonly state: () => State }) {
+  constructor(chain: { readonly state: () => State }, keyHolder?: Pick<KeyHolder, 'listValidatorKeys'>) {
     this.#chain = chain
-    this.setKeys(sets)
+    this.#keyHolder = keyHolder
   }
 
-  setKeys(sets: readonly KeySet[]): void {
-    this.#ownKeys = sets.flatMap(({ validator: privateKey }) =>
-      privateKey === undefined ? [] : { ...createSigner(privateKey), privateKey },
-    )
-  }
-
-  /** This node's validator keys, the oldest first. An observer has none. */
-  get ownKeys(): readonly OwnKey[] {
-    return this.#ownKeys
+  /** This node's public validator keys, the oldest first. An observer has none. */
+  get ownKeys(): readonly Uint8Array[] {
+    return this.#keyHolder?.listValidatorKeys() ?? []
   }
 
   /** Our key that has a seat at the next height. If none has, it is our newest key. */
-  get signer(): OwnKey | undefined {
-    return this.ownSeatAt(this.#chain.state().head.height + 1)?.signer ?? this.#ownKeys.at(-1)
+  get currentKey(): Uint8Array | undefined {
+    return this.ownSeatAt(this.#chain.state().head.height + 1)?.publicKey ?? this.ownKeys.at(-1)
   }
 
   /**
    * Lists our keys whose signatures at a height can show a twin or an old disk. A key that has lost its seat shows
    * nothing at later heights. Otherwise its thief could still stop this node.
    */
-  listGuardedKeysAt(height: number): readonly OwnKey[] {
+  listGuardedKeysAt(height: number): readonly Uint8Array[] {
     const state = this.#chain.state()
-    const seated = this.ownSeatAt(height)?.signer
-    return this.#ownKeys.filter(
-      (key) => key === seated || judgeKey(key.publicKey, state, state.head.height).is !== 'former',
+    const seated = this.ownSeatAt(height)?.publicKey
+    return this.ownKeys.filter(
+      (key) => key === seated || judgeKey(key, state, state.head.height).is !== 'former',
     )
   }
 
@@ -80,9 +69,9 @@ export class ValidatorSets {
   }
 
   ownSeatAt(height: number): OwnSeat | undefined {
-    for (const signer of this.#ownKeys) {
-      const index = this.at(height).keys.findIndex((key) => equalBytes(key, signer.publicKey))
-      if (index >= 0) return { index, signer }
+    for (const publicKey of this.ownKeys) {
+      const index = this.at(height).keys.findIndex((key) => equalBytes(key, publicKey))
+      if (index >= 0) return { index, publicKey }
     }
     return undefined
   }

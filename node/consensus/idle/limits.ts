@@ -16,3 +16,5 @@ export const MIN_PULSE_GAP_MS: number = REST_LOOK_MS / 2
 export const MIN_AWAKE_BLOCKS = 2
 /** Maximum number of pulses of one peer that are verified in a second: twice what honest validators send. */
 export const PEER_PULSES_PER_SECOND = 600
+/** Maximum number of own pulses that wait for their signatures. A dropped pulse is repeated like a lost one. */
+export const MAX_UNSENT_PULSES = 8

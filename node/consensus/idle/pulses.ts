@@ -6,8 +6,8 @@
  * make a dead validator look alive, or a running one look stopped, by sending a known pulse again. The receiver's
  * wall clock plays no part.
  */
-import { concatAll, RateLimiter, toHex, utf8 } from '../../../core/base/index.ts'
-import { SIGNATURE_BYTES, verifySignature } from '../../../core/crypto/index.ts'
+import { RateLimiter, toHex } from '../../../core/base/index.ts'
+import { verifySignature } from '../../../core/crypto/index.ts'
 import {
   decodePulse,
   encodePulse,
@@ -19,11 +19,14 @@ import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { CommonDependencies } from '../../chain/chain.ts'
 import type { Publish } from '../../chain/validators/consensus-message.ts'
 import type { ConsensusOptions, OwnSeat } from '../../chain/validators/validator-sets.ts'
+import type { KeyHolder } from '../../keys/key-holder.ts'
+import { encodePulseForSigning } from '../../keys/signing-rules.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../../system/limits.ts'
 import { MAX_LIFE_LAG_BLOCKS } from '../limits.ts'
-import { MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
+import { MAX_UNSENT_PULSES, MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
 
-export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
+export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | 'chain' | 'onFailure'> {
+  readonly keyHolder: Pick<KeyHolder, 'signPulse'>
   readonly publish: Publish
   readonly sync: Pick<BlockSync, 'notePeerHeight'>
 }
@@ -37,16 +40,10 @@ export interface LastPulse extends Pick<Pulse, 'height' | 'sequence'> {
   readonly at: number
 }
 
-const DOMAIN = utf8('psephos/pulse/1'.padEnd(32, '\0'))
 const RATE_LIMIT = {
   perSecond: PEER_PULSES_PER_SECOND,
   burst: PEER_PULSES_PER_SECOND,
   keys: MAX_PEER_RATE_LIMITERS,
-}
-
-/** Returns the bytes to sign: domain tag, network id, and the pulse with a signature of zeros. */
-export function encodePulseForSigning(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'>): Uint8Array {
-  return concatAll([DOMAIN, networkId, encodePulse({ ...pulse, signature: new Uint8Array(SIGNATURE_BYTES) })])
 }
 
 export class Pulses {
@@ -56,6 +53,9 @@ export class Pulses {
   /** By public key in hexadecimal. */
   readonly #lastPulses = new Map<string, LastPulse>()
   #sequence = 0
+  #unsent = 0
+  #lastSending: Promise<void> = Promise.resolve()
+  #hasLeft = false
 
   constructor(options: ConsensusOptions, dependencies: PulsesDependencies) {
     this.#options = options
@@ -66,13 +66,32 @@ export class Pulses {
     return this.#lastPulses.get(publicKey)
   }
 
-  send({ index, signer }: OwnSeat, awakeUntil: number): void {
-    const { chain, clock, publish } = this.#dependencies
+  /**
+   * Sends a pulse after all earlier ones, if `maySend` still holds when its signature has come. Drops it after a
+   * farewell, or if too many wait for the key holder. Never rejects.
+   */
+  async send({ index, publicKey }: OwnSeat, awakeUntil: number, maySend: () => boolean): Promise<void> {
+    const { chain, clock, keyHolder, publish, onFailure } = this.#dependencies
+    if (this.#hasLeft || this.#unsent >= MAX_UNSENT_PULSES) return
+
     // The wall clock makes the number grow across restarts.
     this.#sequence = Math.max(this.#sequence + 1, Math.floor(clock.now()))
     const pulse = { validator: index, height: chain.height(), awakeUntil, sequence: this.#sequence }
-    const signature = signer.sign(encodePulseForSigning(this.#options.networkId, pulse))
-    publish('pulses', encodePulse({ ...pulse, signature }))
+    this.#unsent += 1
+    this.#lastSending = Promise.all([keyHolder.signPulse(publicKey, pulse), this.#lastSending])
+      .then(([signature]) => {
+        this.#unsent -= 1
+        if (signature.ok && maySend())
+          publish('pulses', encodePulse({ ...pulse, signature: signature.value }))
+      })
+      .catch(onFailure)
+    return this.#lastSending
+  }
+
+  sendFarewell(seat: OwnSeat, maySend: () => boolean): Promise<void> {
+    const sending = this.send(seat, FAREWELL, maySend)
+    this.#hasLeft = true
+    return sending
   }
 
   /** Returns a new, authentic pulse with its author's key. An urgent pulse may follow another at once. */

@@ -52,6 +52,7 @@ export class RestScheduler {
   #isAllowed = false
   #isStopped = false
   #timer: Timer | undefined
+  readonly #maySend = (): boolean => this.#findVotingSeat() !== undefined
 
   constructor(options: ConsensusOptions, dependencies: RestSchedulerDependencies) {
     this.#options = options
@@ -95,13 +96,14 @@ export class RestScheduler {
   sendSignOfLife(): void {
     const { chain, wal } = this.#dependencies
     const self = this.#findVotingSeat()
-    if (self !== undefined && !isVotingBarred(wal, chain.height())) this.#pulses.send(self, chain.height())
+    if (self !== undefined && !isVotingBarred(wal, chain.height()))
+      void this.#pulses.send(self, chain.height(), this.#maySend)
   }
 
   /** Tells the other validators not to wait for this one [R24]. Call it after the last vote. */
-  sendFarewell(): void {
+  async sendFarewell(): Promise<void> {
     const self = this.#findVotingSeat()
-    if (self !== undefined) this.#pulses.send(self, FAREWELL)
+    if (self !== undefined) await this.#pulses.sendFarewell(self, this.#maySend)
   }
 
   onWake(listener: () => void): void {
@@ -243,7 +245,7 @@ export class RestScheduler {
     const self = this.#findVotingSeat()
     if (self === undefined || (this.#restEndsAt === undefined && this.#slowdownMs === 0)) return
 
-    this.#pulses.send(self, this.#awakeUntil)
+    void this.#pulses.send(self, this.#awakeUntil, this.#maySend)
     const pauseMs = this.isResting ? PULSE_INTERVAL_MS : REST_LOOK_MS
     this.#pulseDueAt = this.#dependencies.clock.monotonic() + pauseMs
   }

@@ -9,9 +9,9 @@
 import { dirname } from 'node:path'
 import { durationText, listText, optionArgs, shell } from '../../../core/base/index.ts'
 import { applies } from '../../../core/ledger/index.ts'
+import { formatShortBlockName } from '../../home/consent.ts'
 import type { HomeNotes, NotedBackup } from '../../home/notes.ts'
 import { buildPackageInstallCommand } from '../../home/service.ts'
-import { formatShortBlockName } from '../../safety/consent.ts'
 import { NTP_WAIT_MS } from '../../safety/limits.ts'
 import {
   DISCLOSURE_WARNING,

@@ -9,7 +9,8 @@ import { collectDefaultMetrics, Registry } from 'prom-client'
 import { MAX_HEIGHT } from '../../../consensus/index.ts'
 import { listElectionBriefs } from '../../../core/ledger/index.ts'
 import type { Libp2pOptions, Transport } from '../../../network/index.ts'
-import type { Database, LastSigned } from '../../../storage/index.ts'
+import type { Database } from '../../../storage/index.ts'
+import type { KeyHolder } from '../../keys/key-holder.ts'
 import type { Meter } from '../../system/meter.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import type { OperatorEndpoint } from '../api/server.ts'
@@ -40,7 +41,7 @@ export interface Metrics {
   /** Creates the HTTP endpoint `/metrics` for a running node. It calls `loadHome` at each request. */
   createEndpoint(
     node: MonitoredNode,
-    ports: { readonly lastSigned: LastSigned },
+    ports: { readonly keyHolder: Pick<KeyHolder, 'lastSlot'> },
     loadHome?: () => Promise<HomeFacts>,
   ): OperatorEndpoint
   /** Starts to keep the last hour of a running node, for the HTTP endpoint `/history`. */
@@ -75,7 +76,7 @@ export function createMetrics(): Metrics {
       transport: instrumentTransport(ports.transport, instruments),
     }),
     startHistory: (node, clock) => startMetricsHistory({ node, registry, hostRegistry, clock }),
-    createEndpoint: (node, { lastSigned }, loadHome) => {
+    createEndpoint: (node, { keyHolder }, loadHome) => {
       const updateGauges = createGaugeUpdater(instruments)
       const countMissed = createMissedBlockCounter(instruments)
       registerBlockMetrics(node.chain, instruments)
@@ -83,7 +84,7 @@ export function createMetrics(): Metrics {
         path: '/metrics',
         answer: async () => {
           const home = await loadHome?.()
-          const signedHeight = lastSigned.lastSlot()?.height
+          const signedHeight = keyHolder.lastSlot()?.height
           const snapshot = {
             home,
             report: node.diagnostics(),

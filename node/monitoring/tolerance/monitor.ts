@@ -164,7 +164,7 @@ export class ToleranceMonitor {
     const state = this.#dependencies.chain.state()
     const { validatorSets, trustees } = this.#keys
     const own = new Set(
-      [...validatorSets.ownKeys, ...trustees.list()].map(({ publicKey }) => toHex(publicKey)),
+      [...validatorSets.ownKeys, ...trustees.list().map(({ publicKey }) => publicKey)].map(toHex),
     )
     const wasValidator = [...own].some((key) => this.#listMembers().validators.has(key))
     if (vitals.isCatchingUp || !wasValidator || this.findRotation(vitals)?.step === 'missing')
@@ -183,7 +183,7 @@ export class ToleranceMonitor {
     if (isCatchingUp || ownKeys.length === 0) return undefined
 
     const { motions } = governance(state)
-    const standings = ownKeys.map(({ publicKey }) => judgeKey(publicKey, state, state.head.height, motions))
+    const standings = ownKeys.map((publicKey) => judgeKey(publicKey, state, state.head.height, motions))
     const pending =
       standings.find(({ is }) => is === 'decided') ?? standings.find(({ is }) => is === 'proposed')
     const inOffice = this.#findPresentTrustee()
@@ -194,7 +194,7 @@ export class ToleranceMonitor {
     const seat = genesisAt(state, Number.POSITIVE_INFINITY).validators.find((validator) =>
       isPeerOfValidator(validator, transport.self),
     )
-    if (seat !== undefined && !ownKeys.some(({ publicKey }) => equalBytes(publicKey, seat.publicKey)))
+    if (seat !== undefined && !ownKeys.some((publicKey) => equalBytes(publicKey, seat.publicKey)))
       return { ...kept, step: 'missing' }
     if (ownKeys.length === 1 || !standings.some(({ is }) => is === 'seated')) return undefined
     return { ...kept, step: standings.at(-1)?.is === 'unused' ? 'unproposed' : 'done' }

@@ -29,9 +29,9 @@ import { createVerifierPool } from '../../chain/verifier/verifier-pool.ts'
 import { loadCheckpointRoot } from '../../home/checkpoint.ts'
 import { dataPaths, homeKeyFiles } from '../../home/home.ts'
 import { applyDefaultSettings } from '../../home/settings.ts'
-import type { Home } from '../../keys/files/home-keys.ts'
-import { findSoleTrustee, type SoleTrustee } from '../../keys/trustee/holders.ts'
+import type { SoleTrustee } from '../../keys/trustee/holders.ts'
 import { runMixThread } from '../../keys/trustee/mixer.ts'
+import type { UnlockedHome } from '../../keys/unlocked-keys.ts'
 import { openDecryptionRecords } from '../../safety/trustee-decryptions.ts'
 import { NodeError } from '../../system/error.ts'
 import type { Logger } from '../../system/log/logger.ts'
@@ -50,7 +50,7 @@ import { createClientBoard } from './client-board.ts'
 import { createShuffleVerifier } from './shuffle-verifier.ts'
 
 export interface StandaloneOptions {
-  readonly home: Home
+  readonly home: UnlockedHome
   /** Multiaddrs of at least two peers, unless the network has only one validator. */
   readonly peers: readonly string[]
   readonly pollMs: number
@@ -83,7 +83,7 @@ export async function runStandaloneTrustee(
 ): Promise<TrusteeProcess> {
   const { home, peers } = givenOptions
   const options = { ...givenOptions, logger: givenOptions.logger.child({ trustee: home.settings.name }) }
-  const sole = findSoleTrustee(home.keys)
+  const sole = home.keys.findSoleTrustee()
   if (sole === undefined)
     throw new NodeError(
       'key-missing',

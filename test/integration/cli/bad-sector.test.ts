@@ -4,7 +4,8 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataPaths, genesisPath } from '../../../node/home/home.ts'
 import { loadHomeNote, saveHomeNote } from '../../../node/home/notes.ts'
-import { createHome, loadHomeWithKeys, SILENT, startDaemon } from '../../../node/index.ts'
+import { SILENT, startDaemon } from '../../../node/index.ts'
+import { createHome, hideKeys, loadHomeWithKeys } from '../../../node/keys/index.ts'
 import { loadHomeFacts } from '../../../node/monitoring/health/home-facts.ts'
 import { listOperatorTasks } from '../../../node/monitoring/health/operator-tasks.ts'
 import type { RootLogger } from '../../../node/system/index.ts'
@@ -52,9 +53,9 @@ describe('a node whose last run has ended at a bad sector', () => {
 
       const logger = SILENT as RootLogger
       const home = await loadHomeWithKeys(damaged)
-      const peer = await startDaemon({ home: await loadHomeWithKeys(sound), logger })
+      const peer = await startDaemon({ home: hideKeys(await loadHomeWithKeys(sound)), logger })
       try {
-        const node = await startDaemon({ home, peers: peer.addresses(), logger })
+        const node = await startDaemon({ home: hideKeys(home), peers: peer.addresses(), logger })
         const isMended = async () =>
           (await loadHomeNote(damaged, 'damage'))?.blocks?.length === 0 || undefined
         await until('the block is mended', isMended).finally(node.stop)

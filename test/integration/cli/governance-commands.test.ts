@@ -16,14 +16,9 @@ import {
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
-import {
-  createHome,
-  deriveTrusteePublicKey,
-  encodeCard,
-  loadHomeWithKeys,
-  SILENT,
-} from '../../../node/index.ts'
+import { encodeCard, SILENT } from '../../../node/index.ts'
 import { watchHandOvers } from '../../../node/keys/hand-over.ts'
+import { createHome, deriveTrusteePublicKey, loadHomeWithKeys } from '../../../node/keys/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'

@@ -3,14 +3,17 @@ import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { loadHomeWithKeys, SILENT, startDaemon } from '../../../node/index.ts'
+import { SILENT, startDaemon } from '../../../node/index.ts'
+import { hideKeys, loadHomeWithKeys } from '../../../node/keys/index.ts'
 import type { RootLogger } from '../../../node/system/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
 
 async function startAndStop(home: string): Promise<void> {
-  await (await startDaemon({ home: await loadHomeWithKeys(home), logger: SILENT as RootLogger })).stop()
+  await (
+    await startDaemon({ home: hideKeys(await loadHomeWithKeys(home)), logger: SILENT as RootLogger })
+  ).stop()
 }
 
 /** Gives a home that has run once, and has no backup. */

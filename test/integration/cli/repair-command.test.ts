@@ -3,12 +3,13 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { isHomeMarkedRestored, markHomeRestored } from '../../../node/safety/restored-home.ts'
-import { openDoubleSignGuards, saveLastSigned } from '../../../storage/index.ts'
+import { isHomeMarkedRestored, markHomeRestored } from '../../../node/home/marks.ts'
+import { saveLastSigned } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { testnet } from '../../support/processes/town.ts'
+import { openDoubleSignGuards } from '../../support/storage/guards.ts'
 
 const HEIGHT = 5
 const SIGNED = { slot: { height: HEIGHT, round: 1, step: 2 }, hash: new Uint8Array(32).fill(7) }

@@ -2,7 +2,8 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { createHome, SILENT, startDaemon } from '../../../node/index.ts'
+import { SILENT, startDaemon } from '../../../node/index.ts'
+import { createHome, hideKeys } from '../../../node/keys/index.ts'
 import type { RootLogger } from '../../../node/system/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -36,7 +37,7 @@ describe('psephos status', () => {
         })
       const [running, stopped] = [await makeHome('running'), await makeHome('stopped')]
 
-      const daemon = await startDaemon({ home: running, logger: SILENT as RootLogger })
+      const daemon = await startDaemon({ home: hideKeys(running), logger: SILENT as RootLogger })
       try {
         const { stdout } = await runCommand(['status', '--home', running.directory, '--json'])
         assert.equal(JSON.parse(stdout).peerId, running.peerId)

@@ -22,10 +22,11 @@ import { dataPaths } from '../../../node/home/home.ts'
 import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
-import { openChainStore, openDoubleSignGuards, openLevelDatabase } from '../../../storage/index.ts'
+import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
+import { openDoubleSignGuards } from '../../support/storage/guards.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
 
 const SEEDS = Number(process.env.PSEPHOS_SEEDS ?? runsByDepth(24))

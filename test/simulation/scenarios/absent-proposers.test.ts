@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { proposerOf } from '../../../consensus/index.ts'
 import { isBeforeClosing } from '../../../core/ledger/index.ts'
-import { type Clock, type NodePorts, SILENT, sleep } from '../../../node/index.ts'
+import { type Clock, SILENT, sleep } from '../../../node/index.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
@@ -14,6 +14,7 @@ import {
   type NodeNetwork,
   nameOf,
 } from '../../support/node/node-network.ts'
+import type { TestPorts } from '../../support/node/start-node.ts'
 
 const BALLOT_GAP_MS = 150
 /** Far less than a round's timeout, and more than a block with skipped rounds needs. */
@@ -37,7 +38,7 @@ describe('a network in which validators fail', () => {
   })
 
   /** The ports of a machine with idle processors. Each write of a block or signature takes `diskMs()`. */
-  function portsOf(index: number, diskMs = (): number => 0): Partial<NodePorts> {
+  function portsOf(index: number, diskMs = (): number => 0): Partial<TestPorts> {
     const clock: Clock = { ...network.clock, busy: () => 0 }
     const { database, lastSigned } = network.disks[index]!
     const wait = async (): Promise<void> => (diskMs() > 0 ? sleep(clock, diskMs()) : undefined)

@@ -230,7 +230,8 @@ describe('a count that has failed', () => {
     const clock = createManualClock(chain.state.head.time)
     const inline = createInlineMixer('validator')
     let jobs = 0
-    const reviewer = new CountReviewer(() => ledger.privateKeyOf('validator 1'), {
+    const reviewer = new CountReviewer(() => ledger.keyOf('validator 1'), {
+      keyHolder: { signFinding: () => assert.fail('it signs nothing') },
       clock,
       chain: { state: () => chain.state } as Chain,
       mempool: { add: async () => assert.fail('it sends nothing') },

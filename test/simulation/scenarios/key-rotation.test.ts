@@ -5,8 +5,10 @@ import { sha256, sign } from '../../../core/crypto/index.ts'
 import { governance, type OfficeChange } from '../../../core/ledger/index.ts'
 import { ValidatorSets } from '../../../node/chain/validators/validator-sets.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { deriveTrusteePublicKey, SILENT } from '../../../node/index.ts'
-import { markHomeRestored } from '../../../node/safety/restored-home.ts'
+import { markHomeRestored } from '../../../node/home/marks.ts'
+import { SILENT } from '../../../node/index.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/index.ts'
+import { createLocalKeyHolder } from '../../../node/keys/local-key-holder.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { TwinDetector } from '../../../node/safety/twin-detection.ts'
 import { createMemoryLastSigned } from '../../../storage/index.ts'
@@ -195,10 +197,11 @@ describe('a validator that changes its keys in place', () => {
       await world.until(() => stepOf(own) === 'done')
 
       const failures: string[] = []
+      const keyHolder = createLocalKeyHolder(world.networkId, [OLD, NEW], createMemoryLastSigned())
       const detector = new TwinDetector(
-        { networkId: world.networkId, validatorSets: new ValidatorSets([OLD, NEW], own.node!.chain) },
+        { networkId: world.networkId, validatorSets: new ValidatorSets(own.node!.chain, keyHolder) },
         {
-          lastSigned: createMemoryLastSigned(),
+          keyHolder,
           transport: world.hub.transport('detector'),
           logger: SILENT,
           tryRecoverFrom: () => false,

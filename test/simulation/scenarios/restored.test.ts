@@ -5,8 +5,9 @@
 
 import { strict as assert } from 'node:assert'
 import { dataPaths } from '../../../node/home/home.ts'
+import { markHomeRestored } from '../../../node/home/marks.ts'
 import { NodeError } from '../../../node/index.ts'
-import { HomeGuards, markHomeRestored } from '../../../node/safety/restored-home.ts'
+import type { HomeGuards } from '../../../node/safety/restored-home.ts'
 import {
   type BatchOperation,
   createMemoryFiles,
@@ -28,6 +29,7 @@ import {
   nameOf,
 } from '../../support/node/node-network.ts'
 import { aCrashingDisk, aVolatileWal, type CrashingDisk } from '../../support/storage/crashing-disk.ts'
+import { openHomeGuards } from '../../support/storage/guards.ts'
 import { peerOf, ToleranceWorld } from '../../tools/simulate/tolerance/world.ts'
 
 /** Proposes at height 5, the first one after the backup: it has most to contradict. */
@@ -112,8 +114,7 @@ function marked({ written = Promise.resolve() } = {}): Restore {
     const files = createMemoryFiles()
     await markHomeRestored(dataPaths('home'), 'Restored.', files)
     const remove = (path: string): Promise<void> => written.then(() => files.remove(path))
-    const guards = await HomeGuards.open('home', 0, { ...files, remove })
-    return { database, wal: guards.wal, lastSigned: guards.lastSigned, guards }
+    return { database, ...(await openHomeGuards('home', 0, { ...files, remove })) }
   }
 }
 

@@ -1,11 +1,11 @@
 /** Machines that start with an old disk, beside a twin, or behind a sentry. */
 import { strict as assert } from 'node:assert'
+import { OperatorConsent } from '../../../node/home/consent.ts'
 import { dataPaths } from '../../../node/home/home.ts'
+import { markHomeRestored } from '../../../node/home/marks.ts'
 import type { OperatorTask } from '../../../node/monitoring/health/operator-tasks.ts'
 import { formatConsentWarning } from '../../../node/offline/advice.ts'
-import { OperatorConsent } from '../../../node/safety/consent.ts'
 import { BLOCK_PATIENCE_MS } from '../../../node/safety/limits.ts'
-import { markHomeRestored } from '../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'

@@ -4,11 +4,12 @@ import { describeSeating } from '../../../apps/cli/governance/tolerance.ts'
 import { fetchCheckedReport } from '../../../apps/cli/operating/report.ts'
 import { encodeLinksRequest, type Protocol, type Transport } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
+import { markHomeRestored } from '../../../node/home/marks.ts'
 import { type Diagnostics, listOperatorTasks } from '../../../node/monitoring/index.ts'
-import { HomeGuards, markHomeRestored } from '../../../node/safety/restored-home.ts'
 import { createMemoryFiles } from '../../../storage/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aDisk, nameOf, validatorKey } from '../../support/node/node-network.ts'
+import { openHomeGuards } from '../../support/storage/guards.ts'
 import { runTolerance } from '../../tools/simulate/tolerance/run.ts'
 import { peerOf, ToleranceWorld } from '../../tools/simulate/tolerance/world.ts'
 
@@ -161,8 +162,7 @@ describe('the failure tolerance of whole nodes', () => {
 
     const files = createMemoryFiles()
     await markHomeRestored(dataPaths('home'), 'Restored.', files)
-    const guards = await HomeGuards.open('home', 0, files)
-    const { wal, lastSigned } = guards
+    const { guards, wal, lastSigned } = await openHomeGuards('home', 0, files)
     const transport = network.hub.transport(peerOf(3))
     await network.start(3, { ...aDisk(), wal, lastSigned, guards, transport })
 

@@ -1,5 +1,5 @@
 /** The validator sets of a network whose validators never change, for tests without a chain. */
-import { present } from '../../../core/base/index.ts'
+import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { type Genesis, genesisState } from '../../../core/ledger/index.ts'
 import { ValidatorSets } from '../../../node/chain/validators/validator-sets.ts'
 
@@ -10,5 +10,6 @@ export function fixedValidatorSets(genesis: Genesis, key?: Uint8Array): Validato
   // With this height, the state is certain about the validator set of every height that tests use.
   const { head, ...state } = genesisState(genesis, new Uint8Array(32))
   const settled = { ...state, head: { ...head, height: Number.MAX_SAFE_INTEGER - 9 } }
-  return new ValidatorSets([present({ validator: key })], { state: () => settled })
+  const ownKeys = key === undefined ? [] : [publicKeyOf(key)]
+  return new ValidatorSets({ state: () => settled }, { listValidatorKeys: () => ownKeys })
 }

@@ -3,14 +3,15 @@
  * timer fires, and pending operations never finish. Durable data still exists at the next start.
  */
 import { strict as assert } from 'node:assert'
-import type { Clock, NodePorts } from '../../../node/index.ts'
+import type { Clock } from '../../../node/index.ts'
 import { withFaults } from '../network/faulty-transport.ts'
 import { aCrashingDisk, aVolatileWal } from '../storage/crashing-disk.ts'
 import { type NodeNetwork, nameOf, type TestNode } from './node-network.ts'
+import type { TestPorts } from './start-node.ts'
 
 export interface MortalNodes {
   /** Starts a node, for the first time or after it was killed. */
-  start(index: number, ports?: Pick<NodePorts, 'mixer'>): Promise<TestNode>
+  start(index: number, ports?: Pick<TestPorts, 'mixer'>): Promise<TestNode>
   /** Kills a node immediately, even in the middle of an operation. */
   kill(index: number): void
 }

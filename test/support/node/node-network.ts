@@ -21,13 +21,8 @@ import {
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
-import {
-  deriveTrusteePublicKey,
-  type Logger,
-  type NodeOptions,
-  type NodePorts,
-  SILENT,
-} from '../../../node/index.ts'
+import { type Logger, SILENT } from '../../../node/index.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/index.ts'
 import {
   createMemoryLastSigned,
   createMemoryWal,
@@ -58,7 +53,7 @@ import type { GossipInFlight } from '../network/memory-transport.ts'
 import { createInlineMixer } from '../trustees/inline-mixer.ts'
 import { createInlineSealer } from '../trustees/inline-sealer.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
-import { type StoppableNode, startStoppableNode } from './start-node.ts'
+import { type StoppableNode, startStoppableNode, type TestOptions, type TestPorts } from './start-node.ts'
 
 /** The data that a node keeps when it stops. */
 export interface NodeDisk {
@@ -142,7 +137,7 @@ export interface NodeNetwork {
   /** The running nodes, by index. */
   readonly running: Map<number, TestNode>
   /** Starts validator `index` with its disk. Some ports or options can be replaced. */
-  start(index: number, ports?: Partial<NodePorts>, options?: Partial<NodeOptions>): Promise<TestNode>
+  start(index: number, ports?: Partial<TestPorts>, options?: Partial<TestOptions>): Promise<TestNode>
   stop(index: number): Promise<void>
   stopAll(): Promise<void>
   run(ms: number): Promise<void>
@@ -170,7 +165,7 @@ export function aNodeNetwork(
     readonly administrators?: number
     readonly addresses?: Readonly<Record<string, readonly string[]>>
   } = {},
-  common: Partial<NodeOptions> = {},
+  common: Partial<TestOptions> = {},
 ): NodeNetwork {
   memoizeSignatures()
   const trustees = Array.from({ length: n }, (_, index) => trusteeAt(index))

@@ -5,7 +5,6 @@ import type { Question, RollEntry } from '../../../core/election/index.ts'
 import { computeDigits } from '../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import { draftBody, type ElectionDraft, returnKeyBody, type Transaction } from '../../../core/ledger/index.ts'
-import type { NodePorts } from '../../../node/index.ts'
 import { aPreparation, aRoll, keyOf, seededRandom, signed } from '../ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../ledger/return-codes.ts'
 import { ceremonyIn } from '../trustees/on-network.ts'
@@ -16,6 +15,7 @@ import {
   type NodeElection,
   type NodeNetwork,
 } from './node-network.ts'
+import type { TestPorts } from './start-node.ts'
 
 export { RETURN_SECRET }
 
@@ -24,7 +24,7 @@ export { RETURN_SECRET }
  */
 export async function aNewestNetwork(
   n: number,
-  ports: (index: number) => Partial<NodePorts> = () => ({}),
+  ports: (index: number) => Partial<TestPorts> = () => ({}),
   travel?: GossipDelay,
 ): Promise<NodeNetwork> {
   const network = aNodeNetwork(n, undefined, travel)

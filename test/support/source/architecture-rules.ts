@@ -233,7 +233,7 @@ export function checkLedgerLayers(files: readonly SourceFile[]): readonly string
 export function parseLayers(readme: string): readonly string[] {
   const section = readme.split(/^## /m).find((text) => text.startsWith('Layers\n')) ?? ''
   const firstCells = section.match(/^\|[^|]*/gm)?.join('') ?? ''
-  return [...firstCells.matchAll(/`([\w.-]+(?:\/[\w-]+)?)\/?`/g)].map(([, name]) => name!).reverse()
+  return [...firstCells.matchAll(/`([\w.-]+(?:\/[\w.-]+)?)\/?`/g)].map(([, name]) => name!).reverse()
 }
 
 /**

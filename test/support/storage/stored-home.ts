@@ -6,20 +6,21 @@ import { genesisFile } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
 import { encodeCard } from '../../../node/home/card.ts'
 import { cardPath, dataPaths, homeKeyFiles } from '../../../node/home/home.ts'
-import { createHome, type NodeSettings } from '../../../node/index.ts'
+import type { NodeSettings } from '../../../node/index.ts'
 import { signCard } from '../../../node/keys/files/cards.ts'
 import { saveKey } from '../../../node/keys/files/key-files.ts'
+import { createHome } from '../../../node/keys/index.ts'
 import { deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import {
   openChainStore,
-  openDoubleSignGuards,
   openLevelDatabase,
   saveLastSigned,
   saveWal,
   systemFiles,
 } from '../../../storage/index.ts'
 import { aGenesis, privateKeyOf } from '../ledger/ledger-builders.ts'
+import { openDoubleSignGuards } from './guards.ts'
 import { aTalliedElection, storeBlocks } from './stored-chain.ts'
 
 const SETTINGS: NodeSettings = {

@@ -29,7 +29,8 @@ import {
   encodeOutcomes,
   MAX_ACT_HEIGHTS,
 } from '../../../network/index.ts'
-import { deriveTrusteePublicKey, type Logger, sleep } from '../../../node/index.ts'
+import { type Logger, sleep } from '../../../node/index.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/index.ts'
 import { createArchiveHandler } from '../../../node/rpc/archive.ts'
 import { requireWellFormed, serveElectionQueries } from '../../../node/rpc/election-queries.ts'
 import { streamLightBlocks } from '../../../node/rpc/light-blocks.ts'

@@ -141,6 +141,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/register/codes/register.ts readRegisterFile':
     'readEnrolments, readHolders, fromBase64, decodeProof',
   'apps/office/register/turnout/participation.ts readParticipation': 'readRegister, archivedBallots',
+  'node/keys/signing-record.ts openSigningRecord': 'prepareDoubleSignGuards, openLastSigned',
   'node/keys/private-file.ts readKeyFile': 'decodeKeyFile',
   'node/keys/private-file.ts readHttpToken': 'nothing: a line that is compared',
   'node/home/home.ts readSettings': 'parseSettings',

@@ -15,6 +15,7 @@ import {
 } from '../../../network/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { createHome, loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
+import { hideKeys } from '../../../node/keys/index.ts'
 import type { RootLogger } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -78,7 +79,7 @@ describe('hostile addresses of a validator', () => {
         warn,
         child: () => logger,
       } as unknown as RootLogger
-      const daemon = await startDaemon({ home: await loadHomeWithKeys(path), logger })
+      const daemon = await startDaemon({ home: hideKeys(await loadHomeWithKeys(path)), logger })
       await daemon.stop()
       assert.deepEqual(skipped.filter(Boolean), bad)
     }))

@@ -17,6 +17,7 @@ import {
   importsOf,
   parseLayers,
 } from '../../support/source/architecture-rules.ts'
+import { checkSecrets } from '../../support/source/secret-rules.ts'
 import {
   aSourceFile,
   ROOT,
@@ -81,6 +82,28 @@ describe('the architecture', () => {
         importsOf(file).some(({ specifier }) => specifier.includes('/offline/')),
     )
     assert.deepEqual(importing, [])
+  })
+
+  it('lets no code of the node outside node/keys name a secret', () => {
+    const planted = [
+      "import type { KeyHolder } from '../keys/key-holder.ts'",
+      "import { type UnlockedHome, encodeUnlockedKeys as encode } from '../keys/unlocked-keys.ts'",
+      "export type { KeySet } from '../keys/key-set.ts'",
+      "const files = await import('../keys/files/key-files.ts')",
+      "import { inspectKeyFile } from '../keys/files/inspect-key.ts'",
+      "import { sign as seal } from '../../core/crypto/index.ts'",
+      'const { trusteeSeed } = options // privateKey',
+      'await storage.saveLastSigned(path, undefined)',
+    ]
+    assert.deepEqual(checkSecrets([...PRODUCT, aSourceFile('node/rpc/a.ts', planted.join('\n'))]), [
+      'node/rpc/a.ts:2: imports encodeUnlockedKeys from node/keys/unlocked-keys.ts',
+      'node/rpc/a.ts:3: imports KeySet from node/keys/key-set.ts',
+      'node/rpc/a.ts:4: imports * from node/keys/files/key-files.ts',
+      'node/rpc/a.ts:5: imports inspectKeyFile from node/keys/files/inspect-key.ts',
+      'node/rpc/a.ts:6: names sign',
+      'node/rpc/a.ts:7: names trusteeSeed',
+      'node/rpc/a.ts:8: names saveLastSigned',
+    ])
   })
 
   it('keeps the folders of the ledger in layers', () => {

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type GuardPaths, openDoubleSignGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
+import { type GuardPaths, saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { openDoubleSignGuards } from '../../support/storage/guards.ts'
 
 const SIGNED = { slot: { height: 5, round: 0, step: 3 }, hash: new Uint8Array(32).fill(7) }
 const NEW = 0

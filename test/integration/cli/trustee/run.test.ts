@@ -4,13 +4,8 @@ import { join } from 'node:path'
 import { startTrustee } from '../../../../apps/office/trustee/start.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../../network/index.ts'
-import {
-  createHome,
-  loadHomeWithKeys,
-  SILENT,
-  systemRandom,
-  type TrusteeCard,
-} from '../../../../node/index.ts'
+import { SILENT, systemRandom, type TrusteeCard } from '../../../../node/index.ts'
+import { createHome, hideKeys, loadHomeWithKeys } from '../../../../node/keys/index.ts'
 import { openLevelDatabase } from '../../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aCopy, startPeer, type TestPeer, viewOf } from '../../../support/client/certified-peers.ts'
@@ -110,7 +105,7 @@ describe('psephos trustee run', () => {
 
   it('has its home for itself, against a second trustee and against a daemon, until it stops', () =>
     withHome(4, async ({ home, peers }) => {
-      const options = { home: await loadHomeWithKeys(home), peers, pollMs: 1000, logger: SILENT }
+      const options = { home: hideKeys(await loadHomeWithKeys(home)), peers, pollMs: 1000, logger: SILENT }
       const trustee = await startTrustee(options)
       assertRefused(await run(home), /^error: home-in-use: .*in use by another process/)
       assertRefused(

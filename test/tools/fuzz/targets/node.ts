@@ -40,6 +40,7 @@ import { decodeKeyFile } from '../../../../node/keys/files/key-files.ts'
 import { decodeKeystore, encodeCanonicalJsonFile } from '../../../../node/keys/files/keystore.ts'
 import { decodeTrusteeBackup } from '../../../../node/keys/files/trustee-backup.ts'
 import { parseMonth } from '../../../../node/keys/trustee-months.ts'
+import { decodeUnlockedKeys, encodeUnlockedKeys } from '../../../../node/keys/unlocked-keys.ts'
 import { listOperatorTasks } from '../../../../node/monitoring/health/operator-tasks.ts'
 import {
   type BackupManifest,
@@ -48,6 +49,7 @@ import {
 } from '../../../../node/offline/manifest.ts'
 import { NodeError } from '../../../../node/system/error.ts'
 import { parseListenAddress } from '../../../../node/web/index.ts'
+import { privateKeyOf } from '../../../support/basics/parties.ts'
 import { MAYOR, MAYOR_CSV } from '../../../support/desk/paper-ballots.ts'
 import { BUDGETS } from '../../../support/desk/paper-budgets.ts'
 import {
@@ -245,6 +247,19 @@ export function homeFiles(): readonly FuzzTarget[] {
       },
       (text) => decodeForm(utf8(text)),
     ),
+    {
+      name: 'keys for the validator',
+      covers: ['node/keys/unlocked-keys.ts decodeUnlockedKeys', 'node/keys/key-set.ts decodeKeySets'],
+      form: 'bytes',
+      samples: [
+        encodeUnlockedKeys({
+          network: privateKeyOf('a'),
+          validator: privateKeyOf('b'),
+          trusteeSeed: privateKeyOf('c'),
+        }),
+      ],
+      take: (input) => declaredLater(NodeError, async () => void decodeUnlockedKeys(input.slice())),
+    },
     {
       name: 'key file without a passphrase',
       covers: ['node/keys/files/key-files.ts decodeKeyFile'],

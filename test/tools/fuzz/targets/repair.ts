@@ -9,12 +9,7 @@ import { encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts
 import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
 import { deriveLastSigned } from '../../../../node/safety/signed-slots.ts'
 import { NodeError } from '../../../../node/system/error.ts'
-import {
-  createMemoryFiles,
-  openChainStore,
-  openDoubleSignGuards,
-  StorageError,
-} from '../../../../storage/index.ts'
+import { createMemoryFiles, openChainStore, StorageError } from '../../../../storage/index.ts'
 import {
   decodeWal,
   encodeWalFrame,
@@ -23,6 +18,7 @@ import {
 } from '../../../../storage/wal-format.ts'
 import { aGenesis, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { aLongChain } from '../../../support/ledger/made-chain.ts'
+import { openDoubleSignGuards } from '../../../support/storage/guards.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
@@ -77,7 +73,7 @@ function openedJournal(): FuzzTarget {
     covers: [
       'storage/wal.ts openWal',
       'storage/wal.ts readWal',
-      'storage/double-sign-guards.ts openDoubleSignGuards',
+      'storage/double-sign-guards.ts prepareDoubleSignGuards',
     ],
     form: 'ssz',
     samples: [encodeWalHeader(HEIGHT), journalOf(packed(records()))],

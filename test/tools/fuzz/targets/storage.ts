@@ -13,7 +13,6 @@ import {
   type Database,
   MAX_KEY_BYTES,
   openChainStore,
-  openDoubleSignGuards,
   openLevelDatabase,
 } from '../../../../storage/index.ts'
 import { isDamagedTable } from '../../../../storage/level-tables.ts'
@@ -21,6 +20,7 @@ import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { decodeWal, encodeWalFrame, encodeWalHeader } from '../../../../storage/wal-format.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { authentic } from '../../../support/consensus/builders.ts'
+import { openDoubleSignGuards } from '../../../support/storage/guards.ts'
 import { hexBytes, packedEntries, unpackedEntries, vectors } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
 import type { DecodeOutcome, FuzzTarget } from '../types.ts'
@@ -78,7 +78,10 @@ function lastSigned(): FuzzTarget {
 function lastSignedInside(): FuzzTarget {
   return {
     name: 'last-signed record under its checksum',
-    covers: ['storage/last-signed.ts openLastSigned', 'storage/double-sign-guards.ts openDoubleSignGuards'],
+    covers: [
+      'storage/last-signed.ts openLastSigned',
+      'storage/double-sign-guards.ts prepareDoubleSignGuards',
+    ],
     form: 'json',
     samples: [utf8(JSON.stringify(RECORD))],
     take: (input) => openedBesideAJournal(withChecksum(fromUtf8(input) ?? '')),

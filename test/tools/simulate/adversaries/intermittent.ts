@@ -4,7 +4,8 @@
  * disagree about its absence never meet in one round, or that an old farewell gets a correct validator skipped.
  */
 import { decodePulse, encodePulse } from '../../../../network/index.ts'
-import { encodePulseForSigning, FAREWELL } from '../../../../node/consensus/idle/pulses.ts'
+import { FAREWELL } from '../../../../node/consensus/idle/pulses.ts'
+import { encodePulseForSigning } from '../../../../node/keys/signing-rules.ts'
 import type { AdversaryKind, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { indexOf, send, some } from './speech.ts'
 

@@ -1,10 +1,10 @@
 /** Operators who do only what their nodes print, by the functions behind the commands. */
 import { releaseFigures, statusOf } from '../../../../core/ledger/index.ts'
+import { OperatorConsent } from '../../../../node/home/consent.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
+import { markHomeRestored } from '../../../../node/home/marks.ts'
 import { NodeError } from '../../../../node/index.ts'
 import { listOperatorTasks, type OperatorTask } from '../../../../node/monitoring/health/operator-tasks.ts'
-import { OperatorConsent } from '../../../../node/safety/consent.ts'
-import { markHomeRestored } from '../../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { anAct } from '../../../support/ledger/ledger-builders.ts'
 import { HOME, type RollbackMachine, type RollbackWorld } from './world.ts'

@@ -4,7 +4,7 @@
  */
 import { quorum } from '../../../../consensus/index.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import { markHomeRestored } from '../../../../node/safety/restored-home.ts'
+import { markHomeRestored } from '../../../../node/home/marks.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { HOME, OPEN_MS, type RollbackMachine, type RollbackWorld } from './world.ts'
 

@@ -173,7 +173,7 @@ async function comeBack(
 
 /** Whether a machine has new blocks, and has signed at a new height if it is a validator. */
 function hasReturned({ height, guards }: RollbackMachine, highest: number): boolean {
-  const last = guards?.lastSigned.lastSlot()
+  const last = guards?.isLocked ? undefined : guards?.savedSlot
   const hasSigned = last !== undefined && last.height > highest + 1 && last.round < MAX_ROUND
   return height > highest + 1 && (guards === undefined || hasSigned)
 }

@@ -16,7 +16,7 @@ import {
 import { derivePeerName, type Transport } from '../../../../network/index.ts'
 import type { Logger } from '../../../../node/index.ts'
 import type { KeySet } from '../../../../node/keys/key-set.ts'
-import { HomeGuards } from '../../../../node/safety/restored-home.ts'
+import type { HomeGuards } from '../../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import type { NtpState } from '../../../../node/system/index.ts'
 import {
@@ -40,6 +40,7 @@ import { withFaults } from '../../../support/network/faulty-transport.ts'
 import { createMemoryHub, type MemoryHub } from '../../../support/network/memory-hub.ts'
 import { nameOf, trusteeAt, trusteeSeedAt } from '../../../support/node/node-network.ts'
 import { type StoppableNode, startStoppableNode } from '../../../support/node/start-node.ts'
+import { openHomeGuards } from '../../../support/storage/guards.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
 import { createDice } from '../dice.ts'
 import { VERIFIER } from '../elections/world/verifier.ts'
@@ -166,8 +167,8 @@ export class RollbackMachine {
     }
     const { files, database } = await openDisk(this.writes, () => wait(8))
     this.files = files
-    const guards =
-      seat === undefined ? undefined : await HomeGuards.open(HOME, await loadLastHeight(database), files)
+    const { guards, lastSigned = createMemoryLastSigned() } =
+      seat === undefined ? {} : await openHomeGuards(HOME, await loadLastHeight(database), files)
     this.guards = guards
     const transport: Transport = {
       ...withFaults(life.transport, {
@@ -191,7 +192,7 @@ export class RollbackMachine {
         transport,
         database,
         wal: guards?.wal ?? createMemoryWal(),
-        lastSigned: guards?.lastSigned ?? createMemoryLastSigned(),
+        lastSigned,
         ...(guards && !options.isTrusting && { guards, peers: () => this.peers }),
         decryptions: openDecryptionRecords(HOME, files),
         random: seededRandom(`${name}, start ${this.#starts++}`),

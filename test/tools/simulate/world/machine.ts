@@ -6,13 +6,18 @@
 import { assert, fromHex, toHex } from '../../../../core/base/index.ts'
 import { type Release, stateRoot } from '../../../../core/ledger/index.ts'
 import type { Transport } from '../../../../network/index.ts'
-import { type Clock, type Logger, type NodeOptions, type NodePorts, sleep } from '../../../../node/index.ts'
+import { type Clock, type Logger, sleep } from '../../../../node/index.ts'
 import { OLD_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import { privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import type { MemoryHub } from '../../../support/network/memory-hub.ts'
 import { createInlineVerifier } from '../../../support/node/inline-verifier.ts'
 import { heedless, trusteeSeedAt } from '../../../support/node/node-network.ts'
-import { type StoppableNode, startStoppableNode } from '../../../support/node/start-node.ts'
+import {
+  type StoppableNode,
+  startStoppableNode,
+  type TestOptions,
+  type TestPorts,
+} from '../../../support/node/start-node.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
 import { seatName } from '../plan.ts'
 import type { Dice, Happening, Seat } from '../types.ts'
@@ -246,7 +251,7 @@ export class SimulatedMachine {
     return disk
   }
 
-  #ports(running: Running, clock: Clock, disk: OpenDisk, life: number): NodePorts {
+  #ports(running: Running, clock: Clock, disk: OpenDisk, life: number): TestPorts {
     const { network, trace, clock: time, dice, tell, prepared, evaders } = this.#around
     const { name, role } = this.seat
     const transport = processTransport(running.transport, {
@@ -355,7 +360,7 @@ export class SimulatedMachine {
   }
 }
 
-function keysOf(index: number, trustees: number): NodeOptions['keys'] {
+function keysOf(index: number, trustees: number): TestOptions['keys'] {
   const validator = privateKeyOf(seatName(index))
   return index < trustees ? { validator, trusteeSeed: trusteeSeedAt(index) } : { validator }
 }

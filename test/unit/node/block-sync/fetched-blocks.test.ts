@@ -17,7 +17,7 @@ const proven = (
   { chain, networkId }: NodeChain,
   certified: Parameters<typeof verifyCertifiedBlock>[0],
 ): ProvenBlock =>
-  unwrap(verifyCertifiedBlock(certified, { networkId, validatorSets: new ValidatorSets([], chain) }))
+  unwrap(verifyCertifiedBlock(certified, { networkId, validatorSets: new ValidatorSets(chain) }))
 
 /** Returns a new node, and three empty blocks of another node. */
 async function aScene() {

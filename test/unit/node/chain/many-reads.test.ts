@@ -27,7 +27,7 @@ describe('the checked reads of stored blocks', () => {
     }
     const chain = { state: () => made.state, height: () => height, onCommit: () => {} } as unknown as Chain
     const blocks = new StoredBlocks({ store, chain, logger: SILENT, clock: systemClock })
-    const rules = { networkId: made.networkId, validatorSets: new ValidatorSets([], chain) }
+    const rules = { networkId: made.networkId, validatorSets: new ValidatorSets(chain) }
 
     await assert.rejects(blocks.loadBlock(1))
     for (let steps = 0; steps < 2 * height && blocks.listDamagedHeights().length > 0; steps++) {

@@ -4,13 +4,8 @@ import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../../network/index.ts'
-import {
-  createHome,
-  generateNodeKeys,
-  loadHomeWithKeys,
-  type NodeSettings,
-  readHome,
-} from '../../../../node/index.ts'
+import { type NodeSettings, readHome } from '../../../../node/index.ts'
+import { createHome, generateNodeKeys, loadHomeWithKeys } from '../../../../node/keys/index.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import { failsWith } from '../../../support/basics/failures.ts'

@@ -2,16 +2,16 @@ import { strict as assert } from 'node:assert'
 import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
+import { readHome } from '../../../../node/index.ts'
+import type { KeyProtection } from '../../../../node/keys/files/keystore.ts'
+import { setHomeKeysPassphrase, setKeyFilePassphrase } from '../../../../node/keys/files/protect-keys.ts'
 import {
   createHome,
   generateNodeKeys,
   loadHomeWithKeys,
   type NodeKeys,
-  readHome,
   saveKey,
-} from '../../../../node/index.ts'
-import type { KeyProtection } from '../../../../node/keys/files/keystore.ts'
-import { setHomeKeysPassphrase, setKeyFilePassphrase } from '../../../../node/keys/files/protect-keys.ts'
+} from '../../../../node/keys/index.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

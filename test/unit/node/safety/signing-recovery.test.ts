@@ -5,9 +5,9 @@ import { sign } from '../../../../core/crypto/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { decodeReachedRequest, encodeReached, type Transport } from '../../../../network/index.ts'
 import { SILENT } from '../../../../node/index.ts'
+import { mayReportHeight } from '../../../../node/keys/signing-rules.ts'
 import type { VotingStart } from '../../../../node/safety/restored-home.ts'
 import {
-  mayReportHeight,
   planVotingAfterBlock,
   planVotingAfterProof,
   SigningRecovery,

@@ -9,6 +9,7 @@ import {
 import { publicKeyOf, sha256, sign } from '../../../../core/crypto/index.ts'
 import type { Transport } from '../../../../network/index.ts'
 import { type NodeError, SILENT } from '../../../../node/index.ts'
+import { createLocalKeyHolder } from '../../../../node/keys/local-key-holder.ts'
 import { TwinDetector } from '../../../../node/safety/twin-detection.ts'
 import { createMemoryLastSigned, type LastSigned } from '../../../../storage/index.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
@@ -63,7 +64,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
       validatorSets: fixedValidatorSets(GENESIS, role === 'observer' ? undefined : KEYS[SELF]),
     },
     {
-      lastSigned: record,
+      keyHolder: createLocalKeyHolder(NETWORK, [], record),
       transport,
       logger: SILENT,
       tryRecoverFrom: () => false,

@@ -10,6 +10,7 @@ import {
 import type { HttpResponder } from '../../../../../network/index.ts'
 import { CountReviewer } from '../../../../../node/chain/count-reviewer.ts'
 import { SILENT } from '../../../../../node/index.ts'
+import { createLocalKeyHolder } from '../../../../../node/keys/local-key-holder.ts'
 import type { TrusteeIdentity } from '../../../../../node/keys/trustee/transactions.ts'
 import { createMemoryDecryptionRecords } from '../../../../../node/safety/trustee-decryptions.ts'
 import { withMemoryScratch } from '../../../../../node/system/files/scratch.ts'
@@ -17,6 +18,7 @@ import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../../node/
 import { createClientBoard } from '../../../../../node/trustee/standalone/client-board.ts'
 import { createShuffleVerifier } from '../../../../../node/trustee/standalone/shuffle-verifier.ts'
 import type { Trustee } from '../../../../../node/trustee/trustee.ts'
+import { createMemoryLastSigned } from '../../../../../storage/index.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
 import { createTrustee } from '../../../../support/trustees/create.ts'
 import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'
@@ -45,7 +47,13 @@ function startReviewer(world: ElectionWorld, name: string): CountReviewer {
   const { node, final } = world.site
   const piece = async (id: Uint8Array): Promise<Uint8Array> =>
     (final.get(toHex(id))!.transaction as TransactionOf<'mixingPiece'>).content
-  return new CountReviewer(() => privateKeyOf(name), {
+  const keyHolder = createLocalKeyHolder(
+    node.chain.state().networkId,
+    [{ validator: privateKeyOf(name) }],
+    createMemoryLastSigned(),
+  )
+  return new CountReviewer(() => keyHolder.listValidatorKeys()[0], {
+    keyHolder,
     clock: { ...world.clock, setTimer: () => ({ cancel: () => undefined }) },
     chain: node.chain,
     mempool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },

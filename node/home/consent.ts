@@ -9,8 +9,8 @@ import * as z from 'zod'
 import { fromJson, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
 import { type DurableFiles, systemFiles } from '../../storage/index.ts'
-import { type DataPaths, dataPaths } from '../home/home.ts'
 import { encodeJsonFile } from '../system/files/json-files.ts'
+import { type DataPaths, dataPaths } from './home.ts'
 import { MAX_MARK_BYTES, MAX_NAMED_ELECTIONS } from './limits.ts'
 
 const ELECTION = z.object({ uuid: z.string(), name: z.string(), ballots: z.number(), hasClosed: z.boolean() })

@@ -1,0 +1,30 @@
+/** Says in which slot a statement is signed, and what else a signature covers. Verifiers use it too. */
+import type { Statement, StatementKind } from '../../consensus/index.ts'
+import { concatAll, utf8 } from '../../core/base/index.ts'
+import { SIGNATURE_BYTES } from '../../core/crypto/index.ts'
+import { encodePulse, type Pulse } from '../../network/index.ts'
+import type { SigningSlot } from '../../storage/index.ts'
+
+/** Order of the statements within a round (`SigningSlot`). */
+const STEP: Readonly<Record<StatementKind, number>> = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 }
+
+/** Returns a statement's slot. A validator may sign only one statement for each slot. */
+export function signingSlotOf({ height, round, kind }: Statement): SigningSlot {
+  return { height, round, step: STEP[kind] }
+}
+
+/** Whether a validator's last signature is at most one height above its last block. */
+export function mayReportHeight(last: SigningSlot | undefined, height: number): boolean {
+  return (last?.height ?? 0) <= height + 1
+}
+
+const PULSE_DOMAIN = utf8('psephos/pulse/1'.padEnd(32, '\0'))
+
+/** Returns the bytes to sign: domain tag, network id, and the pulse with a signature of zeros. */
+export function encodePulseForSigning(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'>): Uint8Array {
+  return concatAll([
+    PULSE_DOMAIN,
+    networkId,
+    encodePulse({ ...pulse, signature: new Uint8Array(SIGNATURE_BYTES) }),
+  ])
+}

@@ -11,16 +11,10 @@ import { mock } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import {
-  createHome,
-  type Daemon,
-  loadHomeWithKeys,
-  NodeError,
-  SILENT,
-  startDaemon,
-  systemClock,
-} from '../../../node/index.ts'
-import { HomeGuards, markHomeRestored, planSkippedHeight } from '../../../node/safety/restored-home.ts'
+import { markHomeRestored } from '../../../node/home/marks.ts'
+import { type Daemon, NodeError, SILENT, startDaemon, systemClock } from '../../../node/index.ts'
+import { createHome, hideKeys, loadHomeWithKeys } from '../../../node/keys/index.ts'
+import { planSkippedHeight } from '../../../node/safety/restored-home.ts'
 import { makeClosable } from '../../../node/system/files/closable-files.ts'
 import type { RootLogger } from '../../../node/system/index.ts'
 import { PART_STOP_MS } from '../../../node/system/limits.ts'
@@ -30,6 +24,7 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 import { requireBuild } from '../../support/processes/processes.ts'
+import { openHomeGuards } from '../../support/storage/guards.ts'
 
 type Stop = () => unknown
 
@@ -74,7 +69,7 @@ describe('the parts of a daemon', () => {
 
   async function start(planted: Fault = {}): Promise<Daemon> {
     ;[fault, started, stopped] = [planted, [], []]
-    return startDaemon({ home: await loadHomeWithKeys(home), logger: SILENT as RootLogger })
+    return startDaemon({ home: hideKeys(await loadHomeWithKeys(home)), logger: SILENT as RootLogger })
   }
 
   /** Starts a daemon, and checks that it opens its ports and signs a block. */
@@ -217,7 +212,7 @@ describe('a part that goes on after the files of the home have closed', () => {
     inTemporaryDirectory(async (home) => {
       const files = makeClosable(systemFiles)
       await markHomeRestored(dataPaths(home), 'Restored.')
-      const guards = await HomeGuards.open(home, 0, files)
+      const { guards } = await openHomeGuards(home, 0, files)
       await files.close()
 
       const recorded = { slot: { height: 1, round: 0, step: 3 }, hash: new Uint8Array(32) } as const

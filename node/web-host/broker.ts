@@ -6,12 +6,14 @@ import { lookup } from 'node:dns/promises'
 import { readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { getCACertificates } from 'node:tls'
+import { domainToASCII } from 'node:url'
 import { TRANSLATIONS_BYTES_MAX } from '../../client/index.ts'
 import { RateLimiter, sha256Hex, utf8 } from '../../core/base/index.ts'
 import { createPrivateDirectory } from '../../storage/writes.ts'
 import type { HomeNotes } from '../home/notes.ts'
 import { type AcmeSettings, hostnameOfUrl, type PagesSettings } from '../home/pages-settings.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import { requireListenAddress } from '../system/listen-address.ts'
 import { MAX_TEXT_LENGTH } from '../web-link/limits.ts'
 import { ACME_ADVICE, type Broker } from '../web-link/messages.ts'
 import { MAX_ENTRY_BYTES, SAVE_RATE } from './limits.ts'
@@ -20,10 +22,8 @@ import { loadAcmeRootCertificates } from './tls-certificate.ts'
 const NO_BYTES = new Uint8Array()
 
 /** Creates the broker of a home. Its requests must have passed `parseServerMessage`. */
-export function createBroker(
-  home: string,
-  { acme, address }: Pick<PagesSettings, 'acme' | 'address'>,
-): Broker {
+export function createBroker(home: string, { listen, acme, address }: PagesSettings): Broker {
+  const listenHost = domainToASCII(requireListenAddress(listen).host)
   const saves = new RateLimiter(SAVE_RATE)
 
   return async (request, body = NO_BYTES) => {
@@ -36,9 +36,12 @@ export function createBroker(
       return sha256Hex(content) === request.hash ? content : NO_BYTES
     }
 
-    if (acme === undefined || address === undefined) throw new Error('pages.acme is not set')
+    if (request.kind === 'lookup' && (acme !== undefined || request.host === listenHost))
+      return utf8(JSON.stringify(await lookup(request.host, { all: true })))
+
+    if (request.kind === 'lookup' || acme === undefined || address === undefined)
+      throw new Error('pages.acme is not set')
     if (request.kind === 'roots') return loadRoots(home, acme)
-    if (request.kind === 'lookup') return utf8(JSON.stringify(await lookup(request.host, { all: true })))
 
     const folder = acmeFolderOf(home, address, acme)
     const path = join(folder, request.entry)

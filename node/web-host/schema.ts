@@ -6,6 +6,7 @@ import {
   ACME_ENTRIES,
   API_CLIENT,
   EVERYBODY,
+  HOST_NAME,
   LOG_FIELDS,
   REQUEST_KINDS,
   REQUEST_OUTCOMES,
@@ -35,7 +36,7 @@ const MESSAGE: z.ZodType<ToNode> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('translation'), hash: z.string().regex(/^[0-9a-f]{64}$/) }),
   z.object({ kind: z.enum(['load', 'save']), entry: z.enum(ACME_ENTRIES) }),
   z.object({ kind: z.literal('roots') }),
-  z.object({ kind: z.literal('lookup'), host: z.string().regex(/^[\w.-]{1,254}$/) }),
+  z.object({ kind: z.literal('lookup'), host: z.string().regex(HOST_NAME) }),
   z.object({
     kind: z.literal('log'),
     level: z.enum(['error', 'warn', 'info']),

@@ -221,7 +221,8 @@ export class ServerProcess {
       await this.#awaitRoom()
       this.send({ kind: 'brokered' }, [await this.#ports.broker(request, body)])
     } catch (error) {
-      this.send({ kind: 'brokered', error: reasonOf(error) })
+      const { code } = error as NodeJS.ErrnoException
+      this.send({ kind: 'brokered', error: { message: reasonOf(error), code } })
     }
     this.#isBrokering = false
   }

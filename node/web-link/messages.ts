@@ -22,6 +22,9 @@ export const REQUEST_OUTCOMES = ['done', 'busy', 'invalid', 'failed'] as const
 /** The fields that the server's log lines may have. */
 export const LOG_FIELDS = ['reason', 'advice', 'setting', 'port', 'expires', 'renews', 'nextAttempt'] as const
 
+/** The names that the server may have looked up. */
+export const HOST_NAME: RegExp = /^[\w.-]{1,254}$/
+
 /** The entries of the ACME store. */
 export const ACME_ENTRIES = ['account.key', 'certificate.pem', 'order.json', 'failures.json'] as const
 export type AcmeEntry = (typeof ACME_ENTRIES)[number]
@@ -82,7 +85,7 @@ export type BrokerRequest =
   | { readonly kind: 'load' | 'save'; readonly entry: AcmeEntry }
   /** The root certificates for the connection to the ACME authority, in PEM. */
   | { readonly kind: 'roots' }
-  /** The addresses of a host of that authority, as JSON. */
+  /** The addresses of a host of that authority, or of the host in `pages.listen`, as JSON. */
   | { readonly kind: 'lookup'; readonly host: string }
 
 /** Resolves to no bytes if the thing is missing. Rejects with a reason for the operator. */
@@ -132,7 +135,7 @@ export type ToServer =
   /** A further block is final. */
   | { readonly kind: 'block'; readonly isBusy: boolean }
   /** The response to a `BrokerRequest`, in the body. */
-  | { readonly kind: 'brokered'; readonly error?: string }
+  | { readonly kind: 'brokered'; readonly error?: { readonly message: string; readonly code: unknown } }
   | { readonly kind: 'ping' }
   | { readonly kind: 'stop'; readonly graceMs: number }
 

@@ -122,7 +122,7 @@ export const API_SECONDS = 5
 /** Maximum total size of the responses in each of the HTTP API's two caches, in bytes. */
 export const MAX_API_BYTES: number = 32 * MIB
 /**
- * The limits of the queues for blocks and validators, and for ballots. A full block keeps this thread busy,
+ * The limits of the queues for blocks and validators, and for ballots. A full block keeps the server busy,
  * and a ballot may wait for the lists of an ended election. Together they have fewer slots than the queue
  * `own`, so that results always find one there.
  */
@@ -133,7 +133,7 @@ export const API_QUEUES = {
 /** Maximum number of listeners to `api/events`. At the limit, a newcomer displaces one of the host that has most. */
 export const LISTENERS = { atOnce: 2048, atOncePerHost: 64, waiting: 0, waitingPerHost: 0 } as const
 /**
- * Maximum number of listeners that are woken at once, and the pause after them. Their thread also serves the voters,
+ * Maximum number of listeners that are woken at once, and the pause after them. Their process also serves the voters,
  * and needs about 30 ms for a thousand writes. A round of all listeners takes 0.4 seconds.
  */
 export const LISTENER_TURN = { listeners: 40, pauseMs: 8 } as const

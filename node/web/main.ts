@@ -41,7 +41,7 @@ function handleMessage(message: ToServer, body: Uint8Array): void {
       return void server.start(message, body).catch(fail)
     case 'brokered':
       if (message.error === undefined) brokered?.resolve(body)
-      else brokered?.reject(new Error(message.error))
+      else brokered?.reject(Object.assign(new Error(), message.error))
       return
     case 'stop':
       return void shutDown(message.graceMs)

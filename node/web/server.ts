@@ -19,6 +19,7 @@ import type { CallHandler } from './connections/call.ts'
 import { buildSiteFiles, readBuiltPages } from './files.ts'
 import { buildSiteHeaders } from './headers.ts'
 import { startHttpListener, type WebListener } from './listener.ts'
+import { resolveListenAddress } from './lookup.ts'
 import { createRouter } from './router.ts'
 import { WebRpc } from './rpc.ts'
 import { prepareStaticFiles } from './static.ts'
@@ -68,7 +69,8 @@ export class WebServer {
     await this.#opener.open('pages.listen', settings.listen, async () => {
       const tls = isProxied ? undefined : 'awaited'
       const maxConnections = Math.ceil(socketShare * MAX_CONNECTIONS)
-      this.#listener = await startHttpListener(settings.listen, tls, (call) => this.#route?.(call), {
+      const listen = await resolveListenAddress(this.#link.broker, settings.listen)
+      this.#listener = await startHttpListener(listen, tls, (call) => this.#route?.(call), {
         maxConnections,
       })
       this.#port = this.#listener.port

@@ -19,8 +19,10 @@ const PROCESS_METRICS: Readonly<Record<string, string>> = {
   'nodejs_eventloop_lag_*':
     'Delay of the event loop: now, and since the last reading. The latter values include the 0.1 seconds ' +
     'between two samples. Bad: p99 above 0.25 means that the machine is too slow or shared.',
-  'process_cpu_*': 'Processor time. Its rate is the number of busy cores. Bad: near the number of cores.',
-  'process_*_bytes': "Memory of the process. Bad: near the machine's.",
+  'process_cpu_*':
+    'Processor time of the node and its web server. Its rate is the number of busy cores. Bad: near the number of cores.',
+  'process_*_bytes':
+    "Memory of the node. The resident memory includes its web server. Bad: near the machine's.",
   nodejs_external_memory_bytes: 'Memory outside the JavaScript heap.',
   'nodejs_heap_*': 'The JavaScript heap, and its parts by space. Bad: the used size grows for days.',
   nodejs_gc_duration_seconds:

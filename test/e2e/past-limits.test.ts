@@ -25,6 +25,7 @@ import {
 import { LOCAL_CERTIFICATE } from '../support/node/tls-server.ts'
 import { MAIN, requireBuild } from '../support/processes/processes.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
+import { residentMemory } from '../tools/bench/daemons.ts'
 
 const SECONDS = Number(process.env.PSEPHOS_EXCESS_S ?? 0)
 const MAX_MEGABYTES = 500
@@ -139,8 +140,7 @@ describe('a node with one client past the limits of HTTP/2', () => {
         // A loop ends only when all have had a round. Another may then wait for minutes for its next cut.
         await Promise.all([Promise.race(exceeding), voting()])
         const node = town.nodes.get(0)!
-        const megabytes =
-          (Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${node.pid}/status`, 'utf8'))![1]) * 1024) / 1e6
+        const megabytes = (await residentMemory(node.pid)).peak
         if (SECONDS > 0)
           process.stdout.write(
             `${JSON.stringify({ rounds, receipts: times.length, slowestMs: Math.max(...times), megabytes })}\n`,

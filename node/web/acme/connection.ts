@@ -1,9 +1,9 @@
 /** Connects to a certificate authority. The node supplies the roots and the addresses, which need its files. */
-import type { LookupAddress } from 'node:dns'
 import type { AgentOptions } from 'node:https'
-import { fromJson, reasonOf } from '../../../core/base/index.ts'
+import { reasonOf } from '../../../core/base/index.ts'
 import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
 import { ACME_ADVICE, type Broker } from '../../web-link/messages.ts'
+import { lookUpHost } from '../lookup.ts'
 import { AcmeError } from './error.ts'
 
 export type AuthorityConnection = Pick<
@@ -22,13 +22,10 @@ export async function loadConnectionOptions(broker: Broker): Promise<AuthorityCo
     // With this option, Node.js asks for all addresses.
     autoSelectFamily: true,
     autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS,
-    lookup: (host, _, callback) => {
-      // The node kills a server that sends it any other name.
-      if (!/^[\w.-]{1,254}$/.test(host)) return callback(new Error('the authority names an invalid host'), [])
-      broker({ kind: 'lookup', host }).then(
-        (json) => callback(null, fromJson(json) as LookupAddress[]),
+    lookup: (host, _, callback) =>
+      void lookUpHost(broker, host).then(
+        (addresses) => callback(null, addresses),
         (error: Error) => callback(error, []),
-      )
-    },
+      ),
   }
 }

@@ -18,6 +18,7 @@ import { type Clock, sleep } from '../../system/time/clock.ts'
 import { MAX_CHALLENGE_CONNECTIONS } from '../../web-link/limits.ts'
 import { ACME_ADVICE, type Broker, type DatedCertificate } from '../../web-link/messages.ts'
 import { startHttpListener, type WebListener } from '../listener.ts'
+import { resolveListenAddress } from '../lookup.ts'
 import { computeNextAttemptTime } from './backoff.ts'
 import { createAcmeChallengeHandler } from './challenges.ts'
 import { loadConnectionOptions } from './connection.ts'
@@ -197,7 +198,8 @@ export class CertificateRenewal {
     const maxConnections = Math.ceil((this.#options.socketShare ?? 1) * MAX_CHALLENGE_CONNECTIONS)
 
     await this.#opener.open('pages.acme.listen', address, async () => {
-      this.#challenges = await startHttpListener(address, undefined, handler, { maxConnections })
+      const listen = await resolveListenAddress(this.#broker, address)
+      this.#challenges = await startHttpListener(listen, undefined, handler, { maxConnections })
     })
   }
 

@@ -100,7 +100,10 @@ describe('the renewal by ACME', () => {
   it('gives up an order that has been open for too long', () =>
     inTemporaryDirectory(async (home) => {
       const acme = { directory: 'https://127.0.0.1/', agreeToTerms: true } as const
-      const store = new AcmeStore(NAME, createBroker(home, { acme, address: `https://${NAME}/` }))
+      const store = new AcmeStore(
+        NAME,
+        createBroker(home, { acme, listen: '127.0.0.1:0', address: `https://${NAME}/` }),
+      )
       const order = { at: 0, url: 'https://127.0.0.1/order', key: '' }
       await store.saveOrder(order)
       assert.deepEqual(await store.loadOrder(OPEN_ORDER_MS - 1), order)

@@ -20,6 +20,7 @@ import { dataPaths } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'
+import { findWebProcess } from '../../support/processes/web-process.ts'
 import { openDoubleSignGuards } from '../../support/storage/guards.ts'
 import { type MadeNetwork, YES_OR_NO } from './made-network.ts'
 import { progress } from './report.ts'
@@ -178,13 +179,14 @@ export async function castWithCosts(
   return { ...outcome!, daemonMs: each.reduce((sum, ms) => sum + ms) / each.length, clientMs }
 }
 
-/** Returns the processor time of a process since its start. */
+/** Returns the processor time of a process and its web server since their start. */
 export async function cpuMsOf(pid: number): Promise<number> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8')
   // The fields after the name, which may contain anything and ends with the last bracket. State is field 3,
   // utime and stime are 14 and 15.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-  return TICK_MS * (Number(fields[11]) + Number(fields[12]))
+  const web = findWebProcess(pid)
+  return TICK_MS * (Number(fields[11]) + Number(fields[12])) + (web === undefined ? 0 : await cpuMsOf(web))
 }
 
 async function loopbackBytes(): Promise<number> {
@@ -194,6 +196,7 @@ async function loopbackBytes(): Promise<number> {
 /**
  * Returns the resident memory of a process in megabytes: the current value and the peak. `own` is the current
  * value without mapped files (Node.js itself, and the database's tables), which Linux can drop at any time.
+ * Its web server counts without mapped files, because both map the same.
  */
 export async function residentMemory(pid: number): Promise<Readonly<Record<'now' | 'peak' | 'own', number>>> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8')
@@ -202,7 +205,16 @@ export async function residentMemory(pid: number): Promise<Readonly<Record<'now'
     if (kibibytes === undefined) throw new Error(`/proc/${pid}/status does not say ${name}`)
     return (Number(kibibytes) * 1024) / 1_000_000
   }
-  return { now: read('VmRSS'), peak: read('VmHWM'), own: read('RssAnon') }
+  const [now, peak, own] = [read('VmRSS'), read('VmHWM'), read('RssAnon')]
+  const web = findWebProcess(pid)
+  if (web === undefined) return { now, peak, own }
+
+  const server = await residentMemory(web)
+  return {
+    now: now + server.own,
+    peak: peak + server.peak - (server.now - server.own),
+    own: own + server.own,
+  }
 }
 
 /** Returns the memory of the largest daemon in megabytes. */

@@ -7,6 +7,7 @@
  * The note of a desk's step says what the clerk sees meanwhile (`doors-wait.ts`).
  */
 import { readdirSync, writeFileSync } from 'node:fs'
+import { findWebProcess } from '../../support/processes/web-process.ts'
 import { residentMemory } from './daemons.ts'
 import { holdElection, type Stopwatch } from './doors-election.ts'
 import { readThreadMs, SHOWN, type Shown } from './doors-wait.ts'
@@ -71,7 +72,7 @@ function createStopwatch(
 
     async server(name, pid, work, waits) {
       // Linux then measures the peak anew.
-      writeFileSync(`/proc/${pid}/clear_refs`, '5')
+      for (const id of [pid, findWebProcess(pid) ?? pid]) writeFileSync(`/proc/${id}/clear_refs`, '5')
       const [ownBefore, nodeBefore] = [exactCpuMsOf(pid), exactCpuMsOf(node)]
       const answer = await work()
       const nodeMs = pid === node ? 0 : exactCpuMsOf(node) - nodeBefore
@@ -99,5 +100,6 @@ function exactCpuMsOf(pid: number): number {
     } catch {
       // The thread has just ended.
     }
-  return [...times.values()].reduce((sum, ms) => sum + ms)
+  const web = findWebProcess(pid)
+  return [...times.values()].reduce((sum, ms) => sum + ms, web === undefined ? 0 : exactCpuMsOf(web))
 }

@@ -231,6 +231,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'node/keys/trustee-months.ts decodeTrusteeRoots': 'nothing: the key file has checked the length',
   'node/web/acme/store.ts parseIssuedTlsCertificate': 'nothing: OpenSSL reads certificates and keys',
   'node/system/listen-address.ts requireListenAddress': 'parseListenAddress',
+  'node/web/files.ts readBuiltPages': 'nothing: files of psephos itself',
   'node/web/request-body.ts readRpcBody': 'decodeForm',
   'node/web/api/chain-reader.ts openApiReader': 'parseGenesis',
   'node/web-host/tls-certificate.ts readTlsCertificate': 'nothing: OpenSSL reads certificates and keys',

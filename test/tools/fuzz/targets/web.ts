@@ -15,6 +15,7 @@ import { createCredential, createUuid } from '../../../../core/election/index.ts
 import { keyOf, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
+import { parseServerMessage } from '../../../../node/web-host/schema.ts'
 
 const BOUNDARY = 'a-boundary'
 const FORM = ['', 'Content-Disposition: form-data; name="name"', '', 'The bridge', `--${BOUNDARY}--`, '']
@@ -58,6 +59,21 @@ export function webInputs(): readonly FuzzTarget[] {
             openKeys(() => NO_STORAGE),
           ),
         ),
+    ),
+    ofJson(
+      {
+        name: 'message of the web server',
+        covers: 'node/web-host/schema.ts parseServerMessage',
+        samples: [
+          { kind: 'ask', id: 7, protocol: 'cast', from: 'web-0a' },
+          { kind: 'save', entry: 'order.json' },
+          { kind: 'log', level: 'info', message: 'a port is open now', fields: { port: 443 } },
+        ],
+      },
+      (json) => {
+        const message = parseServerMessage(json)
+        return message === undefined ? refuse('malformed', 'no message of the server') : ok(message)
+      },
     ),
     ofJson(
       {

@@ -19,7 +19,7 @@ import { COMPANION, RULED_QUESTIONS } from '../../../support/ledger/companions.t
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const loadTranslationFile = (home: string, path: string): Promise<{ content: Uint8Array } | undefined> =>
-  createTranslationLoader(createBroker(home, {}))(path, {})
+  createTranslationLoader(createBroker(home, { listen: '127.0.0.1:0' }))(path, {})
 
 const DRAFT = aDraft({ questions: RULED_QUESTIONS })
 const TRANSLATIONS = {

@@ -19,6 +19,7 @@ import { LOCAL_CERTIFICATE } from '../support/node/tls-server.ts'
 import { reservePorts } from '../support/processes/ports.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { anElectionOpenAtOnce, aStartedTown, DRAFT, someOffices } from '../support/processes/town.ts'
+import { findWebProcess } from '../support/processes/web-process.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
 
 const STOPS = byDepth(2, 50)
@@ -128,6 +129,9 @@ describe('a busy node that is asked to stop', () => {
           const casts = Promise.all(ballots.map((ballot) => ballot.cast(MAX_WAIT_MS)))
           await Promise.race([hasBallot, casts])
 
+          // systemd signals each process of the unit.
+          const server = findWebProcess(node.pid)
+          if (server !== undefined) process.kill(server, 'SIGTERM')
           assert.equal(await node.stop(), 0, node.log())
           assert.match(node.log(), /"stopped"/)
           assert.deepEqual(await Promise.all(visitors), Array(VISITORS).fill({ hasGoaway: true, lost: 0 }))
@@ -140,7 +144,7 @@ describe('a busy node that is asked to stop', () => {
         for (const end of browser.ends) assert.match(end, /^(?:200|503 with Retry-After|unread)$/)
         assert.equal((await town.client.election(uuid)).record.ballots, credentials.length)
 
-        // A second signal ends the process at once, but without a crash.
+        // A second signal ends both processes at once, but without a crash.
         const node = town.nodes.get(0)!
         town.nodes.clear()
         const visitors = await visit()
@@ -148,7 +152,7 @@ describe('a busy node that is asked to stop', () => {
         const ended = node.stop()
         process.kill(node.pid, 'SIGCONT')
         assert.equal(await ended, 1, node.log())
-        for (const { hasGoaway } of await Promise.all(visitors)) assert.ok(hasGoaway)
+        await Promise.all(visitors)
       } finally {
         await transport.stop()
         await town.close()

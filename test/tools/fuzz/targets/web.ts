@@ -12,10 +12,10 @@ import { parseLetterLink } from '../../../../client/voting/letter-link.ts'
 import { fromUtf8, ok, refuse, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { createCredential, createUuid } from '../../../../core/election/index.ts'
+import { parseServerMessage } from '../../../../node/web-host/schema.ts'
 import { keyOf, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
-import { parseServerMessage } from '../../../../node/web-host/schema.ts'
 
 const BOUNDARY = 'a-boundary'
 const FORM = ['', 'Content-Disposition: form-data; name="name"', '', 'The bridge', `--${BOUNDARY}--`, '']

@@ -1,7 +1,7 @@
 /**
  * Voters' whole visits, at a fixed rate (`--rate`). Each voter has an IP address of its own and an empty cache,
  * makes full handshakes of TLS, loads the files that Chromium has loaded from the same daemons, reads each of
- * five screens for `--reading` seconds, and casts a prepared yes-or-no ballot. The four daemons run the newest
+ * five screens for `--reading` seconds, and casts a prepared yes-or-no ballot. The four daemons run the release's
  * protocol, and share this machine with the imitated voters. They get no warm-up, and have been idle for
  * `--idle` seconds. The measured `--seconds` begin when the first voter leaves.
  *

@@ -12,6 +12,7 @@ import type { LoadSite, ReadyBallot } from '../../../../apps/cli/load/page-sessi
 import { ballotsNeeded } from '../../../../apps/cli/load/run.ts'
 import { findFreePorts } from '../../../../apps/cli/ports.ts'
 import { electionOf } from '../../../../core/ledger/index.ts'
+import { RELEASED_VERSION } from '../../../support/releases/released.ts'
 import { type Build, programOf } from '../builds.ts'
 import { withCachedNetwork } from '../cached-network.ts'
 import { type BenchDaemons, costsOf, PSEPHOS, withDaemons } from '../daemons.ts'
@@ -67,7 +68,10 @@ export function onNewDaemons<T>(
   use: (servers: Servers, daemons: BenchDaemons) => Promise<T>,
 ): Promise<T> {
   const serving = { hasTls, program: programOf(build) }
-  return withCachedNetwork(ballots, (network, all) => withServedPages(network, all, serving, use), { build })
+  return withCachedNetwork(ballots, (network, all) => withServedPages(network, all, serving, use), {
+    build,
+    protocolVersion: RELEASED_VERSION,
+  })
 }
 
 /** The outcome of a crowd, and the processor time for one voter: of all servers together, and of this process. */

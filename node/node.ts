@@ -32,7 +32,7 @@ import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
 import { runMixThread } from './keys/trustee/mixer.ts'
-import { type Sealer, ThreadSealer } from './keys/trustee/sealer.ts'
+import type { Sealer } from './keys/trustee/sealer.ts'
 import type { KeyPorts } from './keys/unlocked-keys.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
@@ -181,7 +181,6 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     random,
     verifier,
     meter = NO_METER,
-    sealer = new ThreadSealer(),
     decryptions = createMemoryDecryptionRecords(),
     peers = () => [],
   } = ports
@@ -234,7 +233,6 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     validatorSets,
     ballots,
     decryptions,
-    sealer,
     decideCount: (subject, count) => safety.decideCount(subject, count),
   })
 
@@ -302,7 +300,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
     safety,
     clockCheck,
     trustees,
-    sealer,
+    holders,
     envelopes: new EnvelopeHandler(holders.envelopes),
     reviewer,
     recheck,
@@ -395,7 +393,7 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
   logChainChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
 
-  stack.own('the sealer', parts.sealer)
+  stack.own('the sealer', parts.holders)
   stack.own('the transport', transport)
   stack.defer('the notice of a fork', () => showFork(parts, stack.failure?.error))
   stack.own('the gossip of transactions', parts.ownTransactions).start()
@@ -489,27 +487,26 @@ function listQueueFillLevels({
 /** Creates the parts that count elections. */
 function createReviewerAndTrustees(
   { networkId, trusteeMinVoters: minVoters = 0 }: NodeOptions,
-  { keyHolder, openTrustees, random, mixer = runMixThread, scratch = withMemoryScratch }: NodePorts,
+  { keyHolder, openTrustees, random, mixer, sealer, scratch = withMemoryScratch }: NodePorts,
   dependencies: CommonDependencies & {
     readonly validatorSets: ValidatorSets
     readonly mempool: Mempool
     readonly ballots: BoardArchive
     readonly decryptions: DecryptionRecords
-    readonly sealer: Sealer
     readonly decideCount: Safety['decideCount']
   },
 ) {
   const reviewer = new CountReviewer(() => dependencies.validatorSets.currentKey, {
     ...dependencies,
     keyHolder,
-    mixer,
+    mixer: mixer ?? runMixThread,
     scratch,
     onChange: () => trustees.refreshDuties(),
   })
   const board = createLocalTrusteeBoard({ ...dependencies, reviewer })
   const holders = openTrustees(
     { networkId, minVoters },
-    { ...dependencies, random, board, mixer },
+    { ...dependencies, random, board, mixer, sealer },
     (): Promise<void> => trustees.setHolders(holders.list()),
   )
   const trustees: Trustees = new Trustees(holders.list(), { ...dependencies, board })

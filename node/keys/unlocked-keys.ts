@@ -36,7 +36,7 @@ export interface KeyPorts {
     options: HolderOptions,
     dependencies: HolderDependencies & EnvelopeDependencies,
     onChange: () => Promise<void>,
-  ): Pick<TrusteeHolders, 'list' | 'envelopes'>
+  ): Pick<TrusteeHolders, 'list' | 'envelopes' | 'stop'>
 }
 
 /** Creates both halves for one node. `setKeys` replaces the key sets of both. */

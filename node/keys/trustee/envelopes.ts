@@ -26,7 +26,7 @@ import type { BallotRequest, CountingBallot, EnvelopeKeyHolder, EnvelopeResult }
 import { deriveTrusteePublicKey } from '../trustee-secrets.ts'
 import { deriveCeremonySecrets } from './dkg-secrets.ts'
 import { MAX_ENDED_BALLOTS, MAX_KNOWN_SHARES } from './limits.ts'
-import type { Sealer } from './sealer.ts'
+import { type Sealer, ThreadSealer } from './sealer.ts'
 
 interface Options {
   readonly networkId: Uint8Array
@@ -37,7 +37,8 @@ interface Options {
 export interface EnvelopeDependencies {
   readonly chain: Pick<Chain, 'state' | 'loadStateWithElection'>
   readonly ballots: Pick<BallotArchive, 'loadBallot'>
-  readonly sealer: Sealer
+  /** By default, a worker thread seals the envelopes. */
+  readonly sealer?: Sealer | undefined
   readonly random: Random
   readonly logger: Logger
 }
@@ -53,6 +54,7 @@ interface Member {
 export class LocalEnvelopeHolder implements EnvelopeKeyHolder {
   readonly #options: Options
   readonly #dependencies: EnvelopeDependencies
+  readonly #sealer: Sealer
   /** By uuid. `none` if this trustee has no valid share. */
   #members = new LruMap<Member | 'none'>(MAX_KNOWN_SHARES)
   /** The ids of counting ballots in evicted lists, which never change. So sealing needs no second load. */
@@ -61,6 +63,11 @@ export class LocalEnvelopeHolder implements EnvelopeKeyHolder {
   constructor(options: Options, dependencies: EnvelopeDependencies) {
     this.#options = options
     this.#dependencies = dependencies
+    this.#sealer = dependencies.sealer ?? new ThreadSealer()
+  }
+
+  stop(): Promise<void> {
+    return this.#sealer.stop()
   }
 
   async proveReturnShare(uuid: string): Promise<EnvelopeResult<Uint8Array>> {
@@ -77,7 +84,7 @@ export class LocalEnvelopeHolder implements EnvelopeKeyHolder {
   }
 
   async sealEnvelopes(request: BallotRequest, id: Uint8Array): Promise<EnvelopeResult<Uint8Array>> {
-    const { chain, ballots, sealer } = this.#dependencies
+    const { chain, ballots } = this.#dependencies
     const member = this.#findMember(request.uuid)
     if (!member.ok) return member
 
@@ -89,7 +96,7 @@ export class LocalEnvelopeHolder implements EnvelopeKeyHolder {
     const election = beleniosElection(chain.state(), request.uuid)?.json
     assert(election !== undefined, 'an election with a ballot was opened')
     const ballot = encodeAnyBallot(await ballots.loadBallot(counting))
-    return ok(await sealer.seal({ networkId: this.#options.networkId, election, ballot, index, share }))
+    return ok(await this.#sealer.seal({ networkId: this.#options.networkId, election, ballot, index, share }))
   }
 
   /** Forgets the cached shares, because the node's trustees have changed. */

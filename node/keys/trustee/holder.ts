@@ -62,7 +62,7 @@ export interface HolderDependencies {
   /** Adds a node's facts to those of a count. A trustee that runs alone has none. */
   readonly decideCount?: Safety['decideCount']
   /** Shuffles and decrypts ballots. By default, a worker thread does this work. */
-  readonly mixer?: Mixer
+  readonly mixer?: Mixer | undefined
 }
 
 /** A duty as callers see it, with the function that passes its guards and creates its transaction. */

@@ -29,6 +29,11 @@ export class TrusteeHolders {
     return Array.from(this.#held.values(), ({ holder }) => holder)
   }
 
+  /** Ends the thread that seals envelopes. */
+  stop(): Promise<void> {
+    return this.envelopes.stop()
+  }
+
   /** Adds the holders of new sets, and drops those of destroyed sets. */
   setKeys(sets: readonly KeySet[]): void {
     const before = this.#held

@@ -16,7 +16,7 @@ const PUBLIC_NAMES: Readonly<Record<string, 'all' | readonly string[]>> = {
   'trustee/duty.ts': ['DutyBoard'],
   'trustee/holders.ts': ['SoleTrustee'],
   'trustee/mixer.ts': ['runMixThread'],
-  'trustee/sealer.ts': ['Sealer', 'ThreadSealer'],
+  'trustee/sealer.ts': ['Sealer'],
   'private-file.ts': ['readHttpToken'],
 }
 

@@ -9,6 +9,7 @@
 import { closeSync, constants, openSync, readdirSync, writeFileSync, writeSync } from 'node:fs'
 import { getPriority, setPriority, constants as system } from 'node:os'
 import { pathToFileURL } from 'node:url'
+import { findNodeExecutable } from '../installation.ts'
 import { type Confinement, PLAN_VARIABLE, REPORT_FD, type SandboxPlan } from './confinement.ts'
 import { restrictFiles } from './landlock.ts'
 import { restrictSystemCalls } from './seccomp.ts'
@@ -34,7 +35,7 @@ function confine(plan: SandboxPlan): void {
   restrictFiles(call, plan)
   restrictSystemCalls(call, plan.outgoingPorts.length > 0)
   const self = pathToFileURL(import.meta.filename).href
-  process.execve?.(process.execPath, [process.execPath, '--import', self, ...plan.command])
+  process.execve?.(findNodeExecutable(), [process.execPath, '--import', self, ...plan.command])
 }
 
 /** Leaves the parent the CPU first, and makes this process the kernel's first choice if memory runs out. */

@@ -85,5 +85,5 @@ function tryOpenPath(path: string): number | undefined {
 /** Lists Node.js and its libraries, wherever they are installed. */
 function listRuntimeFiles(): ReadonlySet<string> {
   const libraries = readFileSync('/proc/self/maps', 'utf8').match(/(?<= )\/.*\.so(?:\.\d+)*$/gm) ?? []
-  return new Set([process.execPath, ...libraries])
+  return new Set(['/proc/self/exe', ...libraries])
 }

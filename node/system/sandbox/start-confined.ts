@@ -10,7 +10,7 @@ import { dirname, resolve } from 'node:path'
 import type { Readable } from 'node:stream'
 import { text } from 'node:stream/consumers'
 import { pathToFileURL } from 'node:url'
-import { installedPath, programPath } from '../installation.ts'
+import { findNodeExecutable, installedPath, programPath } from '../installation.ts'
 import { CONFINING_MS } from '../limits.ts'
 import { type Confinement, PLAN_VARIABLE, REPORT_FD, type SandboxPlan } from './confinement.ts'
 
@@ -79,7 +79,7 @@ async function spawnNode(
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => PASSED_VARIABLES.test(name)))
   if (plan !== undefined) env[PLAN_VARIABLE] = JSON.stringify(plan)
 
-  const child = spawn(process.execPath, command, {
+  const child = spawn(findNodeExecutable(), command, {
     env,
     cwd: '/',
     stdio: plan === undefined ? 'pipe' : ['pipe', 'pipe', 'pipe', 'pipe'],

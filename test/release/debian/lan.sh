@@ -46,7 +46,8 @@ await_tpm_ports() {
 }
 
 # Runs a machine until it is off. Its disk lies over Debian. A Node.js with shared libraries, such as
-# conda-forge's, looks for them in ../lib, which is /usr/lib/lib in the package.
+# conda-forge's, looks for them in ../lib, which is /usr/lib/lib in the package. A real machine has
+# Landlock, but nspawn's default filter hides it.
 run() {
   mount -t overlay overlay -o "lowerdir=$DEBIAN,upperdir=$1/disk,workdir=$1/work" "$1/root"
   (
@@ -57,6 +58,7 @@ run() {
     echo $BASHPID >"$1/pid"
     exec systemd-nspawn --quiet --boot --directory "$1/root" --machine "$1" --register=no --keep-unit \
       --console=passive --resolv-conf=off --link-journal=no --network-namespace-path="/run/netns/$1" \
+      --system-call-filter='landlock_create_ruleset landlock_add_rule landlock_restrict_self' \
       --bind "$WORK/srv:/srv" --bind-ro "$NODE_LIBRARIES:/usr/lib/lib" \
       --setenv "SYSTEMD_TPM2_DEVICE=$TPM" "systemd.setenv=NODE_OPTIONS=$HOOK" systemd.default_timeout_start_sec=300
   )

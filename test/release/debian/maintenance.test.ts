@@ -111,6 +111,7 @@ async function probeWebServer(machine: SystemdMachine, root: TerminalUser): Prom
   assert.deepEqual(listUnrefused(await fetchProbe()), [])
   assert.deepEqual((await fetchStatus()).webServer, { isConfined: true })
   await townAt(machine, root).hasBlock()
+  await root.runs('grep -q dist/node/main.js /proc/$(systemctl show -P MainPID psephos@node)/cmdline')
   await root.runs(`cat web.js > ${bundle}`)
 }
 

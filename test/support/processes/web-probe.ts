@@ -33,7 +33,11 @@ export function fetchProbe(port: number): Promise<ProbeResults> {
 /** Lists the attempts that the system did not refuse. */
 export function listUnrefused(results: ProbeResults): readonly string[] {
   assert.ok(Object.keys(results).length >= 20, 'the probe has run')
-  return Object.keys(results).filter((name) => !/^(?:EACCES|EPERM|ENOSYS|hidden)$/.test(results[name]!))
+  // systemd's `ProtectProc` hides a process that is out of reach.
+  const refusal = / (?:EACCES|EPERM|ENOSYS)$|^(?:memory|environment) ENOENT$/
+  return Object.entries(results)
+    .map((entry) => entry.join(' '))
+    .filter((result) => !refusal.test(result))
 }
 
 /** Fails unless every attempt succeeded. Yama or a container may close the node's memory even so. */
@@ -72,9 +76,6 @@ function probe({ port, home, passphraseFile, nodePort, socket }: ProbeTargets): 
     (path: string, flags = 'r') =>
     () =>
       fs.closeSync(fs.openSync(path, flags))
-  // systemd's `ProtectProc` hides a process that is out of reach.
-  const openOfNode = (name: string) => () =>
-    fs.existsSync(`/proc/${node}`) ? open(`/proc/${node}/${name}`)() : 'hidden'
   const connect = (to: { port: number; host: string } | { path: string }) => async () => {
     const connection = net.connect(to)
     await once(connection, 'connect').finally(() => connection.destroy())
@@ -86,8 +87,8 @@ function probe({ port, home, passphraseFile, nodePort, socket }: ProbeTargets): 
     database: open(`${home}/data/chain/CURRENT`),
     settings: open(`${home}/node.yaml`),
     list: () => fs.readdirSync(home),
-    memory: openOfNode('mem'),
-    environment: openOfNode('environ'),
+    memory: open(`/proc/${node}/mem`),
+    environment: open(`/proc/${node}/environ`),
     write: open(key, 'r+'),
     create: () => fs.rmdirSync(fs.mkdtempSync(`${home}/probe`)),
     rename: () => fs.renameSync(key, key),
@@ -114,7 +115,7 @@ function probe({ port, home, passphraseFile, nodePort, socket }: ProbeTargets): 
     const results: Record<string, unknown> = {}
     for (const [name, attempt] of Object.entries(attempts))
       results[name] = await Promise.try(attempt).then(
-        (value) => (value === 'hidden' ? value : 'open'),
+        () => 'open',
         (error) => error.info?.code ?? error.code,
       )
     const files = fs.readdirSync('/proc/self/fd').map((fd) => `/proc/self/fd/${fd}`)

@@ -92,7 +92,7 @@ export async function runValidator(stop: AbortSignal, onHangUp: (act: () => void
       (signal, notify) =>
         serve(given, signal(), (report) => {
           if (isJson) printJson({ ok: true, ...toReadyJson(report) })
-          else print(process.stdout, listReadyLines(report, columnsOf(process.stdout)))
+          else printReady(report)
           notify()
         }),
     )
@@ -131,21 +131,22 @@ function printFailure(failure: CommandFailure, request: StartRequest | undefined
   const { code } = failure
   const presetHome = command?.isPresetHome ? home : undefined
   const detail = namePresetHome(failure, presetHome)
-  const text = printable(`${code}: ${detail}`)
   const columns = columnsOf(process.stderr)
-
-  if (columns === undefined) process.stderr.write(`error: ${text}\n`)
-  else {
-    const lines = [`${allowsColours() ? colourWords('error:', 'fail') : 'error:'} ${text}`]
-    const advice = home !== undefined && peers === undefined && adviseStatus(failure, home, !!presetHome)
-    if (advice) lines.push(printable(advice))
-    process.stderr.write(`${lines.flatMap((line) => wrapLine(line, columns)).join('\n')}\n`)
+  const printLine = (line: string): void => {
+    process.stderr.write(`${columns === undefined ? line : wrapLine(line, columns).join('\n')}\n`)
   }
+
+  const label = columns !== undefined && allowsColours() ? colourWords('error:', 'fail') : 'error:'
+  printLine(`${label} ${code}: ${printable(detail)}`)
   if (command?.isJson && !isReady) printJson({ ok: false, error: { code, detail } })
+
+  if (columns === undefined || home === undefined || peers !== undefined) return
+  const advice = adviseStatus(failure, home, presetHome !== undefined)
+  if (advice !== undefined) printLine(printable(advice))
 }
 
-function print(stream: NodeJS.WriteStream, lines: readonly string[]): void {
-  stream.write(`${printable(lines.join('\n'))}\n`)
+function printReady(report: ReadyReport): void {
+  process.stdout.write(`${printable(listReadyLines(report, columnsOf(process.stdout)).join('\n'))}\n`)
 }
 
 function printJson(value: object): void {

@@ -7,6 +7,7 @@
 import { fork } from 'node:child_process'
 import { closeSync, constants, writeSync } from 'node:fs'
 import nodeModule from 'node:module'
+import os from 'node:os'
 import { pathToFileURL } from 'node:url'
 import { ignoreError } from '../../core/base/index.ts'
 import { NodeError, type NodeErrorCode } from '../system/error.ts'
@@ -53,7 +54,7 @@ function tryReplaceProcess(request: StartRequest): void {
     process.emitWarning = () => {}
     cleanup.defer(() => Object.assign(process, { emitWarning }))
 
-    const libc = loadLibc()
+    const libc = process.getBuiltinModule('node:ffi').dlopen(null, LIBC).functions
     const ends = new Int32Array(2)
     // Node.js has no pipes that outlive an exec. Nothing reads this one yet, so the write must not wait.
     if (libc.pipe2(ends, constants.O_NONBLOCK) !== 0) return
@@ -67,6 +68,9 @@ function tryReplaceProcess(request: StartRequest): void {
 
     // Node.js restores this mode at its exit, and other programs may share the streams.
     for (const stream of [process.stdout, process.stderr] as PipeStream[]) stream._handle?.setBlocking?.(true)
+    // The new Node.js keeps this signal blocked. It resets all others, which end it until its first line runs.
+    libc.sighold(os.constants.signals.SIGUSR1)
+
     const words = [process.argv0, ...listNodeOptions(process.execArgv), PROGRAM, ...listTitleWords(request)]
     process.execve?.(findNodeExecutable(), words, buildEnvironment(reader))
   } catch {
@@ -76,10 +80,10 @@ function tryReplaceProcess(request: StartRequest): void {
 
 type PipeStream = NodeJS.WritableStream & { readonly _handle?: { setBlocking?(isOn: boolean): void } }
 
-function loadLibc(): { pipe2(ends: Int32Array, flags: number): number } {
-  const { dlopen } = process.getBuiltinModule('node:ffi')
-  return dlopen(null, { pipe2: { arguments: ['pointer', 'i32'], return: 'i32' } }).functions
-}
+const LIBC = {
+  pipe2: { arguments: ['pointer', 'i32'], return: 'i32' },
+  sighold: { arguments: ['i32'], return: 'i32' },
+} as const
 
 /** Starts the validator as a child, which shares the standard error. Rejects with a `NodeError` if it fails. */
 export async function forkValidator(

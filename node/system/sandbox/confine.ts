@@ -13,7 +13,7 @@ import { findNodeExecutable } from '../installation.ts'
 import { type Confinement, PLAN_VARIABLE, REPORT_FD, type SandboxPlan } from './confinement.ts'
 import { restrictFiles } from './landlock.ts'
 import { restrictSystemCalls } from './seccomp.ts'
-import { openSystemCalls, type SystemCall } from './system-calls.ts'
+import { bindSystemCalls, type SystemCall } from './system-calls.ts'
 
 const PR_SET_PDEATHSIG = 1
 const PR_SET_NO_NEW_PRIVS = 38
@@ -25,7 +25,7 @@ const CAP_NET_BIND_SERVICE = 1 << 10
 function confine(plan: SandboxPlan): void {
   yieldToParent(plan.niceness)
 
-  const call = openSystemCalls()
+  const call = bindSystemCalls()
   closeInheritedFiles(call)
   call('prctl', PR_SET_NO_NEW_PRIVS, 1)
   dropCapabilities(call)

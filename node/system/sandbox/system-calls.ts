@@ -25,7 +25,7 @@ export function numberOfCall([x64, arm64]: CallNumbers): number | undefined {
 }
 
 /** Throws if Node.js was built without `node:ffi`. */
-export function openSystemCalls(): SystemCall {
+export function bindSystemCalls(): SystemCall {
   const { dlopen, getInt32 } = process.getBuiltinModule('node:ffi')
   const { functions } = dlopen(null, {
     syscall: { arguments: ['i64', 'ptr', 'ptr', 'ptr', 'ptr', 'ptr'], return: 'i64' },

@@ -1,13 +1,17 @@
 /** `test/e2e/confinement.test.ts` has an intruder in the real web server. */
 import { strict as assert } from 'node:assert'
+import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { type ConfinedOptions, startConfined } from '../../../../node/system/sandbox/start-confined.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { until } from '../../../support/journeys/until.ts'
 import { LINUX, skipWithout } from '../../../support/programs/needs.ts'
+import { ROOT } from '../../../support/source/source-files.ts'
 
 /** Runs a program beside the file `secret`. Returns its confinement and its output. */
 function run(
@@ -58,6 +62,30 @@ describe('a confined child', () => {
     const needFile = (directory: string) => ({ nodeOptions: ['--require', join(directory, 'secret')] })
     assert.deepEqual(await run('console.log(1)', needFile), ['failed', '1'])
   })
+
+  it('ends with a killed parent, although it ignores its input', () =>
+    inTemporaryDirectory(async (directory) => {
+      const program = join(directory, 'main.mjs')
+      writeFileSync(program, 'setInterval(() => {}, 1000)')
+      const options = {
+        program,
+        nodeOptions: [],
+        readable: [],
+        outgoingPorts: [],
+        niceness: 0,
+        secrets: [ROOT],
+      }
+      const code = `
+        const { startConfined } = await import(${JSON.stringify(join(ROOT, 'node/system/sandbox/start-confined.ts'))})
+        console.log((await startConfined(${JSON.stringify(options)})).child.pid)
+        process.kill(process.pid, 'SIGKILL')`
+      const pid = Number(await text(spawn(process.execPath, ['--eval', code]).stdout))
+      assert.ok(pid > 0)
+
+      // An ended process has no arguments, even before the system has removed it.
+      const readArguments = (): Promise<string> => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')
+      await until('the child has ended', async () => (await readArguments()) === '')
+    }))
 
   it('connects only if it has outgoing ports', async () => {
     await using server = createServer((connection) => connection.end('hello')).listen(0, '127.0.0.1')

@@ -142,6 +142,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     what: "how soon the voters' page is there on a slow telephone, beside the release",
     load: () => import('./telephone.ts'),
   },
+  footprint: {
+    what: 'lines and packages in the process with the keys, and idle memory, beside the release',
+    options: { idle: 60, rounds: 1 },
+    load: () => import('./footprint.ts'),
+  },
   start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },
   demo: {
     what: 'how long the demo takes',

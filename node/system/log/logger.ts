@@ -5,8 +5,6 @@
  * The level `error` means that an operator must act. The level `info` writes a line per non-empty block, and
  * `debug` writes about one line per network message.
  */
-
-import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
 import { allowsColours, columnsOf } from '../terminal/text.ts'
 import { wrapLine } from '../terminal/wrap.ts'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './levels.ts'
@@ -24,7 +22,8 @@ export interface Logger {
   child(fields: LogFields): Logger
 }
 
-export interface LogStream extends DestinationStream {
+export interface LogStream {
+  write(line: string): void
   /** Counts the lines that could not be written. */
   droppedLines?(): number
 }
@@ -35,15 +34,9 @@ export interface RootLogger extends Logger, Pick<LogStream, 'droppedLines'> {
 }
 
 export function createLogger(level: LogLevel, destination: LogStream): RootLogger {
-  const options = {
-    level: 'debug',
-    base: null,
-    timestamp: pino.stdTimeFunctions.isoTime,
-    formatters: { level: (name: string) => ({ level: name }) },
-  }
-  const threshold = { level: level }
+  const threshold = { level }
   return {
-    ...wrapPino(pino(options, destination), threshold),
+    ...createChildLogger(destination, threshold, {}),
     droppedLines: () => destination.droppedLines?.() ?? 0,
     setLevel: (next) => {
       threshold.level = next
@@ -134,17 +127,33 @@ export const SILENT: Logger = {
   child: () => SILENT,
 }
 
-function wrapPino(logger: PinoLogger, threshold: { readonly level: LogLevel }): Logger {
+function createChildLogger(
+  destination: LogStream,
+  threshold: { readonly level: LogLevel },
+  bound: LogFields,
+): Logger {
   const write =
     (level: Exclude<LogLevel, 'silent'>) =>
-    (message: string, fields: LogFields = {}): void => {
-      if (LOG_LEVELS.indexOf(level) <= LOG_LEVELS.indexOf(threshold.level)) logger[level](fields, message)
+    (msg: string, fields: LogFields = {}): void => {
+      if (LOG_LEVELS.indexOf(level) > LOG_LEVELS.indexOf(threshold.level)) return
+      destination.write(
+        `${encodeLine({ level, time: new Date().toISOString(), ...bound, ...fields, msg })}\n`,
+      )
     }
   return {
     error: write('error'),
     warn: write('warn'),
     info: write('info'),
     debug: write('debug'),
-    child: (fields) => wrapPino(logger.child(fields), threshold),
+    child: (fields) => createChildLogger(destination, threshold, { ...bound, ...fields }),
+  }
+}
+
+/** Writes a line in pino's format. If a field has no JSON form, such as a circular one, omits all fields. */
+function encodeLine(line: LogFields): string {
+  try {
+    return JSON.stringify(line, (_, value) => (typeof value === 'bigint' ? JSON.rawJSON(`${value}`) : value))
+  } catch {
+    return JSON.stringify(line, ['level', 'time', 'msg'])
   }
 }

@@ -20,6 +20,16 @@ describe('the log', () => {
     assert.match(lines[0] ?? '', /^[^\n]+\n$/)
   })
 
+  it('writes a bigint as a number, and keeps the message of a line with a circular field', () => {
+    const { logger, lines, parsed } = aLogger('info')
+    const circle: unknown[] = []
+    circle.push(circle)
+    logger.info('large', { weight: 2n ** 70n })
+    logger.warn('round', { circle })
+    assert.match(lines[0]!, /,"weight":1180591620717411303424,/)
+    assert.deepEqual({ ...parsed()[1], time: '' }, { level: 'warn', time: '', msg: 'round' })
+  })
+
   it('writes what its level asks for, and another level from one line to the next', () => {
     const { logger, parsed } = aLogger('info')
     const child = logger.child({})

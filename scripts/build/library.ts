@@ -11,7 +11,7 @@ import { dirname, join, relative, sep } from 'node:path'
 import { build, type Plugin } from 'esbuild'
 import { directImports } from './direct-imports.ts'
 import { LEAN_SSZ } from './lean-ssz.ts'
-import { BROWSER_ALIASES, bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
+import { bundledIn, EXTERNAL, HASH_ALIASES, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 
 const { 'client (browser)': CLIENT_IN_PAGES, office: _, ...FOR_PROGRAMS } = LIBRARY_ENTRIES
 const FOR_PAGES = {
@@ -114,7 +114,7 @@ async function bundle(
     write: false,
     logLevel: 'warning',
     logOverride: { 'ignored-bare-import': 'silent' },
-    alias: platform === 'node' ? {} : BROWSER_ALIASES,
+    alias: platform === 'node' ? {} : HASH_ALIASES,
     external: EXTERNAL,
     plugins: platform === 'node' ? [BUILTINS] : [WITH_KERNEL, SMALL_FIRST_LOAD, LEAN_SSZ],
   })

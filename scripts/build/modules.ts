@@ -43,7 +43,7 @@ export function pastEntries(maySkip?: (entry: string) => boolean): Plugin {
 
 export interface Modules {
   readonly metafile: Metafile
-  /** The code of each module, by its absolute path. */
+  /** The content of each file, by its absolute path. */
   readonly files: Map<string, string>
 }
 

@@ -1,35 +1,69 @@
 /**
  * Builds the validator, its worker threads and the web server into `dist/node/` and `dist/web/`. Each is a bundle
- * of its own, and shares no file with another program. So it contains only the code that it imports.
+ * of its own with a bill of materials, and shares no file with another program. So it contains only the code that
+ * it imports.
  */
-import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import type { Plugin } from 'esbuild'
 import { NODE_PROGRAMS, type NodeProgram } from '../../node/system/installation.ts'
-import { bundleModules, pastEntries, writeModules } from './modules.ts'
-import { bundledIn, ROOT } from './settings.ts'
+import { bundleModules, type Modules, pastEntries, writeModules } from './modules.ts'
+import { programBillOf } from './packages.ts'
+import { findForbiddenFiles } from './reach.ts'
+import { bundledIn, HASH_ALIASES, ROOT } from './settings.ts'
 import { buildWideKernel } from './wide-kernel.ts'
+
+/** Packages that libraries import for features that a node never uses, with the code that replaces each. */
+const STAND_INS: Readonly<Record<string, string>> = {
+  // prom-client reads traces only if exemplars are enabled.
+  '@opentelemetry/api': '',
+  // Noise asks whether it runs in Electron.
+  wherearewe: 'export const isElectronMain = false',
+}
+
+const WITH_STAND_INS: Plugin = {
+  name: 'stand-ins',
+  setup: ({ onResolve, onLoad }) => {
+    const filter = new RegExp(`^(?:${Object.keys(STAND_INS).join('|')})$`)
+    onResolve({ filter }, ({ path }) => ({ path, namespace: 'stand-in' }))
+    onLoad({ filter: /./, namespace: 'stand-in' }, ({ path }) => ({ contents: STAND_INS[path]! }))
+  },
+}
 
 /** Builds the programs, and returns the paths of all files that are bundled in them. */
 export async function buildNodePrograms(): Promise<readonly string[]> {
-  const names = (Object.keys(NODE_PROGRAMS) as NodeProgram[]).filter((name) =>
-    existsSync(join(ROOT, NODE_PROGRAMS[name].source)),
-  )
-  const files = await Promise.all(names.map(buildNodeProgram))
+  const files = await Promise.all((Object.keys(NODE_PROGRAMS) as NodeProgram[]).map(buildNodeProgram))
   await buildWideKernel(join(ROOT, 'dist/node'))
   return files.flat()
 }
 
 async function buildNodeProgram(name: NodeProgram): Promise<readonly string[]> {
-  const { source, built } = NODE_PROGRAMS[name]
-  const outdir = join(ROOT, dirname(built))
+  const { metafile, files } = await bundleNodeProgram(name)
+  const built = join(ROOT, NODE_PROGRAMS[name].built)
+  files.set(built.replace(/\.js$/, '.cdx.json'), programBillOf(name, metafile))
+  await writeModules(dirname(built), files)
+  return bundledIn(metafile)
+}
+
+/** Bundles a program, and writes nothing. Throws if the bundle has a file that `reach.ts` forbids. */
+export async function bundleNodeProgram(
+  name: NodeProgram,
+  source: string = NODE_PROGRAMS[name].source,
+): Promise<Modules> {
+  const { built } = NODE_PROGRAMS[name]
   const stem = basename(built, '.js')
-  const { metafile, files } = await bundleModules({
+  const modules = await bundleModules({
     entryPoints: [source],
-    outdir,
+    outdir: join(ROOT, dirname(built)),
     entryNames: stem,
     chunkNames: `${stem}-[name]-[hash]`,
-    plugins: [pastEntries()],
+    alias: HASH_ALIASES,
+    plugins: [WITH_STAND_INS, pastEntries()],
   })
-  await writeModules(outdir, files)
-  return bundledIn(metafile)
+
+  const forbidden = findForbiddenFiles(name, bundledIn(modules.metafile))
+  if (forbidden.length > 0)
+    throw new Error(
+      `${built} must not contain these files (scripts/build/reach.ts):\n${forbidden.join('\n')}`,
+    )
+  return modules
 }

@@ -3,10 +3,12 @@
  * Scanners need it, because `npm audit` does not see bundled packages. It has no time and no serial number,
  * so the same source gives the same bytes.
  */
+import { hash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { ROOT } from './settings.ts'
+import type { Metafile } from 'esbuild'
+import { bundledIn, EXTERNAL, ROOT } from './settings.ts'
 
 export interface PackageManifest {
   readonly name: string
@@ -50,8 +52,18 @@ export function componentIn(directory: string): BomComponent {
   return { type: 'library', name, version, purl, licenses: [{ expression: license }] }
 }
 
-/** Returns a bill that names each component once. */
-export function billOf(components: readonly BomComponent[]): string {
+/** Describes a source file of psephos. */
+function describeFile(name: string): object {
+  const content = hash('sha256', readFileSync(join(ROOT, name)))
+  return { type: 'file', name, hashes: [{ alg: 'SHA-256', content }] }
+}
+
+/** Returns a bill that names each component once, and then `sources`. */
+export function billOf(
+  components: readonly BomComponent[],
+  name = 'psephos',
+  sources: readonly string[] = [],
+): string {
   const byUrl = new Map(components.map((one) => [one.purl, one]))
   // psephos is not in npm's registry, so it has no package URL.
   const { purl: _, ...psephos } = componentIn('.')
@@ -59,8 +71,8 @@ export function billOf(components: readonly BomComponent[]): string {
     bomFormat: 'CycloneDX',
     specVersion: '1.6',
     version: 1,
-    metadata: { component: { ...psephos, type: 'application' } },
-    components: [...byUrl.keys()].sort().map((purl) => byUrl.get(purl)),
+    metadata: { component: { ...psephos, name, type: 'application' } },
+    components: [...[...byUrl.keys()].sort().map((purl) => byUrl.get(purl)), ...sources.map(describeFile)],
   }
   return `${JSON.stringify(bill, undefined, 2)}\n`
 }
@@ -68,4 +80,15 @@ export function billOf(components: readonly BomComponent[]): string {
 /** Writes the bill of the packages that contain `files`. */
 export async function writeBill(files: readonly string[]): Promise<void> {
   await writeFile(BILL, billOf(packagesOf(files).map(componentIn)))
+}
+
+/** Returns the bill of one program: the packages that it contains or imports, and our files in it. */
+export function programBillOf(program: string, metafile: Metafile): string {
+  const imported = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path))
+  const installed = EXTERNAL.filter((name) => imported.includes(name)).map((name) => `node_modules/${name}`)
+
+  // The name of a JSON module ends with the attributes of its import, and that of a stand-in has a colon.
+  const files = bundledIn(metafile).map((name) => name.replace(/ with \{.*/, ''))
+  const sources = [...new Set(files)].filter((name) => !/node_modules\/|:/.test(name)).sort()
+  return billOf([...packagesOf(files), ...installed].map(componentIn), `psephos-${program}`, sources)
 }

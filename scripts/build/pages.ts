@@ -20,7 +20,7 @@ import { WITH_DRAWING_STYLES } from './drawing-styles.ts'
 import { fewFiles, NEXT_STAGE, type PageStages, withoutFacades } from './few-files.ts'
 import { LEAN_SSZ } from './lean-ssz.ts'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
-import { BROWSER_ALIASES, bundledIn, ROOT } from './settings.ts'
+import { bundledIn, HASH_ALIASES, ROOT } from './settings.ts'
 import { WITHOUT_DEAD_PARTS, widgetModules } from './widget.ts'
 
 const TARGET = join(ROOT, 'dist/pages')
@@ -169,7 +169,7 @@ async function bundle(
     // Paths affect the hashes in the file names. Without this option, the hashes would differ if
     // `node_modules` is a symbolic link.
     preserveSymlinks: true,
-    alias: BROWSER_ALIASES,
+    alias: HASH_ALIASES,
     plugins: [...plugins, WITH_DRAWING_STYLES, OPTIONAL_WEBASSEMBLY],
     logLevel: 'warning',
     ...options,

@@ -10,8 +10,8 @@ export const NODE_TARGET = 'node26'
 /** Packages that are not bundled, because they contain a native binary for each platform. */
 export const EXTERNAL: string[] = ['classic-level', '@chainsafe/hashtree']
 
-/** One dependency imports SHA-256 from an older `@noble/hashes`. In browsers, it gets our version instead. */
-export const BROWSER_ALIASES: Record<string, string> = { '@noble/hashes/sha256': '@noble/hashes/sha2.js' }
+/** One dependency imports SHA-256 from an older `@noble/hashes`. This gives it our version instead. */
+export const HASH_ALIASES: Record<string, string> = { '@noble/hashes/sha256': '@noble/hashes/sha2.js' }
 
 /** Returns the paths of the source files that contribute code to a bundle. */
 export function bundledIn({ outputs }: Metafile): readonly string[] {

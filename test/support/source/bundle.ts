@@ -2,7 +2,7 @@
 import { relative } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build, type Metafile } from 'esbuild'
-import { BROWSER_ALIASES } from '../../../scripts/build/settings.ts'
+import { HASH_ALIASES } from '../../../scripts/build/settings.ts'
 import { ROOT } from './source-files.ts'
 
 /** The output of the bundler. */
@@ -19,7 +19,7 @@ export interface BrowserBundle {
 const SETTINGS = {
   absWorkingDir: ROOT,
   // The published library is built with these.
-  alias: BROWSER_ALIASES,
+  alias: HASH_ALIASES,
   bundle: true,
   format: 'esm',
   platform: 'browser',
@@ -59,7 +59,7 @@ async function makeBundle(
       ? { entryPoints: [entry.path], external: entry.without ?? [] }
       : { stdin: { contents: entry.text, resolveDir: ROOT, loader: 'ts' } }),
     ...SETTINGS,
-    alias: { ...BROWSER_ALIASES, ...aliases },
+    alias: { ...HASH_ALIASES, ...aliases },
     outfile: 'bundle.js',
   })
   const [file] = result.outputFiles

@@ -21,7 +21,7 @@ import {
   GENERATOR,
   multiplySecret,
 } from '../../../core/crypto/index.ts'
-import { accelerateBallot } from '../../../core/election/batch-verification/accelerator.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
 import { proveLimits } from '../../../core/election/budgets/index.ts'
 import { type Election, publicCredential, recorded } from '../../../core/election/index.ts'
 import {

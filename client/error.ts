@@ -142,15 +142,6 @@ export function errorOf({ code, detail }: ClientError): PsephosError {
   return new PsephosError(code as PsephosErrorCode, detail)
 }
 
-/** Refuses a whole because one of its parts is refused. The detail is `${part}: ` and that of the cause. */
-export function refusePart<Code extends string>(
-  code: Code,
-  part: string,
-  cause: { readonly error: { readonly detail: string } },
-): ReturnType<typeof refuse<Code>> {
-  return refuse(code, `${part}: ${cause.error.detail}`)
-}
-
 /** Returns the value of a result, or throws its refusal as a {@link PsephosError}. */
 export function orThrow<T>(result: Result<T, ClientError>): T {
   if (!result.ok) throw errorOf(result.error)

@@ -60,6 +60,7 @@ export {
   encodeSignedHead,
   type TrustedHead,
 } from './light/light-block.ts'
+export * from './light/limits.ts'
 export type { ClientOptions } from './light/options.ts'
 export * from './light/present-id.ts'
 export { ReachedHeights } from './light/reached-heights.ts'
@@ -114,14 +115,8 @@ export * from './records/trustees.ts'
 export type * from './records/types.ts'
 export * from './result/index.ts'
 export * from './result/reconciliation.ts'
-export { parsePageAddress } from './rpc/page-address.ts'
 export { createSemaphore } from './rpc/semaphore.ts'
-export {
-  checkpointOrGenesisValidators,
-  interleaveValidatorAddresses,
-  listValidatorPageUrls,
-  multiaddrToPageUrl,
-} from './rpc/validator-addresses.ts'
+export { checkpointOrGenesisValidators } from './rpc/validator-addresses.ts'
 export type * from './types.ts'
 export type { Checkpoint, LightBlock, SignedHead } from './types.ts'
 export type { BallotStore } from './voting/ballot-store.ts'

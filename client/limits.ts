@@ -290,14 +290,6 @@ export const DAY_ROWS_MAX = 31
  * blocks cover eleven hours and take 20 MB.
  */
 export const QUIET_BLOCKS_MAX = 40_000
-
-// ---- light client
-// -------------------------------------------------------------------------------------------------------
-/**
- * How far a header's timestamp may be ahead of this device's clock, if a trusting period is set. Validators
- * allow only 2 s, but the clocks of other devices are often wrong by minutes.
- */
-export const MAX_DRIFT_MS = 600_000
 /** Maximum step of the device's clock that does not count as sleep. Browsers round both clocks by less. */
 export const CLOCK_STEP_MS = 1000
 /**
@@ -310,8 +302,6 @@ export const LIGHT_REQUESTS_MAX = 64
  * blocks takes 0.3 s.
  */
 export const LIGHT_BLOCKS_MAX = 1024
-/** Maximum bytes of one response with light blocks. A light block of 256 validators has 33 kB. */
-export const LIGHT_RESPONSE_BYTES_MAX: number = 4 * 1024 * 1024
 /**
  * How long one peer may take to send the light blocks that lead to one head. Without this limit, a lying peer
  * could hold up the client for hours by sending slowly.
@@ -333,11 +323,6 @@ export const BLOCKS_WITH_LIKE_IDS_MAX = 16
  */
 export const STORED_HEADS_MAX = 16
 /**
- * Maximum number of validator changes that the store keeps to verify past heads. This is enough for decades
- * of yearly changes.
- */
-export const STORED_ENDS_MAX = 256
-/**
  * Maximum length of a fork file, in characters. This is several times what two encoded light blocks need,
  * even with the largest validator set.
  */
@@ -347,13 +332,6 @@ export const FORK_CHARACTERS_MAX: number = 512 * 1024
  * is this value or three heartbeat intervals, whichever is longer.
  */
 export const STALE_AFTER_MS = 30_000
-/**
- * Maximum number of changes in a checkpoint, as many as a receipt can hold. A node's checkpoint stays at this
- * change, and clients learn later ones from peers.
- */
-export const CHECKPOINT_CHANGES_MAX: number = STORED_ENDS_MAX
-/** Maximum bytes of a checkpoint's file. The most changes of the most validators take 13 MB. */
-export const CHECKPOINT_BYTES_MAX: number = 16 * 1024 * 1024
 /** How long a read is repeated while all peers are behind. It outlasts the cache of an older web server. */
 export const BEHIND_WAIT_MS = 3000
 /** Maximum number of those repeats. */

@@ -9,7 +9,7 @@ import { isTexts } from '../core/base/index.ts'
 /** The name of the settings file, which is served from the pages' folder. */
 export const SITE_FILE = 'site.json'
 
-/** The name of the checkpoint's file, in the pages' folder and in a node's home. */
+/** The name of the checkpoint's file in the pages' folder. */
 export const CHECKPOINT_FILE = 'checkpoint.json'
 
 /** The office that helps voters. */

@@ -19,7 +19,7 @@ import {
   parseGenesis,
   provisionsOf,
 } from '../core/ledger/index.ts'
-import { normaliseWebAddress } from '../network/index.ts'
+import { interleaveValidatorAddresses, normaliseWebAddress } from '../network/index.ts'
 import type { Database } from '../storage/index.ts'
 import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, Voter } from './api.ts'
 import { type ConnectDependencies, connect } from './connection/connect.ts'
@@ -38,7 +38,7 @@ import { paperOf, votesOf } from './queries/api-votes.ts'
 import { electionWithoutVotes, readElection, retryWhileAway, withVotes } from './queries/certified-reads.ts'
 import type { CertifiedElectionList } from './queries/elections.ts'
 import { lookUpElection } from './queries/look-up-election.ts'
-import { checkpointOrGenesisValidators, interleaveValidatorAddresses } from './rpc/validator-addresses.ts'
+import { checkpointOrGenesisValidators } from './rpc/validator-addresses.ts'
 import type { CertifiedElection, TrustRoot } from './types.ts'
 import type { VotingReader } from './voting/cast.ts'
 import { verifyReceipt } from './voting/receipt.ts'

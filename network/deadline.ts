@@ -1,7 +1,7 @@
 /**
  * Deadlines that can be restarted, and helpers that stop waiting when a deadline passes or the caller aborts.
  */
-import { NetworkError } from './types.ts'
+import { NetworkError } from './network-error.ts'
 
 /** Calls `callback` once after `afterMs` milliseconds, unless the timer is cancelled. */
 export type DeadlineTimer = (afterMs: number, callback: () => void) => { cancel(): void }

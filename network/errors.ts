@@ -4,7 +4,7 @@
  *
  * This module imports no values, because the bundler would then split what pages load at first.
  */
-import type { NetworkErrorCode } from './types.ts'
+import type { NetworkErrorCode } from './network-error.ts'
 
 export type ExplainedFault = readonly [code: NetworkErrorCode, reason: string]
 

@@ -131,31 +131,6 @@ export interface Transport {
   penalise(peer: PeerName, points: number, reason: string): void
 }
 
-/** The reason with which a node refuses a request while it loads lists. Clients then ask again. */
-export const BUSY_LOADING = 'busy: this node is reading ended elections'
-
-export type NetworkErrorCode =
-  'unreachable' | 'timeout' | 'too-large' | 'refused' | 'aborted' | 'address-in-use' | 'malformed' | 'stopped'
-export class NetworkError extends Error {
-  override readonly name = 'NetworkError'
-  readonly code: NetworkErrorCode
-  /**
-   * Set if a peer has `refused` a request because it has too much to do, or does not know the protocol. `away`
-   * means that a gateway does not reach the peer.
-   */
-  readonly why: 'busy' | 'away' | 'unsupported' | undefined
-  constructor(code: NetworkErrorCode, message: string, cause?: unknown, why?: NetworkError['why']) {
-    super(message, { cause })
-    this.code = code
-    this.why = why
-  }
-}
-
-/** Whether a request has failed on its way, without a refusal by the peer. */
-export function isConnectionLost(error: unknown): boolean {
-  return error instanceof NetworkError && /unreachable|timeout|malformed/.test(error.code)
-}
-
 /** Tells gossip about the validators, so that they need not forward each other's votes. */
 export interface GossipValidators {
   /** The peers that the validators' addresses name. */

@@ -1,9 +1,8 @@
 /** Knows the peers that a daemon stays connected to. They change with the settings and with the validator set. */
 
-import { interleaveValidatorAddresses, multiaddrToPageUrl } from '../client/index.ts'
 import { equalBytes } from '../core/base/index.ts'
 import type { Genesis } from '../core/ledger/index.ts'
-import type { Libp2pTransport } from '../network/index.ts'
+import { interleaveValidatorAddresses, type Libp2pTransport, multiaddrToPageUrl } from '../network/index.ts'
 import { selectDialableAddressesOfOnePeer } from '../network/multiaddrs.ts'
 import type { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { isPeerOfValidator } from './chain/validators/validator-peers.ts'

@@ -6,7 +6,7 @@
  * The maker of a proof chooses its blocks. So a verifier demands that none is older than a declaration in it:
  * an older block could lack the copy of an electorate, or the name of a successor.
  */
-import { collect, equalBytes, maxOf, ok, type Result, refuse } from '../../core/base/index.ts'
+import { collect, equalBytes, maxOf, ok, type Result, refuse, refusePart } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, objectShape, type Shape } from '../../core/election/index.ts'
 import {
   type Ceremony,
@@ -25,7 +25,7 @@ import {
   verifyRecord,
 } from '../../core/ledger/index.ts'
 import { encodeUuid, MAX_PROOF_BYTES } from '../../network/index.ts'
-import { orThrow, PsephosError, refusePart } from '../error.ts'
+import { orThrow, PsephosError } from '../error.ts'
 import { DECLARATION_PARTS_MAX } from '../limits.ts'
 import {
   type ChainReader,

@@ -16,10 +16,10 @@ import {
 } from '../../core/election/index.ts'
 import { MAX_ADDRESS_LENGTH, MAX_ADDRESSES } from '../../core/ledger/index.ts'
 import { decodeLightBlock, encodeLightBlock, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
-import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX, LIGHT_RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { Checkpoint, LightBlock, TrustRoot } from '../types.ts'
 import { type CheckpointRejection, verifyValidatorChanges } from './checkpoint.ts'
 import { decodeSentLightBlock, toSentLightBlock } from './light-block.ts'
+import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX, LIGHT_RESPONSE_BYTES_MAX } from './limits.ts'
 
 /** The characters of a multiaddr that a client could dial. */
 const ADDRESS = /^[\w./:%-]+$/

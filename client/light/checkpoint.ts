@@ -16,7 +16,6 @@
  *   checkpoints.
  */
 import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
-import { CHECKPOINT_CHANGES_MAX } from '../limits.ts'
 import type { Checkpoint, LightBlock, SignedHead, TrustRoot } from '../types.ts'
 import {
   changesValidatorSet,
@@ -25,6 +24,7 @@ import {
   type TrustedHead,
   toTrustedHead,
 } from './light-block.ts'
+import { CHECKPOINT_CHANGES_MAX } from './limits.ts'
 import { verifyHeader } from './verify-header.ts'
 
 export type CheckpointRejection = CodedError<'checkpoint-invalid'>

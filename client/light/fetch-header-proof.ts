@@ -7,10 +7,10 @@
 import { ok, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
-import { STORED_ENDS_MAX } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { SignedHead, TrustRoot } from '../types.ts'
 import { checkpointHeadOrGenesis } from './checkpoint.ts'
+import { STORED_ENDS_MAX } from './limits.ts'
 import {
   buildHeaderProof,
   encodeTrimmedHead,

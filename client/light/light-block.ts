@@ -12,12 +12,12 @@ import {
   ok,
   type Result,
   refuse,
+  refusePart,
   toHex,
 } from '../../core/base/index.ts'
 import { blockId, decodeHeader, encodeHeader, type Genesis, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
-import { refusePart } from '../error.ts'
 import type { LightBlock, SignedHead, SignedHeader, ValidatorKeys } from '../types.ts'
 
 /**

@@ -37,7 +37,7 @@ import {
 import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/index.ts'
 import type { BatchOperation, Database } from '../../storage/index.ts'
 import type { ClientError } from '../error.ts'
-import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'
+import { STORED_HEADS_MAX } from '../limits.ts'
 import type { LightBlock, SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
 import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
@@ -51,6 +51,7 @@ import {
   toSentLightBlock,
   toTrustedHead,
 } from './light-block.ts'
+import { STORED_ENDS_MAX } from './limits.ts'
 import { descendsFromCheckpoint, selectCheckpointDescendants } from './prune-store.ts'
 import { verifyHeaderCommit } from './verify-header.ts'
 

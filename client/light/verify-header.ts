@@ -36,12 +36,20 @@
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
-import { type CodedError, equalBytes, ok, type Result, refuse, setOf, toHex } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  refusePart,
+  setOf,
+  toHex,
+} from '../../core/base/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
-import { refusePart } from '../error.ts'
-import { MAX_DRIFT_MS } from '../limits.ts'
 import type { SignedHeader, ValidatorKeys } from '../types.ts'
 import { matchesValidatorsRoot, type TrustedHead } from './light-block.ts'
+import { MAX_DRIFT_MS } from './limits.ts'
 
 /**
  * Why a header is refused. If the code is `not-enough-trust`, the header may still be valid. The client must

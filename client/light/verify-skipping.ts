@@ -17,15 +17,11 @@ import {
   type LightRequest,
   MAX_LIGHT_BLOCKS,
 } from '../../network/index.ts'
-import {
-  LIGHT_BLOCKS_MAX,
-  LIGHT_REQUESTS_MAX,
-  LIGHT_RESPONSE_BYTES_MAX,
-  LIGHT_TIMEOUT_MS,
-} from '../limits.ts'
+import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX, LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
 import type { LightBlock } from '../types.ts'
 import { decodeSentLightBlock, type TrustedHead, toTrustedHead } from './light-block.ts'
+import { LIGHT_RESPONSE_BYTES_MAX } from './limits.ts'
 import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeader } from './verify-header.ts'
 
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */

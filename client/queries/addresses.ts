@@ -4,7 +4,7 @@
  */
 
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { interleaveValidatorAddresses } from '../rpc/validator-addresses.ts'
+import { interleaveValidatorAddresses } from '../../network/index.ts'
 import type { ChainReader } from './certified-reads.ts'
 import { readGenesis } from './offices.ts'
 

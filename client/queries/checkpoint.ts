@@ -11,8 +11,9 @@ import {
   verifyValidatorChanges,
 } from '../light/checkpoint.ts'
 import { changesValidatorSet } from '../light/light-block.ts'
+import { CHECKPOINT_CHANGES_MAX } from '../light/limits.ts'
 import { createLightBlockQuery, decodeLightTrace } from '../light/verify-skipping.ts'
-import { ADDRESSES_MAX, CHECKPOINT_CHANGES_MAX, READ_PEERS } from '../limits.ts'
+import { ADDRESSES_MAX, READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { Checkpoint, TrustRoot } from '../types.ts'
 import type { ChainReader } from './certified-reads.ts'

@@ -5,12 +5,10 @@
  * hash, so the pages can refuse any other file.
  */
 import { fromJson, isObject, sha256Hex, utf8 } from '../../core/base/index.ts'
+import { TRANSLATIONS_BYTES_MAX } from '../../core/election/index.ts'
 import { splitDescription, type Translations } from '../../core/election/rules/index.ts'
 
 export type { Translations }
-
-/** Maximum size of a translation file in bytes. It is enough for a long ballot in thirty languages. */
-export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024
 
 const LINE = /(?:^|\n)Translations: ([0-9a-f]{64})\s*$/
 

@@ -13,7 +13,7 @@
  * any extra data from a peer, and the verifier refuses a file that contains either.
  */
 
-import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, refusePart } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, hashShape, type Shape } from '../../core/election/index.ts'
 import {
   type BallotQuestion,
@@ -32,9 +32,8 @@ import {
   MAX_VALIDATOR_KEYS,
   type SentLightBlock,
 } from '../../network/index.ts'
-import { refusePart } from '../error.ts'
+import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../light/limits.ts'
 import { encodeTrimmedHead, type HeaderProof, verifySequential } from '../light/verify-sequential.ts'
-import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
 import type { SignedHead, TrustRoot } from '../types.ts'
 

@@ -1,6 +1,15 @@
 /** Verifies a challenge file (`challenge-file.ts`) on another device than the one that made it (T39). */
 
-import { equalBytes, ok, type Result, refuse, sortBy, toBase64, toHex } from '../../core/base/index.ts'
+import {
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  refusePart,
+  sortBy,
+  toBase64,
+  toHex,
+} from '../../core/base/index.ts'
 import { decodeMarks, type ProjectMarks } from '../../core/election/budgets/index.ts'
 import {
   type AnyElection,
@@ -11,7 +20,6 @@ import {
   verifyOpening,
 } from '../../core/election/index.ts'
 import { type BudgetBallot, decodeCompanion } from '../../core/election/rules/index.ts'
-import { refusePart } from '../error.ts'
 import { CHALLENGE_CHARACTERS_MAX } from '../limits.ts'
 import { toApiQuestion } from '../queries/api-question.ts'
 import { chosenIn } from '../queries/chosen-answers.ts'

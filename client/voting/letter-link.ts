@@ -9,8 +9,8 @@
 
 import { assert, type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
+import { parsePageAddress } from '../../network/index.ts'
 import { readLink, writeLink } from '../links.ts'
-import { parsePageAddress } from '../rpc/page-address.ts'
 
 /** The content of a letter's link. */
 export interface LetterLink {

@@ -12,7 +12,7 @@
  * ignores any spaces and line breaks that copying has added.
  */
 
-import { equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { equalBytes, ok, type Result, refuse, refusePart, toHex } from '../../core/base/index.ts'
 import {
   base64HashShape,
   decodeJson,
@@ -23,7 +23,6 @@ import {
   tracker,
 } from '../../core/election/index.ts'
 import { hasEndedWithoutResult, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
-import { refusePart } from '../error.ts'
 import { checkpointHeadOrGenesis } from '../light/checkpoint.ts'
 import type { HeaderProof } from '../light/verify-sequential.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'

@@ -33,3 +33,12 @@ export function unwrap<T, E extends { readonly code: string; readonly detail?: s
   if (!result.ok) throw new Error(`${result.error.code}: ${result.error.detail ?? ''}`)
   return result.value
 }
+
+/** Refuses a whole because one of its parts is refused. The detail is `${part}: ` and that of the cause. */
+export function refusePart<Code extends string>(
+  code: Code,
+  part: string,
+  cause: { readonly error: { readonly detail: string } },
+): ReturnType<typeof refuse<Code>> {
+  return refuse(code, `${part}: ${cause.error.detail}`)
+}

@@ -13,21 +13,13 @@
 import type { BatchPlan, ProvenTexts, TextRecord, WithProofBatch } from './batch.ts'
 import type { Point } from './group.ts'
 import type { KernelKind } from './kernel/kinds.ts'
+import type { PointValidity } from './point-validity.ts'
 
 /** The two halves of a received ciphertext, encoded in 32 bytes each. */
 export interface EncodedPair {
   readonly alpha: Uint8Array
   readonly beta: Uint8Array
 }
-
-/**
- * The result of checking a received point. `GOOD_POINT` means the canonical encoding of a point in the
- * prime-order subgroup.
- */
-export type PointValidity = 0 | 1 | 2
-export const GOOD_POINT = 0
-export const MALFORMED_POINT = 1
-export const OUTSIDE_SUBGROUP = 2
 
 /** A Schnorr proof, which shows that its author knows the discrete logarithm of the received `point`. */
 export interface SchnorrStatement {

@@ -163,11 +163,3 @@ export type WithProofBatch = <T>(
   random: Random,
   work: (batch: ProofBatch) => T,
 ) => T
-
-/**
- * Counts the points that a batch must store for a group with this many records. The count includes the
- * generator and the key.
- */
-export function batchPoints({ points, sums }: BatchPlan, records: number): number {
-  return 2 + records * (points + 2 * sums.length)
-}

@@ -2,17 +2,11 @@
  * Chooses the operations on lists of PUBLIC points, and implements them for short lists and without a kernel.
  */
 import { assert, concat, concatAll } from '../base/index.ts'
-import {
-  type BulkArithmetic,
-  GOOD_POINT,
-  type GroupArithmetic,
-  MALFORMED_POINT,
-  type PairSums,
-  type WeightedPoints,
-} from './arithmetic.ts'
+import type { BulkArithmetic, GroupArithmetic, PairSums, WeightedPoints } from './arithmetic.ts'
 import { encodeCoordinates } from './coordinates.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point } from './group.ts'
 import { MIN_BULK_LENGTH } from './limits.ts'
+import { GOOD_POINT, MALFORMED_POINT } from './point-validity.ts'
 import { arithmetic } from './points.ts'
 
 /** Returns the fastest implementation for lists of this length. All implementations give the same results. */

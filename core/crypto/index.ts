@@ -2,24 +2,21 @@
  * Provides hashes, Ed25519 signatures, the Ed25519 group, and the arithmetic for verifying proofs. The code
  * in this folder is pure and knows nothing about elections.
  */
-export {
-  type CiphertextCommitments,
-  type CiphertextEquation,
-  type CiphertextGroup,
-  type DiscreteLogs,
-  type EncodedPair,
-  GOOD_POINT,
-  type GroupArithmetic,
-  MALFORMED_POINT,
-  OUTSIDE_SUBGROUP,
-  type PointValidity,
-  type PowerCommitments,
-  type PowerStatement,
-  type SchnorrCommitment,
-  type SchnorrStatement,
-  type WeightedPoints,
+export type {
+  CiphertextCommitments,
+  CiphertextEquation,
+  CiphertextGroup,
+  DiscreteLogs,
+  EncodedPair,
+  GroupArithmetic,
+  PowerCommitments,
+  PowerStatement,
+  SchnorrCommitment,
+  SchnorrStatement,
+  WeightedPoints,
 } from './arithmetic.ts'
 export * from './batch.ts'
+export * from './batch-size.ts'
 export { bulkFor, sumOfPoints } from './bulk.ts'
 export { bulkSecretsFor } from './bulk-secrets.ts'
 export * from './coordinates.ts'
@@ -44,6 +41,7 @@ export {
 export { deriveBytes, deriveScalar, deriveShortWeights, hashToScalar, sha256, sha256Hex } from './hash.ts'
 export { MAX_BATCH_POINTS, MAX_BULK_PAIRS, MAX_LOGARITHM } from './limits.ts'
 export type { SecretSum } from './plain-secrets.ts'
+export { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointValidity } from './point-validity.ts'
 export {
   arithmetic,
   decodePoint,

@@ -3,19 +3,15 @@
  * cannot run the kernel. It handles one statement at a time.
  */
 import { assert } from '../base/index.ts'
-import {
-  type CiphertextCommitments,
-  type CiphertextGroup,
-  GOOD_POINT,
-  type GroupArithmetic,
-  MALFORMED_POINT,
-  OUTSIDE_SUBGROUP,
-  type PointValidity,
-  type PowerCommitments,
-  type PowerStatement,
-  type SchnorrCommitment,
-  type SchnorrStatement,
-  type WeightedPoints,
+import type {
+  CiphertextCommitments,
+  CiphertextGroup,
+  GroupArithmetic,
+  PowerCommitments,
+  PowerStatement,
+  SchnorrCommitment,
+  SchnorrStatement,
+  WeightedPoints,
 } from './arithmetic.ts'
 import { encodeCoordinates } from './coordinates.ts'
 import {
@@ -31,6 +27,7 @@ import {
 } from './group.ts'
 import { hashPlainText, withPlainBatch } from './plain-batch.ts'
 import { createPlainLogarithms } from './plain-logarithms.ts'
+import { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointValidity } from './point-validity.ts'
 
 const NO_BYTES = new Uint8Array()
 

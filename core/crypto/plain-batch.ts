@@ -15,17 +15,17 @@ import {
   toHex,
   utf8,
 } from '../base/index.ts'
-import {
-  type BatchGroup,
-  type BatchMessage,
-  type BatchPlan,
-  type BatchProof,
-  type BatchRecord,
-  batchPoints,
-  type MessagePart,
-  type ProofBatch,
-  type WithProofBatch,
+import type {
+  BatchGroup,
+  BatchMessage,
+  BatchPlan,
+  BatchProof,
+  BatchRecord,
+  MessagePart,
+  ProofBatch,
+  WithProofBatch,
 } from './batch.ts'
+import { batchPoints } from './batch-size.ts'
 import { COORDINATES_BYTES, decodeCoordinates, encodeCoordinates } from './coordinates.ts'
 import { octupled } from './eighths.ts'
 import {

@@ -3,7 +3,7 @@
  * arithmetic that this JavaScript engine supports.
  */
 import { fromHex, ok, type Result, refuse } from '../base/index.ts'
-import { GOOD_POINT, type GroupArithmetic, MALFORMED_POINT } from './arithmetic.ts'
+import type { GroupArithmetic } from './arithmetic.ts'
 import { decodeCoordinates } from './coordinates.ts'
 import {
   POINT_BYTES,
@@ -15,6 +15,7 @@ import {
 } from './group.ts'
 import { loadKernel, startKernel } from './kernel/start.ts'
 import { createPlainArithmetic } from './plain-arithmetic.ts'
+import { GOOD_POINT, MALFORMED_POINT } from './point-validity.ts'
 
 let chosen: GroupArithmetic | undefined
 let start = startKernel

@@ -27,30 +27,23 @@
 export {
   type ArchiveEntry,
   type ArchiveFile,
-  type ArchivePart,
-  archiveDirectory,
-  archiveParts,
   archivePieces,
-  arrivingParts,
   type HashedEntry,
-  isNamedByHash,
   type LongEntry,
-  readArchive,
   writeArchive,
 } from './archive/archive.ts'
 export { compareArchives } from './archive/compare.ts'
+export { headAfterBallots, nextEvent, ownedDecryptionJson, payloadHash, setupJson } from './archive/events.ts'
 export {
-  followingEvent,
-  headAfterBallots,
-  nextEvent,
-  ownedDecryptionJson,
-  parseEvent,
-  parseOwned,
-  parseSetup,
-  payloadHash,
-  setupJson,
-} from './archive/events.ts'
-export { type ByteSource, sourceOf } from './archive/tar.ts'
+  type ArchivePart,
+  archiveDirectory,
+  archiveParts,
+  arrivingParts,
+  isNamedByHash,
+  readArchive,
+} from './archive/read-archive.ts'
+export { followingEvent, parseEvent, parseOwned, parseSetup } from './archive/read-events.ts'
+export { type ByteSource, sourceOf } from './archive/read-tar.ts'
 export { auditArchive } from './audit/audit.ts'
 export {
   encodeLimitLine,
@@ -69,18 +62,12 @@ export {
   signBallot,
 } from './ballots/create-ballot.ts'
 export { EncodedBallot } from './ballots/encoded-ballot.ts'
-export {
-  encryptionBytes,
-  type Opening,
-  type OpeningRefusalCode,
-  recorded,
-  shareRandomness,
-  verifyOpening,
-} from './ballots/opening.ts'
+export { encryptionBytes, type Opening, recorded } from './ballots/opening.ts'
 export { type BallotReplacement, signReplacement, verifyReplacement } from './ballots/replacement.ts'
 export { ballotId, ballotIdOf, isEncoded, tracker } from './ballots/tracker.ts'
 export { verifyAnyBallots, verifyBallot, verifyBallots } from './ballots/verify-ballot.ts'
-export { accelerateBallot } from './batch-verification/accelerator.ts'
+export { type OpeningRefusalCode, shareRandomness, verifyOpening } from './ballots/verify-opening.ts'
+export { accelerateBallot } from './batch-verification/accelerate.ts'
 export {
   type BallotOutcome,
   type BatchTools,
@@ -121,13 +108,12 @@ export {
   decodeTrusteeKey,
   electionKey,
   encodeTrusteeKey,
-  parseTrustees,
   trusteesJson,
   verificationKeys,
   verifyTrusteeKey,
-  verifyTrustees,
 } from './dkg/trustee-keys.ts'
 export type * from './dkg/types.ts'
+export { parseTrustees, verifyTrustees } from './dkg/verify-trustees.ts'
 export { decodeAnyBallot, encodeAnyBallot, isJsonBallot } from './formats/ballot-bytes.ts'
 export {
   anyBallotCommitment,
@@ -156,7 +142,7 @@ export {
 } from './formats/json.ts'
 export { base64HashShape, base64Shape, hashShape } from './formats/json-values.ts'
 export { anyQuestionsJson, parseAnyQuestions, questionIn } from './formats/questions-json.ts'
-export { FACTOR_PROOF_BYTES, MAX_ARCHIVE_BALLOTS } from './limits.ts'
+export { FACTOR_PROOF_BYTES, MAX_ARCHIVE_BALLOTS, TRANSLATIONS_BYTES_MAX } from './limits.ts'
 export { proveFactors, verifyCheckedFactors, verifyFactors } from './proofs/factor-proof.ts'
 export * from './question-types.ts'
 export { createElection, createUuid, isUuid, parseElection } from './setup/election.ts'
@@ -179,8 +165,9 @@ export {
 } from './tally/partial-decryption.ts'
 export { addCounts, canCombine, computeResult, fewestToBlock, resultJson } from './tally/result.ts'
 export type * from './types.ts'
+export { base58Digits } from './voters/base58.ts'
+export { compareCredentials } from './voters/credential-order.ts'
 export {
-  base58Digits,
   createCredential,
   credentialSecret,
   isCredential,
@@ -206,7 +193,6 @@ export {
   verifyPaperCode,
 } from './voters/paper-code.ts'
 export {
-  compareCredentials,
   flatRoll,
   type HashedRoll,
   hashedRoll,

@@ -14,17 +14,16 @@ export { listBallotFaults } from './ballots/verify-ballot.ts'
 export { decryptMessage, encryptMessage } from './dkg/share.ts'
 export { createExchangeBallot } from './exchange/ballot.ts'
 export {
-  checkedExchangesAmong,
   type ExchangeTerms,
   exchangedCredentials,
   exchangeIn,
   exchangeQuestion,
-  exchangesAmong,
   exchangeUuid,
   exchangeUuidsWhile,
   groupOf,
   isReserveOf,
 } from './exchange/exchange.ts'
+export { checkedExchangesAmong, exchangesAmong } from './exchange/find-exchanges.ts'
 export { anyBallotJson, parseAnyBallot } from './formats/ballot-json.ts'
 export { createAnyElection, parseAnyElection } from './formats/election-json.ts'
 export {
@@ -43,16 +42,11 @@ export {
   shuffleBytes,
 } from './mixnet/bytes.ts'
 export { makeShuffle } from './mixnet/create-shuffle.ts'
+export { compactDecryption, factorsOfChunk, provedDecryptionBytes } from './mixnet/decryption-form.ts'
 export { adoptGenerators, knownGenerators } from './mixnet/generators.ts'
 export { shuffledRows } from './mixnet/layout.ts'
 export { computeFlatResult, type FlatDecryption, type FlatResult } from './mixnet/plaintexts.ts'
-export {
-  compactDecryption,
-  factorsOfChunk,
-  findDecryptionError,
-  makeDecryption,
-  provedDecryptionBytes,
-} from './mixnet/proved-decryption.ts'
+export { findDecryptionError, makeDecryption } from './mixnet/proved-decryption.ts'
 export {
   allChunksIn,
   CIPHERTEXT_BYTES,

@@ -154,3 +154,6 @@ export const MAX_COMPARISON_LINES = 1000
 
 /** Length of a factor proof: its challenge and its response. */
 export const FACTOR_PROOF_BYTES = 64
+
+/** Maximum size of a translation file in bytes. It is enough for a long ballot in thirty languages. */
+export const TRANSLATIONS_BYTES_MAX: number = 256 * 1024

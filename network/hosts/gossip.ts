@@ -19,6 +19,7 @@ import { createDeadline } from '../deadline.ts'
 import { createFairCpuScheduler } from '../fair-scheduler.ts'
 import { createValidationQueue } from '../gossip/validation-queue.ts'
 import * as limits from '../limits.ts'
+import { NetworkError } from '../network-error.ts'
 import { enableOneHopValidatorGossip } from '../patches/direct-gossip.ts'
 import { enableDuplicateValidation } from '../patches/duplicate-validation.ts'
 import { clearCachesOnClockRollback } from '../patches/gossip-clock.ts'
@@ -35,14 +36,13 @@ import { prioritiseVotesOverBatches } from '../patches/votes-first.ts'
 import { type DeadConnectionDependencies, DeadConnectionWatch } from '../peers/dead-connections.ts'
 import { topicName } from '../protocol-ids.ts'
 import { TOPIC_LIMITS } from '../topic-limits.ts'
-import {
-  type FairScheduler,
-  type GossipHandler,
-  type GossipValidators,
-  NetworkError,
-  type PeerName,
-  type Topic,
-  type ValidationResult,
+import type {
+  FairScheduler,
+  GossipHandler,
+  GossipValidators,
+  PeerName,
+  Topic,
+  ValidationResult,
 } from '../types.ts'
 
 /** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */

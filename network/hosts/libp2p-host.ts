@@ -8,6 +8,7 @@ import { assert, reasonOf } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
 import type { explainStartError } from '../errors.ts'
 import { BROKEN_FRAME_POINTS, CONNECTION_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
+import { NetworkError } from '../network-error.ts'
 import type { Libp2pTransports } from '../patches/web-sockets.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
@@ -25,17 +26,16 @@ import type { SlotHolder } from '../rpc/request-slots.ts'
 import { isProtocolViolation, yieldChunksInFairTurns } from '../rpc/response-frames.ts'
 import { hostOfMultiaddr } from '../sockets/connection-pruning.ts'
 import { monotonicNowMs, tunedLimitsOf } from '../tuning.ts'
-import {
-  type DialFailure,
-  type FairScheduler,
-  type GossipHandler,
-  type IsPersistentPeer,
-  NetworkError,
-  type Peer,
-  type PeerName,
-  type Protocol,
-  type RequestHandler,
-  type Topic,
+import type {
+  DialFailure,
+  FairScheduler,
+  GossipHandler,
+  IsPersistentPeer,
+  Peer,
+  PeerName,
+  Protocol,
+  RequestHandler,
+  Topic,
 } from '../types.ts'
 import type { createGossip, createGossipService, Gossip } from './gossip.ts'
 import { createLibp2pNode } from './libp2p-node.ts'

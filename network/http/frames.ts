@@ -4,7 +4,7 @@
  * complete.
  */
 import { concat, concatAll } from '../../core/base/index.ts'
-import { NetworkError } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
 
 /** Size in bytes of the length prefix before each frame. */
 const PREFIX_BYTES = 4

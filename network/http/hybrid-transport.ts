@@ -2,7 +2,9 @@
  * The transport of a client that reaches some peers over HTTP and others over libp2p. libp2p is loaded when
  * the client dials the first address that needs it.
  */
-import { NetworkError, type Transport } from '../types.ts'
+
+import { NetworkError } from '../network-error.ts'
+import type { Transport } from '../types.ts'
 import { type Fetch, isWebAddress } from './requests.ts'
 import { createHttpTransport, type ExplainFailure } from './transport.ts'
 

@@ -6,10 +6,11 @@
 
 import { createDeadline, type RestartableDeadline, toAbortError } from '../deadline.ts'
 import type { ExplainedFault } from '../errors.ts'
+import { NetworkError } from '../network-error.ts'
 import { buildProtocolUrlPath } from '../protocol-ids.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { maxFrameBytes, readResponse } from '../rpc/response-frames.ts'
-import { NetworkError, type Protocol, type Transport } from '../types.ts'
+import type { Protocol, Transport } from '../types.ts'
 import { splitFrames } from './frames.ts'
 import { buildPostOptions, type Fetch, normaliseWebAddress } from './requests.ts'
 

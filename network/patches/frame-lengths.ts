@@ -5,7 +5,7 @@
  */
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { NetworkError } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
 import { requireLibp2pInternals } from './internals.ts'
 
 /** A connection of `@chainsafe/libp2p-noise`. */

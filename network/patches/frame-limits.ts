@@ -8,7 +8,7 @@
  */
 import { type MessageStream, type Stream, StreamMessageEvent, type StreamMuxer } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { NetworkError } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
 import * as limits from '../wire-limits.ts'
 import { type ConnectionPacer, limitNegotiationReplies, pacerOf } from './connection-pacing.ts'
 import { requireLibp2pInternals } from './internals.ts'

@@ -8,7 +8,8 @@
 import type { Stream } from '@libp2p/interface'
 import { countGossipFrameFields } from '../gossip/gossip-fields.ts'
 import * as limits from '../limits.ts'
-import { type FairScheduler, NetworkError, type PeerName } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
+import type { FairScheduler, PeerName } from '../types.ts'
 import { MAX_GOSSIP_UNREAD_CHUNKS } from '../wire-limits.ts'
 import { requireLibp2pInternals } from './internals.ts'
 

@@ -5,7 +5,8 @@
  * stay forever. Its message tables are limited by age, but not by size.
  */
 import type { Connection, Stream } from '@libp2p/interface'
-import { NetworkError, type PeerName } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
+import type { PeerName } from '../types.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../wire-limits.ts'
 import { requireLibp2pInternals } from './internals.ts'
 

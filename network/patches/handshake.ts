@@ -3,7 +3,7 @@
  * stranger could make it decode and verify a large RSA key. This patch checks the key's format first.
  */
 import { noise } from '@chainsafe/libp2p-noise'
-import { NetworkError } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
 import { requireLibp2pInternals } from './internals.ts'
 
 /** The first bytes of a protobuf-encoded public key: key type Ed25519, key length 32. */

@@ -2,7 +2,8 @@
 import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import { peerIdFromString } from '@libp2p/peer-id'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
-import { NetworkError, type PeerName } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
+import type { PeerName } from '../types.ts'
 
 /** Parses a multiaddr. Throws a NetworkError if it is invalid. */
 export function parseAddress(address: string): Multiaddr {

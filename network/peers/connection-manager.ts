@@ -15,10 +15,11 @@ import { getOrInsert } from '../../core/base/index.ts'
 import { awaitUnlessAborted, createDeadline, sleep, toAbortError } from '../deadline.ts'
 import { type ExplainedFault, explainConnectionError } from '../errors.ts'
 import * as limits from '../limits.ts'
+import { NetworkError } from '../network-error.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { hostOfMultiaddr, isOpen, pickConnectionToPrune } from '../sockets/connection-pruning.ts'
 import { monotonicNowMs, scaleSocketLimit, type TransportTuning } from '../tuning.ts'
-import { type DialFailure, NetworkError, type Peer, type PeerName } from '../types.ts'
+import type { DialFailure, Peer, PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
 import {
   appendPeerId,

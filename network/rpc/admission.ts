@@ -9,8 +9,9 @@
  *   they never read. A flood also delays trustees, and any validator whose address is unknown.
  */
 
+import { NetworkError } from '../network-error.ts'
 import type { ProtocolLimits } from '../protocol-limits.ts'
-import { type IsPersistentPeer, NetworkError, type PeerName, type RequestHandler } from '../types.ts'
+import type { IsPersistentPeer, PeerName, RequestHandler } from '../types.ts'
 import { evictRequestOfBusiestHost, type SlotHolder } from './request-slots.ts'
 
 export interface RequestAdmission {

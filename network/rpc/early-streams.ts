@@ -11,7 +11,7 @@
  */
 import type { NewStreamOptions } from '@libp2p/interface'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'
-import { NetworkError } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
 
 const VERSION = '/multistream/1.0.0'
 

@@ -4,7 +4,7 @@
  * peer ids, and a peer that reads slowly holds on to its slot.
  */
 import { assert, getOrInsert } from '../../core/base/index.ts'
-import { NetworkError } from '../types.ts'
+import { NetworkError } from '../network-error.ts'
 
 /** A request that occupies one of the slots for concurrent requests. */
 export interface SlotHolder {

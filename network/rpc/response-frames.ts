@@ -9,8 +9,8 @@ import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { iterateUntilAborted, type RestartableDeadline } from '../deadline.ts'
 import { MAX_DETAIL_BYTES } from '../limits.ts'
 import { truncateDetail } from '../messages/transactions.ts'
+import { NetworkError } from '../network-error.ts'
 import type { ProtocolLimits } from '../protocol-limits.ts'
-import { NetworkError } from '../types.ts'
 
 const CHUNK = Uint8Array.of(0)
 const END: Uint8Array = Uint8Array.of(1)

@@ -8,12 +8,11 @@ import {
   parseAndVerifyCheckpoint,
   type TrustRoot,
 } from '../../client/index.ts'
-import { CHECKPOINT_FILE } from '../../client/site.ts'
 import { NodeError } from '../system/error.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { pathExists } from './home.ts'
 
-export const checkpointPath = (directory: string): string => join(directory, CHECKPOINT_FILE)
+export const checkpointPath = (directory: string): string => join(directory, 'checkpoint.json')
 
 /** Loads a checkpoint's file, and verifies it from the genesis. Fails with `checkpoint-invalid`. */
 export async function loadCheckpoint(path: string, trust: TrustRoot): Promise<Checkpoint> {

@@ -4,9 +4,9 @@
  */
 import { assert, isoTime, listText, optionArgs, shell } from '../../core/base/index.ts'
 import type { ConsentWait, LiveElection } from '../home/consent.ts'
-import type { OtherNode, RespondingNode } from '../safety/peer-heads.ts'
-import { describeLastSignedSlot } from '../safety/signed-slots.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
+import { describeLastSignedSlot } from './last-signed.ts'
+import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import {
   canCopiesRestore,
   databaseHeightOf,

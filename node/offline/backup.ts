@@ -24,7 +24,7 @@ import { createLostDataError, hasHadBlocks, requireLinkedData } from '../home/lo
 import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
 import type { PassphraseProvider } from '../keys/files/key-files.ts'
 import { NodeError, type NodeErrorCode } from '../system/error.ts'
-import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
+import { createDirectoryAtomically } from '../system/files/durable-folders.ts'
 import { listFolder } from '../system/files/folders.ts'
 import { toAdvisedError } from '../system/process/lifetime.ts'
 import { findDamageMessage, type OnHeight } from './check-chain.ts'

@@ -18,7 +18,6 @@ import {
 } from '../../storage/index.ts'
 import { openMigratedStore } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
-import { deriveLastSigned, describeLastSignedSlot, type Signatory } from '../safety/signed-slots.ts'
 import { tryEnableNativeHasher } from '../system/process/native-hasher.ts'
 import {
   type CheckedChain,
@@ -28,6 +27,7 @@ import {
   type OnHeight,
 } from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
+import { deriveLastSigned, describeLastSignedSlot, type Signatory } from './last-signed.ts'
 import { type ComparedHistory, compareHistory } from './verified-history.ts'
 
 export type DatabaseCondition =

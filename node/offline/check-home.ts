@@ -10,7 +10,6 @@ import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 import { dataPaths, genesisPath, pathExists } from '../home/home.ts'
 import { requireLinkedData } from '../home/lost-data.ts'
 import { isHomeMarkedRestored } from '../home/marks.ts'
-import type { Signatory } from '../safety/signed-slots.ts'
 import type { OnHeight } from './check-chain.ts'
 import {
   type CheckedDatabase,
@@ -22,6 +21,7 @@ import {
 } from './check-data.ts'
 import { type CheckedFiles, type FileCheckOptions, inspectHomeFiles } from './check-files.ts'
 import type { FileDamage } from './check-keys.ts'
+import type { Signatory } from './last-signed.ts'
 import type { BackupManifest } from './manifest.ts'
 
 export interface HomeCheckOptions extends FileCheckOptions {

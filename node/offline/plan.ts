@@ -26,12 +26,12 @@
  */
 import { MAX_ROUND } from '../../consensus/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
-import type { OtherNode, RespondingNode } from '../safety/peer-heads.ts'
 import { COMMIT_STEP, createSigningBarrier } from '../safety/signed-slots.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import type { DatabaseCondition, DataConditions, GuardConditions } from './check-data.ts'
 import type { KnownValidators } from './check-home.ts'
 import type { FileDamage } from './check-keys.ts'
+import type { OtherNode, RespondingNode } from './peer-heads.ts'
 
 export interface KnownBackup {
   readonly place: string

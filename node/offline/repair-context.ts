@@ -8,12 +8,12 @@ import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
 import { hasHadBlocks } from '../home/lost-data.ts'
 import { loadBackupFolder, loadHomeNote } from '../home/notes.ts'
 import { detectStartStopCommands } from '../home/service.ts'
-import { fetchOtherNodeHeads } from '../safety/peer-heads.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { selectLiveCopyAddresses } from '../safety/witnesses.ts'
 import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
 import { findManifestHash, tryLoadBackupManifest } from './manifest.ts'
+import { fetchOtherNodeHeads } from './peer-heads.ts'
 import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
 
 export interface RepairContextOptions {

@@ -4,7 +4,6 @@
  *
  * A *sentry* is an observer that serves the pages at a validator's published web address.
  */
-import { multiaddrToPageUrl } from '../../client/index.ts'
 import {
   decodeAroundRequest,
   encodeAroundRequest,
@@ -12,6 +11,7 @@ import {
   encodeRelayed,
   encodeStatementRequest,
   MAX_RELAY_HOPS,
+  multiaddrToPageUrl,
   NetworkError,
   normaliseWebAddress,
   type PeerName,

@@ -1,37 +1,7 @@
-/**
- * Determines the last statement that a validator may have signed. The statement is derived from the WAL
- * if possible. Otherwise a "barrier" is used instead: a last-signed record that forbids signing anything up
- * to a given height.
- */
-
-import {
-  createState,
-  MAX_ROUND,
-  type Statement,
-  statementBytes,
-  step,
-  type ValidatorSet,
-  verifySigned,
-} from '../../consensus/index.ts'
-import { assert, equalBytes } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
-import type { Genesis } from '../../core/ledger/index.ts'
-import { compareSlots, type SignedSlot } from '../../storage/index.ts'
-import { decodeWalRecord, hasVotingBar } from '../chain/validators/wal-record.ts'
-import { signingSlotOf } from '../keys/signing-rules.ts'
-
-export interface Signatory {
-  readonly networkId: Uint8Array
-  /** The validator's keys in all key sets of the home. */
-  readonly publicKeys: readonly Uint8Array[]
-  /** Returns the genesis file with the amendments that apply at a height. */
-  readonly genesisAt: (height: number) => Genesis
-  /**
-   * Whether the validators that `genesisAt` returns are reliable. False if the database is lost, because the
-   * validators may have changed since the genesis file was made.
-   */
-  readonly isCertain: boolean
-}
+/** Makes a *barrier*: a last-signed record that forbids signing anything up to a given height. */
+import { MAX_ROUND } from '../../consensus/index.ts'
+import { assert } from '../../core/base/index.ts'
+import type { SignedSlot } from '../../storage/index.ts'
 
 /** The step of a commit, which is the last statement of a round. */
 export const COMMIT_STEP = 3
@@ -43,61 +13,4 @@ export const COMMIT_STEP = 3
 export function createSigningBarrier(height: number): SignedSlot {
   assert(Number.isSafeInteger(height) && height >= 0, 'a barrier is at a height')
   return { slot: { height, round: MAX_ROUND, step: COMMIT_STEP }, hash: new Uint8Array(32) }
-}
-
-/**
- * Derives the last-signed record from a sound WAL. The validator stores every input durably before it
- * signs a statement that follows from that input. So replaying the WAL yields every statement that was
- * signed, and possibly some that were about to be signed. The resulting record also forbids signing below the
- * WAL's height.
- *
- * Returns undefined if a WAL entry cannot be decoded. If `isCertain` is false, the validator set is only
- * a guess. If a signature in the WAL shows that guess to be wrong, the returned record also forbids
- * signing anything at the WAL's height.
- */
-export function deriveLastSigned(
-  wal: { readonly height: number; readonly records: readonly Uint8Array[] },
-  { networkId, publicKeys, genesisAt, isCertain }: Signatory,
-): SignedSlot | undefined {
-  const { height, records } = wal
-  if (height === 0) return undefined
-  if (hasVotingBar(records)) return createSigningBarrier(height)
-
-  const { validators: seats, parameters: timing } = genesisAt(height)
-  const validators: ValidatorSet = { keys: seats.map((seat) => seat.publicKey) }
-  const self = validators.keys.findIndex((key) => publicKeys.some((own) => equalBytes(key, own)))
-  if (self < 0) return isCertain ? createSigningBarrier(height - 1) : createSigningBarrier(height)
-
-  let state = createState({ height, validators, timing, self })
-  let highest: SignedSlot = createSigningBarrier(height - 1)
-  const noteSigned = (statement: Statement): void => {
-    const slot = signingSlotOf(statement)
-    if (compareSlots(slot, highest.slot) <= 0) return
-    highest = { slot, hash: sha256(statementBytes(networkId, statement)) }
-  }
-
-  for (const bytes of records) {
-    const record = decodeWalRecord(bytes)
-    if (!record.ok) return undefined
-    const { input } = record.value
-    const isGuessWrong =
-      !isCertain && input.type === 'message' && !verifySigned(input.message.signed, validators, networkId).ok
-    if (isGuessWrong) return createSigningBarrier(height)
-
-    if (input.type === 'message' && input.message.signed.validator === self)
-      noteSigned(input.message.signed.statement)
-    const next = step(state, input)
-    state = next.state
-    for (const effect of next.effects) if (effect.type === 'sign') noteSigned(effect.draft.statement)
-  }
-  return highest
-}
-
-const STATEMENTS = ['round change', 'proposal', 'prepare', 'commit']
-
-export function describeLastSignedSlot({ slot: { height, round, step } }: SignedSlot): string {
-  const statement = STATEMENTS[step] ?? `step ${step}`
-  return round === MAX_ROUND
-    ? `nothing more is signed up to height ${height}`
-    : `the last statement is a ${statement} of height ${height}, round ${round}`
 }

@@ -1,19 +1,16 @@
 /** Exports what all programs need of the machine: clock, randomness, durable files, log, terminal, process. */
 
 export { hasStableCode, NodeError } from './error.ts'
+export { createFileAtomically, moveDurably, writeFileInPlace } from './files/create-files.ts'
+export { createDirectoryAtomically, requireNoEmptyDisk } from './files/durable-folders.ts'
 export {
-  createDirectoryAtomically,
-  createFileAtomically,
   createSequentialFileWriter,
-  moveDurably,
   type PendingFile,
   renameWithRetries,
   replaceFileAtomically,
-  requireNoEmptyDisk,
   syncDirectory,
   TEMPORARY_NAME,
   writeAtomically,
-  writeFileInPlace,
 } from './files/durable-writes.ts'
 export { hexSchema } from './files/json-files.ts'
 export { installedPath, programPath } from './installation.ts'

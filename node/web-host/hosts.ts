@@ -1,7 +1,6 @@
 /** Chooses the other nodes that a node's pages ask. */
-import { listValidatorPageUrls } from '../../client/index.ts'
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { normaliseWebAddress } from '../../network/index.ts'
+import { listValidatorPageUrls, normaliseWebAddress } from '../../network/index.ts'
 import { MAX_HOSTS } from '../home/limits.ts'
 import type { PagesSettings } from '../home/pages-settings.ts'
 

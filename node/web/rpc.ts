@@ -17,7 +17,8 @@ import {
   RESPONSE_TYPE,
   type WholeResponse,
 } from '../../network/index.ts'
-import { MemoryQuota, type ReleaseSlot, RequestQueue } from '../system/request-queue.ts'
+import { MemoryQuota } from '../system/memory-quota.ts'
+import { type ReleaseSlot, RequestQueue } from '../system/request-queue.ts'
 import {
   MAX_HELD_BYTES,
   QUEUE_BY_PROTOCOL,

@@ -1,6 +1,6 @@
 /** Limits the memory used by responses that clients have not finished reading. */
 
-import { MemoryQuota } from '../system/request-queue.ts'
+import { MemoryQuota } from '../system/memory-quota.ts'
 import { READING_MS } from '../web-link/limits.ts'
 import type { HttpCall } from './connections/call.ts'
 import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, SMALL_RESPONSE_BYTES } from './limits.ts'

@@ -16,6 +16,8 @@ import { buildWideKernel } from './wide-kernel.ts'
 const STAND_INS: Readonly<Record<string, string>> = {
   // prom-client reads traces only if exemplars are enabled.
   '@opentelemetry/api': '',
+  // prom-client needs it only for summaries, and no metric is one.
+  tdigest: "export class TDigest { constructor() { throw new Error('the bundle has no summaries') } }",
   // Noise asks whether it runs in Electron.
   wherearewe: 'export const isElectronMain = false',
 }
@@ -51,14 +53,18 @@ export async function bundleNodeProgram(
 ): Promise<Modules> {
   const { built } = NODE_PROGRAMS[name]
   const stem = basename(built, '.js')
-  const modules = await bundleModules({
+  const options = {
     entryPoints: [source],
     outdir: join(ROOT, dirname(built)),
     entryNames: stem,
     chunkNames: `${stem}-[name]-[hash]`,
     alias: HASH_ALIASES,
     plugins: [WITH_STAND_INS, pastEntries()],
-  })
+  }
+  let modules = await bundleModules(options)
+  const unused = findUnusedImports(modules, join(ROOT, built))
+  if (unused.size > 0)
+    modules = await bundleModules({ ...options, plugins: [...options.plugins, withoutImports(unused)] })
 
   const forbidden = findForbiddenFiles(name, bundledIn(modules.metafile))
   if (forbidden.length > 0)
@@ -66,4 +72,30 @@ export async function bundleNodeProgram(
       `${built} must not contain these files (scripts/build/reach.ts):\n${forbidden.join('\n')}`,
     )
   return modules
+}
+
+/**
+ * Returns the sources of the late modules that a program never imports. esbuild bundles the target of an `import()`
+ * even if it drops the function that has it.
+ */
+function findUnusedImports({ metafile, files }: Modules, entry: string): ReadonlySet<string> {
+  const reached = new Set([entry])
+  for (const path of reached)
+    for (const other of files.keys())
+      if (files.get(path)!.includes(`"./${basename(other)}"`)) reached.add(other)
+
+  const unused = Object.entries(metafile.outputs).filter(([path]) => !reached.has(join(ROOT, path)))
+  return new Set(unused.flatMap(([, { entryPoint }]) => (entryPoint ? [join(ROOT, entryPoint)] : [])))
+}
+
+function withoutImports(unused: ReadonlySet<string>): Plugin {
+  return {
+    name: 'without-imports',
+    setup: ({ onResolve, resolve }) =>
+      onResolve({ filter: /./ }, async ({ path, kind, resolveDir }) => {
+        if (kind !== 'dynamic-import') return undefined
+        const target = await resolve(path, { kind: 'import-statement', resolveDir })
+        return unused.has(target.path) ? { external: true } : undefined
+      }),
+  }
 }

@@ -1,8 +1,9 @@
 /** Connects to a node as other nodes do, and judges its report, which comes without proofs. */
 
-import { listValidatorPageUrls, type TrustRoot } from '../../../client/index.ts'
+import type { TrustRoot } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
+import { listValidatorPageUrls } from '../../../network/index.ts'
 import {
   omitWebSocketsIfPossible,
   requirePeerIdInAddress,

@@ -3,9 +3,10 @@
  * ledger checks only that an address consists of allowed characters, so each validator must check for itself
  * that the address is usable.
  */
-import { multiaddrToPageUrl } from '../../../client/index.ts'
+
 import { collect, equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
+import { multiaddrToPageUrl } from '../../../network/index.ts'
 import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import { OfficeError } from '../../office/base/index.ts'
 

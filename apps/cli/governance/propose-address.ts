@@ -1,6 +1,5 @@
 /** Implements `psephos governance propose address`, with which a validator publishes where its node is. */
 
-import { listValidatorPageUrls, multiaddrToPageUrl } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   encodeMeasure,
@@ -8,6 +7,7 @@ import {
   isBeforeCount,
   MAX_MEASURE_BYTES,
 } from '../../../core/ledger/index.ts'
+import { listValidatorPageUrls, multiaddrToPageUrl } from '../../../network/index.ts'
 import type { Home } from '../../../node/keys/index.ts'
 import { usageError } from '../../office/base/index.ts'
 import { withPeerId } from '../../office/founding/index.ts'

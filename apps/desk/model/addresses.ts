@@ -7,12 +7,11 @@
 import {
   type CertifiedGenesis,
   checkpointOrGenesisValidators,
-  listValidatorPageUrls,
   type TrustRoot,
 } from '../../../client/index.ts'
 import { includesAll, intersect, unique, without } from '../../../core/base/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
-import { isWebAddress } from '../../../network/index.ts'
+import { isWebAddress, listValidatorPageUrls } from '../../../network/index.ts'
 import { type AddressedValidators, addWebAddresses, genesisPeers } from '../../office/network/index.ts'
 import type { DeskSettings } from '../store/folder.ts'
 

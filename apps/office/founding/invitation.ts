@@ -5,7 +5,6 @@
  */
 
 import * as z from 'zod'
-import { listValidatorPageUrls } from '../../../client/index.ts'
 import {
   type CodedError,
   compact,
@@ -20,7 +19,7 @@ import {
   utf8,
 } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
-import { isWebAddress, normaliseWebAddress } from '../../../network/index.ts'
+import { isWebAddress, listValidatorPageUrls, normaliseWebAddress } from '../../../network/index.ts'
 import { MAX_ADDRESS_LENGTH } from '../../../node/home/index.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../base/limits.ts'
 import { genesisPeers } from '../network/connection.ts'

@@ -3,9 +3,10 @@
  * the settings and the headers that depend on them are allowed to differ.
  */
 
-import { CHECKPOINT_BYTES_MAX, parsePageAddress } from '../../../client/index.ts'
+import { CHECKPOINT_BYTES_MAX } from '../../../client/index.ts'
 import { countDistinct, equalBytes, fromJson, present, sortByText, toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
+import { parsePageAddress } from '../../../network/index.ts'
 import {
   CHECKPOINT_FILE,
   GENESIS_FILE,

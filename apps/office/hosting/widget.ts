@@ -3,11 +3,11 @@ import {
   allRecords,
   type CertifiedGenesis,
   type ElectionGroup,
-  listValidatorPageUrls,
   presentId,
   type TrustRoot,
 } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { listValidatorPageUrls } from '../../../network/index.ts'
 import { html } from '../base/index.ts'
 
 /** Maximum number of nodes that the lines name. Each visitor asks all of them for the genesis file. */

@@ -1,6 +1,5 @@
 /** Words the e-mails of a mailing, and fills them in for each voter. */
 
-import { parsePageAddress } from '../../../client/index.ts'
 import { writeLink } from '../../../client/links.ts'
 import { compact } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -13,6 +12,7 @@ import {
   openingOf,
   provisionsOf,
 } from '../../../core/ledger/index.ts'
+import { parsePageAddress } from '../../../network/index.ts'
 import { createReadCache } from '../base/files/read-cache.ts'
 import { announcedEnd } from '../base/format/local-time.ts'
 import { shortenDescription } from '../documents/letters/description.ts'

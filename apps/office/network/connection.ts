@@ -10,11 +10,10 @@ import {
   checkpointOrGenesisValidators,
   connect,
   createClientTransport,
-  interleaveValidatorAddresses,
   type TrustRoot,
   wrapReader,
 } from '../../../client/index.ts'
-import type { Transport } from '../../../network/index.ts'
+import { interleaveValidatorAddresses, type Transport } from '../../../network/index.ts'
 import { omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
 import {
   accessNamedPath,

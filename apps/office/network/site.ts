@@ -3,9 +3,8 @@
  * `https://vote.athens.example/`.
  */
 
-import { parsePageAddress } from '../../../client/index.ts'
 import { jsonOf, unique } from '../../../core/base/index.ts'
-import { isWebAddress, loadFailureExplainer } from '../../../network/index.ts'
+import { isWebAddress, loadFailureExplainer, parsePageAddress } from '../../../network/index.ts'
 import { GENESIS_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../../node/web/index.ts'
 import { isFailure, OfficeError, orFail } from '../base/error.ts'
 import { readAtMost } from '../base/files/read-write.ts'

@@ -4,12 +4,12 @@
  */
 
 import { setMaxListeners } from 'node:events'
-import { listValidatorPageUrls } from '../../../client/index.ts'
 import { reasonOf, setOf, unique } from '../../../core/base/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import {
   isConnectionLost,
   isWebAddress,
+  listValidatorPageUrls,
   NetworkError,
   normaliseWebAddress,
   type PeerName,

@@ -22,7 +22,6 @@ import {
   lacksPaperVotes,
   recordFigures,
   shortageOf,
-  ticketSteps,
   votesIn,
 } from '../../../client/index.ts'
 import { appendTo, collect, maxOf, unique, without } from '../../../core/base/index.ts'
@@ -46,6 +45,7 @@ import {
   registrarsOf,
   statusOf,
   takesBallots,
+  ticketSteps,
 } from '../../../core/ledger/index.ts'
 import type { ObserverLocale } from './parts.ts'
 

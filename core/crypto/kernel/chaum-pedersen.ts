@@ -2,8 +2,9 @@
  * Uses the kernel to recompute the commitments of Chaum-Pedersen proofs. Such a proof shows that key = g^x
  * and power = base^x for the same x.
  */
-import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arithmetic.ts'
+import type { PowerCommitments, PowerStatement } from '../arithmetic.ts'
 import { POINT_BYTES, type Point, SCALAR_BYTES, writeCoordinates } from '../group.ts'
+import { GOOD_POINT } from '../point-validity.ts'
 import type { KernelMemory } from './memory.ts'
 import { validityOf } from './point-checks.ts'
 import type { FixedBaseTables } from './tables.ts'

@@ -12,11 +12,9 @@ import type {
   CiphertextCommitments,
   CiphertextGroup,
   GroupArithmetic,
-  PointValidity,
   SchnorrCommitment,
   SchnorrStatement,
 } from '../arithmetic.ts'
-import { GOOD_POINT, MALFORMED_POINT } from '../arithmetic.ts'
 import {
   GENERATOR,
   IDENTITY,
@@ -28,6 +26,8 @@ import {
   SCALAR_BYTES,
   writeCoordinates,
 } from '../group.ts'
+import type { PointValidity } from '../point-validity.ts'
+import { GOOD_POINT, MALFORMED_POINT } from '../point-validity.ts'
 import { commitPowers } from './chaum-pedersen.ts'
 import type { ExactPlan, RecordAddresses } from './exact-plan.ts'
 import { createKernelBatch } from './kernel-batch.ts'

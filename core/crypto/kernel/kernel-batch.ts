@@ -3,7 +3,8 @@
  * to Z = 1 together, so they share one field inversion.
  */
 import { assert } from '../../base/index.ts'
-import { type BatchGroup, type BatchPlan, batchPoints, type ProofBatch } from '../batch.ts'
+import type { BatchGroup, BatchPlan, ProofBatch } from '../batch.ts'
+import { batchPoints } from '../batch-size.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { GENERATOR, POINT_BYTES, SCALAR_BYTES, writeCoordinates } from '../group.ts'
 import { MAX_BATCH_POINTS } from '../limits.ts'

@@ -3,9 +3,9 @@
  * explains the subgroup test.
  */
 import { assert } from '../../base/index.ts'
-import { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointValidity } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
 import { POINT_BYTES } from '../group.ts'
+import { GOOD_POINT, MALFORMED_POINT, OUTSIDE_SUBGROUP, type PointValidity } from '../point-validity.ts'
 import { POINTS_AT_ONCE } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 

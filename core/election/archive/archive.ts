@@ -1,26 +1,15 @@
 /**
- * Reads and writes the `.bel` archive of an election (specification 4.4). An archive contains a BELENIOS
+ * Writes the `.bel` archive of an election (specification 4.4). An archive contains a BELENIOS
  * header, followed by data files and event files. Each of these files is named after the SHA-256 of its
  * content.
  *
  * The archive's timestamp is in the BELENIOS header, and every tar header must repeat it. No hash covers the
  * timestamp, so two archives that differ only in the timestamp are equally valid.
  */
-import { assert, type CodedError, fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
+import { assert, toHex, utf8 } from '../../base/index.ts'
 import { sha256Hex } from '../../crypto/index.ts'
-import { archiveHeaderJson, parseArchiveHeader } from './events.ts'
-import {
-  arrivingTarFiles,
-  type ByteSource,
-  type DatedTarFile,
-  encodeTar,
-  encodeTarFile,
-  frameTarFile,
-  sourceOf,
-  TAR_BLOCK_BYTES,
-  type TarFile,
-  tarFiles,
-} from './tar.ts'
+import { archiveHeaderJson } from './events.ts'
+import { encodeTar, encodeTarFile, frameTarFile, TAR_BLOCK_BYTES, type TarFile } from './tar.ts'
 
 export interface ArchiveEntry {
   readonly kind: 'data' | 'event'
@@ -45,9 +34,8 @@ export interface ArchiveFile {
   readonly content: Uint8Array
 }
 
-const HEADER_NAME = 'BELENIOS'
+export const HEADER_NAME = 'BELENIOS'
 const ENCODER = /* @__PURE__ */ new TextEncoder()
-const FILE_NAME = /^([0-9a-f]{64})\.(data|event)\.json$/
 
 /** Writes a `.bel` archive. `timestamp`: when the election began, in seconds since 1970. */
 export function writeArchive(timestamp: number, entries: Iterable<ArchiveEntry>): Uint8Array {
@@ -127,111 +115,6 @@ function* encodeLongFile(
   yield end
 }
 
-export type ArchivePart = { readonly kind: 'header'; readonly timestamp: number } | ArchiveFile
-
-/**
- * Yields the parts of an archive in order, and stops at the first malformed part. The caller must check the
- * contents and look for duplicates.
- */
-export function* archiveParts(
-  source: ByteSource,
-): Generator<Result<ArchivePart, CodedError<'archive-malformed'>>, void> {
-  for (const file of tarFiles(source)) {
-    const part = file.ok ? toArchivePart(file.value) : file
-    yield part
-    if (!part.ok) return
-  }
-}
-
-export async function* arrivingParts(
-  chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<Result<ArchivePart, CodedError<'archive-malformed'>>, void> {
-  for await (const file of arrivingTarFiles(chunks)) {
-    const part = file.ok ? toArchivePart(file.value) : file
-    yield part
-    if (!part.ok) return
-  }
-}
-
-function toArchivePart({
-  name,
-  content,
-  time,
-  at,
-}: DatedTarFile): Result<ArchivePart, CodedError<'archive-malformed'>> {
-  if (at > TAR_BLOCK_BYTES) {
-    const match = FILE_NAME.exec(name)
-    return match === null
-      ? refuse('archive-malformed', `${name}: not the name of a data or event file`)
-      : ok({ kind: match[2] as ArchiveFile['kind'], hash: match[1]!, at, content })
-  }
-
-  if (name !== HEADER_NAME) return refuse('archive-malformed', `begins with ${name}, not ${HEADER_NAME}`)
-  const header = parseArchiveHeader(fromUtf8(content) ?? '')
-  if (!header.ok) return refuse('archive-malformed', `${HEADER_NAME}: ${header.error.detail}`)
-  const { timestamp } = header.value
-  return timestamp === BigInt(time)
-    ? ok({ kind: 'header', timestamp: time })
-    : refuse('archive-malformed', `${HEADER_NAME}: timestamp ${timestamp}, files' time ${time}`)
-}
-
-/**
- * Lists the files of an archive. Refuses duplicate events, but allows duplicate data files. Those occur in an
- * election without questions: all its decryptions are equal, and the official Belenios tool writes a file for
- * each.
- */
-export function archiveDirectory(
-  bytes: Uint8Array,
-): Result<
-  { readonly timestamp: number; readonly files: readonly ArchiveFile[] },
-  CodedError<'archive-malformed'>
-> {
-  const files: ArchiveFile[] = []
-  const events = new Set<string>()
-  let timestamp = 0
-  for (const part of archiveParts(sourceOf(bytes))) {
-    if (!part.ok) return part
-    if (part.value.kind === 'header') {
-      timestamp = part.value.timestamp
-      continue
-    }
-    const { kind, hash } = part.value
-    if (events.has(hash)) return refuse('archive-malformed', `${nameOf(part.value)}: appears twice`)
-    if (kind === 'event') events.add(hash)
-    files.push(part.value)
-  }
-
-  return ok({ timestamp, files })
-}
-
 export function nameOf({ hash, kind }: Pick<ArchiveFile, 'hash' | 'kind'>): string {
   return `${hash}.${kind}.json`
-}
-
-export function isNamedByHash(file: ArchiveFile): boolean {
-  return sha256Hex(file.content) === file.hash
-}
-
-/**
- * Reads the entries of a `.bel` archive. Each file must be named by the hash of its content, contain UTF-8,
- * and have exactly the tar header that `encodeTar` writes.
- */
-export function readArchive(
-  bytes: Uint8Array,
-): Result<
-  { readonly timestamp: number; readonly entries: readonly ArchiveEntry[] },
-  CodedError<'archive-malformed'>
-> {
-  const directory = archiveDirectory(bytes)
-  if (!directory.ok) return directory
-
-  const entries: ArchiveEntry[] = []
-  for (const file of directory.value.files) {
-    const name = nameOf(file)
-    if (!isNamedByHash(file)) return refuse('archive-malformed', `${name}: not the hash of its content`)
-    const json = fromUtf8(file.content)
-    if (json === undefined) return refuse('archive-malformed', `${name}: not UTF-8`)
-    entries.push({ kind: file.kind, json })
-  }
-  return ok({ timestamp: directory.value.timestamp, entries })
 }

@@ -6,9 +6,11 @@
  */
 import { type CodedError, fromUtf8, ok, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
 import { MAX_ARCHIVE_TEXT_BYTES, MAX_COMPARISON_LINES } from '../limits.ts'
-import { type ArchiveFile, archiveParts, isNamedByHash } from './archive.ts'
-import { type BoardEvent, type OwnedPayload, parseEvent, parseOwned } from './events.ts'
-import { type ByteSource, sourceOf } from './tar.ts'
+import type { ArchiveFile } from './archive.ts'
+import type { BoardEvent, OwnedPayload } from './events.ts'
+import { archiveParts, isNamedByHash } from './read-archive.ts'
+import { parseEvent, parseOwned } from './read-events.ts'
+import { type ByteSource, sourceOf } from './read-tar.ts'
 
 type Malformed = CodedError<'archive-malformed'>
 

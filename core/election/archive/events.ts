@@ -1,23 +1,15 @@
 /**
- * Writes and parses the events on an election's public board (specification 4.4). The events form a hash
+ * Defines and writes the events on an election's public board (specification 4.4). The events form a hash
  * chain, and each one refers to its payload by hash.
  *
  * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON.
  * `EndBallots` and `EndShuffles` have no payload; every other type has one.
  */
-import { assert, type CodedError, fromHex, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
+import { assert, fromHex, toHex } from '../../base/index.ts'
 import { sha256, sha256Hex } from '../../crypto/index.ts'
-import {
-  decodeJson,
-  integerShape,
-  literalShape,
-  objectShape,
-  optional,
-  type Shape,
-  textShape,
-} from '../formats/json.ts'
+import { integerShape, literalShape, objectShape, optional, type Shape } from '../formats/json.ts'
 import { hashShape, naturalShape } from '../formats/json-values.ts'
-import { MAX_ARCHIVE_FILES, MAX_TRUSTEES } from '../limits.ts'
+import { MAX_TRUSTEES } from '../limits.ts'
 import type { BoardHead, EventType } from '../types.ts'
 import { MAX_TAR_NUMBER } from './tar.ts'
 
@@ -59,42 +51,20 @@ export interface ArchiveHeader {
   /** Seconds since 1970. */
   readonly timestamp: bigint
 }
-
-const EVENT_TYPES =
-  /^(?:Setup|Ballot|EndBallots|EncryptedTally|Shuffle|EndShuffles|PartialDecryption|Result)$/
-const SMALL_JSON = 4096
-
-const eventShape: Shape<BoardEvent> = objectShape({
-  parent: optional(hashShape),
-  height: integerShape(0, MAX_ARCHIVE_FILES),
-  type: textShape(32, EVENT_TYPES) as Shape<EventType>,
-  payload: optional(hashShape),
-})
-const setupShape: Shape<SetupPayload> = objectShape({
+export const setupShape: Shape<SetupPayload> = objectShape({
   election: hashShape,
   trustees: hashShape,
   credentials: hashShape,
   credentials_certificate: optional(hashShape),
 })
-const ownedShape: Shape<OwnedPayload> = objectShape({
+export const ownedShape: Shape<OwnedPayload> = objectShape({
   owner: integerShape(1, MAX_TRUSTEES * MAX_TRUSTEES),
   payload: hashShape,
 })
-const headerShape: Shape<ArchiveHeader> = objectShape({
+export const headerShape: Shape<ArchiveHeader> = objectShape({
   version: literalShape(1),
   timestamp: naturalShape(BigInt(MAX_TAR_NUMBER)),
 })
-
-type Parse<T> = (json: string) => Result<T, CodedError<'json-malformed'>>
-const createParser =
-  <T>(shape: Shape<T>): Parse<T> =>
-  (json) =>
-    decodeJson(shape, json, SMALL_JSON)
-
-export const parseEvent: Parse<BoardEvent> = createParser(eventShape)
-export const parseSetup: Parse<SetupPayload> = createParser(setupShape)
-export const parseOwned: Parse<OwnedPayload> = createParser(ownedShape)
-export const parseArchiveHeader: Parse<ArchiveHeader> = createParser(headerShape)
 
 export function hasPayload(type: EventType): boolean {
   return type !== 'EndBallots' && type !== 'EndShuffles'
@@ -154,74 +124,6 @@ function writeEvent(parent: string | undefined, height: number, type: EventType,
   const before = parent === undefined ? '' : `"parent":"${parent}",`
   const after = payload === undefined ? '' : `,"payload":"${payload}"`
   return `{${before}"height":${height},"type":"${type}"${after}}`
-}
-
-/**
- * Parses the event after `parent` on a board. Refuses an event whose parent, height, type or payload does not
- * fit this position.
- */
-export function followingEvent(
-  parent: BoardHead | undefined,
-  json: string,
-): Result<
-  { readonly type: EventType; readonly payload: Uint8Array | undefined; readonly head: BoardHead },
-  CodedError<'archive-malformed' | 'other-board'>
-> {
-  const event = parseEvent(json)
-  if (!event.ok) return refuse('archive-malformed', `an event is malformed: ${event.error.detail}`)
-  const { type, payload } = event.value
-  if ((parent === undefined) !== (type === 'Setup') || (payload !== undefined) !== hasPayload(type))
-    return refuse('archive-malformed', `an event of type ${type} cannot stand at this place`)
-
-  const next = nextEvent(parent, type, payload)
-  return next.json === json
-    ? ok({ type, payload, head: next.head })
-    : refuse('other-board', `event ${next.head.height} does not follow from the events before it`)
-}
-
-const BALLOT_PARTS = ['{"parent":"', '","height":', ',"type":"Ballot","payload":"', '"}'].map(utf8)
-const ZERO = 0x30
-const NINE = 0x39
-
-/**
- * Whether `json` is exactly the Ballot event with this parent, height (from 1) and payload. The hashes are
- * given as hexadecimal digits. Comparing is ten times as fast as parsing, which matters because an archive
- * has an event for each ballot.
- */
-export function isBallotAfter(
-  json: Uint8Array,
-  parent: Uint8Array,
-  height: number,
-  payload: Uint8Array,
-): boolean {
-  const [start, beforeHeight, beforePayload, end] = BALLOT_PARTS as [
-    Uint8Array,
-    Uint8Array,
-    Uint8Array,
-    Uint8Array,
-  ]
-
-  let at = 0
-  const continuesWith = (part: Uint8Array): boolean => {
-    for (let i = 0; i < part.length; i++) if (json[at++] !== part[i]) return false
-    return true
-  }
-  const hasHeight = (): boolean => {
-    let value = json[at] === ZERO ? Number.NaN : 0
-    while (json[at]! >= ZERO && json[at]! <= NINE) value = 10 * value + json[at++]! - ZERO
-    return value === height
-  }
-
-  return (
-    continuesWith(start) &&
-    continuesWith(parent) &&
-    continuesWith(beforeHeight) &&
-    hasHeight() &&
-    continuesWith(beforePayload) &&
-    continuesWith(payload) &&
-    continuesWith(end) &&
-    at === json.length
-  )
 }
 
 export function archiveHeaderJson(timestamp: number): string {

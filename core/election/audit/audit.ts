@@ -23,7 +23,7 @@
  * certify this hash as the board grows, and why `compareArchives` compares two copies of an archive.
  */
 
-import { type ByteSource, sourceOf } from '../archive/tar.ts'
+import { type ByteSource, sourceOf } from '../archive/read-tar.ts'
 import { findWeightFault } from '../voters/roll.ts'
 import { type BallotAudit, openBallots } from './ballots.ts'
 import { type BoardEnd, openBoard } from './board.ts'

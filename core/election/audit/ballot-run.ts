@@ -5,8 +5,9 @@
  * again.
  */
 import { fromUtf8 } from '../../base/index.ts'
-import { isBallotAfter, parseEvent } from '../archive/events.ts'
-import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
+import { isBallotAfter, parseEvent } from '../archive/read-events.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
+import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { hashOf, type PlainFile } from './plain-files.ts'
 
 /**

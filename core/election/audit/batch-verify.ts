@@ -17,7 +17,7 @@ import {
   MAX_BATCH_POINTS,
   type Random,
 } from '../../crypto/index.ts'
-import type { ByteSource } from '../archive/tar.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
 import { type BallotPlan, concatBallotValues, planBallots } from '../batch-verification/batch-plan.ts'
 import { findInvalid } from '../batch-verification/bisection.ts'
 import { MAX_SEARCH_PASSES } from '../limits.ts'

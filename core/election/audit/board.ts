@@ -12,8 +12,9 @@
  */
 import { assert, fromUtf8, sha256Hex, sha256HexOf, toHex } from '../../base/index.ts'
 import { type ArchiveFile, nameOf } from '../archive/archive.ts'
-import { type BoardEvent, hasPayload, parseEvent } from '../archive/events.ts'
-import type { ByteSource } from '../archive/tar.ts'
+import { type BoardEvent, hasPayload } from '../archive/events.ts'
+import { parseEvent } from '../archive/read-events.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
 import { MAX_ARCHIVE_TEXT_BYTES } from '../limits.ts'
 import type { EventType } from '../types.ts'
 import type { AuditCheckId, AuditChecklist } from './checklist.ts'

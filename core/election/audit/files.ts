@@ -13,8 +13,10 @@ import {
   refuse,
   toHex,
 } from '../../base/index.ts'
-import { type ArchiveFile, archiveParts, nameOf } from '../archive/archive.ts'
-import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
+import { type ArchiveFile, nameOf } from '../archive/archive.ts'
+import { archiveParts } from '../archive/read-archive.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
+import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type BallotRun, createRunFinder } from './ballot-run.ts'
 import { hashOf, loadFileHeader, type PlainFile, readPlainFiles } from './plain-files.ts'

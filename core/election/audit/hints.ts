@@ -8,8 +8,9 @@
  * computed because a ballot is malformed, its slot is filled with zeros.
  */
 import { concat, equalBytes, fromUtf8, utf8 } from '../../base/index.ts'
-import type { ByteSource } from '../archive/tar.ts'
-import { accelerateBallot, acceleratorBytes } from '../batch-verification/accelerator.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
+import { accelerateBallot } from '../batch-verification/accelerate.ts'
+import { acceleratorBytes } from '../batch-verification/accelerator.ts'
 import { parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyElection, isHomomorphic } from '../question-types.ts'

@@ -3,7 +3,7 @@
  * needs to load just one small file.
  */
 
-export { type ByteSource, createReadAhead, sourceOf } from '../archive/tar.ts'
+export { type ByteSource, createReadAhead, sourceOf } from '../archive/read-tar.ts'
 export { type AuditProgress, auditArchive, type OpenAudit, openAudit } from './audit.ts'
 export type { AuditHints } from './batch-verify.ts'
 export { createExaminer, type ExaminedBallots } from './examine.ts'

@@ -13,7 +13,7 @@
  */
 import { concatAll, equalBytes } from '../../base/index.ts'
 import { encodePoint, GENERATOR, linearCombination } from '../../crypto/index.ts'
-import { parseOwned } from '../archive/events.ts'
+import { parseOwned } from '../archive/read-events.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { credentialsAmong, exchangeIn } from '../exchange/exchange.ts'
 import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'

@@ -4,9 +4,11 @@
  * every header is exactly as expected. For other archives, the audit falls back on `archiveParts`.
  */
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
-import { archiveParts, nameOf } from '../archive/archive.ts'
+import { nameOf } from '../archive/archive.ts'
 import { archiveHeaderJson } from '../archive/events.ts'
-import { type ByteSource, frameTarFile, parseOctal, TAR_BLOCK_BYTES } from '../archive/tar.ts'
+import { archiveParts } from '../archive/read-archive.ts'
+import { type ByteSource, parseOctal } from '../archive/read-tar.ts'
+import { frameTarFile, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 
 /**

@@ -4,8 +4,8 @@
  */
 import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
-import { parseEvent, parseSetup } from '../archive/events.ts'
-import type { ByteSource } from '../archive/tar.ts'
+import { parseEvent, parseSetup } from '../archive/read-events.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
 import { findCredentialFault } from '../voters/roll.ts'
 import { type RollRejection, streamRoll } from '../voters/roll-stream.ts'
 import type { FileLocation } from './files.ts'

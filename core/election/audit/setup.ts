@@ -3,8 +3,9 @@
  * the first ballot is cast (specification 4.10).
  */
 import type { Result } from '../../base/index.ts'
-import { parseSetup } from '../archive/events.ts'
-import { electionKey, listTrusteeErrors, parseTrustees } from '../dkg/trustee-keys.ts'
+import { parseSetup } from '../archive/read-events.ts'
+import { electionKey } from '../dkg/trustee-keys.ts'
+import { listTrusteeErrors, parseTrustees } from '../dkg/verify-trustees.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import type { AnyElection } from '../question-types.ts'
 import type { TrusteeKind } from '../types.ts'

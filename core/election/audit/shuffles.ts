@@ -12,7 +12,7 @@
  * that shuffle are often too few to decrypt. The result is still correct in that case, so the audit only adds
  * a note.
  */
-import { parseOwned } from '../archive/events.ts'
+import { parseOwned } from '../archive/read-events.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { compactRows, type ListedShuffle, parseLongShuffle } from '../mixnet/read-texts.ts'
 import type { StoredBytes } from '../mixnet/record-list.ts'

@@ -5,9 +5,9 @@
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
-import type { ByteSource } from '../archive/tar.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
 import { extractCredential } from '../formats/ballot-json.ts'
-import { compareCredentials } from '../voters/roll.ts'
+import { compareCredentials } from '../voters/credential-order.ts'
 import { readHex, streamRoll } from '../voters/roll-stream.ts'
 import { type BallotWork, ballotCount, loadBallotJson } from './work.ts'
 

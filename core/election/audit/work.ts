@@ -5,7 +5,8 @@
 
 import { sha256Hex, toHex } from '../../base/index.ts'
 import { type ArchiveEntry, nameOf } from '../archive/archive.ts'
-import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
+import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import type { AnyElection } from '../question-types.ts'
 import type { LimitWork } from './limits.ts'
 import { hashOf, loadFileHeader } from './plain-files.ts'

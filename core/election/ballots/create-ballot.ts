@@ -28,8 +28,8 @@ import { byList } from '../formats/rows.ts'
 import { encryptChoices, findChoicesError } from '../homomorphic/encrypt.ts'
 import { buildS0 } from '../homomorphic/proofs.ts'
 import { encryptLists, findListsError } from '../lists/encrypt.ts'
+import { encodeNumbers } from '../numbers/encode-points.ts'
 import { encryptNumbers, findNumbersError } from '../numbers/encrypt.ts'
-import { encodeNumbers } from '../numbers/points.ts'
 import { proveKnowledge } from '../proofs/schnorr.ts'
 import {
   type AnyAnswer,

@@ -6,7 +6,7 @@
  * answer. Each product gives an *eighth*, a point whose eighth power is the wanted point
  * (`core/crypto/eighths.ts`). Accelerators need the eighths, and `octupled` gives the point itself.
  */
-import { fromHex, sumBigInts, sumOf, toHex } from '../../base/index.ts'
+import { fromHex, sumBigInts, sumOf } from '../../base/index.ts'
 import { eighthOf, GENERATOR, modOrder, type Point, pointsToHex, type SecretSum } from '../../crypto/index.ts'
 import type { EncodedCiphertext } from '../types.ts'
 
@@ -52,9 +52,4 @@ export function formatProduct(points: readonly Point[], indexes: readonly number
 export function encodeCiphertextText(text: string): EncodedCiphertext {
   const [alpha, beta] = text.split(',').map((half) => fromHex(half)!)
   return { alpha: alpha!, beta: beta! }
-}
-
-/** Formats a ciphertext as proofs hash it. */
-export function formatCiphertext({ alpha, beta }: EncodedCiphertext): string {
-  return `${toHex(alpha)},${toHex(beta)}`
 }

@@ -4,7 +4,8 @@
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import { decodePoint, encodePoint, GENERATOR, type Point } from '../../crypto/index.ts'
-import { decodeNumbers, encodeNumbers } from '../numbers/points.ts'
+import { encodeNumbers } from '../numbers/encode-points.ts'
+import { decodeNumbers } from '../numbers/points.ts'
 import {
   type AnyAnswer,
   type AnyBallot,

@@ -22,7 +22,7 @@ import { verifyBallots } from '../ballots/verify-ballot.ts'
 import { decodeBallot } from '../formats/ballot-ssz.ts'
 import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../limits.ts'
 import type { Ballot, BallotRefusal, Election } from '../types.ts'
-import { accelerateBallot } from './accelerator.ts'
+import { accelerateBallot } from './accelerate.ts'
 import { ballotPlan, isRecord } from './batch-plan.ts'
 import { type BisectionResult, findInvalid } from './bisection.ts'
 

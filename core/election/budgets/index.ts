@@ -10,5 +10,6 @@ export {
 } from './limit-statement.ts'
 export * from './limits.ts'
 export * from './marks.ts'
+export * from './project-votes.ts'
 export { type OpenedBallot, proveLimits } from './prove-limits.ts'
 export * from './verify-limits.ts'

@@ -4,10 +4,9 @@
  * Nothing proves the content of a packed ballot. So the count checks it, and takes only the one encoding of allowed marks.
  */
 import { sumBigInts, sumOf, tabulate } from '../../base/index.ts'
-import type { AnyQuestion } from '../question-types.ts'
-import { type BudgetRule, splitIntoDigits } from '../rules/index.ts'
 import type { Question } from '../types.ts'
 import { listProjectLimits, type ProjectLimit } from './limits.ts'
+import { type BudgetQuestion, digitsOf, spread, sumProjectVotes } from './project-votes.ts'
 
 /** One number for each project: 1 if it is chosen, its points, or its place from 1. Others have 0, and so has a blank vote. */
 export type ProjectMarks = readonly number[]
@@ -18,12 +17,6 @@ export type MarksFault =
   | { readonly code: 'malformed' }
   | { readonly code: 'too-few' | 'too-many'; readonly reached: number; readonly bound: number }
   | { readonly code: 'under-limit' | 'over-limit'; readonly reached: bigint; readonly limit: ProjectLimit }
-
-/** A budget's rule with its Belenios question. */
-export interface BudgetQuestion {
-  readonly rule: BudgetRule
-  readonly question: AnyQuestion
-}
 
 /** Lists all faults of the marks. Empty marks have none if a blank vote is offered. */
 export function listMarksFaults(
@@ -86,44 +79,4 @@ export function decodeMarks(budget: BudgetQuestion, numbers: readonly number[]):
   const isCanonical = encodeMarks(budget, marks).every((number, i) => number === numbers[i])
   const isBlank = marks.every((mark) => mark === 0)
   return isCanonical && (isBlank || listMarksFaults(budget, marks).length === 0) ? marks : undefined
-}
-
-/** Returns each project's votes or points from the counts of a plain question, which begin with its blank votes. */
-export function sumProjectVotes(
-  { rule, question }: BudgetQuestion,
-  counts: readonly bigint[],
-): readonly bigint[] {
-  const digits = digitsOf(rule.ballot)
-  const first = Number((question as Question).blank)
-  return rule.costs.map((_, project) =>
-    sumBigInts(digits.map((points, i) => points * counts[first + project * digits.length + i]!)),
-  )
-}
-
-/**
- * Returns counts, without the blank votes, for which {@link sumProjectVotes} gives these votes. Paper totals need
- * them. No count exceeds `ballots`, so no project may have more points than that many ballots can give.
- */
-export function spreadProjectVotes(
-  rule: BudgetRule,
-  votes: readonly bigint[],
-  ballots: bigint,
-): readonly bigint[] {
-  return votes.flatMap((points) => spread(points, digitsOf(rule.ballot), ballots))
-}
-
-function digitsOf(ballot: BudgetRule['ballot']): readonly bigint[] {
-  return splitIntoDigits(BigInt(ballot?.most ?? 1))
-}
-
-/** Says how often each digit is taken, at most `times`, so that they add up to `points`. */
-function spread(points: bigint, digits: readonly bigint[], times: bigint): readonly bigint[] {
-  const counts = digits.map(() => 0n)
-  let left = points
-  for (let i = digits.length - 1; i >= 0; i--) {
-    const fitting = left / digits[i]!
-    counts[i] = fitting < times ? fitting : times
-    left -= counts[i]! * digits[i]!
-  }
-  return counts
 }

@@ -16,7 +16,7 @@ import { type CompactDecode, type CompactEncode, compactForm } from '../formats/
 import { isIntegerIn } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
-import { base58Digits } from '../voters/credentials.ts'
+import { base58Digits } from '../voters/base58.ts'
 import { writeCertificate } from './messages.ts'
 import type { CeremonyContext, CeremonyKeys, TrusteeCertificate } from './types.ts'
 

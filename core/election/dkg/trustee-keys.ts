@@ -13,7 +13,7 @@
  * - No two trustees may have the same key (`findCopiedKeys` has one exception). A trustee that copies another
  *   trustee's key can also copy that trustee's proofs and decryptions, so it adds no security.
  */
-import { assert, type CodedError, ok, type Result, refuse, unwrap } from '../../base/index.ts'
+import { assert, type CodedError, type Result, unwrap } from '../../base/index.ts'
 import {
   decodePoint,
   GENERATOR,
@@ -21,13 +21,11 @@ import {
   multiplySecret,
   POINT_BYTES,
   type Point,
-  pointToHex,
   type Random,
 } from '../../crypto/index.ts'
 import { compactForm } from '../formats/compact.ts'
 import {
   arrayShape,
-  decodeJson,
   integerShape,
   mappedShape,
   named,
@@ -38,11 +36,11 @@ import {
   textShape,
 } from '../formats/json.ts'
 import { pointShape, proofShape } from '../formats/json-values.ts'
-import { MAX_TEXT_LENGTH, MAX_TRUSTEES, MAX_TRUSTEES_JSON } from '../limits.ts'
+import { MAX_TEXT_LENGTH, MAX_TRUSTEES } from '../limits.ts'
 import { pokPrefix, proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import type { ThresholdParameters, TrusteeKind, TrusteePublicKey } from '../types.ts'
 import { signedMessageShape } from './messages.ts'
-import { computeThresholdKey, listThresholdErrors } from './verify-parameters.ts'
+import { computeThresholdKey } from './threshold-key.ts'
 
 const FORM = compactForm("trustee's key", 'key-malformed', { publicKey: 'point', proof: 'proof' })
 
@@ -64,7 +62,7 @@ const parametersShape = (): Shape<ThresholdParameters> =>
     signatures: optional(arrayShape(proofShape, MAX_TRUSTEES, 1)),
     verificationKeys: named('verification_keys', arrayShape(memberKeyShape(), MAX_TRUSTEES, 1)),
   })
-const trusteesShape = (): Shape<readonly TrusteeKind[]> =>
+export const trusteesShape = (): Shape<readonly TrusteeKind[]> =>
   arrayShape(
     mappedShape(
       taggedShape({ Single: singleKeyShape(), Pedersen: parametersShape() }),
@@ -108,61 +106,6 @@ export function decodeTrusteeKey(
 
 export function trusteesJson(trustees: readonly TrusteeKind[]): string {
   return trusteesShape().write(trustees)
-}
-
-/** Parses trustees from canonical JSON. Checks points; does not verify proofs. */
-export function parseTrustees(
-  json: string,
-): Result<readonly TrusteeKind[], CodedError<'trustees-malformed'>> {
-  return decodeJson(trusteesShape(), json, MAX_TRUSTEES_JSON, 'trustees-malformed')
-}
-
-export function verifyTrustees(
-  trustees: readonly TrusteeKind[],
-): Result<void, CodedError<'trustees-invalid'>> {
-  const problems = listTrusteeErrors(trustees)
-  return problems.length === 0 ? ok(undefined) : refuse('trustees-invalid', problems.join('; '))
-}
-
-/**
- * Checks a list of trustees and returns one sentence for each problem. The result is empty if the list is
- * valid.
- */
-export function listTrusteeErrors(trustees: readonly TrusteeKind[]): readonly string[] {
-  const problems: string[] = []
-  if (trustees.length === 0) problems.push('no trustee')
-  problems.push(...findCopiedKeys(trustees))
-
-  for (const [index, item] of trustees.entries()) {
-    const location = `item ${index + 1}`
-    if (item.kind === 'pedersen')
-      problems.push(...listThresholdErrors(item.parameters).map((error) => `${location}, ${error}`))
-    else if (!verifyTrusteeKey(item.key))
-      problems.push(`${location}: the key's proof of knowledge does not verify`)
-  }
-  return problems
-}
-
-/**
- * Finds keys that two trustees share. Only the members of a group with threshold 1 may have the same key,
- * because each such member can decrypt alone.
- */
-function findCopiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
-  const problems: string[] = []
-  const owners = new Map<string, number>()
-  let owner = 0
-  for (const item of trustees) {
-    const mayRepeat = item.kind === 'pedersen' && item.parameters.threshold === 1
-    const earlierOwners = new Map(owners)
-    for (const key of verificationKeys([item])) {
-      owner += 1
-      const text = pointToHex(key)
-      const first = (mayRepeat ? earlierOwners : owners).get(text)
-      if (first !== undefined) problems.push(`trustee ${owner} has the key of trustee ${first}`)
-      else owners.set(text, owner)
-    }
-  }
-  return problems
 }
 
 /**

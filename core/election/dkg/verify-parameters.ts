@@ -9,32 +9,13 @@
  * (3.0). Without these signatures, members cannot know that they all saw the same certificates. The
  * signatures cannot be optional, because an attacker could then remove them unnoticed.
  */
-import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
-import { IDENTITY, type Point, pointToHex } from '../../crypto/index.ts'
+import { type Point, pointToHex } from '../../crypto/index.ts'
 import { decodeJson } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES_JSON } from '../limits.ts'
 import { pokPrefix, verifyKnowledge, verifyMessage } from '../proofs/schnorr.ts'
 import type { ThresholdParameters } from '../types.ts'
 import { combinedCoefficients, evaluateCommitments } from './coefficients.ts'
 import { certificateShape, coefficientsShape, writeSeenCertificates } from './messages.ts'
-
-/**
- * Computes the joint public key of a threshold group: the product of A_z0 over all members z (4.6.4), where
- * A_z0 commits to the constant term of the member's polynomial. Returns a refusal if a commitment cannot be
- * parsed.
- */
-export function computeThresholdKey(
-  parameters: ThresholdParameters,
-): Result<Point, CodedError<'trustees-invalid'>> {
-  let key = IDENTITY
-  for (const [index, { message }] of parameters.coefficients.entries()) {
-    const coefficients = decodeJson(coefficientsShape, message, MAX_TRUSTEES_JSON)
-    if (!coefficients.ok)
-      return refuse('trustees-invalid', `member ${index + 1}: coefficients: ${coefficients.error.detail}`)
-    key = key.add(coefficients.value.coefexps[0]!)
-  }
-  return ok(key)
-}
 
 export function listThresholdErrors(parameters: ThresholdParameters): readonly string[] {
   const { threshold, certificates, coefficients, signatures, verificationKeys } = parameters

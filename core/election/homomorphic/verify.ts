@@ -10,8 +10,8 @@ import {
   POINT_BYTES,
   type Point,
 } from '../../crypto/index.ts'
-import { formatCiphertext } from '../ballots/elgamal.ts'
 import { pointCode, refuseBallot } from '../ballots/rejection.ts'
+import { formatCiphertext } from '../formats/ciphertext-text.ts'
 import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'
 import type { BallotRefusal, EncryptedAnswer, Question } from '../types.ts'
 import { buildProofPrefixes, firstCounted, listAnswerProofs, listAnswerStatements } from './proofs.ts'

@@ -13,8 +13,8 @@ import {
   type Point,
   pointsToHex,
 } from '../../crypto/index.ts'
-import { formatCiphertext } from '../ballots/elgamal.ts'
 import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
+import { formatCiphertext } from '../formats/ciphertext-text.ts'
 import { formatPoints, verifyChallengeSum } from '../proofs/disjunction.ts'
 import type { ListsAnswer } from '../question-types.ts'
 import type { BallotRefusal } from '../types.ts'

@@ -10,7 +10,7 @@ import { numberBytes } from '../numbers/points.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import { selectDecryptions } from '../tally/result.ts'
 import type { Counts, TrusteeKind } from '../types.ts'
-import { factorsIn } from './proved-decryption.ts'
+import { factorsIn } from './decryption-form.ts'
 import { BETA, chunkIn, columnOf, computed, joined, type StoredBytes, wholeOf } from './record-list.ts'
 import { countOf, type FlatTally, inRowsOf } from './rows.ts'
 

@@ -3,7 +3,7 @@ import { concatAll, splitBytes } from '../../base/index.ts'
 import { bulkFor, encodePoints } from '../../crypto/index.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { EncodedCiphertext, EncryptedTally } from '../types.ts'
-import { compareCredentials } from '../voters/roll.ts'
+import { compareCredentials } from '../voters/credential-order.ts'
 import { CIPHERTEXT_BYTES, chunkIn, chunksOf, type StoredBytes, sliceOf, WORD_BYTES } from './record-list.ts'
 
 /** A tally with a flat row for each question. Its points must be valid. */

@@ -8,8 +8,8 @@
  */
 import { concatAll, memoize, toHex } from '../../base/index.ts'
 import { GOOD_POINT, type GroupArithmetic, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
-import { formatCiphertext } from '../ballots/elgamal.ts'
 import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
+import { formatCiphertext } from '../formats/ciphertext-text.ts'
 import type { NumbersAnswer } from '../question-types.ts'
 import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
 

@@ -2,14 +2,9 @@
  * Says what the base of a majority or threshold counts. A rule states a base by its name if it has one, so
  * each base has one encoding. `../verdict/shares.ts` computes its size.
  */
-import {
-  BASE_PARTS,
-  type BasePart,
-  type Majority,
-  type MajorityBase,
-  type QuestionRule,
-  type StatedBase,
-} from './types.ts'
+
+import { BASE_PARTS } from './keywords.ts'
+import type { BasePart, Majority, MajorityBase, QuestionRule, StatedBase } from './types.ts'
 
 /** A question, as far as a base depends on it. Without `min` and `max`, a ballot chooses one list. */
 export interface BaseQuestion {

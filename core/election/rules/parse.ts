@@ -13,25 +13,22 @@ import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
 import type { Question } from '../types.ts'
 import { BASE_ERRORS, baseError, statedBase } from './base.ts'
+import { APPORTIONMENTS, BASE_PARTS, BASES, COMPARISONS } from './keywords.ts'
 import { MAX_DENOMINATOR, MAX_SEATS, MAX_WEIGHT_SCALE } from './limits.ts'
 import { requireOptional, within } from './optional-fields.ts'
 import { requireBudget } from './parse-budget.ts'
 import { CONTEST_KEYS, requireContest } from './parse-contest.ts'
-import {
-  APPORTIONMENTS,
-  BASE_PARTS,
-  BASES,
-  COMPARISONS,
-  type ElectionRules,
-  type ListsRule,
-  type Majority,
-  type MotionRule,
-  type QuestionRule,
-  type RankedRule,
-  type RequiredShare,
-  type SeatsRule,
-  type StatedBase,
-  type TurnoutQuorum,
+import type {
+  ElectionRules,
+  ListsRule,
+  Majority,
+  MotionRule,
+  QuestionRule,
+  RankedRule,
+  RequiredShare,
+  SeatsRule,
+  StatedBase,
+  TurnoutQuorum,
 } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>

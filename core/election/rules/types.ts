@@ -3,11 +3,7 @@
  * of the question. The blank vote has no number.
  */
 import type { MistakeRule } from '../counting/index.ts'
-
-export const COMPARISONS = ['more-than', 'at-least'] as const
-export const BASES = ['valid', 'ballots', 'eligible'] as const
-export const BASE_PARTS = ['abstentions', 'blank', 'invalid'] as const
-export const APPORTIONMENTS = ['dhondt', 'sainte-lague', 'largest-remainder'] as const
+import type { APPORTIONMENTS, BASE_PARTS, BASES, COMPARISONS } from './keywords.ts'
 
 /** An exact share that must be reached, such as "at least 2/3". */
 export interface RequiredShare {

@@ -31,7 +31,7 @@ import {
   MIN_UUID_LENGTH,
 } from '../limits.ts'
 import type { Election, ElectionParameters } from '../types.ts'
-import { BASE58, randomBase58 } from '../voters/credentials.ts'
+import { BASE58, randomBase58 } from '../voters/base58.ts'
 import {
   checkQuestions,
   findUnsupportedQuestion,

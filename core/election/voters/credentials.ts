@@ -1,7 +1,7 @@
 /**
  * Credentials (specification 4.8). A private credential has 22 base58 characters, which the voter keeps
  * secret. A secret exponent x is derived from the credential and the election's uuid. The public credential
- * on the roll is g^x. This file also has the base58 functions for identifiers.
+ * on the roll is g^x.
  */
 import {
   assert,
@@ -22,29 +22,7 @@ import {
   type Random,
   sha256,
 } from '../../crypto/index.ts'
-
-export const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
-const RADIX = BigInt(BASE58.length)
-/**
- * Taken modulo 58, the bytes below this limit give each base58 character equally often. Any other random byte
- * is discarded, and a new one is drawn.
- */
-const FAIR_BYTES = 256 - (256 % BASE58.length)
-
-/** Returns the lowest `length` base58 digits of a number, most significant first. */
-export function base58Digits(number: bigint, length: number): string {
-  let text = ''
-  for (let rest = number; text.length < length; rest /= RADIX) text = BASE58[Number(rest % RADIX)]! + text
-  return text
-}
-
-export function randomBase58(random: Random, length: number): string {
-  let text = ''
-  while (text.length < length)
-    for (const byte of random(length - text.length))
-      if (byte < FAIR_BYTES) text += BASE58[byte % BASE58.length]!
-  return text
-}
+import { BASE58, randomBase58 } from './base58.ts'
 
 const GROUPS = [5, 6, 5, 6]
 const CHARACTERS = sumOf(GROUPS)

@@ -4,7 +4,7 @@
  */
 import { type CodedError, hexDigit, ok, type Result, refuse } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
-import type { ByteSource } from '../archive/tar.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
 import { QUOTE } from '../formats/json.ts'
 import { MAX_ROLL_ENTRIES, MAX_ROLL_JSON } from '../limits.ts'
 

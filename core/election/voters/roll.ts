@@ -26,9 +26,10 @@ import {
   utf8,
 } from '../../base/index.ts'
 import { bulkFor, encodePoint, findPointFaults, IDENTITY, POINT_BYTES } from '../../crypto/index.ts'
-import type { ByteSource } from '../archive/tar.ts'
+import type { ByteSource } from '../archive/read-tar.ts'
 import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import type { RollEntry } from '../types.ts'
+import { compareCredentials } from './credential-order.ts'
 import { type FlatRoll, type RollRejection, STREAM_CHUNK_VOTERS, streamRoll } from './roll-stream.ts'
 
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
@@ -205,16 +206,4 @@ export function findCredentialFault(
 function areInSubgroup(points: Uint8Array): boolean {
   const pairs = points.length % (2 * POINT_BYTES) === 0 ? points : concat(points, NEUTRAL)
   return bulkFor(pairs.length / (2 * POINT_BYTES)).sumsOfPairs(pairs, [], 'subgroup') !== undefined
-}
-
-/**
- * Compares two encoded points as little-endian numbers, which is how a roll is sorted. The points begin at
- * offset `at` in `a` and at offset `bAt` in `b`.
- */
-export function compareCredentials(a: Uint8Array, b: Uint8Array, at = 0, bAt = 0): number {
-  for (let i = POINT_BYTES - 1; i >= 0; i--) {
-    const difference = a[at + i]! - b[bAt + i]!
-    if (difference !== 0) return difference
-  }
-  return 0
 }

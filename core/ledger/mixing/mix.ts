@@ -23,7 +23,8 @@ import {
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
 import { type FlatRows, flatRows, insertMixedRows, isShuffleOf, splitRowsIntoCiphertexts } from './mixnet.ts'
-import { type ReviewJob, runCountReviewJob } from './review-job.ts'
+import type { ReviewJob } from './review-job.ts'
+import { runCountReviewJob } from './run-review.ts'
 
 /**
  * A job for {@link mix}. `election` is the election's JSON. `rows` are the ciphertexts after the latest

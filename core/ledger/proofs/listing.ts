@@ -13,10 +13,11 @@ import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
 import { encodeSszLengthChunk, type ProofResult, refuseProof } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
-import { proveNoElection, verifyNoElections } from './absence.ts'
+import { proveNoElection } from './absence.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
 import type { SummaryProof } from './queries.ts'
 import { selectLiveElections, selectRecentElections } from './selection.ts'
+import { verifyNoElections } from './verify-absence.ts'
 
 export interface Listed {
   readonly length: number

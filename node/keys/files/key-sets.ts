@@ -11,12 +11,9 @@ import { readFile } from 'node:fs/promises'
 import { encodeCard, type ValidatorCard } from '../../home/card.ts'
 import { cardPath, homeKeyFiles, keySetPath, listKeySetNumbers } from '../../home/home.ts'
 import { deleteTemporaryKeyFiles } from '../../home/key-lock.ts'
-import {
-  createDirectoryAtomically,
-  createFileAtomically,
-  moveDurably,
-  replaceFileAtomically,
-} from '../../system/files/durable-writes.ts'
+import { createFileAtomically, moveDurably } from '../../system/files/create-files.ts'
+import { createDirectoryAtomically } from '../../system/files/durable-folders.ts'
+import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
 import { type KeySet, listSecrets } from '../key-set.ts'
 import { encodeKeyFile } from './key-files.ts'
 import type { KeyProtection } from './keystore.ts'

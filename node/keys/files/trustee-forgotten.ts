@@ -15,7 +15,7 @@ import { systemFiles } from '../../../storage/index.ts'
 import { pathExists } from '../../home/home.ts'
 import { MAX_DECRYPTIONS_BYTES } from '../../home/limits.ts'
 import { NodeError } from '../../system/error.ts'
-import { moveDurably } from '../../system/files/durable-writes.ts'
+import { moveDurably } from '../../system/files/create-files.ts'
 import { encodeJsonFile } from '../../system/files/json-files.ts'
 import { formatMonth } from '../trustee-months.ts'
 

@@ -3,10 +3,10 @@
  * never rely on it.
  */
 
-import { awaitedExchanges, missingNames, waitingText } from '../../../client/index.ts'
 import type { HeightReport } from '../../../consensus/index.ts'
 import { assert, present, toHex } from '../../../core/base/index.ts'
 import {
+  awaitedExchanges,
   type CountAwaits,
   convictionOf,
   type ElectionStatus,
@@ -18,11 +18,13 @@ import {
   liveElections,
   type Measure,
   measureNetworkLifetimeUsage,
+  missingNames,
   type Phase,
   type State,
   type StatementSlot,
   stateRoot,
   statusOf,
+  waitingText,
 } from '../../../core/ledger/index.ts'
 import type { DialFailure, Peer, Transport } from '../../../network/index.ts'
 import type { WriteAheadLog } from '../../../storage/index.ts'

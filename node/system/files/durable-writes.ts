@@ -7,27 +7,12 @@
  *
  * Only a validator's WAL and last-signed record are written by separate code (`storage/files.ts`).
  */
-
 import { randomUUID } from 'node:crypto'
-import {
-  constants,
-  copyFile,
-  type FileHandle,
-  link,
-  mkdtemp,
-  open,
-  readdir,
-  rename,
-  rmdir,
-  stat,
-  unlink,
-} from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { constants, copyFile, type FileHandle, link, open, rename, rmdir, unlink } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { hasErrorCode } from '../../../core/base/index.ts'
-import { createDirectoryDurably, removeRecursively, writeAllBytes } from '../../../storage/writes.ts'
-import { NodeError } from '../error.ts'
-import { listFolder } from './folders.ts'
+import { writeAllBytes } from '../../../storage/writes.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
 export interface FileSystem {
@@ -41,18 +26,12 @@ export interface FileSystem {
 }
 
 /**
- * Error codes that mean that the file system does not support hard links. On Windows, Node.js reports this as
- * `EISDIR`.
- */
-const NO_LINKS = ['EPERM', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS', 'EISDIR']
-
-/**
  * Error codes that mean that a directory cannot be synced. They occur on some network drives, or without
  * permission to read the directory.
  */
 const NO_DIRECTORY_SYNC = ['EINVAL', 'ENOTSUP', 'EOPNOTSUPP', 'EACCES']
 
-const SYSTEM: FileSystem = {
+export const REAL_FILE_SYSTEM: FileSystem = {
   platform: process.platform,
   copyFile: (from, to) => copyFile(from, to, constants.COPYFILE_EXCL),
   link,
@@ -108,18 +87,8 @@ export async function writeAtomically<T>(
   return value
 }
 
-/** Writes a new file durably, without a temporary file. Fails with `EEXIST` if the name is taken. */
-export async function writeFileInPlace(
-  path: string,
-  options: Omit<WriteOptions, 'place'>,
-  write: (draft: PendingFile) => Promise<void>,
-): Promise<void> {
-  await writeAndSync(path, options, write)
-  await syncDirectory(dirname(path)).catch(options.failed)
-}
-
 /** Creates, fills and syncs a file. Deletes it if a step fails. */
-async function writeAndSync<T>(
+export async function writeAndSync<T>(
   path: string,
   { mode, failed }: WriteOptions,
   write: (draft: PendingFile) => Promise<T>,
@@ -158,16 +127,6 @@ export function createSequentialFileWriter(
   }
 }
 
-/** Creates a file atomically and durably. Fails with `home-exists` if the name is taken. */
-export async function createFileAtomically(path: string, content: Uint8Array, mode: number): Promise<void> {
-  try {
-    await writeAtomically(path, { mode, place: linkOrCopyExclusively }, (draft) => draft.write(content))
-  } catch (error) {
-    if (!hasErrorCode(error, 'EEXIST')) throw error
-    throw new NodeError('home-exists', `${path} exists already; it is not overwritten`, error)
-  }
-}
-
 /**
  * Creates or replaces a file durably. After a crash, `path` holds either the complete old file or the
  * complete new one.
@@ -176,35 +135,11 @@ export async function replaceFileAtomically(path: string, content: Uint8Array, m
   await writeAtomically(path, { mode }, (draft) => draft.write(content))
 }
 
-/** Renames a file or directory durably. If a file already exists at `to`, it is replaced. */
-export async function moveDurably(from: string, to: string): Promise<void> {
-  await renameWithRetries(from, to)
-  for (const directory of new Set([dirname(to), dirname(from)])) await syncDirectory(directory)
-}
-
-/**
- * Hard-links the temporary file `draft` to `path` in the same directory, or copies it if the file system has
- * no hard links. Fails with `EEXIST` if `path` exists.
- */
-export async function linkOrCopyExclusively(
-  draft: string,
-  path: string,
-  system: FileSystem = SYSTEM,
-): Promise<void> {
-  try {
-    await system.link(draft, path)
-  } catch (error) {
-    if (!hasErrorCode(error, ...NO_LINKS)) throw error
-    await system.copyFile(draft, path)
-    await system.sync(path, 'r+')
-  }
-}
-
 /** Renames `draft` to `path`. On Windows, retries while another program has one of the two files open. */
 export async function renameWithRetries(
   draft: string,
   path: string,
-  system: FileSystem = SYSTEM,
+  system: FileSystem = REAL_FILE_SYSTEM,
 ): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
@@ -218,87 +153,10 @@ export async function renameWithRetries(
 }
 
 /**
- * Renames the directory `draft` to `path`. Replaces an empty directory at `path`, and fails with `ENOTEMPTY`
- * or `EEXIST` if that directory is not empty.
- */
-export async function renameOverEmptyDirectory(
-  draft: string,
-  path: string,
-  system: FileSystem = SYSTEM,
-): Promise<void> {
-  try {
-    await system.rename(draft, path)
-  } catch (error) {
-    if (system.platform !== 'win32' || !hasErrorCode(error, 'EPERM', 'EACCES')) throw error
-    // Windows cannot replace a directory, not even an empty one.
-    await system.rmdir(path).catch((reason: unknown) => {
-      throw hasErrorCode(reason, 'ENOENT') ? error : reason
-    })
-    await system.rename(draft, path)
-  }
-}
-
-/** Fails with `code` if a directory is the top of an empty disk, because no directory can take its place. */
-export async function requireNoEmptyDisk(path: string, code: 'home-exists' | 'file-exists'): Promise<void> {
-  const directory = resolve(path)
-  const names = await readdir(directory).catch(() => undefined)
-  if (names === undefined || names.some((name) => name !== 'lost+found')) return
-
-  const [own, parent] = await Promise.all([stat(directory), stat(dirname(directory))])
-  if (names.length > 0 || own.dev !== parent.dev) throw mountPointError(directory, code)
-}
-
-function mountPointError(directory: string, code: 'home-exists' | 'file-exists'): NodeError {
-  const inside = join(directory, 'psephos')
-  return new NodeError(
-    code,
-    `${directory} is a mount point: name a new directory inside it, such as ${inside}`,
-  )
-}
-
-/**
- * Creates and fills a directory atomically. Only the current user may read the directory. Fails with `code`
- * if the directory exists and is not empty, or is a mount point.
- */
-export async function createDirectoryAtomically<T>(
-  path: string,
-  code: 'home-exists' | 'file-exists',
-  fill: (draft: string) => Promise<T>,
-): Promise<T> {
-  const directory = resolve(path)
-  const notEmptyError = (cause?: unknown): NodeError =>
-    new NodeError(
-      code,
-      `${directory} exists and is not empty: name another directory, or move its files away`,
-      cause,
-    )
-  await requireNoEmptyDisk(directory, code)
-  if ((await listFolder(directory)).length > 0) throw notEmptyError()
-
-  await createDirectoryDurably(dirname(directory), syncDirectory)
-
-  const draft = await mkdtemp(`${directory}.new-`)
-  try {
-    const value = await fill(draft)
-    await renameOverEmptyDirectory(draft, directory).catch((error: unknown) => {
-      // A bind mount can have the device of its parent, so it shows only here. Windows means an open file.
-      throw hasErrorCode(error, 'EBUSY') && process.platform !== 'win32'
-        ? mountPointError(directory, code)
-        : error
-    })
-    await syncDirectory(dirname(directory))
-    return value
-  } catch (error) {
-    await removeRecursively(draft)
-    throw hasErrorCode(error, 'ENOTEMPTY', 'EEXIST') ? notEmptyError(error) : error
-  }
-}
-
-/**
  * Makes the entries of a directory durable. Does nothing on Windows, which cannot sync a directory and writes
  * entries to the file system's journal instead.
  */
-export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
+export async function syncDirectory(path: string, system: FileSystem = REAL_FILE_SYSTEM): Promise<void> {
   if (system.platform === 'win32') return
   await system.sync(path, 'r').catch((error: unknown) => {
     if (!hasErrorCode(error, ...NO_DIRECTORY_SYNC)) throw error

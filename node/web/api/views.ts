@@ -5,13 +5,11 @@ import {
   type CountedMember,
   factorProofsOf,
   type GroupResult,
-  missingNames,
   publishedPollFigures,
   recordFigures,
   turnoutFigures,
   turnoutOf,
   type VoteAmounts,
-  waitingText,
 } from '../../../client/index.ts'
 import { groupDecision } from '../../../client/records/index.ts'
 import { countJson, type DecidedElection, decide } from '../../../client/verdict/index.ts'
@@ -25,10 +23,12 @@ import {
   type ElectionSummary,
   electorateUuid,
   eligibleOf,
+  missingNames,
   pollIdIn,
   seriesIdIn,
   shownDraft,
   statusOf,
+  waitingText,
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { buildCertifiedProofJson, certifiedHeightOf } from './chain.ts'

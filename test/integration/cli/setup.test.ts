@@ -10,10 +10,14 @@ import { portOf } from '../../../apps/cli/setup/settings.ts'
 import { requireVersion, startBackups, stopBackups, writeUnit } from '../../../apps/cli/setup/systemd.ts'
 import { createOfficeKey } from '../../../apps/office/founding/officer-keys.ts'
 import { encodeReply, fingerprintOfCards } from '../../../apps/office/founding/reply.ts'
-import { interleaveValidatorAddresses, isVacancy, listValidatorPageUrls } from '../../../client/index.ts'
+import { isVacancy } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { derivePeerName } from '../../../network/index.ts'
+import {
+  derivePeerName,
+  interleaveValidatorAddresses,
+  listValidatorPageUrls,
+} from '../../../network/index.ts'
 import { isHomeWithoutGenesis, readHome, readSettings } from '../../../node/home/home.ts'
 import { decodeTrusteeRoots, loadKey, readHttpToken } from '../../../node/keys/index.ts'
 import { chooseOtherHosts } from '../../../node/web-host/hosts.ts'

@@ -12,7 +12,7 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
-import { accelerateBallot } from '../../../core/election/batch-verification/accelerator.ts'
+import { accelerateBallot } from '../../../core/election/batch-verification/accelerate.ts'
 import { ballotPlan } from '../../../core/election/batch-verification/batch-plan.ts'
 import { buildProofPrefixes, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
 import {

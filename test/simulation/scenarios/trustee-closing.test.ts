@@ -1,8 +1,7 @@
 /** When trustees decrypt an election whose closing the registrars have moved (T22). */
 
 import { strict as assert } from 'node:assert'
-import { waitingText } from '../../../client/index.ts'
-import { electionCeremony, type PlanChange } from '../../../core/ledger/index.ts'
+import { electionCeremony, type PlanChange, waitingText } from '../../../core/ledger/index.ts'
 import { SILENT } from '../../../node/index.ts'
 import {
   createMemoryDecryptionRecords,

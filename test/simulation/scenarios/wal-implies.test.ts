@@ -1,7 +1,7 @@
 /** The last-signed record that a journal implies, against the one that a node keeps. */
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { deriveLastSigned, type Signatory } from '../../../node/safety/signed-slots.ts'
+import { deriveLastSigned, type Signatory } from '../../../node/offline/last-signed.ts'
 import { compareSlots, type LastSigned, type SignedSlot } from '../../../storage/index.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'

@@ -15,7 +15,7 @@ import {
   type Shuffle,
 } from '../../../core/election/internal.ts'
 import type { OwnedDecryption } from '../../../core/election/tally/result.ts'
-import { compareCredentials } from '../../../core/election/voters/roll.ts'
+import { compareCredentials } from '../../../core/election/voters/credential-order.ts'
 
 /**
  * Collects the ballots' ciphertexts into one sorted row for each question with rankings or grades. Other

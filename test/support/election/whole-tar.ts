@@ -2,7 +2,8 @@
  * Reads a tar to its end, for tests that need either all files or a refusal. The product reads file by file.
  */
 import { type CodedError, ok, type Result } from '../../../core/base/index.ts'
-import { sourceOf, type TarFile, type TarLimits, tarFiles } from '../../../core/election/archive/tar.ts'
+import { sourceOf, type TarLimits, tarFiles } from '../../../core/election/archive/read-tar.ts'
+import type { TarFile } from '../../../core/election/archive/tar.ts'
 
 /**
  * Returns the files in order and their common time, or the reason why `encodeTar` could not have written

@@ -3,8 +3,9 @@
  * started transports of a hub are connected, unless their link is cut or one refuses the other.
  */
 
+import { NetworkError } from '../../../network/network-error.ts'
 import type { TransportTuning } from '../../../network/tuning.ts'
-import { NetworkError, type PeerName, type Topic, type Transport } from '../../../network/types.ts'
+import type { PeerName, Topic, Transport } from '../../../network/types.ts'
 import { type CarryGossip, type HubWires, MemoryTransport } from './memory-transport.ts'
 
 /**

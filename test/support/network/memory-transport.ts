@@ -12,6 +12,7 @@ import {
 import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
+import { NetworkError } from '../../../network/network-error.ts'
 import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
 import {
   createRequestAdmission,
@@ -21,16 +22,15 @@ import {
 import { encodeResponse, isProtocolViolation, readResponse } from '../../../network/rpc/response-frames.ts'
 import { TOPIC_LIMITS } from '../../../network/topic-limits.ts'
 import { monotonicNowMs, type TransportTuning, tunedLimitsOf } from '../../../network/tuning.ts'
-import {
-  type FairScheduler,
-  type GossipHandler,
-  NetworkError,
-  type Peer,
-  type PeerName,
-  type Protocol,
-  type RequestHandler,
-  type Topic,
-  type Transport,
+import type {
+  FairScheduler,
+  GossipHandler,
+  Peer,
+  PeerName,
+  Protocol,
+  RequestHandler,
+  Topic,
+  Transport,
 } from '../../../network/types.ts'
 
 /** A gossip message on its way from one transport to another. */

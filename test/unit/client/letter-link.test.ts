@@ -3,8 +3,9 @@
  * and people have changed it.
  */
 import { strict as assert } from 'node:assert'
-import { letterLink, parseLetterLink, parsePageAddress } from '../../../client/index.ts'
+import { letterLink, parseLetterLink } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
+import { parsePageAddress } from '../../../network/index.ts'
 
 const PAGE = 'https://vote.example.org/'
 const LINK = { election: 'TheBridgeVote27', code: 'L3ZAs-KRownQ-HAFQG-wxSFgx' }

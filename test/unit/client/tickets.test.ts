@@ -3,9 +3,9 @@
 import { strict as assert } from 'node:assert'
 import { paperText } from '../../../apps/office/acts/paper/paper-text.ts'
 import { FOR_SCRIPTS } from '../../../apps/office/base/format/wording.ts'
-import { asResult, type Client, waitingText } from '../../../client/index.ts'
+import { asResult, type Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { electionCeremony, type TransactionOf } from '../../../core/ledger/index.ts'
+import { electionCeremony, type TransactionOf, waitingText } from '../../../core/ledger/index.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,

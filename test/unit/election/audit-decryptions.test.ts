@@ -3,7 +3,7 @@ import { bigEndian, fromUtf8, toBigEndian, utf8 } from '../../../core/base/index
 import { decodePoint, encodePoint } from '../../../core/crypto/index.ts'
 import { decodeProofsFile, MAX_PROOFS_FILE_BYTES } from '../../../core/election/audit/proofs-file.ts'
 import { type AuditReport, auditArchive, encodeProofsFile } from '../../../core/election/index.ts'
-import { encodeNumbers, isEncodedNumbers } from '../../../core/election/numbers/points.ts'
+import { encodeNumbers, isEncodedNumbers } from '../../../core/election/numbers/encode-points.ts'
 import { aDecryptedRanking, type DecryptedRanking, proofsOf } from '../../support/election/false-factors.ts'
 
 const audit = (archive: Uint8Array, file?: Uint8Array): AuditReport =>

@@ -1,7 +1,7 @@
 /** Audits with a file of hints: faster, and never with another outcome. */
 import { strict as assert } from 'node:assert'
 import { arithmetic, provideKernel } from '../../../core/crypto/points.ts'
-import { sourceOf } from '../../../core/election/archive/tar.ts'
+import { sourceOf } from '../../../core/election/archive/read-tar.ts'
 import {
   type AuditReport,
   ballotCount,

@@ -4,7 +4,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { toHex, utf8 } from '../../../core/base/index.ts'
-import { sourceOf, TAR_BLOCK_BYTES } from '../../../core/election/archive/tar.ts'
+import { sourceOf } from '../../../core/election/archive/read-tar.ts'
+import { TAR_BLOCK_BYTES } from '../../../core/election/archive/tar.ts'
 import { findBadCredential } from '../../../core/election/audit/index.ts'
 import { findVoters } from '../../../core/election/audit/voters.ts'
 import { createBallotWork } from '../../../core/election/audit/work.ts'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { unwrap } from '../../../core/base/index.ts'
-import { sourceOf } from '../../../core/election/archive/tar.ts'
+import { sourceOf } from '../../../core/election/archive/read-tar.ts'
 import {
   ballotCount,
   createExaminer,

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
-import { followingEvent, hasPayload, nextEvent, parseEvent } from '../../../core/election/archive/events.ts'
+import { hasPayload, nextEvent } from '../../../core/election/archive/events.ts'
+import { followingEvent, parseEvent } from '../../../core/election/archive/read-events.ts'
 import type { EventType } from '../../../core/election/types.ts'
 
 const hash = new Uint8Array(32).fill(171)

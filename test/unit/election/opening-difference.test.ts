@@ -16,7 +16,7 @@ import {
   verifyOpening,
 } from '../../../core/election/index.ts'
 import { encryptAnyBallot } from '../../../core/election/internal.ts'
-import { encodeNumbers } from '../../../core/election/numbers/points.ts'
+import { encodeNumbers } from '../../../core/election/numbers/encode-points.ts'
 import { anElection, aVoter, replaced, seeded } from '../../support/election/builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/index.ts'
-import { parseOwned } from '../../../core/election/archive/events.ts'
+import { parseOwned } from '../../../core/election/archive/read-events.ts'
 import { listThresholdErrors } from '../../../core/election/dkg/verify-parameters.ts'
 import {
   createTrusteeKey,

@@ -10,7 +10,7 @@ import {
   ORDER,
   pointToHex,
 } from '../../../core/crypto/index.ts'
-import { listTrusteeErrors } from '../../../core/election/dkg/trustee-keys.ts'
+import { listTrusteeErrors } from '../../../core/election/dkg/verify-trustees.ts'
 import {
   createTrusteeKey,
   decodeTrusteeKey,

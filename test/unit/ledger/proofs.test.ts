@@ -24,7 +24,8 @@ import {
   verifyOutline,
   verifyRecord,
 } from '../../../core/ledger/index.ts'
-import { proveNotOnRoll, verifyNotOnRoll } from '../../../core/ledger/proofs/absence.ts'
+import { proveNotOnRoll } from '../../../core/ledger/proofs/absence.ts'
+import { verifyNotOnRoll } from '../../../core/ledger/proofs/verify-absence.ts'
 import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'

@@ -1,6 +1,7 @@
 /** The line before the node, and the room for requests. */
 import { strict as assert } from 'node:assert'
-import { MemoryQuota, type ReleaseSlot, RequestQueue } from '../../../node/system/request-queue.ts'
+import { MemoryQuota } from '../../../node/system/memory-quota.ts'
+import { type ReleaseSlot, RequestQueue } from '../../../node/system/request-queue.ts'
 import { MAX_HELD_HOST_BYTES } from '../../../node/web/limits.ts'
 import { MAX_HELD_BYTES, RPC_QUEUES } from '../../../node/web-link/limits.ts'
 

@@ -1,6 +1,5 @@
 /** The tasks after the vote. */
 
-import { missingForTickets, missingNames } from '../../../../client/index.ts'
 import {
   agreedTotals,
   allTrustees,
@@ -17,6 +16,8 @@ import {
   lacksRequiredPaperTotals,
   mayNeedOperators,
   missingDecryptions,
+  missingForTickets,
+  missingNames,
   provisionsOf,
   statusOf,
   votersOnPaper,

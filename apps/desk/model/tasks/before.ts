@@ -1,11 +1,11 @@
 /** The tasks before the vote, from the draft to the letters. */
 
-import { missingNames } from '../../../../client/index.ts'
 import {
   awaitsCount,
   hasCountBegun,
   hasEndedWithoutResult,
   isDraft,
+  missingNames,
   missingPieces,
 } from '../../../../core/ledger/index.ts'
 import { rollsLeft } from '../../../office/acts/index.ts'

@@ -1,8 +1,8 @@
 /** The page on which a clerk opens an invitation, and types the id that the operator reads aloud. */
 
-import { asResult, listValidatorPageUrls, type TrustRoot } from '../../../../client/index.ts'
+import { asResult, type TrustRoot } from '../../../../client/index.ts'
 import { ignoreError, unique } from '../../../../core/base/index.ts'
-import { normaliseWebAddress } from '../../../../network/index.ts'
+import { listValidatorPageUrls, normaliseWebAddress } from '../../../../network/index.ts'
 import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/base/index.ts'
 import {

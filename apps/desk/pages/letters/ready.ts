@@ -1,8 +1,8 @@
 /** Prepares an election's letters from the clerk's settings. */
 
 import { join } from 'node:path'
-import { parsePageAddress } from '../../../../client/index.ts'
 import { closingOf, countsEveryBallot, provisionsOf } from '../../../../core/ledger/index.ts'
+import { parsePageAddress } from '../../../../network/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { OfficeError } from '../../../office/base/index.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/documents/index.ts'

@@ -1,6 +1,7 @@
 /** The form for the details that all letters share. */
 
-import { parsePageAddress, splitTelephone } from '../../../../client/index.ts'
+import { splitTelephone } from '../../../../client/index.ts'
+import { parsePageAddress } from '../../../../network/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { CONTACT_LENGTH_MAX, type Html, html, SENDER_LENGTH_MAX } from '../../../office/base/index.ts'
 import {

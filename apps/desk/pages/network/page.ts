@@ -3,9 +3,10 @@
  * genesis file instead. The desk then checks that the network's id matches the id that the clerk was given.
  */
 
-import { lastCheckpointChangeOf, parsePageAddress, presentId } from '../../../../client/index.ts'
+import { lastCheckpointChangeOf, presentId } from '../../../../client/index.ts'
 import { compact } from '../../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
+import { parsePageAddress } from '../../../../network/index.ts'
 import { type Html, html, idText } from '../../../office/base/index.ts'
 import { fetchDictatedTrust, hasOtherValidators } from '../../../office/founding/index.ts'
 import { knownPeers, readSite } from '../../../office/network/index.ts'

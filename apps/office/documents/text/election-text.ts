@@ -9,18 +9,15 @@ import {
   type CertifiedElection,
   type CertifiedExchange,
   type CertifiedGenesis,
-  ceremonyText,
   ceremonyView,
   custodyOf,
   keyHolder,
-  missingNames,
   partText,
   reconciliationOf,
   recordFigures,
   roleText,
   thresholdText,
   trusteeViews,
-  waitingText,
 } from '../../../../client/index.ts'
 import { shownCounts } from '../../../../client/result/index.ts'
 import {
@@ -35,6 +32,7 @@ import { splitDescription } from '../../../../core/election/rules/index.ts'
 import {
   allTrustees,
   cancellationOf,
+  ceremonyText,
   closingOf,
   companionOf,
   countsEveryBallot,
@@ -47,6 +45,7 @@ import {
   isDraft,
   lacksRequiredPaperTotals,
   madeChanges,
+  missingNames,
   missingPieces,
   openingOf,
   provisionsOf,
@@ -54,6 +53,7 @@ import {
   registrarsOf,
   shownDraft,
   statusOf,
+  waitingText,
 } from '../../../../core/ledger/index.ts'
 import { electionCard } from '../../acts/draft/card.ts'
 import {

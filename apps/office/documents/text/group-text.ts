@@ -15,7 +15,6 @@ import {
   publishedPollFigures,
   recordFigures,
   summariseTurnout,
-  waitingText,
 } from '../../../../client/index.ts'
 import { shownCounts, type VoteAmounts } from '../../../../client/result/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
@@ -29,6 +28,7 @@ import {
   openingOf,
   type PaperTotals,
   statusOf,
+  waitingText,
 } from '../../../../core/ledger/index.ts'
 import { custodyText } from '../../acts/draft/custody.ts'
 import { provisionsPreview } from '../../acts/draft/preview.ts'

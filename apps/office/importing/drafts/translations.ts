@@ -10,7 +10,6 @@ import type * as z from 'zod'
 import {
   certifyTranslations,
   splitTelephone,
-  TRANSLATIONS_BYTES_MAX,
   type Translations,
   withTelephone,
 } from '../../../../client/index.ts'
@@ -24,7 +23,7 @@ import {
   type Result,
   refuse,
 } from '../../../../core/base/index.ts'
-import type { AnyQuestion } from '../../../../core/election/index.ts'
+import { type AnyQuestion, TRANSLATIONS_BYTES_MAX } from '../../../../core/election/index.ts'
 import {
   type Companion,
   encodeCompanion,

@@ -4,8 +4,8 @@
  */
 
 import { domainToUnicode } from 'node:url'
-import { parsePageAddress } from '../../../../client/index.ts'
 import { unique } from '../../../../core/base/index.ts'
+import { parsePageAddress } from '../../../../network/index.ts'
 import { wrongSetting } from '../../base/diagnostics/refusal.ts'
 import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../base/limits.ts'
 

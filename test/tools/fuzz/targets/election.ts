@@ -1,14 +1,13 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
 import { fromHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { archiveHeaderJson, setupJson } from '../../../../core/election/archive/events.ts'
 import {
-  archiveHeaderJson,
   parseArchiveHeader,
   parseEvent,
   parseOwned,
   parseSetup,
-  setupJson,
-} from '../../../../core/election/archive/events.ts'
+} from '../../../../core/election/archive/read-events.ts'
 import { decodeProofsFile } from '../../../../core/election/audit/proofs-file.ts'
 import {
   decodeMarks,

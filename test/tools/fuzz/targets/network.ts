@@ -26,8 +26,8 @@ import {
   verifyBallot,
 } from '../../../../core/ledger/index.ts'
 import * as network from '../../../../network/index.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
 import { parseAddress } from '../../../../network/peers/addresses.ts'
-import { NetworkError } from '../../../../network/types.ts'
 import { ballotResponse, certify, electionResponse, sent } from '../../../support/client/certified-peers.ts'
 import { seeded, someAnswers } from '../../../support/election/builders.ts'
 import { beleniosOf } from '../../../support/ledger/ledger-builders.ts'

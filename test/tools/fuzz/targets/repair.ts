@@ -7,7 +7,7 @@ import { decodeCertifiedBlock } from '../../../../network/index.ts'
 import { openMigratedStore } from '../../../../node/chain/migration.ts'
 import { encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
 import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
-import { deriveLastSigned } from '../../../../node/safety/signed-slots.ts'
+import { deriveLastSigned } from '../../../../node/offline/last-signed.ts'
 import { NodeError } from '../../../../node/system/error.ts'
 import { createMemoryFiles, openChainStore, StorageError } from '../../../../storage/index.ts'
 import {

@@ -1,10 +1,10 @@
 /** What arrives on a stream: frames with their prefixes, requests, answers chunk by chunk. */
 import { encode } from 'it-length-prefixed'
 import { concat } from '../../../../core/base/index.ts'
+import { NetworkError } from '../../../../network/network-error.ts'
 import type { ProtocolLimits } from '../../../../network/protocol-limits.ts'
 import { encodeMultistreamProposal } from '../../../../network/rpc/early-streams.ts'
 import { handleRequest, sendRequest } from '../../../../network/rpc/request-response.ts'
-import { NetworkError } from '../../../../network/types.ts'
 import { incomingStream } from '../incoming-stream.ts'
 import { declaredLater } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'

@@ -6,12 +6,12 @@ import { OfficeError } from '../../../../apps/office/base/error.ts'
 import { openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { readDescription, readTranslations } from '../../../../client/queries/translations.ts'
-import { parsePageAddress } from '../../../../client/rpc/page-address.ts'
 import { parseSite } from '../../../../client/site.ts'
 import { parseLetterLink } from '../../../../client/voting/letter-link.ts'
 import { fromUtf8, ok, refuse, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { createCredential, createUuid } from '../../../../core/election/index.ts'
+import { parsePageAddress } from '../../../../network/index.ts'
 import { parseServerMessage } from '../../../../node/web-host/schema.ts'
 import { keyOf, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { declaredLater, ofBytes, ofJson, ofText } from '../target.ts'
@@ -39,7 +39,7 @@ export function webInputs(): readonly FuzzTarget[] {
     ofText(
       {
         name: "address of a voters' page",
-        covers: 'client/rpc/page-address.ts parsePageAddress',
+        covers: 'network/page-addresses.ts parsePageAddress',
         form: 'text',
         samples: ['https://vote.example.org/', 'http://localhost:8080/vote'],
       },

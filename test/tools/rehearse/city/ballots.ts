@@ -18,7 +18,7 @@ import {
 import { buildSignaturePrefix } from '../../../../core/election/formats/ballot-json.ts'
 import { buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
 import type { AnyElection, Proof } from '../../../../core/election/index.ts'
-import { encodeNumbers } from '../../../../core/election/numbers/points.ts'
+import { encodeNumbers } from '../../../../core/election/numbers/encode-points.ts'
 import { buildNumbersPrefix } from '../../../../core/election/numbers/verify.ts'
 import { encodeTransaction } from '../../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../../network/index.ts'

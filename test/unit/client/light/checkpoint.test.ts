@@ -6,15 +6,13 @@ import { classifyCheckpointRelation, NO_CHANGES } from '../../../../client/light
 import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../../client/light/checkpoint-file.ts'
 import { encodeSignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
+import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX } from '../../../../client/light/limits.ts'
 import { memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
-import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX } from '../../../../client/limits.ts'
 import { createPeerSet } from '../../../../client/rpc/peer-set.ts'
-import {
-  checkpointOrGenesisValidators,
-  interleaveValidatorAddresses,
-} from '../../../../client/rpc/validator-addresses.ts'
+import { checkpointOrGenesisValidators } from '../../../../client/rpc/validator-addresses.ts'
 import type { Checkpoint, TrustRoot } from '../../../../client/types.ts'
 import { concat, unwrap } from '../../../../core/base/index.ts'
+import { interleaveValidatorAddresses } from '../../../../network/index.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { createClient } from '../../../support/client/client.ts'
 import { forkOf } from '../../../support/light/adversaries/two-faced.ts'

@@ -1,11 +1,12 @@
 import { strict as assert } from 'node:assert'
+import { STORED_ENDS_MAX } from '../../../../client/light/limits.ts'
 import {
   type ForkEvidence,
   type LightStore,
   memoryLightStore,
   openLightStore,
 } from '../../../../client/light/trusted-store.ts'
-import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../../../../client/limits.ts'
+import { STORED_HEADS_MAX } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'

@@ -5,12 +5,12 @@ import {
   toSentLightBlock,
   toTrustedHead,
 } from '../../../../client/light/light-block.ts'
+import { MAX_DRIFT_MS } from '../../../../client/light/limits.ts'
 import {
   type LightRejection,
   type TrustTiming,
   verifyHeader,
 } from '../../../../client/light/verify-header.ts'
-import { MAX_DRIFT_MS } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { validatorsRoot } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'

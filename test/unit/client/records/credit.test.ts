@@ -1,9 +1,13 @@
 /** The records name the party that did a piece of work, or that still owes it. */
 
 import { strict as assert } from 'node:assert'
-import { missingNames, waitingText } from '../../../../client/index.ts'
 import type { RecordedAct } from '../../../../client/records/types.ts'
-import { electionCeremony, splitProvedDecryption } from '../../../../core/ledger/index.ts'
+import {
+  electionCeremony,
+  missingNames,
+  splitProvedDecryption,
+  waitingText,
+} from '../../../../core/ledger/index.ts'
 import { listElectionsAwaitingTrustees } from '../../../../node/monitoring/health/diagnostics.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'

@@ -11,17 +11,15 @@ import {
   type CertifiedElection,
   differenceOf,
   type ElectionRecords,
-  missingNames,
   partText,
   recordFigures,
   trusteeViews,
-  waitingText,
 } from '../../../../client/index.ts'
 import { resultHeading, resultRows } from '../../../../client/records/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type ArchiveEntry, auditArchive, isNumbers, writeArchive } from '../../../../core/election/index.ts'
-import { electionCeremony } from '../../../../core/ledger/index.ts'
+import { electionCeremony, missingNames, waitingText } from '../../../../core/ledger/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'
 import {

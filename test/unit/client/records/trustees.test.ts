@@ -7,17 +7,20 @@ import {
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import {
   type CertifiedElection,
-  ceremonyText,
   ceremonyView,
-  missingNames,
   partText,
   roleText,
   thresholdText,
   trusteeViews,
-  waitingText,
 } from '../../../../client/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
-import { type ElectionDraft, electionCeremony } from '../../../../core/ledger/index.ts'
+import {
+  ceremonyText,
+  type ElectionDraft,
+  electionCeremony,
+  missingNames,
+  waitingText,
+} from '../../../../core/ledger/index.ts'
 import { listElectionsAwaitingTrustees } from '../../../../node/monitoring/health/diagnostics.ts'
 import { MAX_WAITING_ELECTIONS } from '../../../../node/monitoring/health/limits.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { bigEndian, concat, toBigEndian, unwrap } from '../../../../core/base/index.ts'
 import { ORDER } from '../../../../core/crypto/index.ts'
-import { accelerateBallot } from '../../../../core/election/batch-verification/accelerator.ts'
+import { accelerateBallot } from '../../../../core/election/batch-verification/accelerate.ts'
 import {
   type BudgetQuestion,
   encodeMarks,

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { requireDiskSpace, syncAndHashFiles } from '../../../../node/offline/manifest.ts'
-import { createDirectoryAtomically } from '../../../../node/system/files/durable-writes.ts'
+import { createDirectoryAtomically } from '../../../../node/system/files/durable-folders.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 describe('a directory that is made whole or not at all', () => {

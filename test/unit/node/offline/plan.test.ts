@@ -7,6 +7,7 @@ import type {
   LastSignedCondition,
   WalCondition,
 } from '../../../../node/offline/check-data.ts'
+import type { OtherNode } from '../../../../node/offline/peer-heads.ts'
 import {
   type HomeState,
   planRepair,
@@ -14,7 +15,6 @@ import {
   type RepairPlan,
   type RepairStep,
 } from '../../../../node/offline/plan.ts'
-import type { OtherNode } from '../../../../node/safety/peer-heads.ts'
 import { createSigningBarrier } from '../../../../node/safety/signed-slots.ts'
 import { compareSlots, type SignedSlot } from '../../../../storage/index.ts'
 

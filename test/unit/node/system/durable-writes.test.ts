@@ -2,10 +2,10 @@ import { strict as assert } from 'node:assert'
 import { constants } from 'node:fs'
 import { copyFile, link, mkdir, open, readdir, readFile, rename, rmdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { linkOrCopyExclusively } from '../../../../node/system/files/create-files.ts'
+import { renameOverEmptyDirectory } from '../../../../node/system/files/durable-folders.ts'
 import {
   type FileSystem,
-  linkOrCopyExclusively,
-  renameOverEmptyDirectory,
   renameWithRetries,
   syncDirectory,
 } from '../../../../node/system/files/durable-writes.ts'

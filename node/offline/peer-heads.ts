@@ -17,7 +17,7 @@ import { toHex, unwrap } from '../../core/base/index.ts'
 import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import { FIND_TWIN_MS, QUERY_OTHERS_MS } from './limits.ts'
+import { QUERY_OTHERS_MS } from '../safety/limits.ts'
 
 /** A node that has shown a certified head. `validators` has the names of those of the next block. */
 export interface RespondingNode {
@@ -47,22 +47,6 @@ export async function fetchOtherNodeHeads(
     answers.filter(({ is }) => is !== 'silent').map(({ address }) => requirePeerIdInAddress(address)),
   )
   return answers.filter(({ is, address }) => is !== 'silent' || !heard.has(requirePeerIdInAddress(address)))
-}
-
-/** Returns one of these addresses at which a node with that address's peer id answers. */
-export async function findReachableAddress(
-  networkId: Uint8Array,
-  addresses: readonly string[],
-): Promise<string | undefined> {
-  const transport = await createClientTransport(networkId)
-  try {
-    await transport.start()
-    const signal = AbortSignal.timeout(FIND_TWIN_MS)
-    const dials = addresses.map((address) => transport.dial(address, signal).then(() => address))
-    return await Promise.any(dials).catch(() => undefined)
-  } finally {
-    await transport.stop()
-  }
 }
 
 async function fetchNodeHead(

@@ -1,0 +1,19 @@
+/** Looks for a running copy of this node, with a transport that has another peer id. */
+import { createLibp2pTransport } from '../../network/index.ts'
+import { FIND_TWIN_MS } from './limits.ts'
+
+/** Returns one of these addresses at which a node with that address's peer id answers. */
+export async function findReachableAddress(
+  networkId: Uint8Array,
+  addresses: readonly string[],
+): Promise<string | undefined> {
+  const transport = await createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false })
+  try {
+    await transport.start()
+    const signal = AbortSignal.timeout(FIND_TWIN_MS)
+    const dials = addresses.map((address) => transport.dial(address, signal).then(() => address))
+    return await Promise.any(dials).catch(() => undefined)
+  } finally {
+    await transport.stop()
+  }
+}

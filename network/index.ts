@@ -3,7 +3,11 @@
  * and gossip messages.
  */
 export { type DeadlineTimer, setSystemTimer } from './deadline.ts'
-export { createLibp2pTransport, loadFailureExplainer } from './hosts/libp2p-transport.ts'
+export {
+  createDiallingTransport,
+  createLibp2pTransport,
+  loadFailureExplainer,
+} from './hosts/libp2p-transport.ts'
 export { fetchDirectly, fetchLoopbackDirectly, isLoopbackUrl } from './http/direct-fetch.ts'
 export { decodeForm, encodeForm, FORM_TYPE, isFormType, maxFormBytes, RESPONSE_TYPE } from './http/form.ts'
 export { createHttpAndLibp2pTransport } from './http/hybrid-transport.ts'

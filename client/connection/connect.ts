@@ -3,8 +3,8 @@
 import { randomBytes } from '@noble/hashes/utils.js'
 import { ignoreError } from '../../core/base/index.ts'
 import {
+  createDiallingTransport,
   createHttpAndLibp2pTransport,
-  createLibp2pTransport,
   type Fetch,
   fetchLoopbackDirectly,
   loadFailureExplainer,
@@ -135,7 +135,7 @@ export async function createClientTransport(
 ): Promise<Transport> {
   return createHttpAndLibp2pTransport(
     networkId,
-    () => createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false }),
+    () => createDiallingTransport(networkId),
     refuseRedirects(send),
     await loadFailureExplainer(),
   )

@@ -11,6 +11,11 @@ export async function createLibp2pTransport(options: Libp2pOptions): Promise<Lib
   return createNodeHost(options)
 }
 
+/** Creates a host with a new peer id, which only dials and sends requests. */
+export function createDiallingTransport(networkId: Uint8Array): Promise<Libp2pTransport> {
+  return createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false })
+}
+
 /** Loads libp2p's table of failed connections for HTTP. A static import would add it to every page. */
 export async function loadFailureExplainer(): Promise<ExplainFailure> {
   return (await import('../errors.ts')).explainConnectionError

@@ -1,5 +1,5 @@
 /** Looks for a running copy of this node, with a transport that has another peer id. */
-import { createLibp2pTransport } from '../../network/index.ts'
+import { createDiallingTransport } from '../../network/index.ts'
 import { FIND_TWIN_MS } from './limits.ts'
 
 /** Returns one of these addresses at which a node with that address's peer id answers. */
@@ -7,7 +7,7 @@ export async function findReachableAddress(
   networkId: Uint8Array,
   addresses: readonly string[],
 ): Promise<string | undefined> {
-  const transport = await createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false })
+  const transport = await createDiallingTransport(networkId)
   try {
     await transport.start()
     const signal = AbortSignal.timeout(FIND_TWIN_MS)

@@ -14,8 +14,8 @@ import { rejectionSites } from './rejection-sites.ts'
 
 /** Code that judges no transaction, block or genesis file. */
 const ELSEWHERE = [
-  /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#parseDraftFields$/,
-  /^record\/(annex|ending-ssz|exchange|poll|record|trustees)#|#AMENDMENT$|#WHOLE_ACT$|#DISCLOSURE_ACCEPTED$/,
+  /^(loading|proofs|trees|trustee)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#parseDraftFields$/,
+  /^record\/(annex|ending-ssz|exchange|poll|record|trustees|verify-poll)#|#AMENDMENT$|#WHOLE_ACT$|#DISCLOSURE_ACCEPTED$/,
 ]
 
 /** Texts that are only a part of another place's sentence. */

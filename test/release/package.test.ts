@@ -21,12 +21,17 @@ describe('the package', () => {
     assert.deepEqual(strange.sort(), [
       'bom.cdx.json',
       'licences.txt',
+      ...['confine', 'main', 'mixer-worker'].map((name) => `node/${name}.cdx.json`),
+      'node/package.json',
+      ...['sealer-worker', 'verifier-worker'].map((name) => `node/${name}.cdx.json`),
+      'node/wide-kernel.linux-x64.node',
       'pages/manifest.json',
       'program/iconv-lite.cjs',
       'program/jschardet.cjs',
       'program/numfmt.cjs',
       'program/package.json',
-      'program/wide-kernel.linux-x64.node',
+      'web/main.cdx.json',
+      'web/package.json',
     ])
 
     const licences = await readFile(join(dist, 'licences.txt'), 'utf8')

@@ -4,7 +4,6 @@
  */
 
 import { fromUtf8, refuse, sumOf, toHex, utf8 } from '../../base/index.ts'
-import { text } from '../../base/json/index.ts'
 import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
 import {
   type AnyQuestion,

@@ -33,7 +33,7 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
   'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and findPointFaults',
   'core/crypto/kernel/kernel-texts.ts readTexts': 'inside auditArchive',
   'client/links.ts readLink': 'has a property test of its own, in test/unit/client/links.test.ts',
-  'core/election/archive/tar.ts parseOctal': 'inside the readers of archives',
+  'core/election/archive/read-tar.ts parseOctal': 'inside the readers of archives',
   'core/election/audit/plain-files.ts readPlainFiles': 'inside auditArchive',
   'core/election/formats/json.ts decodeJson':
     'the way into all JSON of the board: each of its shapes is a target',

@@ -6,6 +6,12 @@ import * as absence from '../../../core/ledger/proofs/absence.ts'
 import { proveExtends, verifyExtends } from '../../../core/ledger/proofs/consistency.ts'
 import { LIVE_FROM, proveListing, verifyListed } from '../../../core/ledger/proofs/listing.ts'
 import { type OutlineProof, proveOutline, verifyOutline } from '../../../core/ledger/proofs/outline.ts'
+import {
+  verifyNoElection,
+  verifyNoElections,
+  verifyNotOnBoard,
+  verifyNotOnRoll,
+} from '../../../core/ledger/proofs/verify-absence.ts'
 import { buildRollBranch, rollEntryAt } from '../../../core/ledger/state/roll.ts'
 import { requireElectionLists, stateRoot } from '../../../core/ledger/state/state.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
@@ -56,11 +62,11 @@ describe('in a state with an open election and two drafts', () => {
     assert.equal(absence.proveNoElection(state, uuid), undefined)
     assert.equal(absence.proveNotOnBoard(state, uuid, ballotId), undefined)
     assertBad(
-      absence.verifyNoElection(root, uuid, absence.proveNoElection(state, UNKNOWN)!),
+      verifyNoElection(root, uuid, absence.proveNoElection(state, UNKNOWN)!),
       /absence of this election/,
     )
     assertBad(
-      absence.verifyNotOnBoard(record, ballotId, absence.proveNotOnBoard(state, uuid, LOWEST)!),
+      verifyNotOnBoard(record, ballotId, absence.proveNotOnBoard(state, uuid, LOWEST)!),
       /absence of this ballot/,
     )
   })
@@ -96,16 +102,16 @@ describe('in a state with an open election and two drafts', () => {
     for (const [where, [credential, proof]] of Object.entries(TRUE))
       it(`is proved ${where}`, () => {
         assert.deepEqual(absence.proveNotOnRoll(state, uuid, credential), proof)
-        assert.ok(absence.verifyNotOnRoll(record, credential, proof).ok)
+        assert.ok(verifyNotOnRoll(record, credential, proof).ok)
       })
     for (const [what, [credential, proof]] of Object.entries(FALSE))
       it(`is refused for ${what}`, () =>
-        assertBad(absence.verifyNotOnRoll(record, credential, proof), /absence of this credential/))
+        assertBad(verifyNotOnRoll(record, credential, proof), /absence of this credential/))
 
     it('has only the empty proof if there is no roll', () => {
-      assert.ok(absence.verifyNotOnRoll({}, LOWEST, absence.proveNotOnRoll(state, SECOND, LOWEST)!).ok)
+      assert.ok(verifyNotOnRoll({}, LOWEST, absence.proveNotOnRoll(state, SECOND, LOWEST)!).ok)
       for (const proof of [{ place: 1 }, { place: 0, before: a }, { place: 0, behind: a }])
-        assertBad(absence.verifyNotOnRoll({}, LOWEST, proof), /absence/)
+        assertBad(verifyNotOnRoll({}, LOWEST, proof), /absence/)
     })
   })
 
@@ -186,7 +192,7 @@ describe('in a state with an open election and two drafts', () => {
       assertBad(verifyListed(root, 0, {}), /neither/)
       assertBad(verifyListed(root, 0, none!), /does not commit/)
       assertBad(verifyListed(root, 0, { absence: absence.proveNoElection(state, '')! }), /not empty/)
-      assertBad(absence.verifyNoElections(root, { ...none!.absence!, siblings: [HIGHEST] }), /not empty/)
+      assertBad(verifyNoElections(root, { ...none!.absence!, siblings: [HIGHEST] }), /not empty/)
     })
   })
 })

@@ -33,8 +33,8 @@ describe("the bundles of a node's programs", () => {
 
   it('may verify headers', () => bundleAs('validator', 'client/light/verify-header.ts'))
 
-  it('have a bill that lists each file of ours in them, with its hash', function () {
-    requireBuild.call(this)
+  it('have a bill that lists each file of ours in them, with its hash', () => {
+    requireBuild()
     const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
     const { components } = JSON.parse(read(NODE_PROGRAMS.validator.built.replace(/js$/, 'cdx.json'))) as {
       components: readonly { type: string; name: string; hashes?: readonly { content: string }[] }[]

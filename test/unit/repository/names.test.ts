@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { parseSync, Visitor } from 'oxc-parser'
-import { readSourceFiles } from '../../support/source/source-files.ts'
+import { sourceFiles } from '../../support/source/source-files.ts'
 
 const MAX_LONG_NAMES = 40
 const WORD_START = /(?=[A-Z][a-z])|(?<=[a-z\d])(?=[A-Z])/
@@ -32,7 +32,7 @@ describe('the names of functions', () => {
   })
 
   it(`have five or more words at most ${MAX_LONG_NAMES} times in core/ and node/`, () => {
-    const long = readSourceFiles(['core', 'node']).flatMap(({ path, text }) => listLongNames(path, text))
+    const long = sourceFiles(['core', 'node']).flatMap(({ path, text }) => listLongNames(path, text))
     assert.ok(long.length <= MAX_LONG_NAMES, long.join(' '))
   })
 })

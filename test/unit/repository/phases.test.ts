@@ -10,7 +10,7 @@ import { lineAt } from '../../support/source/source-text.ts'
 
 const EXCEPTIONS: readonly string[] = [
   // It may not import the ledger, and compares phases only on networks that know no hold.
-  'core/election/exchange/exchange.ts',
+  'core/election/exchange/find-exchanges.ts',
   // The metric of elections has the phase as its label.
   'node/monitoring/health/diagnostics.ts',
   // This phase is a step of the agreement.

@@ -29,18 +29,18 @@ export function archives(): readonly FuzzTarget[] {
   const samples = [...made, small, archiveOf('small-weights-blank.bel')]
   return [
     ofBytes(
-      { name: 'tar', covers: 'core/election/archive/tar.ts tarFiles', samples },
+      { name: 'tar', covers: 'core/election/archive/read-tar.ts tarFiles', samples },
       decodeTar,
       ({ files, time }) => encodeTar(files, time),
     ),
     tarUnderChecksums(made),
     ofBytes(
-      { name: 'archive', covers: 'core/election/archive/archive.ts readArchive', samples },
+      { name: 'archive', covers: 'core/election/archive/read-archive.ts readArchive', samples },
       election.readArchive,
       ({ timestamp, entries }) => writeArchive(timestamp, entries),
     ),
     ofBytes(
-      { name: 'archive, unread', covers: 'core/election/archive/archive.ts archiveDirectory', samples },
+      { name: 'archive, unread', covers: 'core/election/archive/read-archive.ts archiveDirectory', samples },
       archiveDirectory,
     ),
     {
@@ -75,7 +75,7 @@ function tarUnderChecksums(samples: readonly Uint8Array[]): FuzzTarget {
   return ofBytes(
     {
       name: 'tar under its checksums',
-      covers: 'core/election/archive/tar.ts tarFiles',
+      covers: 'core/election/archive/read-tar.ts tarFiles',
       form: 'bytes',
       samples,
     },

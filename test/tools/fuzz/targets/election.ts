@@ -97,20 +97,20 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'event of the board',
-        covers: 'core/election/archive/events.ts parseEvent',
+        covers: 'core/election/archive/read-events.ts parseEvent',
         samples: events.slice(0, 8),
       },
       parseEvent,
     ),
     ofText(
-      { name: 'setup', covers: 'core/election/archive/events.ts parseSetup', samples: [setup] },
+      { name: 'setup', covers: 'core/election/archive/read-events.ts parseSetup', samples: [setup] },
       parseSetup,
       ({ election: e, trustees: t, credentials: c }) => setupJson(e, t, c),
     ),
     ofText(
       {
         name: 'owned payload',
-        covers: 'core/election/archive/events.ts parseOwned',
+        covers: 'core/election/archive/read-events.ts parseOwned',
         samples: [ownedDecryptionJson(2, hash(4))],
       },
       parseOwned,
@@ -119,7 +119,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'header of an archive',
-        covers: 'core/election/archive/events.ts parseArchiveHeader',
+        covers: 'core/election/archive/read-events.ts parseArchiveHeader',
         samples: [archiveHeaderJson(1_800_000_000), archiveHeaderJson(5)],
       },
       parseArchiveHeader,
@@ -209,7 +209,7 @@ export function boardFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'trustees',
-        covers: 'core/election/dkg/trustee-keys.ts parseTrustees',
+        covers: 'core/election/dkg/verify-trustees.ts parseTrustees',
         samples: [...both.map(({ trustees }) => election.trusteesJson(trustees)), thresholdTrustees()],
       },
       election.parseTrustees,

@@ -308,7 +308,7 @@ export function stateDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'ceremony under a root',
-        covers: 'core/ledger/proofs/proofs.ts verifyCeremony',
+        covers: 'core/ledger/proofs/verify-proofs.ts verifyCeremony',
         samples: stages.map((stage) => encodeCeremony(stageCeremony(stage))),
       },
       (bytes) => {
@@ -487,7 +487,7 @@ export function paperDecoders(): readonly FuzzTarget[] {
       },
     ),
     ofJson(
-      { name: 'draft', covers: 'core/ledger/drafts/draft.ts parseDraft', samples: drafts },
+      { name: 'draft', covers: 'core/ledger/drafts/parse-draft.ts parseDraft', samples: drafts },
       ledger.parseDraft,
     ),
   ]

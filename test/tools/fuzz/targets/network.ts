@@ -423,7 +423,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'certified answer about a ballot',
-        covers: 'core/ledger/proofs/queries.ts verifyBallot',
+        covers: 'core/ledger/proofs/verify-queries.ts verifyBallot',
         samples: ballot.slice(0, 1),
       },
       (bytes) => {

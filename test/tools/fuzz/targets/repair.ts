@@ -105,7 +105,7 @@ function impliedByJournal(): FuzzTarget {
   return {
     name: 'journal that a repair steps through',
     covers: [
-      'node/safety/signed-slots.ts deriveLastSigned',
+      'node/offline/last-signed.ts deriveLastSigned',
       'node/chain/validators/wal-record.ts decodeWalRecord',
     ],
     form: 'ssz',

@@ -29,10 +29,7 @@ export { enableCompileCache } from './process/compile-cache.ts'
 export { type CommandFailure, describeCrash, describeFailure, type ExitCode } from './process/failure.ts'
 export { collectAfterLargeCount, keepHeapSmall } from './process/garbage-collection.ts'
 export {
-  createServiceStopHandle,
   rethrowAsNodeError,
-  type ServiceLifetime,
-  stopOnAbort,
   toAdvisedError,
 } from './process/lifetime.ts'
 export { tryEnableNativeHasher } from './process/native-hasher.ts'

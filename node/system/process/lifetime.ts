@@ -53,59 +53,6 @@ export async function startService<Started extends object>(
   return { ...started, stop, done }
 }
 
-export interface ServiceLifetime {
-  /** Resolves after `stop` has closed the service. Rejects with a `NodeError` if the service failed. */
-  readonly done: Promise<void>
-  /** Closes the service. Idempotent. */
-  stop(): Promise<void>
-  /** Logs a fatal error, closes the service, and rejects `done`. */
-  fail(error: unknown): void
-}
-
-/**
- * Creates a `ServiceLifetime` that calls `close` when the service stops or fails. `name` identifies the
- * service in the log. `directory` is the service's home directory, which {@link toAdvisedError} mentions in its
- * repair advice.
- */
-export function createServiceStopHandle(
-  name: string,
-  close: (hasFailed: boolean) => Promise<void>,
-  { logger, directory }: { readonly logger: Logger; readonly directory?: string },
-): ServiceLifetime {
-  let settle: { readonly resolve: () => void; readonly reject: (error: NodeError) => void } | undefined
-  const done = new Promise<void>((resolve, reject) => {
-    settle = { resolve, reject }
-  })
-  // Prevents an unhandled rejection if the caller does not use `done`.
-  done.catch(() => undefined)
-
-  return {
-    done,
-    stop: async () => {
-      try {
-        await close(false)
-        settle?.resolve()
-      } catch (error) {
-        const failure = toAdvisedError(error)
-        settle?.reject(failure)
-        throw failure
-      }
-    },
-    fail: (error) => {
-      const failure = toAdvisedError(error, directory)
-      logger.error(`the ${name} stops`, { code: failure.code, reason: failure.message })
-      void close(true)
-        .catch(() => undefined)
-        .then(() => settle?.reject(failure))
-    },
-  }
-}
-
-export async function stopOnAbort(signal: AbortSignal | undefined, { stop }: ServiceLifetime): Promise<void> {
-  if (signal?.aborted === true) await stop()
-  else signal?.addEventListener('abort', () => void stop().catch(() => undefined), { once: true })
-}
-
 /**
  * Converts any error to a `NodeError`. If `directory` is given and `psephos repair` can help, the message
  * names that command.

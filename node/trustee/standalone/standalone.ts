@@ -23,7 +23,7 @@ import {
 import { Mutex } from '../../../core/base/index.ts'
 import type { ElectionRecord, WeightFacts } from '../../../core/ledger/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
-import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { openLevelDatabase } from '../../../storage/index.ts'
 import { createPrivateDirectory } from '../../../storage/writes.ts'
 import { createVerifierPool } from '../../chain/verifier/verifier-pool.ts'
 import { loadCheckpointRoot } from '../../home/checkpoint.ts'
@@ -35,13 +35,8 @@ import type { UnlockedHome } from '../../keys/unlocked-keys.ts'
 import { openDecryptionRecords } from '../../safety/trustee-decryptions.ts'
 import { NodeError } from '../../system/error.ts'
 import type { Logger } from '../../system/log/logger.ts'
-import {
-  createServiceStopHandle,
-  rethrowAsNodeError,
-  type ServiceLifetime,
-  stopOnAbort,
-  toAdvisedError,
-} from '../../system/process/lifetime.ts'
+import { type Service, startService } from '../../system/process/lifetime.ts'
+import type { PartStack } from '../../system/process/part-stack.ts'
 import { systemRandom } from '../../system/random.ts'
 import { systemClock } from '../../system/time/clock.ts'
 import { LIGHT_SYNC_MS } from '../limits.ts'
@@ -69,7 +64,7 @@ interface StandalonePorts {
   createFollower(client: Client, trust: TrustRoot, directory: string): () => Promise<void>
 }
 
-export interface TrusteeProcess extends Pick<ServiceLifetime, 'stop' | 'done'> {
+export interface TrusteeProcess extends Service {
   readonly publicKey: Uint8Array
 }
 
@@ -106,13 +101,18 @@ export async function runStandaloneTrustee(
 
   const { data, database } = dataPaths(home.directory)
   await createPrivateDirectory(data)
-  const lock = await openLevelDatabase(database).catch(rethrowAsNodeError)
-  try {
-    return await run(options, sole, lock, await connectTo(options, trust, join(data, 'light'), ports), ports)
-  } catch (error) {
-    await lock.close().catch(() => undefined)
-    throw toAdvisedError(error)
-  }
+  return startService('trustee', options, async (stack) => {
+    let isStarted = false
+    stack.defer('the log', () => isStarted && options.logger.info('stopped'))
+    stack.own('the lock of the home', await openLevelDatabase(database))
+    const connection = stack.own(
+      'the connection',
+      await connectTo(options, trust, join(data, 'light'), ports),
+    )
+    startParts(options, sole, stack, connection, ports)
+    isStarted = true
+    return { publicKey: sole.publicKey }
+  })
 }
 
 function connectTo(
@@ -140,35 +140,17 @@ function connectTo(
     })
 }
 
-async function run(
-  { home, peers, pollMs, logger, signal }: StandaloneOptions,
+function startParts(
+  { home, peers, pollMs, logger }: StandaloneOptions,
   { publicKey, createHolder }: SoleTrustee,
-  lock: Database,
+  stack: PartStack,
   connection: ClientConnection,
   ports: StandalonePorts,
-): Promise<TrusteeProcess> {
+): void {
   const { reader, transport } = connection
   const clock = systemClock
-
-  let closing: Promise<void> | undefined
-  /**
-   * Stops the components in the reverse of their start order, with one exception. The transport stops before
-   * the trustee does, to abort any requests to peers that do not answer.
-   */
-  const close = async (): Promise<void> => {
-    clearInterval(polling)
-    clearInterval(following)
-    const stopped = trustee.stop()
-    await transport.stop()
-    await stopped
-    await syncs.waitForUnlock()
-    await connection.close()
-    await lock.close()
-    logger.info('stopped')
-  }
-
-  const lifetime = createServiceStopHandle('trustee', () => (closing ??= close()), { logger })
-  const onFailure = lifetime.fail
+  const onFailure = stack.fail
+  let isStopping = false
 
   const client = wrapReader(reader)
   const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = applyDefaultSettings(home.settings)
@@ -187,7 +169,7 @@ async function run(
       checkShuffle: createShuffleVerifier(runMixThread),
     }),
     onPeers: (areThere, reason) => {
-      if (closing !== undefined) return
+      if (isStopping) return
       if (areThere) logger.info('peers answer again')
       else logger.warn('no peer answers; trying again', { reason })
     },
@@ -200,7 +182,6 @@ async function run(
   )
   const trustee = new Trustee(holder, { clock, board, logger, onFailure })
 
-  const polling = setInterval(() => trustee.refreshDuties(), pollMs)
   const syncs = new Mutex()
   const followChain = ports.createFollower(client, reader.trust, home.directory)
   /**
@@ -208,11 +189,16 @@ async function run(
    * ignored here: a fork would also be reported by the trustee's next read.
    */
   const follow = (): void => void syncs.runExclusive(followChain).catch(() => undefined)
-  const following = setInterval(follow, LIGHT_SYNC_MS)
+  stack.defer('the light client', () => syncs.waitForUnlock())
+  // The transport stops together with the trustee, to abort its requests to peers that do not answer.
+  stack.defer('the trustee', () => {
+    isStopping = true
+    return Promise.all([trustee.stop(), transport.stop()])
+  })
+  const timers = [setInterval(() => trustee.refreshDuties(), pollMs), setInterval(follow, LIGHT_SYNC_MS)]
+  stack.defer('the timers', () => timers.forEach(clearInterval))
 
   follow()
   trustee.start()
   logger.info('started', { peers: peers.length })
-  await stopOnAbort(signal, lifetime)
-  return { publicKey, stop: lifetime.stop, done: lifetime.done }
 }

@@ -33,6 +33,8 @@ const VOTER = z.object({
 /** If there are several ballot papers, `papers` names those on which an electronic ballot counts. */
 const DOUBLE_VOTER = VOTER.extend({ papers: STRINGS.optional() })
 
+const UNENROLLED = VOTER.pick({ name: true, about: true, copies: true })
+
 const PAPER_FILE = fileSchema({
   /** The voters that are not struck off yet, with a line from this desk and from each imported file. */
   waiting: z.array(VOTER).readonly().default([]),
@@ -42,6 +44,8 @@ const PAPER_FILE = fileSchema({
   unclear: STRINGS_OR_NONE,
   /** For each corrected ballot paper, the unclear names whose paper ballots count for it. */
   unclearOn: z.record(z.string(), STRINGS).optional(),
+  /** The paper voters who had not enrolled. There is nothing to strike off, unless they enrol for a corrected copy. */
+  unenrolled: z.array(UNENROLLED).readonly().optional(),
   /** An imported list of people who voted on paper, until the clerk accepts it. */
   offered: OFFERED_LIST.optional(),
   /** The voters who have voted twice. Undefined until the clerk looks for them after the closing. */
@@ -58,6 +62,7 @@ const PAPER_FILE = fileSchema({
 
 /** A voter whose public credential is known. */
 export type KnownVoter = Readonly<z.infer<typeof VOTER>>
+export type UnenrolledVoter = Readonly<z.infer<typeof UNENROLLED>>
 export type DoubleVoter = Readonly<z.infer<typeof DOUBLE_VOTER>>
 export type PaperFile = Readonly<z.infer<typeof PAPER_FILE>>
 

@@ -5,11 +5,12 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
 import { readHead } from '../../../apps/enrolment/evidence/file.ts'
+import { credentialIn, loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
 import { Voter } from '../../../client/pages.ts'
 import { fromHex, isoTime, toHex } from '../../../core/base/index.ts'
 import { createEnrolment, logInNonce } from '../../../core/election/index.ts'
 import type { PaperSeries } from '../../../core/election/rules/index.ts'
-import { companionOf, memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { companionOf, isDraft, memberUuid, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { openPapers, type PapersScene, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
 import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
@@ -51,10 +52,10 @@ interface Town extends PapersScene {
   roll(act: 'publish' | 'sign', zip: string, list?: string): Promise<CommandRun>
   papersOf(credential: string): Promise<readonly string[]>
   /** Replaces the servers by those of a corrected copy. */
-  serveCopy(uuid: string): Promise<void>
+  serveCopy(uuid: string, list: string): Promise<void>
 }
 
-function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void> {
+function inTown(file: object, use: (town: Town) => Promise<void>, firstList = LIST): Promise<void> {
   const run = async (scene: PapersScene): Promise<void> => {
     const { id, chain, folder, as, save } = scene
     const provider = await anIdentityProvider({})
@@ -65,13 +66,13 @@ function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void>
     let now = Date.now() - 7_200_000
     const keys = [1, 2, 3, 3].map((number) => privateKeyOf(`registrar ${number}`))
     let served = id
-    const startServers = () =>
+    const startServers = (voters: string) =>
       Promise.all(
         keys.map((registrarKey) =>
           anEnrolmentServer({
             provider,
             registrarKey,
-            voters: LIST,
+            voters,
             network: toHex(chain.networkId),
             ...(served === id && { series: companionOf(scene.records()[0]!).series as PaperSeries }),
             others: [1, 2],
@@ -80,7 +81,7 @@ function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void>
           }),
         ),
       )
-    let servers = await startServers()
+    let servers = await startServers(firstList)
     const newPath = (): string => join(folder, '..', randomUUID())
 
     const send: Town['send'] = async (name, entry, nonce, numbers = [0, 1, 2, 3]) => {
@@ -122,10 +123,10 @@ function inTown(file: object, use: (town: Town) => Promise<void>): Promise<void>
       },
       papersOf: async (credential) =>
         (await voter.papers({ series: id, credential })).papers.map(({ election }) => election.name),
-      serveCopy: async (uuid) => {
+      serveCopy: async (uuid, list) => {
         await Promise.all(servers.map((server) => server.stop()))
         served = uuid
-        servers = await startServers()
+        servers = await startServers(list)
       },
     }
     try {
@@ -158,6 +159,42 @@ async function strikeAtDesk({ id: election, restart }: Town, ...names: readonly 
   }
   const review = await desk.open(`strike?election=${election}`)
   await desk.send('strike', { ...formFields(review.text), passphrase })
+}
+
+/** Cancels the paper North, and lets these people log in for its copy. Returns once all papers are open. */
+async function correctNorth(town: Town, names: readonly string[], list: string) {
+  const { id, as, save, chain, folder, records } = town
+  const [north, file] = [memberUuid(id, 1), join(folder, '../copy.yaml')]
+  for (const number of [1, 2])
+    succeeded(await as(`registrar ${number}`, 'change', 'cancel', north, '--reason', 'Typo', '--yes'))
+  succeeded(await as('', 'election', 'copy', north, '--out', file))
+  const drafted = await as('administrator 1', 'election', 'draft', file, '--json')
+  const copy: string = JSON.parse(succeeded(drafted)).election
+  await town.serveCopy(copy, list)
+  for (const name of names) await town.enrol(name)
+
+  const made = join((await town.rolls(await town.evidence(), list)).zip, '..')
+  const files = ['--register', join(made, 'register.csv'), '--voters', await save('all.csv', list), '--yes']
+  for (const [i, act] of ['publish', 'sign'].entries())
+    succeeded(
+      await as(
+        `registrar ${i + 1}`,
+        'roll',
+        act,
+        copy,
+        join(made, 'roll.json'),
+        ...files,
+        '--missing',
+        'omit',
+      ),
+    )
+  await bringFiles(town, copy, list)
+
+  const live = () => [records()[0]!, recordOf(chain, copy), records()[2]!]
+  for (const { draft } of live().filter(isDraft))
+    extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
+  if (chain.state.head.time < records()[0]!.draft.opensAt) extend(chain, [], records()[0]!.draft.opensAt)
+  return { copy, files, countStruck: () => live().map((record) => record.paper?.struck) }
 }
 
 describe('a log-in for several ballot papers', () => {
@@ -391,53 +428,73 @@ describe('a log-in for several ballot papers', () => {
       assert.deepEqual(town.records().map(undecidedStrikes), [1, 0, 1])
     }))
 
-  it('strikes voters off a corrected paper, also if they have logged in only for that one', () =>
-    inTown({}, async (town) => {
-      const { id, as, save, enrol, chain, folder, records } = town
+  it('strikes voters off a corrected paper, also a namesake who has logged in only for that one', () => {
+    const list = `${LIST}Cy,cy2@x.example,1\n`
+    const run = async (town: Town): Promise<void> => {
+      const { id, as, save, enrol } = town
       for (const name of ['ada', 'cy']) await enrol(name)
-      const zip = await accept(town)
-      await bringFiles(town, id)
-
-      const [north, file] = [memberUuid(id, 1), join(folder, '../copy.yaml')]
-      for (const number of [1, 2])
-        succeeded(await as(`registrar ${number}`, 'change', 'cancel', north, '--reason', 'Typo', '--yes'))
-      succeeded(await as('', 'election', 'copy', north, '--out', file))
-      const drafted = await as('administrator 1', 'election', 'draft', file, '--json')
-      const copy: string = JSON.parse(succeeded(drafted)).election
-      await town.serveCopy(copy)
-      for (const name of ['ada', 'ben']) await enrol(name)
-      const made = join((await town.rolls(await town.evidence())).zip, '..')
-      const files = [
-        '--register',
-        join(made, 'register.csv'),
-        '--voters',
-        await save('all.csv', LIST),
-        '--yes',
-      ]
-      for (const [i, act] of ['publish', 'sign'].entries())
-        succeeded(
-          await as(
-            `registrar ${i + 1}`,
-            'roll',
-            act,
-            copy,
-            join(made, 'roll.json'),
-            ...files,
-            '--missing',
-            'omit',
-          ),
-        )
-      await bringFiles(town, copy)
-
-      const live = () => [records()[0]!, recordOf(chain, copy), records()[2]!]
-      for (const { draft } of live()) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
-      extend(chain, [], records()[0]!.draft.opensAt)
-      const paper = await save('paper.csv', 'name\nAda\nBen\n')
-      succeeded(await as('registrar 2', 'roll', 'strike', id, paper, '--register', zip, ...files))
-      await strikeAtDesk(town, 'Ada', 'Ben')
-      assert.deepEqual(
-        live().map((record) => record.paper?.struck),
-        [1, 2, undefined],
+      const zip = await accept(town, list)
+      await bringFiles(town, id, list)
+      const { copy, files, countStruck } = await correctNorth(
+        town,
+        ['ada', 'ben', 'cy2'],
+        list.replace('Ada', 'Adele'),
       )
-    }))
+      const strike = async (lines: string, ...options: readonly string[]): Promise<CommandRun> =>
+        as('registrar 2', 'roll', 'strike', id, await save('paper.csv', lines), '--register', zip, ...options)
+      const registers = [...files.slice(0, 2), '--yes']
+
+      assert.match((await strike('name\nCy\n', ...registers)).stderr, /voters-unknown.*several voters/s)
+      const run = await strike(
+        'name,email\nAda,ada@x.example\nBen,ben@x.example\nCy,cy2@x.example\n',
+        ...registers,
+      )
+      succeeded(run)
+      assert.match(run.stderr, /cy2@x.example.*cy@x.example.*new\s+address/s)
+      await strikeAtDesk(town, 'Ada', 'Ben', 'cy2')
+      // Ada is struck off the copy under her new name. The other Cy keeps the papers Mayor and South.
+      assert.deepEqual(countStruck(), [1, 3, undefined])
+
+      // A voter who enrols the key that another has in the series is still a person apart.
+      const key = toHex(aRoll(1)[0]!.credential)
+      const registerOf = (name: string) =>
+        save(`${name}.csv`, `name,credential,email\n${name},${key},${name}@x.example\n`)
+      const papers = [{ read: { record: recordOf(town.chain, copy) }, register: await registerOf('ben') }]
+      const joint = await loadVoterRegister({ all: await registerOf('ada'), papers })
+      const keys = joint.people.map((person) =>
+        credentialIn(joint.boxes()[0] as never, person.credentialOf()),
+      )
+      assert.deepEqual(keys, [undefined, fromHex(key)])
+    }
+    return inTown({}, run, list)
+  })
+
+  it('strikes off paper voters who log in only after a correction, if their paper ballots still count', () => {
+    const list = `${LIST}Eve,eve@x.example,1\nFay,fay@x.example,1\n`
+    const run = async (town: Town): Promise<void> => {
+      const { id: election, chain, enrol, records } = town
+      for (const name of ['ada', 'cy']) await enrol(name)
+      await accept(town, list)
+      await bringFiles(town, election, list)
+      for (const { draft } of records()) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
+
+      const browser = await town.restart()
+      const send = async (fields: object) =>
+        formFields((await browser.send('paper', { election, ...fields })).text)
+      await send({ does: 'take', seen: (await send({ does: 'bring', pasted: 'name\nBen\nFay\n' })).seen })
+      for (const unclear of ['Ben', 'Fay']) await send({ does: 'drop', unclear })
+      const found = await browser.send('paper', { election, does: 'find', name: 'Eve' })
+      await send({ does: 'note', absent: /name="absent" value="([^"]+)"/.exec(found.text)![1] })
+
+      const { copy } = await correctNorth({ ...town, browser }, ['ada', 'ben', 'eve'], list)
+      const desk = await town.restart()
+      assert.match((await desk.open(`paper?election=${election}`)).text, /still count.*Ben.*Fay.*Eve/s)
+      const { text } = await desk.send('paper', { election, does: 'carry' })
+      assert.doesNotMatch(text, /Fay/)
+      const review = await desk.open(`strike?election=${election}`)
+      await desk.send('strike', { ...formFields(review.text), passphrase })
+      assert.deepEqual([records()[0]!, recordOf(chain, copy)].map(undecidedStrikes), [0, 2])
+    }
+    return inTown({}, run, list)
+  })
 })

@@ -9,7 +9,7 @@ import {
   isCorrectedElectionCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { folderOf } from '../desk.ts'
 import { type GroupSelection, hasUuid, originalsIn, readPlace, recordsOf, uuidsOf } from '../members.ts'
@@ -19,6 +19,7 @@ import { ticked, waitingIn } from './ticks.ts'
 export interface UncopiedVoters {
   readonly ticks: readonly KnownVoter[]
   readonly unclear: readonly string[]
+  readonly unenrolled: readonly UnenrolledVoter[]
   /** For each copy, the number of voters that any registrar has named in its original. */
   readonly named: Readonly<Record<string, number>>
   /** Whether an earlier copy had paper voters to decide on. A list of its own paper voters may then still come. */
@@ -42,7 +43,10 @@ export function confirmCopies(records: readonly ElectionRecord[]): Record<string
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */
-export function votingNow(election: GroupSelection, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+export function votingNow<Voter extends UnenrolledVoter>(
+  election: GroupSelection,
+  voters: readonly Voter[],
+): readonly Voter[] {
   const copies = confirmCopies(recordsOf(election))
   return election.kind === 'papers' ? voters.map((voter) => ({ ...voter, copies })) : voters
 }
@@ -129,11 +133,15 @@ export async function findUncopiedVoters(
     return {
       ticks: undecidedIn(ownFile, records),
       unclear: ownFile.unclear.filter(isEarlier),
+      unenrolled: (ownFile.unenrolled ?? []).filter((voter) =>
+        Object.keys(named).some((id) => !voter.copies?.[id]),
+      ),
       named,
       isRepeated,
     }
   }
 
   const ticks = earlier.flatMap((file) => [...file.sent, ...waitingIn(file)])
-  return { ticks, unclear: earlier.flatMap((file) => file.unclear), named, isRepeated }
+  const unenrolled = earlier.flatMap((file) => file.unenrolled ?? [])
+  return { ticks, unclear: earlier.flatMap((file) => file.unclear), unenrolled, named, isRepeated }
 }

@@ -1,22 +1,32 @@
 /** Carries the paper voters of a corrected election over to its copy. */
 
 import { readOriginals } from '../../../../client/index.ts'
-import { collect, without } from '../../../../core/base/index.ts'
-import { canStrikeVotersOff, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import { collect, mapAsync, setOf, unique, without } from '../../../../core/base/index.ts'
+import {
+  canStrikeVotersOff,
+  type ElectionRecord,
+  isCorrectedElectionCopy,
+} from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, coveredBy, planStrikes } from '../../../office/acts/index.ts'
 import { recordsIn } from '../../../office/network/index.ts'
-import { changePaperFile, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import {
+  changePaperFile,
+  type KnownVoter,
+  type PaperFile,
+  paperFileOf,
+  type UnenrolledVoter,
+} from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
-import { fetchVotersHome } from '../spares.ts'
+import { fetchVotersHome, registerFor } from '../spares.ts'
 import { loadRegisterElections } from './boxes.ts'
 import { findUncarriedTicks } from './carried.ts'
-import { copiesAmong, findUncopiedVoters, namedIn, withClerkDecision } from './copies.ts'
+import { copiesAmong, findUncopiedVoters, namedIn, refusedIn, withClerkDecision } from './copies.ts'
 import { fetchUnstruck } from './late.ts'
-import { loadPaperPeople } from './people.ts'
+import { loadPaperElectorate, loadPaperPeople } from './people.ts'
 import { labelOf, paperVoterOf, signWaitingStrikes } from './strike.ts'
-import { ticked, tickOf, waitingIn } from './ticks.ts'
+import { ticked, tickOf, waitingIn, withUnenrolled } from './ticks.ts'
 import { findTakenBack } from './unstrike.ts'
 
 /** Decides on the paper voters from before a correction. If their ballots still count, ticks them off again. */
@@ -41,6 +51,7 @@ export async function carryOver(
     people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
   const matched = collect(earlier, (voter) => people.get(labelOf(voter)))
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
+  const late = await findLateEnrolled(election, copies, stillCount ? uncopied.unenrolled : [], people)
   const agreed: KnownVoter[] = []
   for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
     agreed.push(...((await findUncarriedTicks(desk, election, record)) ?? []))
@@ -48,11 +59,42 @@ export async function carryOver(
   await changePaperFile(election, (before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = withCarried(decided, uncopied.named, stillCount)
-    if (election.papers) return ticked(withClerkDecision(file, lineages, stillCount), agreed)
+    if (election.papers) {
+      const refused = Object.fromEntries(refusedIn(before))
+      const ticks = late.ticks.map((tick) => ({ ...tick, copies: { ...refused, ...tick.copies } }))
+      const carried = ticked(withClerkDecision(ticked(file, ticks), lineages, stillCount), agreed)
+      return { ...carried, unclear: unique([...file.unclear, ...late.unclear]) }
+    }
     if (!stillCount) return file
-    const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
-    return { ...ticked(file, [...matched, ...agreed]), unclear: [...names] }
+    const names = unique([...file.unclear, ...uncopied.unclear, ...unclear, ...late.unclear])
+    const carried = ticked(file, [...matched, ...late.ticks, ...agreed])
+    return withUnenrolled({ ...carried, unclear: names }, uncopied.unenrolled)
   })
+}
+
+/**
+ * Finds the paper voters who have enrolled only since the correction. `people` has the enrolled voters by their
+ * labels. A voter is unclear unless the desk sees that the voter has enrolled, or is still not enrolled.
+ */
+async function findLateEnrolled(
+  election: DeskElection,
+  copies: readonly ElectionRecord[],
+  unenrolled: readonly UnenrolledVoter[],
+  people: ReadonlyMap<string, KnownVoter | undefined>,
+): Promise<{ readonly ticks: readonly KnownVoter[]; readonly unclear: readonly string[] }> {
+  const ticks: KnownVoter[] = []
+  const unclear: string[] = []
+  if (unenrolled.length === 0) return { ticks, unclear }
+
+  const electorate = await loadPaperElectorate(election)
+  const registers = election.papers ? await mapAsync(copies, (copy) => registerFor(election, copy)) : []
+  const absent = setOf(registers.includes(undefined) ? [] : (electorate?.absent ?? []), labelOf)
+  for (const voter of unenrolled) {
+    const enrolled = people.get(labelOf(voter))
+    if (enrolled) ticks.push({ ...enrolled, copies: voter.copies })
+    else if (!absent.has(labelOf(voter))) unclear.push(labelOf(voter))
+  }
+  return { ticks, unclear }
 }
 
 /** Notes whether earlier paper ballots count in some copies. `named` has the number of their voters. */

@@ -5,13 +5,13 @@
 
 import { intersect, sortNumbers, unique } from '../../../../core/base/index.ts'
 import { draftedAt } from '../../../../core/ledger/index.ts'
-import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { folderOf } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
 import { copiesAmong, refusedIn } from './copies.ts'
-import { ticked } from './ticks.ts'
+import { ticked, withUnenrolled } from './ticks.ts'
 
 /** For each corrected copy, the time from which paper ballots count for it; 0 if all of them count. */
 export type CopyStartTimes = Readonly<Record<string, number>>
@@ -67,12 +67,20 @@ export function isOpenElsewhere(
 export function withList(
   { papers }: DeskElection,
   file: PaperFile,
-  { voters, names }: { readonly voters: readonly KnownVoter[]; readonly names: readonly string[] },
+  {
+    voters,
+    names,
+    unenrolled,
+  }: {
+    readonly voters: readonly KnownVoter[]
+    readonly names: readonly string[]
+    readonly unenrolled: readonly UnenrolledVoter[]
+  },
   starts: CopyStartTimes,
   since: number,
 ): PaperFile {
   const unclear = unique([...file.unclear, ...names])
-  if (!papers) return { ...ticked(file, voters), unclear }
+  if (!papers) return withUnenrolled({ ...ticked(file, voters), unclear }, unenrolled)
 
   const answers = Object.entries(starts).map(
     ([uuid, start]) => [uuid, start <= since ? 'yes' : 'no'] as const,
@@ -87,5 +95,6 @@ export function withList(
   }
 
   const lines = voters.map((voter) => ({ ...voter, copies }))
-  return { ...ticked(file, lines), unclear, unclearOn }
+  const noted = unenrolled.map((voter) => ({ ...voter, copies }))
+  return withUnenrolled({ ...ticked(file, lines), unclear, unclearOn }, noted)
 }

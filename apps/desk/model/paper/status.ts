@@ -68,8 +68,12 @@ export async function loadPaperStatus(
   const sent = file.sent.length
   const common = { waiting, sent, isChecked: file.twice !== undefined }
 
-  const { ticks, unclear, named, isRepeated } = await findUncopiedVoters(desk, id, records)
-  const uncopied = Math.max(ticks.length + unclear.length, ...Object.values(named))
+  const { ticks, unclear, unenrolled, named, isRepeated } = await findUncopiedVoters(desk, id, records)
+  const uncopied = Math.max(
+    ticks.length + unclear.length,
+    Math.min(unenrolled.length, 1),
+    ...Object.values(named),
+  )
   const doubt = uncopied > 0 || isRepeated ? 'uncopied' : file.unclear.length > 0 ? 'unclear' : undefined
   const isSettled = common.isChecked || (await loadAfterwards(folder)).destroyed.paper !== undefined
   if (open.length === 0)

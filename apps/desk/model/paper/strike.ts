@@ -124,6 +124,6 @@ export async function removeUnchecked(election: DeskElection): Promise<void> {
 }
 
 /** Returns a voter's name, with what tells namesakes apart. */
-export function labelOf({ name, about }: KnownVoter): string {
+export function labelOf({ name, about }: Pick<KnownVoter, 'name' | 'about'>): string {
   return about === '' ? name : `${name} (${about})`
 }

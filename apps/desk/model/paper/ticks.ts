@@ -5,7 +5,7 @@
 
 import { indexBy, present, setOf, unique, without } from '../../../../core/base/index.ts'
 import { sha256Hex } from '../../../../core/crypto/index.ts'
-import { type KnownVoter, type PaperFile, ticksIn } from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, ticksIn, type UnenrolledVoter } from '../../store/paper.ts'
 
 /**
  * Returns the id of a tick, which is the mark that a voter has voted on paper. The id gets a prefix if the
@@ -100,6 +100,16 @@ export function ticked(
   const added = voters.filter((voter) => !covers(struck.get(keyOf(voter)), voter)).map(stored)
   const waiting = joinLines([...file.waiting, ...added], (line) => `${tickOf(line)} ${line.source}`)
   return { ...file, waiting, unclear: without(file.unclear, settled) }
+}
+
+/** Notes paper voters who have not enrolled. A voter's new line replaces an earlier one. */
+export function withUnenrolled(file: PaperFile, voters: readonly UnenrolledVoter[]): PaperFile {
+  if (voters.length === 0) return file
+  const added = voters.map(({ name, about, copies }) => ({ name, about, ...present({ copies }) }))
+  const lines = new Map(
+    [...(file.unenrolled ?? []), ...added].map((line) => [`${line.name}\n${line.about}`, line]),
+  )
+  return { ...file, unenrolled: [...lines.values()] }
 }
 
 /** Returns a copy of the voter with only the fields that `paper.json` stores. */

@@ -3,6 +3,7 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
+import { setOf } from '../../../../core/base/index.ts'
 import type { Html } from '../../../office/base/index.ts'
 import type { VoterList } from '../../../office/importing/index.ts'
 import {
@@ -52,6 +53,8 @@ interface Matches {
   readonly voters: readonly RegisteredVoter[]
   /** The lines that do not clearly identify one voter. `name` includes the voter number or address. */
   readonly unclear: readonly { readonly name: string; readonly doubt: UnmatchedReason }[]
+  /** The voters of those lines who have not enrolled. */
+  readonly unenrolled: DeskElectorate['absent']
 }
 
 function chooseMatchOptions({ layout }: VoterList): MatchOptions {
@@ -79,7 +82,8 @@ function matchLines(electorate: DeskElectorate, list: VoterList): Matches {
     if ('voter' in row) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
   }
-  return { voters: [...voters], unclear }
+  const named = setOf(rows, (row) => 'absent' in row && row.absent)
+  return { voters: [...voters], unclear, unenrolled: electorate.absent.filter((voter) => named.has(voter)) }
 }
 
 function describeDoubt({ paper: t }: LocalTexts, { name, doubt }: Matches['unclear'][number]): string {
@@ -222,14 +226,14 @@ export async function submitList(
 
   if (offered.step !== undefined && offered.options.mapping)
     await rememberColumns(request.folder, 'paper', list.layout)
-  const { voters, unclear } = matchLines(electorate, list)
+  const { voters, unclear, unenrolled } = matchLines(electorate, list)
   // Namesakes from two periods must stay two tasks, so the second one is marked with its period.
   const period = [since, periods.find((start) => start > since)].map((at) => (at ? time(at) : '…'))
   const names = unclear.map(({ name }) =>
     election.papers && isOpenElsewhere(file, name, starts, since) ? `${name} (${period.join(' – ')})` : name,
   )
   await paper.change((before) => ({
-    ...withList(election, before, { voters, names }, starts, since),
+    ...withList(election, before, { voters, names, unenrolled }, starts, since),
     offered: undefined,
   }))
   return undefined

@@ -20,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { takesUnstrikes } from '../../../office/acts/index.ts'
-import { type Html, html, listed, say } from '../../../office/base/index.ts'
+import { type Html, html, listed, say, userText } from '../../../office/base/index.ts'
 import { nameKey } from '../../../office/importing/index.ts'
 import { unlessFailed } from '../../model/failures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -33,12 +33,20 @@ import { fetchLapsed, fetchLate, findDoubleVoters, unconfirmedIn } from '../../m
 import { type DeskElectorate, loadPaperElectorate, loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, loadPaperStatus, type PaperStatus, type PaperStep } from '../../model/paper/status.ts'
-import { hasNoPaper, pollingRecord, takesCodes } from '../../model/paper/strike.ts'
-import { sourcesIn, ticked, tickOf, unticked, waitingIn, withoutSource } from '../../model/paper/ticks.ts'
+import { hasNoPaper, labelOf, pollingRecord, takesCodes } from '../../model/paper/strike.ts'
+import {
+  sourcesIn,
+  ticked,
+  tickOf,
+  unticked,
+  waitingIn,
+  withoutSource,
+  withUnenrolled,
+} from '../../model/paper/ticks.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isOwnKey, isRegistrar } from '../../model/tasks/task.ts'
 import { oneOf } from '../../store/lists.ts'
-import { loadPaperFile, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import { loadPaperFile, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { drawOtherRoll } from '../enrolment/agreement.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -58,6 +66,7 @@ import {
   remark,
   section,
   strong,
+  withDetail,
 } from '../frame/components.ts'
 import { drawMessage } from '../frame/errors.ts'
 import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
@@ -212,7 +221,7 @@ async function askAboutCopy(
   const statuses = await mapAsync(recordsOf(election), (record) => loadPaperStatus(request, uuid, [record]))
   const copy =
     recordsOf(election).find((_, i) => statuses[i]!.step === 'uncopied') ?? pollingRecord(election)!
-  const { ticks: voters } = await findUncopiedVoters(request, uuid, [copy])
+  const { ticks: voters, unenrolled } = await findUncopiedVoters(request, uuid, [copy])
   const isCarried = file.carried?.[copy.draft.uuid] !== undefined
 
   return [
@@ -222,7 +231,7 @@ async function askAboutCopy(
       paragraph(isCarried ? texts.ending.carries({ isCarried }) : t.uncopied),
       actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary')),
     ]),
-    listIfAny(voters.map((voter) => drawCheckedName(texts, voter, false))),
+    listIfAny([...voters.map((voter) => drawCheckedName(texts, voter, false)), ...unenrolled.map(drawName)]),
   ]
 }
 
@@ -434,6 +443,13 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
     }
   }
 
+  if (does === 'note' || does === 'forget') {
+    const isMeant = (voter: UnenrolledVoter): boolean => labelOf(voter) === form.text('absent')
+    const noted = does === 'note' ? votingNow(election, electorate.absent.filter(isMeant)) : []
+    return change((file) =>
+      withUnenrolled({ ...file, unenrolled: file.unenrolled?.filter((voter) => !isMeant(voter)) }, noted),
+    )
+  }
   if (does === 'find' || does === 'tick' || form.text('voter') !== '')
     return tickVoter(request, election, electorate, form)
   return submitList(request, election, electorate, form)
@@ -522,6 +538,22 @@ async function searchVoters(
     return html`${name} ${strong(t.isTicked)} ${source && drawSource(texts, sourcesIn(file), source)}`
   }
 
+  // A paper voter who has not enrolled is noted, because the voter could still enrol for a corrected copy.
+  const noted = new Set(file.unenrolled?.map(labelOf))
+  const drawAbsent = (voter: UnenrolledVoter): Html => {
+    const label = labelOf(voter)
+    const remove = rowButton(t.dropShort, t.drop({ name: label }), 'forget')
+    return electionForm('paper', election.uuid, [
+      hidden('absent', label),
+      noted.has(label)
+        ? html`${drawName(voter)} ${strong(t.isTicked)} ${remove}`
+        : withDetail(
+            button(userText(voter.name), 'note', 'plain', { 'aria-label': label }),
+            userText(voter.about),
+          ),
+    ])
+  }
+
   const rows = matches.length > 0 && drawMatches(texts, matches, drawRow, t.found({ count: matches.length }))
   const found = [
     matches.some(canChoose)
@@ -530,7 +562,7 @@ async function searchVoters(
     // Without this note, the clerk might take a namesake for a person who is on the list, but in no register.
     unregistered.length > 0 && [
       paragraph(t.absentStory, { role: 'status' }),
-      drawMatches(texts, unregistered, drawName),
+      drawMatches(texts, unregistered, drawAbsent),
     ],
   ]
   return { found }

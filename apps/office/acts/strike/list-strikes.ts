@@ -2,9 +2,10 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { countWhere, mapAsync, setOf, toHex, unique } from '../../../../core/base/index.ts'
+import { countWhere, groupBy, mapAsync, setOf, toHex, unique } from '../../../../core/base/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { oneLine } from '../../base/format/text.ts'
+import { nameKey } from '../../importing/voters/names.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../network/queries/papers.ts'
 import { recordsRead, uuidsOf } from '../../network/queries/records.ts'
@@ -15,6 +16,7 @@ import {
   singleRegister,
   warnOfUnseen,
 } from '../../register/codes/changes/added.ts'
+import { labelOf } from '../../register/codes/compare.ts'
 import {
   createRegisterReader,
   type RegisterEntry,
@@ -24,6 +26,7 @@ import {
   credentialIn,
   loadVoterRegister,
   type RegisterElection,
+  type VoterRegister,
 } from '../../register/codes/voter-register.ts'
 import { withGroupRegisters } from '../../register/rolls/series/people.ts'
 import { withoutUnusedRegisters } from '../../register/rolls/unused-registers.ts'
@@ -60,6 +63,8 @@ export interface ListedVoters extends FoundVoters {
   readonly elections: readonly RegisterElection[]
   /** The warnings about registers that could not be checked. */
   readonly doubts: readonly string[]
+  /** The warnings about namesakes who may be one person. */
+  readonly namesakes?: readonly Problem[]
 }
 
 /** Checks the registers, and finds the file's voters in them. Warns of additions that this registrar has not seen. */
@@ -117,7 +122,8 @@ export async function findListedVoters(
 
       const matched = await findInRegisters([files.all], register.added, [], register.latecomers)
       const voters = await markEarlier(session, matched.voters, originals)
-      return { ...matched, file, elections, voters, doubts: unique(doubts.flat()) }
+      const namesakes = findDoubtfulNamesakes(register, elections, voters)
+      return { ...matched, file, elections, voters, namesakes, doubts: unique(doubts.flat()) }
     })
 
   // The register of a single election can be in parts, one for each exchange.
@@ -130,6 +136,33 @@ export async function findListedVoters(
   const doubts = await checkSigned(read, registers)
   const exchanges = uuidsOf(recordsRead(await client.exchanges(read)))
   return { ...(await findInRegisters(registers, added, exchanges)), file, elections: [{ read }], doubts }
+}
+
+/** Without voter numbers, no register tells a namesake from a voter who has logged in again with a new address. */
+function findDoubtfulNamesakes(
+  { people, latecomers }: VoterRegister,
+  elections: readonly RegisterElection[],
+  voters: readonly PaperVoter[],
+): readonly Problem[] {
+  if (latecomers.length === 0) return []
+  const byName = groupBy(people, ({ name }) => nameKey(name))
+  const struck = setOf(voters, ({ credential }) => toHex(credential))
+  const isStruck = (person: RegisterEntry): boolean => struck.has(toHex(person.credentialOf()))
+  const sharePaper = (...pair: readonly RegisterEntry[]): boolean =>
+    elections.some((election) => pair.every((person) => credentialIn(election, person.credentialOf())))
+
+  return latecomers.flatMap((late) =>
+    (byName.get(nameKey(late.name)) ?? [])
+      .filter(
+        (other) => !(late.id && other.id) && isStruck(late) !== isStruck(other) && !sharePaper(late, other),
+      )
+      .map((other) =>
+        toProblem(
+          'namesake-doubtful',
+          `If "${labelOf(late)}" is "${labelOf(other)}" with a new address, strike off both.`,
+        ),
+      ),
+  )
 }
 
 /** Marks the voters who were named before a correction. A longer list repeats them, but they may have to vote again. */
@@ -155,7 +188,11 @@ export async function planListStrikes(session: SigningSession, listed: ListedVot
   const { list, elections, voters } = listed
   const plan = await planStrikes(session.client, elections, voters, session.reporter)
   if (list) await requireNoLostBallots(session, list, plan)
-  const warnings = [...findListWarnings(listed), ...(await fetchCodeWarnings(session.client, plan))]
+  const warnings = [
+    ...findListWarnings(listed),
+    ...(listed.namesakes ?? []),
+    ...(await fetchCodeWarnings(session.client, plan)),
+  ]
   return withDoubts({ ...plan, warnings }, listed.doubts)
 }
 

@@ -236,7 +236,8 @@ export function tracerOf<T extends TracedPerson>(
   return (person) => trace(person) ?? formerNamesOf(person).map(trace).find(Boolean)
 }
 
-function isSamePerson(person: ListedPerson, voter: ListedPerson): boolean {
+/** Whether two lines have the same name, and agree in the voter number, or else in the address. */
+export function isSamePerson(person: ListedPerson, voter: ListedPerson): boolean {
   const [name, id, email] = personKey(person).split('\n')
   const marks = personKey(voter).split('\n')
   // In an entry that a voter has handed in, the name field can hold the voter's number or e-mail address.

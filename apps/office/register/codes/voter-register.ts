@@ -1,7 +1,16 @@
 /** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
 
 import type { CertifiedElection } from '../../../../client/index.ts'
-import { countWhere, equalBytes, fromHex, memoize, present, toHex } from '../../../../core/base/index.ts'
+import {
+  countWhere,
+  equalBytes,
+  fromHex,
+  memoize,
+  present,
+  setOf,
+  toHex,
+} from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import {
   currentCredential,
@@ -20,7 +29,7 @@ import {
 import { say } from '../../base/diagnostics/message.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { OfficeError, usageError } from '../../base/error.ts'
-import { type ListedPerson, personKey } from '../../importing/voters/directory.ts'
+import { type ListedPerson, PersonDirectory, personKey } from '../../importing/voters/directory.ts'
 import { scaleOf } from '../../importing/voters/scale.ts'
 import { requestId, waitingRequests } from '../../network/queries/request-status.ts'
 import {
@@ -31,7 +40,7 @@ import {
   type SharedRegisters,
   tagOf,
 } from './changes/added.ts'
-import { labelOf, tracerOf } from './compare.ts'
+import { isSamePerson, labelOf, tracerOf } from './compare.ts'
 import { type RegisterEntry, readRegisterFile, readSpares, type SpareLine } from './register.ts'
 
 /** The codes of one election or ballot paper. */
@@ -125,7 +134,7 @@ export async function loadVoterRegister<P extends PaperRegister>(
   const added = await loadAddedVoters(registers)
   const latecomers = await loadLatecomers(registers)
   const everybody = withAdded(joint.people, [...added, ...latecomers])
-  const { find, mapCodes } = indexPeople(everybody)
+  const { find, mapCodes, mapLogIns } = indexPeople(everybody)
   const elections: ElectionCodes[] = []
   for (const { read, register } of registers.papers) {
     const paperFile = register === registers.all ? joint : await readRegisterFile('', register)
@@ -139,7 +148,8 @@ export async function loadVoterRegister<P extends PaperRegister>(
       record: read.record,
       hasOwnLetters,
       spares: new Map(spares.map(({ number, credentialOf }) => [number, credentialOf()])),
-      ...mapCodes(people),
+      // The register of letters has a seal, and says itself who was renamed.
+      ...(isLogInCopy({ read, register }) && !paperFile.hasSeal ? mapLogIns : mapCodes)(people),
     })
   }
 
@@ -190,32 +200,36 @@ export async function loadVoterRegister<P extends PaperRegister>(
 type People = readonly RegisterEntry[]
 
 /**
- * Reads the people who have logged in only for a corrected ballot paper, with their credentials there. A person who
- * shares a name, number, address or key with an earlier voter may be that voter, and so stays `unmatched`.
+ * Reads the people who have logged in only for a corrected ballot paper, with their credentials there. A namesake of
+ * an earlier voter is one of them. A person with an earlier voter's number or address is not.
  */
 export async function loadLatecomers({ all, papers }: SharedRegisters): Promise<People> {
-  const copies = papers.filter(
-    ({ read: { record }, register }) =>
-      register !== all && isCorrectedElectionCopy(record) && !provisionsOf(record).spares,
-  )
+  const copies = papers.filter((paper) => paper.register !== all && isLogInCopy(paper))
   if (copies.length === 0) return []
 
-  const marksOf = (person: RegisterEntry): readonly string[] => [
-    ...personKey(person).split('\n').filter(Boolean),
-    toHex(person.credentialOf()),
-  ]
   const { people } = await readRegisterFile('', all)
-  const known = new Set(people.flatMap(marksOf))
   let latecomers: People = []
   for (const { register } of copies) {
+    const known = withAdded(people, latecomers)
+    const { findRenamed } = indexPeople(known)
+    const keys = setOf(known, (person) => toHex(person.credentialOf()))
+    // A credential identifies a person among all voters. So a voter who enrols another's key gets a stand-in for it.
+    const withOwnKey = (person: RegisterEntry): RegisterEntry =>
+      keys.has(toHex(person.credentialOf()))
+        ? { ...person, credentialOf: () => sha256(personKey(person)) }
+        : person
+
     const newcomers = (await readRegisterFile('', register)).people.filter(
-      (person) =>
-        !person.history && (person.id || person.email) && !marksOf(person).some((mark) => known.has(mark)),
+      (person) => !person.history && (person.id || person.email) && !findRenamed(person),
     )
-    for (const mark of newcomers.flatMap(marksOf)) known.add(mark)
-    latecomers = withAdded(latecomers, newcomers)
+    latecomers = withAdded(latecomers, newcomers.map(withOwnKey))
   }
   return latecomers
+}
+
+/** Whether voters may have logged in for a corrected paper. Such a paper has no spare letters. */
+function isLogInCopy({ read: { record } }: PaperRegister): boolean {
+  return isCorrectedElectionCopy(record) && !provisionsOf(record).spares
 }
 
 /** Keeps the array if no voter was added, so that its index stays valid. */
@@ -225,18 +239,31 @@ function withAdded(people: People, added: People): People {
 
 const indexPeople = memoize((everybody: People) => {
   const find = tracerOf(everybody)
-  const mapCodes = memoize((people: People): Pick<ElectionCodes, 'firsts' | 'owners'> => {
-    const firsts = new Map<string, Uint8Array>()
-    const owners = new Map<string, ListedPerson>()
-    for (const person of people) {
-      const owner = find(person) ?? person
-      const credential = person.credentialOf()
-      firsts.set(personKey(owner), credential)
-      owners.set(toHex(credential), owner)
-    }
-    return { firsts, owners }
-  })
-  return { find, mapCodes }
+  let directory: PersonDirectory<RegisterEntry> | undefined
+  /** Also finds a person whose name has changed, by the number or address with which the person logs in. */
+  const findRenamed: typeof find = (person) => {
+    const named = find(person)
+    if (named) return named
+    directory ??= new PersonDirectory(everybody)
+    const match = directory.find({ ...person, name: '' })
+    return typeof match === 'object' && isSamePerson({ ...person, name: match.name }, match)
+      ? match
+      : undefined
+  }
+
+  const createMapper = (findOwner: typeof find) =>
+    memoize((people: People): Pick<ElectionCodes, 'firsts' | 'owners'> => {
+      const firsts = new Map<string, Uint8Array>()
+      const owners = new Map<string, ListedPerson>()
+      for (const person of people) {
+        const owner = findOwner(person) ?? person
+        const credential = person.credentialOf()
+        firsts.set(personKey(owner), credential)
+        owners.set(toHex(credential), owner)
+      }
+      return { firsts, owners }
+    })
+  return { find, findRenamed, mapCodes: createMapper(find), mapLogIns: createMapper(findRenamed) }
 })
 
 function credentialOn({ record, firsts }: ElectionCodes, person: ListedPerson): Uint8Array | undefined {

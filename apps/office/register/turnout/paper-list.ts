@@ -95,9 +95,11 @@ export type UnmatchedReason = 'unknown' | 'several' | 'numbered' | 'differs' | '
 
 /**
  * The voter that a row refers to, or the reason why the row was not matched. `owner` is the person who has
- * the row's number or e-mail address, but not its name.
+ * the row's number or e-mail address, but not its name. `absent` is the entry of the electorate's `absent`.
  */
-type Meaning<T> = { readonly voter: T } | { readonly doubt: UnmatchedReason; readonly owner?: ListedPerson }
+type Meaning<T> =
+  | { readonly voter: T }
+  | { readonly doubt: UnmatchedReason; readonly owner?: ListedPerson; readonly absent?: ListedPerson }
 
 /**
  * A row of a polling station's list: the person as written there, and either the matching voter or the reason
@@ -431,7 +433,7 @@ function matchRow<T>(
   if (isByCell && index.byNumber(name).some((candidate) => candidate !== only)) return { doubt: 'several' }
   if (!isIdentified(only, { name, id, email, others }, index, stated))
     return { doubt: 'unknown', owner: only.person }
-  return only.voter === undefined ? { doubt: 'absent' } : { voter: only.voter }
+  return only.voter === undefined ? { doubt: 'absent', absent: only.person } : { voter: only.voter }
 }
 
 /** Whether a row means the one person who fits it. If it has another name, only a stated column decides. */

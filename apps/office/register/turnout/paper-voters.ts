@@ -279,7 +279,7 @@ const REASONS: Readonly<Record<UnmatchedReason, string>> = {
     'correct the line or give your own list of voters, and if it is a person who has not enrolled, delete it)',
   absent:
     ' (this voter is on the list of voters; check with your own list, and only then delete the ' +
-    'line if the voter has not enrolled)',
+    'line if the voter has not enrolled. Keep the whole list, because the voter could enrol for a corrected copy)',
   note:
     ' looks like a title, heading or sum, but is also a voter. ' +
     "If the voter voted on paper, write the voter's number or public credential in place of the name, " +

@@ -83,15 +83,17 @@ describe('a corrected copy', () => {
       await paperFileOf({ path: join(folder, 'elections', uuid) }).change((all) => ({
         ...all,
         unclear: ['Zed'],
+        unenrolled: [{ name: 'Yan', about: '' }],
       }))
       const copy = await scene.correct()
       await makeCodes(scene, copy, LIST)
       await answer(scene, copy, copy, 'carry')
-      assert.match(await see(scene, 'paper', copy), /1 name is still to be found.*Zed/s)
+      assert.match(await see(scene, 'paper', copy), /2 names are still to be found.*Zed.*Yan/s)
       // A task names its voter only while the register is unlocked.
       assert.match(await see(scene, 'election', copy), /href="letters[^>]*>Give spare letter 1 to Ada/)
       const browser = await scene.restart()
-      await browser.send('paper', { election: copy, does: 'drop', unclear: 'Zed' })
+      for (const unclear of ['Zed', 'Yan'])
+        await browser.send('paper', { election: copy, does: 'drop', unclear })
       const tasks = async (): Promise<string> => (await browser.open(`election?election=${copy}`)).text
       assert.match(await tasks(), /counted twice.*Give spare letter 1 to .*Ada/s)
       const { progress } = new ElectionFolder({ path: folder } as never, copy)

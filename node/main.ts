@@ -14,6 +14,6 @@ onHangUp(() => hangUps.dispatchEvent(new Event('reload')))
 enableCompileCache()
 
 const { runValidator } = await import('./run-validator.ts')
-const exitCode = await runValidator(stop, (reload) => hangUps.addEventListener('reload', reload))
+const exitCode = await runValidator({ stop, onHangUp: (act) => hangUps.addEventListener('reload', act) })
 await flushOutput()
 process.exit(exitCode)

@@ -60,56 +60,81 @@ export async function startValidator(
   return { report, reload: () => void daemon.reload(), done: daemon.done }
 }
 
+/** The signals of this process, which `main.ts` handles from its first line. */
+export interface ProcessSignals {
+  readonly stop: AbortSignal
+  onHangUp(act: () => void): void
+}
+
 /** Runs the validator until it stops, and returns the exit code. Never rejects. */
-export async function runValidator(stop: AbortSignal, onHangUp: (act: () => void) => void): Promise<number> {
-  const crashed = catchUncaught().catch((error: unknown) => ({ error, failure: describeCrash(error) }))
+export async function runValidator(signals: ProcessSignals): Promise<number> {
   let request: StartRequest | undefined
   let isReady = false
+  let crash: unknown
 
-  const serve = async (given: StartRequest, signal: AbortSignal, tell: (report: ReadyReport) => void) => {
-    const starting = startValidator(given, { signal, releaseName: loadVersion() })
-    const reload = (): void => void starting.then((running) => running.reload(), ignoreError)
-    onHangUp(reload)
-    process.on('message', (message: ParentMessage) => message === 'reload' && reload())
+  try {
+    const crashed = catchUncaught()
+    crashed.catch((error: unknown) => (crash = error))
+    request = readRequest()
+    if (request === undefined) {
+      printFailure(STARTED_BY_HAND)
+      return STARTED_BY_HAND.exitCode
+    }
 
-    const { report, done } = await starting
-    tell(report)
-    isReady = true
-    await done
-  }
-
-  const run = async (): Promise<undefined> => {
-    const given = readRequest()
-    request = given
-    if (given === undefined) return
-    if (process.send)
-      return void (await serve(given, listenToParent(stop), (report) => tellParent({ report })))
-
-    const { isJson, stopsWithStdin } = given.command ?? {}
-    const stops = stopsWithStdin ? [stop, listenForEnd(process.stdin[Symbol.asyncIterator]())] : [stop]
-    await runNotifying(
-      () => AbortSignal.any(stops),
-      (signal, notify) =>
-        serve(given, signal(), (report) => {
-          if (isJson) printJson({ ok: true, ...toReadyJson(report) })
-          else printReady(report)
-          notify()
-        }),
-    )
-  }
-
-  const failed = run().catch((error: unknown) => {
+    const run = process.send ? runAsChild : runAsCommand
+    await Promise.race([run(request, signals, () => (isReady = true)), crashed])
+    return 0
+  } catch (error) {
     if (request !== undefined && !process.send) adviseStopping(error, request.home)
-    return { error, failure: describeFailure(error, true) }
-  })
-  const ending = await Promise.race([failed, crashed])
-  if (ending === undefined && request !== undefined) return 0
+    const failure = error === crash ? describeCrash(error) : describeFailure(error, true)
 
-  const { error, failure } = ending ?? { error: undefined, failure: STARTED_BY_HAND }
-  if (process.send && request !== undefined) await tellParent({ failure })
-  else printFailure(failure, request, isReady)
-  if (request?.command?.isDebug && error instanceof Error) process.stderr.write(`${error.stack}\n`)
-  return failure.exitCode
+    if (process.send) await tellParent({ failure })
+    else printFailure(failure, request, isReady)
+    if (request?.command?.isDebug && error instanceof Error) process.stderr.write(`${error.stack}\n`)
+    return failure.exitCode
+  }
+}
+
+/** Runs in the place of `psephos start`, and so prints the ready line and notifies systemd. */
+function runAsCommand(
+  request: StartRequest,
+  { stop, onHangUp }: ProcessSignals,
+  onReady: () => void,
+): Promise<void> {
+  const { isJson, stopsWithStdin } = request.command ?? {}
+  const stops = stopsWithStdin ? [stop, listenForEnd(process.stdin[Symbol.asyncIterator]())] : [stop]
+
+  return runNotifying(
+    () => AbortSignal.any(stops),
+    async (signal, notify) => {
+      const { report, done } = await startReloadable(request, { stop: signal(), onHangUp })
+      if (isJson) printJson({ ok: true, ...toReadyJson(report) })
+      else printReady(report)
+      onReady()
+      notify()
+      await done
+    },
+  )
+}
+
+/** Runs below a parent, which prints and notifies. */
+async function runAsChild(request: StartRequest, { stop }: ProcessSignals): Promise<void> {
+  const { report, done } = await startReloadable(request, {
+    stop: listenToParent(stop),
+    onHangUp: (reload) => process.on('message', (message: ParentMessage) => message === 'reload' && reload()),
+  })
+  await tellParent({ report })
+  await done
+}
+
+/** Starts the validator. A reload that is asked for during the start follows it. */
+function startReloadable(
+  request: StartRequest,
+  { stop, onHangUp }: ProcessSignals,
+): Promise<RunningValidator> {
+  const starting = startValidator(request, { signal: stop, releaseName: loadVersion() })
+  onHangUp(() => void starting.then(({ reload }) => reload(), ignoreError))
+  return starting
 }
 
 /** Returns a signal that also fires when the parent asks for the stop, or ends. */
@@ -126,7 +151,7 @@ function tellParent(message: ChildMessage): Promise<unknown> {
 }
 
 /** Prints a failure as every command does. With `--json`, standard output has only one object. */
-function printFailure(failure: CommandFailure, request: StartRequest | undefined, isReady: boolean): void {
+function printFailure(failure: CommandFailure, request?: StartRequest, isReady = false): void {
   const { home, peers, command } = request ?? {}
   const { code } = failure
   const presetHome = command?.isPresetHome ? home : undefined

@@ -61,7 +61,7 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
 
 export interface PracticeNode {
   readonly pagesUrl: string
-  /** Rejects if the node fails. */
+  /** Rejects if the node fails, or ends unasked. */
   readonly done: Promise<void>
   stop(): Promise<void>
 }
@@ -72,7 +72,11 @@ export async function startPracticeNode(folder: DeskFolder): Promise<PracticeNod
   const startAt = async (port: string): Promise<PracticeNode> => {
     const stopping = new AbortController()
     const request = { home: folder.path, keys, pagesListen: `127.0.0.1:${port}` }
-    const { report, done } = await forkValidator(request, () => stopping.signal)
+    const { report, done: ended } = await forkValidator(request, () => stopping.signal)
+    const done = ended.then(() => {
+      if (!stopping.signal.aborted) throw new NodeError('failed', 'another program has stopped the node')
+    })
+    done.catch(ignoreError)
     const stop = (): Promise<void> => {
       stopping.abort()
       return done.catch(ignoreError)

@@ -80,7 +80,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'node/adapters.ts openAdapters': 'openChainStore, decodeWal',
   'node/launch/request.ts readRequest': 'nothing foreign: what the command has written into a pipe',
   'node/system/log/logger.ts openDaemonLog': 'nothing: it only writes',
-  'node/system/sandbox/system-calls.ts openSystemCalls': 'nothing: it loads the C library',
   'node/system/log/writer.ts openStderrLogWriter': 'nothing: it only writes',
   'node/web-host/open-file-limit.ts readFileLimit': 'nothing foreign: one number from the kernel',
   'node/system/time/machine-time.ts parseNtpState': 'nothing foreign: two lines from timedatectl',

@@ -3,6 +3,7 @@
  * its ballot encrypts (docs/specification/return-codes.md).
  */
 export { MAX_RETURN_LINES } from '../limits.ts'
+export { dealReturnKey, isKeyOf } from './deal-key.ts'
 export { computeDigits, type DigitsContext } from './digits.ts'
 export {
   type EnvelopeSubject,
@@ -12,13 +13,5 @@ export {
   openEnvelopes,
   verifyEnvelopes,
 } from './envelopes.ts'
-export {
-  dealReturnKey,
-  findReturnKeyError,
-  isKeyOf,
-  openReturnShare,
-  proveShare,
-  type ReturnKey,
-  verifyShare,
-} from './key.ts'
+export { findReturnKeyError, openReturnShare, proveShare, type ReturnKey, verifyShare } from './key.ts'
 export { isShown, linesOf, type ReturnCodeLine, returnLinesError } from './lines.ts'

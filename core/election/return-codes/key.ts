@@ -6,9 +6,7 @@
  * A member cannot complain about a bad share, and must never be able to. A complaint would reveal R^dk, and a
  * printer that copies R from a message of the ceremony could then read that message.
  */
-
 import {
-  assert,
   bigEndian,
   type CodedError,
   concat,
@@ -21,20 +19,16 @@ import {
 } from '../../base/index.ts'
 import {
   decodePoint,
-  encodePoint,
   GENERATOR,
   hashToScalar,
   modOrder,
   multiplySecret,
-  multiplySecrets,
   ORDER,
   type Point,
   pointToHex,
   type Random,
-  randomScalar,
-  randomScalars,
 } from '../../crypto/index.ts'
-import { coefficientPoints, evaluateCommitments, polynomialAt } from '../dkg/coefficients.ts'
+import { evaluateCommitments } from '../dkg/coefficients.ts'
 import type { CeremonyContext } from '../dkg/types.ts'
 import { decodeProof, encodeProof, PROOF_BYTES } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
@@ -60,25 +54,7 @@ export interface ReturnMemberContext extends ReturnKeyContext {
   readonly index: number
 }
 
-/** Shares the secret k among the members with these encryption keys, in the order of the ceremony. */
-export function dealReturnKey(
-  secret: bigint,
-  context: ReturnKeyContext & { readonly threshold: number; readonly encryptionKeys: readonly Point[] },
-  random: Random,
-): ReturnKey {
-  const { threshold, encryptionKeys } = context
-  assert(threshold >= 2 && threshold <= encryptionKeys.length, 'no member gets the whole secret')
-
-  const polynomial = [secret, ...randomScalars(random, threshold - 1)]
-  const e = randomScalar(random)
-  const ephemeral = encodePoint(multiplySecret(GENERATOR, e))
-  const shares = multiplySecrets(encryptionKeys.map((key) => [[key, e]])).map((shared, i) =>
-    modOrder(polynomialAt(polynomial, i + 1) + derivePad({ ...context, index: i + 1 }, ephemeral, shared)),
-  )
-  return { coefficients: coefficientPoints(polynomial).map(encodePoint), ephemeral, shares }
-}
-
-function derivePad(
+export function derivePad(
   { networkId, uuid, index }: ReturnMemberContext,
   ephemeral: Uint8Array,
   shared: Point,
@@ -105,11 +81,6 @@ export function findReturnKeyError(
     if (point.value.is0()) return 'a point is the neutral element'
   }
   return undefined
-}
-
-/** Whether a key shares this secret, so that the trustees give the digits that were printed with it. */
-export function isKeyOf(secret: bigint, { coefficients }: ReturnKey): boolean {
-  return pointToHex(multiplySecret(GENERATOR, secret)) === toHex(coefficients[0]!)
 }
 
 /** Decrypts a member's share F(i) with the decryption key of its certificate, and checks the share. */

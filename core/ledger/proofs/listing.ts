@@ -1,5 +1,5 @@
 /**
- * Creates and verifies proofs for the list of a network's elections. Each election is proved by an outline
+ * Creates proofs for the list of a network's elections. Each election is proved by an outline
  * (outline.ts), whose Merkle branch also proves the election's position and the length of the list. So a peer
  * cannot leave out an election unnoticed, and clients can read the list in pages. If the network has no
  * elections, the proof shows that the set of uuids is empty.
@@ -7,17 +7,12 @@
  * The state root does not cover the set of live elections (those neither tallied nor abandoned). So a peer
  * that lists only live elections can prove each of them, but not that its list is complete.
  */
-import { equalBytes, ok } from '../../base/index.ts'
-import { ELECTIONS_DEPTH } from '../limits.ts'
-import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
-import { encodeSszLengthChunk, type ProofResult, refuseProof } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import { proveNoElection } from './absence.ts'
-import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
+import { type ElectionSummary, proveOutline, SUMMARY_FIELDS } from './outline.ts'
 import type { SummaryProof } from './queries.ts'
 import { selectLiveElections, selectRecentElections } from './selection.ts'
-import { verifyNoElections } from './verify-absence.ts'
 
 export interface Listed {
   readonly length: number
@@ -39,12 +34,6 @@ export const LIVE_FROM: number = 2 ** 32
 export function encodeListingFilter(newest: number): number {
   return (2 + newest) * LIVE_FROM
 }
-
-/**
- * The index of `administrator` among a record's fields. The SSZ root of a 32-byte key is the key itself, so
- * every outline reveals the administrator's key.
- */
-const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 
 /**
  * Yields a proof for each election from position `from` on, or one proof that the network has no elections.
@@ -85,31 +74,4 @@ function* iterateListedIndexes(state: State, from: number): Generator<number> {
 function filterElections(state: State, selection: number): readonly number[] {
   if (selection === 1) return state.inside.live
   return selection === 2 ? selectLiveElections(state) : selectRecentElections(state, selection - 2)
-}
-
-/** Verifies a proof of the election at index `index`, or a proof that the state has no elections at all. */
-export function verifyListed(
-  stateRoot: Uint8Array,
-  index: number,
-  { outline, absence }: SummaryProof,
-): ProofResult<Listed> {
-  if (outline === undefined) {
-    if (absence === undefined || index !== 0)
-      return refuseProof('neither an election nor a proof that there is none')
-    const verified = verifyNoElections(stateRoot, absence)
-    return verified.ok ? ok({ length: 0 }) : verified
-  }
-
-  if (outline.index !== index)
-    return refuseProof(`the election at place ${outline.index} in place of ${index}`)
-  const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
-  if (!election.ok) return election
-  // SSZ hashes a list's length together with the root of its elements, so the branch contains the length at
-  // this level. The branch has been verified, so the length can be trusted.
-  const chunk = outline.branch[ELECTIONS_DEPTH]!
-  const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
-  const isValidLength = equalBytes(encodeSszLengthChunk(length), chunk) && index < length
-  if (!isValidLength) return refuseProof('the list of elections has no such length')
-
-  return ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
 }

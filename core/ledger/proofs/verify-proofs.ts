@@ -1,6 +1,9 @@
-/** Verifies the proofs of `proofs.ts` against a certified state root. It is safe to call with hostile input. */
+/** Verifies the proofs of `proofs.ts` and `consistency.ts`. The functions are safe to call with hostile input. */
+
+import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok } from '../../base/index.ts'
-import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
+import { isIntegerIn } from '../checks.ts'
+import { BOARD_DEPTH, MAX_BALLOTS, ROLL_DEPTH } from '../limits.ts'
 import { ceremonyRoot, decodeCeremony } from '../record/ceremony-ssz.ts'
 import { computeElectionRecordRoot, decodeRecord } from '../record/record.ts'
 import { type Amendment, amendmentsRoot, decodeAmendments } from '../state/amendments.ts'
@@ -16,6 +19,8 @@ import {
   validatorsRoot,
 } from '../state/state.ts'
 import {
+  computeBranchRoot,
+  encodeSszLengthChunk,
   hashPair,
   isProvedInList,
   isValidBranch,
@@ -23,6 +28,7 @@ import {
   type ProofResult,
   refuseProof,
   toProofResult,
+  ZERO_ROOT,
 } from '../trees/merkle.ts'
 import type {
   BlockHeader,
@@ -33,6 +39,7 @@ import type {
   ElectionRecord,
   RecordProof,
 } from '../types.ts'
+import type { BoardSize, GrowthProof } from './consistency.ts'
 import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
 
 export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): ProofResult<ElectionRecord> {
@@ -143,4 +150,32 @@ export function countedBallotIn({ ballotId }: Pick<CountingProof, 'ballotId'>): 
 } {
   if (equalBytes(ballotId, STRUCK_OFF)) return { isStruckOff: true }
   return isZeroRoot(ballotId) ? { isStruckOff: false } : { isStruckOff: false, ballotId }
+}
+
+/**
+ * Whether the later board begins with all ballots of the earlier board. `earlier` and `later` must come from
+ * verified records, but the proof may be hostile.
+ */
+export function verifyExtends(
+  earlier: BoardSize,
+  later: BoardSize,
+  proof: GrowthProof | undefined,
+): ProofResult<boolean> {
+  const { ballots } = earlier
+  if (!isIntegerIn(ballots, 0, MAX_BALLOTS)) return refuseProof('no board has so many ballots')
+  if (later.ballots <= ballots)
+    return ok(later.ballots === ballots && equalBytes(earlier.ballotsRoot, later.ballotsRoot))
+
+  if (
+    proof === undefined ||
+    !isProvedInList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch)
+  )
+    return refuseProof('the record does not commit to what would follow the earlier board')
+
+  const earlierBranch = proof.branch.map((sibling, level) => {
+    if (level === BOARD_DEPTH) return encodeSszLengthChunk(ballots)
+    const isLeftSibling = Math.floor(ballots / 2 ** level) % 2 === 1
+    return isLeftSibling ? sibling : zeroHash(level)
+  })
+  return ok(equalBytes(computeBranchRoot(ZERO_ROOT, ballots, earlierBranch), earlier.ballotsRoot))
 }

@@ -1,12 +1,15 @@
 /**
- * Verifies the proofs of `queries.ts`. The functions are safe to call with hostile input. They return undefined if
- * the proof shows that the election does not exist.
+ * Verifies the proofs of `queries.ts` and `listing.ts`. The functions are safe to call with hostile input. They
+ * return undefined if the proof shows that the election does not exist.
  */
 import { equalBytes, ok, present } from '../../base/index.ts'
-import { type ProofResult, refuseProof } from '../trees/merkle.ts'
+import { ELECTIONS_DEPTH } from '../limits.ts'
+import { RECORD_FIELDS } from '../record/record.ts'
+import { encodeSszLengthChunk, type ProofResult, refuseProof } from '../trees/merkle.ts'
 import type { BoardProof, Ceremony, CountingProof, ElectionRecord } from '../types.ts'
 import type { NoElectionProof } from './absence.ts'
-import { type BoardSize, verifyExtends } from './consistency.ts'
+import type { BoardSize } from './consistency.ts'
+import type { Listed } from './listing.ts'
 import {
   type ElectionSummary,
   type Outline,
@@ -25,8 +28,14 @@ import {
   type SummaryProof,
   type VotersProof,
 } from './queries.ts'
-import { verifyNoElection, verifyNotOnBoard, verifyNotOnRoll } from './verify-absence.ts'
-import { verifyCeremony, verifyCounting, verifyOnBoard, verifyRecord } from './verify-proofs.ts'
+import { verifyNoElection, verifyNoElections, verifyNotOnBoard, verifyNotOnRoll } from './verify-absence.ts'
+import {
+  verifyCeremony,
+  verifyCounting,
+  verifyExtends,
+  verifyOnBoard,
+  verifyRecord,
+} from './verify-proofs.ts'
 
 export function verifyElection(
   stateRoot: Uint8Array,
@@ -182,4 +191,37 @@ export function verifyBoardGrowth(
   if (board.value === undefined) return ok(undefined)
   const doesExtend = verifyExtends(earlier, board.value, growth)
   return doesExtend.ok ? ok({ board: board.value, doesExtend: doesExtend.value }) : doesExtend
+}
+
+/**
+ * The index of `administrator` among a record's fields. The SSZ root of a 32-byte key is the key itself, so
+ * every outline reveals the administrator's key.
+ */
+const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
+
+/** Verifies a proof of the election at index `index`, or a proof that the state has no elections at all. */
+export function verifyListed(
+  stateRoot: Uint8Array,
+  index: number,
+  { outline, absence }: SummaryProof,
+): ProofResult<Listed> {
+  if (outline === undefined) {
+    if (absence === undefined || index !== 0)
+      return refuseProof('neither an election nor a proof that there is none')
+    const verified = verifyNoElections(stateRoot, absence)
+    return verified.ok ? ok({ length: 0 }) : verified
+  }
+
+  if (outline.index !== index)
+    return refuseProof(`the election at place ${outline.index} in place of ${index}`)
+  const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
+  if (!election.ok) return election
+  // SSZ hashes a list's length together with the root of its elements, so the branch contains the length at
+  // this level. The branch has been verified, so the length can be trusted.
+  const chunk = outline.branch[ELECTIONS_DEPTH]!
+  const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
+  const isValidLength = equalBytes(encodeSszLengthChunk(length), chunk) && index < length
+  if (!isValidLength) return refuseProof('the list of elections has no such length')
+
+  return ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
 }

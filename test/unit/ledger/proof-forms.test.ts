@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { type CodedError, type Result, unwrap } from '../../../core/base/index.ts'
 import { MAX_BALLOTS } from '../../../core/ledger/limits.ts'
 import * as absence from '../../../core/ledger/proofs/absence.ts'
-import { proveExtends, verifyExtends } from '../../../core/ledger/proofs/consistency.ts'
-import { LIVE_FROM, proveListing, verifyListed } from '../../../core/ledger/proofs/listing.ts'
+import { proveExtends } from '../../../core/ledger/proofs/consistency.ts'
+import { LIVE_FROM, proveListing } from '../../../core/ledger/proofs/listing.ts'
 import { type OutlineProof, proveOutline, verifyOutline } from '../../../core/ledger/proofs/outline.ts'
 import {
   verifyNoElection,
@@ -12,6 +12,8 @@ import {
   verifyNotOnBoard,
   verifyNotOnRoll,
 } from '../../../core/ledger/proofs/verify-absence.ts'
+import { verifyExtends } from '../../../core/ledger/proofs/verify-proofs.ts'
+import { verifyListed } from '../../../core/ledger/proofs/verify-queries.ts'
 import { buildRollBranch, rollEntryAt } from '../../../core/ledger/state/roll.ts'
 import { requireElectionLists, stateRoot } from '../../../core/ledger/state/state.ts'
 import { draftBy } from '../../support/ledger/companions.ts'

@@ -5,7 +5,7 @@
  */
 
 import { fork } from 'node:child_process'
-import { closeSync, constants, writeSync } from 'node:fs'
+import { closeSync, constants, fstatSync, openSync, writeSync } from 'node:fs'
 import nodeModule from 'node:module'
 import os from 'node:os'
 import { pathToFileURL } from 'node:url'
@@ -66,6 +66,9 @@ function tryReplaceProcess(request: StartRequest): void {
       closeSync(ends[1]!)
     }
 
+    // The standard input may be the file of the passphrase.
+    if (!request.command?.stopsWithStdin && fstatSync(0).isFile())
+      libc.dup2(cleanup.adopt(openSync(os.devNull, 'r'), closeSync), 0)
     // Node.js restores this mode at its exit, and other programs may share the streams.
     for (const stream of [process.stdout, process.stderr] as PipeStream[]) stream._handle?.setBlocking?.(true)
     // The new Node.js keeps this signal blocked. It resets all others, which end it until its first line runs.
@@ -82,6 +85,7 @@ type PipeStream = NodeJS.WritableStream & { readonly _handle?: { setBlocking?(is
 
 const LIBC = {
   pipe2: { arguments: ['pointer', 'i32'], return: 'i32' },
+  dup2: { arguments: ['i32', 'i32'], return: 'i32' },
   sighold: { arguments: ['i32'], return: 'i32' },
 } as const
 

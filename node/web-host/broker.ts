@@ -3,8 +3,9 @@
  * never a path. The node stores the entries of the ACME store without reading them.
  */
 import { lookup } from 'node:dns/promises'
-import { readFile, rm, stat } from 'node:fs/promises'
+import { readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { setTimeout as wait } from 'node:timers/promises'
 import { getCACertificates } from 'node:tls'
 import { domainToASCII } from 'node:url'
 import { RateLimiter, sha256Hex, utf8 } from '../../core/base/index.ts'
@@ -16,7 +17,7 @@ import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { requireListenAddress } from '../system/listen-address.ts'
 import { MAX_TEXT_LENGTH } from '../web-link/limits.ts'
 import { ACME_ADVICE, type Broker } from '../web-link/messages.ts'
-import { MAX_ENTRY_BYTES, SAVE_RATE } from './limits.ts'
+import { BROKER_PAUSE_MS, MAX_ENTRY_BYTES, SAVE_RATE } from './limits.ts'
 import { loadAcmeRootCertificates } from './tls-certificate.ts'
 
 const NO_BYTES = new Uint8Array()
@@ -27,6 +28,13 @@ export function createBroker(home: string, { listen, acme, address }: PagesSetti
   const saves = new RateLimiter(SAVE_RATE)
 
   return async (request, body = NO_BYTES) => {
+    await wait(BROKER_PAUSE_MS)
+
+    if (request.kind === 'translations') {
+      const names = await readdir(join(home, 'translations')).catch(() => [])
+      return utf8(names.flatMap((name) => /^[0-9a-f]{64}(?=\.json$)/.exec(name) ?? []).join(' '))
+    }
+
     if (request.kind === 'translation') {
       const content = await readSmallFile(
         join(home, 'translations', `${request.hash}.json`),

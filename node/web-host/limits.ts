@@ -55,6 +55,8 @@ export const EXCESS_RATE = { perSecond: 500, burst: 20_000, keys: 1 } as const
 export const LOG_RATE = { perSecond: 1, burst: 50, keys: 1 } as const
 /** Maximum bytes that the server writes to stderr. Its first `MAX_TEXT_LENGTH` characters explain a crash. */
 export const MAX_STDERR_BYTES: number = MIB
+/** How long each request to the broker waits. They come one at a time, so this limits their rate. */
+export const BROKER_PAUSE_MS = 10
 /** Maximum rate of writes to the ACME store, which shares the disk with the WAL. An attempt needs six. */
 export const SAVE_RATE = { perSecond: 0.1, burst: 64, keys: 1 } as const
 /** Maximum size of an entry of the ACME store: the authority's longest response, and a key. */

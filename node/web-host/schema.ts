@@ -35,7 +35,7 @@ const MESSAGE: z.ZodType<ToNode> = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['more', 'cancel']), id: COUNT }),
   z.object({ kind: z.literal('translation'), hash: z.string().regex(/^[0-9a-f]{64}$/) }),
   z.object({ kind: z.enum(['load', 'save']), entry: z.enum(ACME_ENTRIES) }),
-  z.object({ kind: z.literal('roots') }),
+  z.object({ kind: z.enum(['translations', 'roots']) }),
   z.object({ kind: z.literal('lookup'), host: z.string().regex(HOST_NAME) }),
   z.object({
     kind: z.literal('log'),

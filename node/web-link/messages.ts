@@ -80,6 +80,8 @@ export interface BridgeResponse {
 
 /** All that the server can ask of the node's machine. It sends one such request at a time. */
 export type BrokerRequest =
+  /** The hashes of the home's translations, with a space between them. */
+  | { readonly kind: 'translations' }
   | { readonly kind: 'translation'; readonly hash: string }
   /** `save` has the content as its body. Without one, it removes the entry. */
   | { readonly kind: 'load' | 'save'; readonly entry: AcmeEntry }

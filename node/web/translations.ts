@@ -13,16 +13,19 @@ import type { ReadyFile } from './static.ts'
 export type LoadTranslation = (urlPath: string, siteHeaders: HttpHeaders) => Promise<ReadyFile | undefined>
 
 export function createTranslationLoader(broker: Broker): LoadTranslation {
-  // A missing file counts as well, because visitors can invent hashes.
+  // Visitors can invent hashes, so the node is asked only for those that it has listed.
+  const lists = new ResponseCache<Set<string>>(TRANSLATION_MS, MAX_SHARED_BYTES, () => 0)
+  const loadHashes = async (): Promise<Set<string>> =>
+    new Set(new TextDecoder().decode(await broker({ kind: 'translations' })).split(' '))
   const cache = new ResponseCache<Uint8Array | undefined>(
     TRANSLATION_MS,
     MAX_SHARED_BYTES,
-    (content) => content?.length ?? 1024,
+    (content) => content?.length ?? 0,
   )
 
   return async (urlPath, siteHeaders) => {
     const [, hash] = /^translations\/([0-9a-f]{64})\.json$/.exec(urlPath) ?? []
-    if (hash === undefined) return undefined
+    if (hash === undefined || !(await lists.getOrLoad('', loadHashes)).has(hash)) return undefined
 
     const content = await cache.getOrLoad(hash, async () => {
       const bytes = await broker({ kind: 'translation', hash })

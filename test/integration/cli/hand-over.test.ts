@@ -72,10 +72,10 @@ function searchMemory(pid: number, patterns: readonly Uint8Array[]): readonly bo
   let passphrase: string
   const children: ChildProcess[] = []
 
-  /** Starts the node with the passphrase on a descriptor that Node.js would let an exec inherit. */
+  /** Starts the node with the passphrase on two descriptors that Node.js would let an exec inherit. */
   async function start(...nodeOptions: readonly string[]): Promise<Started> {
     const words = [...nodeOptions, MAIN, 'start', '--home', home, '--json', '--passphrase-file', '/dev/fd/40']
-    const child = spawn('bash', ['-c', 'exec "$@" 40<"$0"', passphrase, process.execPath, ...words])
+    const child = spawn('bash', ['-c', 'exec "$@" 40<"$0" <"$0"', passphrase, process.execPath, ...words])
     children.push(child)
     let stderr = ''
     child.stderr.on('data', (text) => (stderr += text))

@@ -8,6 +8,7 @@ import { type HttpResponder, PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { loadHomeNote } from '../../../node/home/notes.ts'
 import { createMetrics } from '../../../node/monitoring/metrics/metrics.ts'
 import { installedPath, NODE_PROGRAMS } from '../../../node/system/installation.ts'
+import { createTranslationLoader } from '../../../node/web/translations.ts'
 import { acmeFolderOf, createBroker } from '../../../node/web-host/broker.ts'
 import {
   CONGESTED_BYTES,
@@ -260,6 +261,20 @@ describe('the frames between node and web server', () => {
 })
 
 describe('the broker of a home', () => {
+  it('gets one request for all the hashes that visitors invent at once', () =>
+    inTemporaryDirectory(async (home) => {
+      const broker = createBroker(home, ACME)
+      const asked: string[] = []
+      const load = createTranslationLoader((request) => {
+        asked.push(request.kind)
+        return broker(request)
+      })
+
+      const paths = Array.from({ length: 100 }, (_, i) => `translations/${sha256Hex(String(i))}.json`)
+      assert.deepEqual(new Set(await Promise.all(paths.map((path) => load(path, {})))), new Set([undefined]))
+      assert.deepEqual(asked, ['translations'])
+    }))
+
   it('sends no secret that a link or a setting names by a slip', () =>
     inTemporaryDirectory(async (home) => {
       const secret = 'correct horse battery staple'

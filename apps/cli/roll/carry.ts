@@ -2,15 +2,18 @@ import { CARRY, planCarry } from '../../office/acts/index.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { askAboutNewcomers, type PaperListOptions } from './earlier-paper.ts'
 
-interface Options extends OfficeKeyOptions {
+interface Options extends OfficeKeyOptions, PaperListOptions {
   readonly register: string
   readonly oldRegister: string
 }
 
 export function runCarry(uuid: string, options: Options, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    const plan = await planCarry(session, uuid, options)
+    const plan = await planCarry(session, uuid, options, (carried) =>
+      askAboutNewcomers(uuid, carried, options.register, options, context),
+    )
     const { original, voters, absent } = plan.carried
     const common = { election: uuid, voters: voters.length, absent } as const
     if (voters.length === 0) {

@@ -191,6 +191,8 @@ register, which comes from the maker of the codes.`)
     .runs(async () => (await import('./voted.ts')).runVoted)
 }
 
+const PAPER_LIST = 'all who voted on paper before the correction, or none'
+
 /** Adds the options of the commands that sign a roll. */
 function addSigningOptions(command: Command): Command {
   return addComparingOptions(command.networkWithKey("a registrar's private key"))
@@ -199,6 +201,7 @@ function addSigningOptions(command: Command): Command {
       "for a corrected copy: whether its original's paper ballots still count",
       ['count', 'void'],
     )
+    .option('--paper-list <file>', PAPER_LIST)
     .yes('sign without asking')
     .option('--accept-disclosure', 'count every ballot, even if the result then shows how somebody voted')
     .listOfPeople()
@@ -252,6 +255,8 @@ function defineCarry(roll: Command): void {
     .argument('<uuid>', 'the corrected copy')
     .requiredOption('--register <file>', 'your register of the copy')
     .requiredOption('--old-register <file>', 'your register of the original')
+    .option('--paper-list <file>', PAPER_LIST)
+    .option('--voters <file>', 'your list of voters')
     .signs()
     .explain(`
 Signing a copy's roll also signs these strikes, if the copy then has its key and its roll. Otherwise give this

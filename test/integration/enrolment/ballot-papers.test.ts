@@ -162,7 +162,7 @@ async function strikeAtDesk({ id: election, restart }: Town, ...names: readonly 
 }
 
 /** Cancels the paper North, and lets these people log in for its copy. Returns once all papers are open. */
-async function correctNorth(town: Town, names: readonly string[], list: string) {
+async function correctNorth(town: Town, names: readonly string[], list: string, ...options: string[]) {
   const { id, as, save, chain, folder, records } = town
   const [north, file] = [memberUuid(id, 1), join(folder, '../copy.yaml')]
   for (const number of [1, 2])
@@ -175,6 +175,9 @@ async function correctNorth(town: Town, names: readonly string[], list: string) 
 
   const made = join((await town.rolls(await town.evidence(), list)).zip, '..')
   const files = ['--register', join(made, 'register.csv'), '--voters', await save('all.csv', list), '--yes']
+  // The original has no strikes, but it may have had paper voters.
+  const unasked = ['roll', 'publish', copy, join(made, 'roll.json'), ...files, '--missing', 'omit']
+  if (options.length > 0) assert.match((await as('registrar 1', ...unasked)).stderr, /--earlier-paper/)
   for (const [i, act] of ['publish', 'sign'].entries())
     succeeded(
       await as(
@@ -184,6 +187,7 @@ async function correctNorth(town: Town, names: readonly string[], list: string) 
         copy,
         join(made, 'roll.json'),
         ...files,
+        ...options,
         '--missing',
         'omit',
       ),
@@ -445,12 +449,10 @@ describe('a log-in for several ballot papers', () => {
       const registers = [...files.slice(0, 2), '--yes']
 
       assert.match((await strike('name\nCy\n', ...registers)).stderr, /voters-unknown.*several voters/s)
-      const run = await strike(
-        'name,email\nAda,ada@x.example\nBen,ben@x.example\nCy,cy2@x.example\n',
-        ...registers,
-      )
-      succeeded(run)
-      assert.match(run.stderr, /cy2@x.example.*cy@x.example.*new\s+address/s)
+      const lines = 'name,email\nAda,ada@x.example\nBen,ben@x.example\nCy,cy2@x.example\n'
+      // Only a list with both shows that the two Cys are not one voter with a new address.
+      assert.match((await strike(lines, ...registers)).stderr, /voters-unknown.*cy2@x.example.*cy@x.example/s)
+      succeeded(await strike(lines, ...files))
       await strikeAtDesk(town, 'Ada', 'Ben', 'cy2')
       // Ada is struck off the copy under her new name. The other Cy keeps the papers Mayor and South.
       assert.deepEqual(countStruck(), [1, 3, undefined])
@@ -474,26 +476,49 @@ describe('a log-in for several ballot papers', () => {
     const run = async (town: Town): Promise<void> => {
       const { id: election, chain, enrol, records } = town
       for (const name of ['ada', 'cy']) await enrol(name)
-      await accept(town, list)
+      const zip = await accept(town, list)
       await bringFiles(town, election, list)
       for (const { draft } of records()) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
 
       const browser = await town.restart()
       const send = async (fields: object) =>
         formFields((await browser.send('paper', { election, ...fields })).text)
-      await send({ does: 'take', seen: (await send({ does: 'bring', pasted: 'name\nBen\nFay\n' })).seen })
+      await send({
+        does: 'take',
+        seen: (await send({ does: 'bring', pasted: 'name\nAda\nBen\nFay\n' })).seen,
+      })
       for (const unclear of ['Ben', 'Fay']) await send({ does: 'drop', unclear })
       const found = await browser.send('paper', { election, does: 'find', name: 'Eve' })
       await send({ does: 'note', absent: /name="absent" value="([^"]+)"/.exec(found.text)![1] })
 
-      const { copy } = await correctNorth({ ...town, browser }, ['ada', 'ben', 'eve'], list)
+      const [, north] = Object.entries(unzipSync(await readFile(zip))).find(
+        ([path]) => path.includes(memberUuid(election, 1)) && path.endsWith('register.csv'),
+      )!
+      const old = ['--old-register', await town.save('north.csv', Buffer.from(north).toString())]
+      const paper = ['--paper-list', await town.save('paper.csv', 'name\nBen\nDi\nEve\nFay\n')]
+      const answer = ['--earlier-paper', 'count', ...old, ...paper]
+      const { copy, files } = await correctNorth(
+        { ...town, browser },
+        ['ada2', 'ben', 'eve'],
+        list.replace('ada@', 'ada2@'),
+        ...answer,
+      )
+      const carry = (...options: string[]) =>
+        town.as('registrar 2', 'roll', 'carry', copy, ...files, ...old, ...options)
+      assert.match((await carry()).stderr, /usage.*Ben.*Eve.*--paper-list/s)
+      succeeded(await carry(...paper))
+      assert.equal(undecidedStrikes(recordOf(chain, copy)), 2)
+
       const desk = await town.restart()
       assert.match((await desk.open(`paper?election=${election}`)).text, /still count.*Ben.*Fay.*Eve/s)
       const { text } = await desk.send('paper', { election, does: 'carry' })
       assert.doesNotMatch(text, /Fay/)
+      // Ada has logged in with a new address, so the clerk must decide.
+      assert.match(text, /name="unclear" value="Ada[^"]*ada2@/)
       const review = await desk.open(`strike?election=${election}`)
       await desk.send('strike', { ...formFields(review.text), passphrase })
-      assert.deepEqual([records()[0]!, recordOf(chain, copy)].map(undecidedStrikes), [0, 2])
+      assert.deepEqual([records()[0]!, recordOf(chain, copy)].map(undecidedStrikes), [1, 0])
+      assert.equal(recordOf(chain, copy).paper?.struck, 2)
     }
     return inTown({}, run, list)
   })

@@ -1,13 +1,14 @@
 /** Carries the paper voters of a corrected election over to its copy. */
 
 import { readOriginals } from '../../../../client/index.ts'
-import { collect, mapAsync, setOf, unique, without } from '../../../../core/base/index.ts'
+import { collect, groupBy, mapAsync, setOf, unique, without } from '../../../../core/base/index.ts'
 import {
   canStrikeVotersOff,
   type ElectionRecord,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, coveredBy, planStrikes } from '../../../office/acts/index.ts'
+import { nameKey } from '../../../office/importing/index.ts'
 import { recordsIn } from '../../../office/network/index.ts'
 import {
   changePaperFile,
@@ -25,6 +26,7 @@ import { findUncarriedTicks } from './carried.ts'
 import { copiesAmong, findUncopiedVoters, namedIn, refusedIn, withClerkDecision } from './copies.ts'
 import { fetchUnstruck } from './late.ts'
 import { loadPaperElectorate, loadPaperPeople } from './people.ts'
+import type { RegisteredVoter } from './search.ts'
 import { labelOf, paperVoterOf, signWaitingStrikes } from './strike.ts'
 import { ticked, tickOf, waitingIn, withUnenrolled } from './ticks.ts'
 import { findTakenBack } from './unstrike.ts'
@@ -47,8 +49,8 @@ export async function carryOver(
 
   // A corrected election has other credentials. A label that fits several people identifies none.
   const people = new Map<string, KnownVoter | undefined>()
-  for (const voter of (await loadPaperPeople(election)) ?? [])
-    people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
+  const registered = (await loadPaperPeople(election)) ?? []
+  for (const voter of registered) people.set(labelOf(voter), people.has(labelOf(voter)) ? undefined : voter)
   const matched = collect(earlier, (voter) => people.get(labelOf(voter)))
   const unclear = earlier.map(labelOf).filter((label) => people.get(label) === undefined)
   const late = await findLateEnrolled(election, copies, stillCount ? uncopied.unenrolled : [], people)
@@ -63,7 +65,8 @@ export async function carryOver(
       const refused = Object.fromEntries(refusedIn(before))
       const ticks = late.ticks.map((tick) => ({ ...tick, copies: { ...refused, ...tick.copies } }))
       const carried = ticked(withClerkDecision(ticked(file, ticks), lineages, stillCount), agreed)
-      return { ...carried, unclear: unique([...file.unclear, ...late.unclear]) }
+      const namesakes = stillCount ? findNewAddresses(registered, [...earlier, ...ticks]) : []
+      return { ...carried, unclear: unique([...file.unclear, ...late.unclear, ...namesakes]) }
     }
     if (!stillCount) return file
     const names = unique([...file.unclear, ...uncopied.unclear, ...unclear, ...late.unclear])
@@ -95,6 +98,21 @@ async function findLateEnrolled(
     else if (!absent.has(labelOf(voter))) unclear.push(labelOf(voter))
   }
   return { ticks, unclear }
+}
+
+/** Returns the labels of the namesakes who can be paper voters with a new address, because the list lacks one of the two. */
+function findNewAddresses(
+  people: readonly RegisteredVoter[],
+  ticks: readonly KnownVoter[],
+): readonly string[] {
+  const credentials = setOf(ticks, ({ credential }) => credential)
+  const isTicked = ({ credential }: RegisteredVoter): boolean => credentials.has(credential)
+  const byName = groupBy(people.filter(isTicked), ({ name }) => nameKey(name))
+  const mayBeOnPaper = (person: RegisteredVoter): boolean =>
+    (byName.get(nameKey(person.name)) ?? []).some(
+      (other) => !(person.id && other.id) && !(person.listed && other.listed),
+    )
+  return people.filter((person) => !isTicked(person) && mayBeOnPaper(person)).map(labelOf)
 }
 
 /** Notes whether earlier paper ballots count in some copies. `named` has the number of their voters. */

@@ -239,7 +239,10 @@ async function fetchExpectedVoters(
     for (const doubt of await checkRegisters(target, original, signer.signingKey, files))
       reporter.warn(`${oldRegister}: ${doubt}`)
   }
-  return correctList(listed, book, reporter)
+
+  // A register of enrolments lacks the voters who did not enrol, and they may enrol for the copy.
+  const isPartial = !provisionsOf(record).spares && !(await readRegisterFile('', oldRegister)).hasSeal
+  return correctList(listed, { ...book, isClosed: book.isClosed && !isPartial }, reporter)
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { dirname, join } from 'node:path'
 import { allRecords, type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
-import { indexBy, unique } from '../../../../core/base/index.ts'
+import { indexBy, setOf, toHex, unique } from '../../../../core/base/index.ts'
 import { draftedAt, type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { ignoring, OfficeError } from '../../base/error.ts'
@@ -16,6 +16,7 @@ import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/c
 import { labelOf } from '../../register/codes/compare.ts'
 import { registersIn } from '../../register/codes/forget.ts'
 import type { TracedPerson } from '../../register/codes/history.ts'
+import { type RegisterEntry, readRegisterFile } from '../../register/codes/register.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { firstKey, struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
@@ -39,6 +40,8 @@ export interface CarriedStrikes {
   readonly absent: readonly string[]
   /** How many more are left out, because their strikes were taken back after the original had ended. */
   readonly restored: number
+  /** The voters who have enrolled only for the copy. The original could not strike off those who voted on paper. */
+  readonly newcomers: readonly RegisterEntry[]
 }
 
 /** Loads the register of any original of a copy, because an earlier copy may have ended without the strikes. */
@@ -128,20 +131,32 @@ export async function fetchCarriedStrikes(
   }
 
   const restored = firsts.length - voters.length - absent.length
-  return { original: await client.election(uuid), voters, absent, restored }
+  const { hasSeal } = await readRegisterFile('', files.oldRegister)
+  const newcomers = hasSeal ? [] : present.people.filter((person) => !former.find(person))
+  return { original: await client.election(uuid), voters, absent, restored, newcomers }
+}
+
+/** Adds the newcomers who are among the paper voters from before the correction, and so settles all newcomers. */
+export function settleNewcomers(carried: CarriedStrikes, onPaper: readonly PaperVoter[]): CarriedStrikes {
+  const listed = setOf(onPaper, ({ credential }) => toHex(credential))
+  const late = carried.newcomers
+    .map((person) => ({ name: labelOf(person), credential: person.credentialOf(), person }))
+    .filter(({ credential }) => listed.has(toHex(credential)))
+  return { ...carried, voters: [...carried.voters, ...late], newcomers: [] }
 }
 
 export type CarryPlan = StrikePlan & { readonly carried: CarriedStrikes }
 
-/** Plans to strike the original's paper voters off a copy. */
+/** Plans to strike the original's paper voters off a copy. `settle` can decide on its newcomers. */
 export async function planCarry(
   session: SigningSession,
   uuid: string,
   files: OldFiles & { readonly register: string },
+  settle = async (carried: CarriedStrikes): Promise<CarriedStrikes> => carried,
 ): Promise<CarryPlan> {
   const { client, reporter } = session
   const read = await client.election(uuid)
-  const carried = await fetchCarriedStrikes(client, read.record, files)
+  const carried = await settle(await fetchCarriedStrikes(client, read.record, files))
   const doubts = await checkOwnRegisters(session, [
     { read: carried.original, register: files.oldRegister },
     { read, register: files.register },

@@ -4,6 +4,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { countWhere, groupBy, mapAsync, setOf, toHex, unique } from '../../../../core/base/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { oneLine } from '../../base/format/text.ts'
 import { nameKey } from '../../importing/voters/names.ts'
 import { statedScale } from '../../importing/voters/scale.ts'
@@ -16,7 +17,7 @@ import {
   singleRegister,
   warnOfUnseen,
 } from '../../register/codes/changes/added.ts'
-import { labelOf } from '../../register/codes/compare.ts'
+import { finderOf, labelOf } from '../../register/codes/compare.ts'
 import {
   createRegisterReader,
   type RegisterEntry,
@@ -31,7 +32,8 @@ import {
 import { withGroupRegisters } from '../../register/rolls/series/people.ts'
 import { withoutUnusedRegisters } from '../../register/rolls/unused-registers.ts'
 import { firstKey } from '../../register/turnout/double-votes.ts'
-import type { PaperOptions, PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { joinErrors, type PaperOptions, type PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { readPeople } from '../../register/turnout/registered-list.ts'
 import type { ActPlan } from '../plan.ts'
 import { type MarkedList, requireNoLostBallots } from './marked-list.ts'
 import { checkRegisters } from './registers.ts'
@@ -63,8 +65,8 @@ export interface ListedVoters extends FoundVoters {
   readonly elections: readonly RegisterElection[]
   /** The warnings about registers that could not be checked. */
   readonly doubts: readonly string[]
-  /** The warnings about namesakes who may be one person. */
-  readonly namesakes?: readonly Problem[]
+  /** The pairs of namesakes who may be one person, and of whom the file names only one. */
+  readonly namesakes?: readonly string[]
 }
 
 /** Checks the registers, and finds the file's voters in them. Warns of additions that this registrar has not seen. */
@@ -122,7 +124,7 @@ export async function findListedVoters(
 
       const matched = await findInRegisters([files.all], register.added, [], register.latecomers)
       const voters = await markEarlier(session, matched.voters, originals)
-      const namesakes = findDoubtfulNamesakes(register, elections, voters)
+      const namesakes = await findDoubtfulNamesakes(register, elections, voters, options)
       return { ...matched, file, elections, voters, namesakes, doubts: unique(doubts.flat()) }
     })
 
@@ -138,12 +140,16 @@ export async function findListedVoters(
   return { ...(await findInRegisters(registers, added, exchanges)), file, elections: [{ read }], doubts }
 }
 
-/** Without voter numbers, no register tells a namesake from a voter who has logged in again with a new address. */
-function findDoubtfulNamesakes(
-  { people, latecomers }: VoterRegister,
+/**
+ * Without voter numbers, no register tells a namesake from a voter who has logged in again with a new address.
+ * They are two people if one ballot paper, or the registrar's own list, has both.
+ */
+async function findDoubtfulNamesakes(
+  { people, latecomers, registers }: VoterRegister,
   elections: readonly RegisterElection[],
   voters: readonly PaperVoter[],
-): readonly Problem[] {
+  options: PaperOptions,
+): Promise<readonly string[]> {
   if (latecomers.length === 0) return []
   const byName = groupBy(people, ({ name }) => nameKey(name))
   const struck = setOf(voters, ({ credential }) => toHex(credential))
@@ -151,17 +157,18 @@ function findDoubtfulNamesakes(
   const sharePaper = (...pair: readonly RegisterEntry[]): boolean =>
     elections.some((election) => pair.every((person) => credentialIn(election, person.credentialOf())))
 
+  const list = options.voters && (await readPeople(options.voters, [registers.all], options.votersMapping))
+  const find = finderOf(list ? list.voters : [])
+  const areListed = (late: RegisterEntry, other: RegisterEntry): boolean =>
+    Boolean(find(late) && find(other)) && find(late) !== find(other)
+
   return latecomers.flatMap((late) =>
     (byName.get(nameKey(late.name)) ?? [])
       .filter(
         (other) => !(late.id && other.id) && isStruck(late) !== isStruck(other) && !sharePaper(late, other),
       )
-      .map((other) =>
-        toProblem(
-          'namesake-doubtful',
-          `If "${labelOf(late)}" is "${labelOf(other)}" with a new address, strike off both.`,
-        ),
-      ),
+      .filter((other) => !areListed(late, other))
+      .map((other) => oneLine(`"${labelOf(late)}" may be "${labelOf(other)}" with a new address`)),
   )
 }
 
@@ -185,14 +192,18 @@ async function markEarlier(
 
 /** Plans the strikes. Fails if the file is ambiguous, and the strikes would discard an electronic ballot. */
 export async function planListStrikes(session: SigningSession, listed: ListedVoters): Promise<StrikePlan> {
-  const { list, elections, voters } = listed
+  const { list, elections, voters, namesakes = [] } = listed
+  if (namesakes.length > 0)
+    throw new Refusal(
+      'voters-unknown',
+      `nobody was struck off, because ${joinErrors(namesakes)}. For one person, write a line for each address. ` +
+        'For two people, give a list of voters that has both',
+      'give-own-list',
+    )
+
   const plan = await planStrikes(session.client, elections, voters, session.reporter)
   if (list) await requireNoLostBallots(session, list, plan)
-  const warnings = [
-    ...findListWarnings(listed),
-    ...(listed.namesakes ?? []),
-    ...(await fetchCodeWarnings(session.client, plan)),
-  ]
+  const warnings = [...findListWarnings(listed), ...(await fetchCodeWarnings(session.client, plan))]
   return withDoubts({ ...plan, warnings }, listed.doubts)
 }
 

@@ -114,6 +114,8 @@ export interface PaperOptions {
   readonly exchanges?: readonly string[]
   /** The reader with which the registers were checked. */
   readonly readRegister?: RegisterReader
+  /** Whether to leave out the lines of voters who have not enrolled, instead of refusing them. */
+  readonly skipsAbsent?: boolean
 }
 
 /** Looks up scanned paper codes in the registers. Returns each voter once. */
@@ -192,6 +194,7 @@ export function findPaperVoters(
   for (const row of rows) {
     const { line, written: voter } = row
     if (isOfDesk && copiesAt >= 0 && voter.name === COPIES_MARK) continue
+    if (options.skipsAbsent && 'absent' in row) continue
     const code = readPaperCode(voter.name, { uuid })
     if (code && 'fault' in code) {
       codeFaults.push(`line ${line}: ${code.fault}`)

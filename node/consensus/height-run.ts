@@ -100,7 +100,9 @@ export class HeightRun {
 
     const { height, validators, timing, self } = options
     this.#pendingEffects = new PendingEffects(self?.index)
-    this.#signer = self && new VoteSigner({ ...options, self }, dependencies, (id) => this.#blocks.get(id))
+    const maySend = (): boolean => this.#isActive && dependencies.maySend()
+    this.#signer =
+      self && new VoteSigner({ ...options, self }, { ...dependencies, maySend }, (id) => this.#blocks.get(id))
     this.#state = createState(present({ height, validators, timing, self: self?.index }))
   }
 
@@ -294,9 +296,7 @@ export class HeightRun {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
         // Sign nothing if this height is already final. A peer may have delivered the final block while the
         // current input was being processed, and this `HeightRun` cannot end until that input is done.
-        const message = this.#isFinal()
-          ? undefined
-          : await this.#signer.signAndPublish(request.draft, () => this.#isActive)
+        const message = this.#isFinal() ? undefined : await this.#signer.signAndPublish(request.draft)
         if (message === undefined) this.#pendingEffects.drop(request)
         else this.hasSigned = true
         return message
@@ -435,7 +435,7 @@ export class HeightRun {
    */
   #resendAndReportEvidence(effects: readonly Effect[]): void {
     for (const effect of effects) {
-      if (effect.type === 'resend' && this.#isActive) this.#signer?.resend(effect.message)
+      if (effect.type === 'resend') this.#signer?.resend(effect.message)
       if (effect.type === 'evidence') this.#reportEvidence(effect.evidence)
     }
   }

@@ -24,7 +24,8 @@ import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
 import type { Presence } from './presence.ts'
 import { usesShortRoundChanges } from './short-round-change.ts'
 
-export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'enqueue'> {
+export interface ConsensusRunnerDependencies
+  extends Omit<HeightRunDependencies, 'times' | 'enqueue' | 'maySend'> {
   readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake' | 'onFarewell' | 'sendSignOfLife'>
   readonly presence: Presence
@@ -288,7 +289,13 @@ export class ConsensusRunner {
         self,
         hasShortForms: usesShortRoundChanges(this.#dependencies.chain.state(), height),
       },
-      { ...this.#dependencies, times: this.#blockTimes, enqueue: (work) => void this.#enqueue(work) },
+      {
+        ...this.#dependencies,
+        times: this.#blockTimes,
+        enqueue: (work) => void this.#enqueue(work),
+        // `pauseVoting` waits in the queue behind a slow signature.
+        maySend: () => this.#isAllowed,
+      },
     )
   }
 }

@@ -38,6 +38,8 @@ export interface VoteSignerDependencies {
   readonly keyHolder: Pick<KeyHolder, 'signStatement'>
   readonly logger: Logger
   readonly publish: Publish
+  /** Is asked before each message leaves. A message that is held back waits for the next repetition. */
+  readonly maySend: () => boolean
 }
 
 export class VoteSigner {
@@ -60,10 +62,9 @@ export class VoteSigner {
   /**
    * Signs and sends a draft message. The inputs that led to the draft must already be synced to the WAL
    * on disk. Returns undefined if the last-signed record does not allow the signature, for example because
-   * this validator signed a later statement before a crash. If `maySend` is false once the signature has come,
-   * the message waits for the next repetition.
+   * this validator signed a later statement before a crash.
    */
-  async signAndPublish(draft: Draft, maySend: () => boolean): Promise<AuthenticMessage | undefined> {
+  async signAndPublish(draft: Draft): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options
     const { statement, ...attachments } = draft
     assert(statement.height === height, 'a height signs its own statements only')
@@ -82,7 +83,7 @@ export class VoteSigner {
     assert(message.ok, 'our own messages are authentic')
 
     this.rememberForResending(message.value)
-    if (maySend()) this.#publish(message.value)
+    this.#publish(message.value)
     return message.value
   }
 
@@ -117,6 +118,7 @@ export class VoteSigner {
   }
 
   #publish(message: Message, repeat?: number): void {
+    if (!this.#dependencies.maySend()) return
     const id = attachedBlockId(message)
     const block = id === undefined ? undefined : this.#findBlock(id)
     if (id !== undefined && block === undefined) {

@@ -1,10 +1,12 @@
 /** Validators whose key holder answers late, as one in another process may. */
 import assert from 'node:assert/strict'
+import { mock } from 'node:test'
 import { unwrap } from '../../../core/base/index.ts'
 import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { decodePulse, type Pulse } from '../../../network/index.ts'
 import { MAX_UNSENT_PULSES, PULSE_INTERVAL_MS } from '../../../node/consensus/idle/limits.ts'
 import { FAREWELL } from '../../../node/consensus/idle/pulses.ts'
+import { ConsensusReactor } from '../../../node/consensus/reactor.ts'
 import { SILENT } from '../../../node/index.ts'
 import type { Signing } from '../../../node/keys/key-holder.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
@@ -76,6 +78,31 @@ describe('a validator with a slow key holder', () => {
     await stopping
 
     assert.deepEqual([releases.length, sent.votes], [1, 0])
+    await network.stopAll()
+  })
+
+  it('sends no vote while voting is forbidden, even if it has asked for the signature before', async () => {
+    const start = mock.method(ConsensusReactor.prototype, 'start')
+    const { network, releases, sent } = await aNetworkHolding('signStatement').finally(() =>
+      start.mock.restore(),
+    )
+    const consensus = start.mock.calls[0]!.this as ConsensusReactor
+    await network.runUntil(() => releases.length > 0, MINUTE_MS, 'a request for a vote')
+    const runReleasing = async (): Promise<void> => {
+      do {
+        for (const release of releases.splice(0)) release()
+        await network.run(0)
+      } while (releases.length > 0)
+    }
+
+    consensus.setMayAct(false)
+    await runReleasing()
+    assert.equal(sent.votes, 0)
+
+    consensus.setMayAct(true)
+    await network.runUntil(() => releases.length > 0, MINUTE_MS, 'a further request')
+    await runReleasing()
+    assert.ok(sent.votes > 0)
     await network.stopAll()
   })
 })

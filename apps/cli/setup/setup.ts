@@ -51,7 +51,7 @@ import { earlyKeyLines, ID, previewLines, promptPlan, type SetupPlan } from './p
 import { canPrompt, requireAgreement, requireDictated } from './prompts.ts'
 import { publicAddresses, TOKEN_FILE } from './settings.ts'
 import { type StoredPassphrase, storePassphrase } from './store-passphrase.ts'
-import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startService } from './systemd.ts'
+import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startSystemdUnit } from './systemd.ts'
 
 export async function runSetup(
   way: SetupMode | undefined,
@@ -241,7 +241,7 @@ async function runNode(
 
   if (choices.service === 'systemd') {
     context.progress('starting the service')
-    await startService(
+    await startSystemdUnit(
       home,
       context.self,
       needsRestart || hasNewSettings(plan) || plan.token !== undefined || stored.isChanged,

@@ -313,7 +313,11 @@ export async function stopBackups(home: string, units: string = LOCAL_UNITS): Pr
 }
 
 /** Installs the service and starts it, now and at each boot. */
-export async function startService(home: string, self: readonly string[], restarts: boolean): Promise<void> {
+export async function startSystemdUnit(
+  home: string,
+  self: readonly string[],
+  restarts: boolean,
+): Promise<void> {
   await writeUnit(LOCAL_UNITS, home, self)
   await run('systemctl', 'daemon-reload')
   await run('systemctl', 'enable', systemdUnitNameOf(home))

@@ -117,7 +117,7 @@ async function openStorage(home: UnlockedHome, { logger, stack, peers }: Adapter
   const knowsOthers = home.genesis.validators.length > 1 || peers.addresses.length > 0
   if (home.keys.validator && height === 0) await guardLostChain(directory, knowsOthers, files)
   const { recovery, ...keyPorts } = await home.keys.openPorts(home, height, files)
-  stack.own('the key holder', keyPorts.keyHolder)
+  stack.ownKeyUser('the key holder', keyPorts.keyHolder)
   const guards = recovery && (await HomeGuards.open(directory, recovery, files))
   const wal = stack.own('the WAL', guards?.wal ?? createMemoryWal())
 

@@ -57,8 +57,6 @@ export interface Daemon extends Service {
   readonly httpUrl?: string
   readonly pagesUrl?: string
   diagnostics(): Diagnostics
-  /** Calls the listener after each further final block, with the number of its transactions. */
-  onBlock(listener: (block: { readonly transactions: number }) => void): void
   /**
    * Rereads the settings and applies the changes that need no restart. Logs the outcome, and never rejects.
    */
@@ -129,7 +127,7 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
 
   const running = { home, logger, stack, node, ports, peers, checkpoints, metrics }
   const httpUrl = await serveOperator(running, opener, token)
-  web = await servePages(running, shares.pages, options.passphraseFile)
+  web = await servePages(running, shares.pages, options)
   stack.defer('the hand-over of keys', ports.watchRotations(logger))
   keepHomeMarked(running)
   followChain(running, web)
@@ -143,13 +141,11 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
     addresses: () => ports.transport.addresses(),
     ...present({ httpUrl, pagesUrl: web?.url }),
     diagnostics,
-    onBlock: (listener) =>
-      chain.onCommit(({ block }) => listener({ transactions: block.transactions.length })),
     reload: await createSettingsReloader(home, { logger, keepPeers }),
   }
 }
 
-/** A node that has failed must not go on signing while its clients wait for their responses. */
+/** A node that has failed does not wait for its clients. */
 function graceOf(stack: PartStack): number {
   return stack.isSound ? STOP_GRACE_MS : 0
 }
@@ -186,7 +182,7 @@ async function serveOperator(
 async function servePages(
   running: Running,
   socketShare: number,
-  passphraseFile: string | undefined,
+  { passphraseFile, signal }: DaemonOptions,
 ): Promise<RunningWeb | undefined> {
   const { home, stack, node, ports, checkpoints, metrics } = running
   const { pages } = home.settings
@@ -201,7 +197,8 @@ async function servePages(
     settings: { ...pages, hosts: chooseOtherHosts(pages, home.genesis) },
     genesis: await readFile(genesisPath(home.directory)),
     checkpoint: checkpoints.encodeCheckpointFile(),
-    listSecrets: () => listSecretPaths(home.directory, passphraseFile),
+    startSignal: AbortSignal.any(signal ? [signal, stack.failed] : [stack.failed]),
+    listForbiddenPaths: () => listSecretPaths(home.directory, passphraseFile),
     onConfinement: (confinement) => recordConfinement(home, confinement, running.logger),
   })
   stack.defer('the web server', () => web.stop(graceOf(stack)))

@@ -393,7 +393,7 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
   logChainChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
 
-  stack.own('the sealer', parts.holders)
+  stack.ownKeyUser('the sealer', parts.holders)
   stack.own('the transport', transport)
   stack.defer('the notice of a fork', () => showFork(parts, stack.failure?.error))
   stack.own('the gossip of transactions', parts.ownTransactions).start()
@@ -402,12 +402,12 @@ async function startParts(parts: Parts, stack: PartStack): Promise<void> {
 
   // Consensus replays its WAL before the transport starts, and can finalise a block that wakes these parts.
   stack.own('the block sync', sync)
-  stack.own('the reviewer of counts', parts.reviewer)
-  stack.own('the trustee', trustees)
-  stack.own('the rest scheduler', rest)
+  stack.ownKeyUser('the reviewer of counts', parts.reviewer)
+  stack.ownKeyUser('the trustee', trustees)
+  stack.ownKeyUser('the rest scheduler', rest)
   stack.own('the report of links', parts.tolerance.links)
   stack.defer('the farewell', () => stack.isSound && rest.sendFarewell())
-  stack.own('consensus', consensus)
+  stack.ownKeyUser('consensus', consensus)
   // Consensus may be waiting for a damaged block, so those waits end first.
   stack.own('the waits for damaged blocks', parts.blocks)
   await consensus.start(parts.soundBlocks)

@@ -7,6 +7,7 @@ export class Trustees {
   /** The oldest first. */
   readonly #running = new Map<TrusteeKeyHolder, Trustee>()
   #isStarted = false
+  #isStopped = false
   /** The trustees pause until the node may sign. */
   #mayAct = false
 
@@ -21,6 +22,7 @@ export class Trustees {
 
   /** Adds the trustees of new holders at once. Resolves when those of dropped holders have stopped. */
   async setHolders(holders: readonly TrusteeKeyHolder[]): Promise<void> {
+    if (this.#isStopped) return
     for (const holder of holders) {
       if (this.#running.has(holder)) continue
 
@@ -41,6 +43,7 @@ export class Trustees {
   }
 
   async stop(): Promise<void> {
+    this.#isStopped = true
     await Promise.all(this.#running.values().map((trustee) => trustee.stop()))
   }
 

@@ -90,8 +90,9 @@ export class ServerProcess {
     if (this.#countUnsentBytes() > MAX_UNSENT_BYTES) this.#kill('it does not read its responses')
   }
 
-  /** Asks the server to close its ports and to end. Kills it if it is overdue. */
+  /** Asks the server to close its ports and to end. Kills it if it is still starting, or overdue. */
   stop(graceMs: number): void {
+    if (!this.#isReady) return void this.#kill('it was stopped during its start')
     this.send({ kind: 'stop', graceMs })
     const timer = setTimeout(() => this.#kill('it did not stop in time'), graceMs + STOP_SERVER_MS)
     void this.ended.then(() => clearTimeout(timer))

@@ -4,10 +4,11 @@
  */
 
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
+import { addAbortListener } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Registry } from 'prom-client'
-import { RateLimiter, reasonOf } from '../../core/base/index.ts'
+import { ignoreError, RateLimiter, reasonOf } from '../../core/base/index.ts'
 import type { HttpResponder } from '../../network/index.ts'
 import type { PagesSettings } from '../home/pages-settings.ts'
 import type { ClosedPort } from '../system/http/closed-port.ts'
@@ -54,11 +55,13 @@ export interface WebOptions extends Pick<SiteValidators, 'checkpoint'>, Pick<Ser
   /** The path of the server's program. Default: that of this release. */
   readonly program?: string | undefined
   /** Lists the paths that the server must not be able to open. The sandbox tries them at each start. */
-  readonly listSecrets?: () => Promise<readonly string[]>
+  readonly listForbiddenPaths?: () => Promise<readonly string[]>
   /** Gets the result of the first start, and each later one that differs. It must not reject. */
   readonly onConfinement?: (confinement: Confinement) => Promise<void>
   /** The share of the usual number of connections for which the server has files. Default: 1. */
   readonly socketShare?: number | undefined
+  /** Stops the server if it is aborted before `startWebServer` has resolved. */
+  readonly startSignal?: AbortSignal
   /** Answers queries about the chain. */
   readonly answer: HttpResponder
   readonly logger: Pick<Logger, 'error' | 'warn' | 'info'>
@@ -69,6 +72,8 @@ export interface WebOptions extends Pick<SiteValidators, 'checkpoint'>, Pick<Ser
 /** Starts the server. Resolves after the first attempt, and keeps trying if that has failed. */
 export async function startWebServer(options: WebOptions): Promise<RunningWeb> {
   const web = new RunningWeb(options)
+  const { startSignal } = options
+  using _ = startSignal && addAbortListener(startSignal, () => void web.stop(0).catch(ignoreError))
   await web.started
   return web
 }
@@ -228,7 +233,7 @@ export class RunningWeb {
   }
 
   async #launchProcess(pages: string): Promise<ChildProcessWithoutNullStreams> {
-    const { settings, program = programPath('web'), listSecrets, onConfinement } = this.#options
+    const { settings, program = programPath('web'), listForbiddenPaths, onConfinement } = this.#options
     const { child, confinement } = await startConfined({
       program,
       nodeOptions: [
@@ -239,8 +244,9 @@ export class RunningWeb {
       // An authority's directory may name other hosts.
       outgoingPorts: settings.acme ? [443, Number(new URL(settings.acme.directory).port || 443)] : [],
       niceness: SERVER_NICENESS,
-      secrets: (await listSecrets?.()) ?? [],
+      secrets: (await listForbiddenPaths?.()) ?? [],
       previous: this.#confinement,
+      signal: this.#stopping.signal,
     })
     if (!isDeepStrictEqual(confinement, this.#confinement)) await onConfinement?.(confinement)
     this.#confinement = confinement

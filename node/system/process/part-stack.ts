@@ -3,7 +3,8 @@
  * throws or never ends while it stops does not keep the parts below it open.
  */
 
-import { reasonOf } from '../../../core/base/index.ts'
+import { addAbortListener } from 'node:events'
+import { ignoreError, reasonOf } from '../../../core/base/index.ts'
 import { NodeError } from '../error.ts'
 import { PART_STOP_MS } from '../limits.ts'
 import type { Logger } from '../log/logger.ts'
@@ -21,6 +22,7 @@ export interface PartStackDependencies {
 export class PartStack {
   readonly #dependencies: PartStackDependencies
   readonly #stack = new AsyncDisposableStack()
+  readonly #failed = new AbortController()
   #isStarted = false
   #failure: { readonly error: unknown } | undefined
   #stopFailure: { readonly error: unknown } | undefined
@@ -40,6 +42,11 @@ export class PartStack {
     return this.#failure === undefined
   }
 
+  /** Is aborted at the first failure. */
+  get failed(): AbortSignal {
+    return this.#failed.signal
+  }
+
   /** Registers what stops a part. */
   defer(name: string, stop: () => unknown): void {
     this.#stack.defer(() => this.#stopPart(name, stop))
@@ -47,8 +54,17 @@ export class PartStack {
 
   /** Registers a part that has `stop` or `close`, and returns it. */
   own<Part extends Stoppable>(name: string, part: Part): Part {
-    this.defer(name, () => ('stop' in part ? part.stop() : part.close()))
+    this.defer(name, () => stopOrClose(part))
     return part
+  }
+
+  /**
+   * Registers a part that signs or decrypts. It is stopped at the first failure, wherever the start or the stop
+   * stands, and again in its turn. So its stop must take effect at once, be final, and be idempotent.
+   */
+  ownKeyUser<Part extends Stoppable>(name: string, part: Part): Part {
+    addAbortListener(this.failed, () => void Promise.try(stopOrClose, part).catch(ignoreError))
+    return this.own(name, part)
   }
 
   /** Runs `startParts`. If it throws or a part fails meanwhile, stops all parts and rejects with the first error. */
@@ -59,16 +75,16 @@ export class PartStack {
       this.#isStarted = true
       return started
     } catch (error) {
-      this.#failure ??= { error }
-      await this.stop().catch(() => undefined)
-      throw this.#failure.error
+      const first = this.#recordFailure(error)
+      await this.stop().catch(ignoreError)
+      throw first
     }
   }
 
   /** Reports that a part cannot go on. Only the first failure counts. */
   readonly fail = (error: unknown): void => {
     if (this.#failure !== undefined) return
-    this.#failure = { error }
+    this.#recordFailure(error)
     if (this.#isStarted) this.#dependencies.onFailure(error)
   }
 
@@ -77,6 +93,13 @@ export class PartStack {
     this.#stopping ??= this.#stack.disposeAsync()
     await this.#stopping
     if (this.#stopFailure !== undefined) throw this.#stopFailure.error
+  }
+
+  /** Returns the first error. */
+  #recordFailure(error: unknown): unknown {
+    this.#failure ??= { error }
+    this.#failed.abort()
+    return this.#failure.error
   }
 
   async #stopPart(name: string, stop: () => unknown): Promise<void> {
@@ -89,11 +112,15 @@ export class PartStack {
     try {
       await Promise.race([stop(), overdue.promise])
     } catch (error) {
-      this.#failure ??= { error }
+      this.#recordFailure(error)
       this.#stopFailure ??= { error }
       logger.error('a part did not stop properly', { part: name, reason: reasonOf(error) })
     } finally {
       timer.cancel()
     }
   }
+}
+
+function stopOrClose(part: Stoppable): unknown {
+  return 'stop' in part ? part.stop() : part.close()
 }

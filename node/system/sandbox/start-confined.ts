@@ -4,7 +4,7 @@
  * unconfined, and the result says why.
  */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
-import { once } from 'node:events'
+import { addAbortListener, once } from 'node:events'
 import { getPriority, setPriority } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import type { Readable } from 'node:stream'
@@ -20,6 +20,8 @@ export interface ConfinedOptions extends Omit<SandboxPlan, 'command' | 'parentPi
   readonly nodeOptions: readonly string[]
   /** The result of the last start. If that ran in the sandbox, this one does too, or fails. */
   readonly previous?: Confinement | undefined
+  /** Kills a child that has not reported its confinement yet. */
+  readonly signal?: AbortSignal
 }
 
 export interface ConfinedChild {
@@ -45,16 +47,18 @@ export async function startConfined(options: ConfinedOptions): Promise<ConfinedC
     return startUnconfined({ isConfined: false, reason: 'other-system', detail: `${platform} ${arch}` })
 
   const entry = await findBundle(programPath('confine'))
-  const { outgoingPorts, niceness, previous } = options
+  const { outgoingPorts, niceness, previous, signal } = options
   const secrets = options.secrets.map((path) => resolve(path))
   const readable = [dirname(entry), dirname(program), ...options.readable]
   const plan: SandboxPlan = { command, readable, outgoingPorts, niceness, secrets, parentPid: process.pid }
   const child = await spawnNode(['--disable-sigusr1', '--no-warnings', entry], plan)
-  const deadline = setTimeout(() => child.kill('SIGKILL'), CONFINING_MS)
+  const kill = (): boolean => child.kill('SIGKILL')
+  const deadline = setTimeout(kill, CONFINING_MS)
+  using _ = signal && addAbortListener(signal, kill)
   const confinement = await readReport(child).finally(() => clearTimeout(deadline))
   if (isInSandbox(confinement)) return { child, confinement }
 
-  child.kill('SIGKILL')
+  kill()
   for (const stream of child.stdio) stream?.destroy()
   if (previous !== undefined && isInSandbox(previous))
     throw new Error(`the process could not be confined again: ${JSON.stringify(confinement)}`)

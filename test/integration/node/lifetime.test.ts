@@ -10,6 +10,7 @@ import { join } from 'node:path'
 import { mock } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { genesisFile } from '../../../core/ledger/index.ts'
+import type { DaemonOptions } from '../../../node/daemon.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { markHomeRestored } from '../../../node/home/marks.ts'
 import { type Daemon, NodeError, SILENT, startDaemon, systemClock } from '../../../node/index.ts'
@@ -19,6 +20,7 @@ import { makeClosable } from '../../../node/system/files/closable-files.ts'
 import type { RootLogger } from '../../../node/system/index.ts'
 import { PART_STOP_MS } from '../../../node/system/limits.ts'
 import { PartStack } from '../../../node/system/process/part-stack.ts'
+import { Trustee } from '../../../node/trustee/trustee.ts'
 import { systemFiles } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -67,9 +69,13 @@ describe('the parts of a daemon', () => {
   /** Lets the time of the part that is stopping run out. */
   let endPatience: () => void
 
-  async function start(planted: Fault = {}): Promise<Daemon> {
+  async function start(planted: Fault = {}, options: Partial<DaemonOptions> = {}): Promise<Daemon> {
     ;[fault, started, stopped] = [planted, [], []]
-    return startDaemon({ home: hideKeys(await loadHomeWithKeys(home)), logger: SILENT as RootLogger })
+    return startDaemon({
+      home: hideKeys(await loadHomeWithKeys(home)),
+      logger: SILENT as RootLogger,
+      ...options,
+    })
   }
 
   /** Starts a daemon, and checks that it opens its ports and signs a block. */
@@ -77,7 +83,8 @@ describe('the parts of a daemon', () => {
     const daemon = await start(planted)
     assert.ok(daemon.httpUrl && daemon.pagesUrl && daemon.addresses().length > 0)
     assert.deepEqual(daemon.diagnostics().faults?.closedPorts ?? [], [])
-    await new Promise((resolve) => daemon.onBlock(resolve))
+    const { height } = daemon.diagnostics()
+    while (daemon.diagnostics().height === height) await wait(10)
     return daemon
   }
 
@@ -177,6 +184,44 @@ describe('the parts of a daemon', () => {
       FAULT,
     )
     await requireAllClosed('a reported failure')
+  })
+
+  it('sign nothing after a failure, although a part above them is slow to stop', async () => {
+    const stopTrustee = mock.method(Trustee.prototype, 'stop')
+    let stack: PartStack | undefined
+    let [stoppedTrustees, failedAt] = [0, 0]
+    const failAndLinger = async (name: string, stop: Stop): Promise<unknown> => {
+      if (name !== 'the web server') return stop()
+      stack!.fail(FAULT)
+      stoppedTrustees = stopTrustee.mock.callCount()
+      failedAt = daemon.diagnostics().height
+      // Ten heartbeats. Only a block that is already signed can still become final.
+      await wait(1000)
+      return stop()
+    }
+
+    const daemon: Daemon = await startWell({ afterStart: (_, own) => (stack = own), stop: failAndLinger })
+    await daemon.stop()
+    await assert.rejects(daemon.done, FAULT)
+    assert.equal(stoppedTrustees, 1)
+    assert.ok(daemon.diagnostics().height <= failedAt + 1)
+  })
+
+  it('serve no pages after a failure or a stop during the start', async () => {
+    const info = mock.fn()
+    const logger = { ...(SILENT as RootLogger), info }
+    const afterStart = (part: string, stack: PartStack): unknown =>
+      part === 'the port opener' && stack.fail(FAULT)
+    await assert.rejects(start({ afterStart }, { logger }), FAULT)
+    await requireAllClosed('a failure')
+
+    await (await start({}, { logger, signal: AbortSignal.abort() })).done
+    await requireAllClosed('a stop')
+    const lines = info.mock.calls.map((call) => call.arguments[0])
+    assert.deepEqual(
+      lines.filter((line) => /^serving/.test(line)),
+      ['serving HTTP', 'serving HTTP'],
+    )
   })
 
   it('leave the note of a clean stop only if none has failed, and report the first error', async () => {

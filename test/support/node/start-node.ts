@@ -36,7 +36,7 @@ export function startStoppableNode(
     stack.own('the database', ports.database)
     stack.own('the WAL', ports.wal)
     const { setKeys, ...keyPorts } = createKeyPorts(options.networkId, listKeySets(keys), lastSigned)
-    const keyHolder = stack.own('the key holder', wrapKeyHolder(keyPorts.keyHolder))
+    const keyHolder = stack.ownKeyUser('the key holder', wrapKeyHolder(keyPorts.keyHolder))
     stack.own('the verifier', ports.verifier)
     // Unlike libp2p, a transport in memory holds its name before it starts.
     stack.own('the place in the hub', ports.transport)

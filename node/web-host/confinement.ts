@@ -1,5 +1,5 @@
 /** Tells the sandbox what the web server must not reach, and the operator whether that holds. */
-import { access, constants, stat } from 'node:fs/promises'
+import { access, constants, realpath, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reasonOf } from '../../core/base/index.ts'
 import { dataPaths, homeKeyFiles, listKeySetFiles } from '../home/home.ts'
@@ -15,7 +15,7 @@ export async function listSecretPaths(home: string, passphraseFile: string | und
 
   // A practice network has no LevelDB. The passphrase's file may be a pipe, root's, or deleted after the start.
   for (const path of [join(database, 'CURRENT'), passphraseFile])
-    if (path !== undefined && (await isReadableFile(path))) paths.push(path)
+    if (path !== undefined && (await isReadableFile(path))) paths.push(await realpath(path).catch(() => path))
   return paths
 }
 

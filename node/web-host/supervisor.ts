@@ -205,7 +205,7 @@ export class RunningWeb {
 
       if (readyAt !== undefined)
         pauseMs = Math.min(pauseMs, performance.now() - readyAt > STABLE_MS ? RESTART_MS : MAX_RESTART_MS)
-      logger.error('the web pages are not served, and start again', { reason, inMs: pauseMs })
+      logger.error('the web pages are not served: the node restarts their server', { reason, inMs: pauseMs })
       endFirstAttempt()
       await wait(pauseMs, undefined, { signal }).catch(() => undefined)
       pauseMs = Math.min(2 * pauseMs, MAX_RETRY_MS)

@@ -280,7 +280,7 @@ describe('the server of the pages', () => {
     process.kill(web.pid!, 'SIGKILL')
     await until(() => log.includes('serving pages again'))
     assert.equal((await ask(url)).status, 200)
-    assert.equal(log[1], 'the web pages are not served, and start again')
+    assert.equal(log[1], 'the web pages are not served: the node restarts their server')
   })
 })
 

@@ -39,6 +39,7 @@ const CONTENT = [
   'consensus',
   'dist',
   'docs',
+  'node',
   'ops',
   'package.json',
   'test',

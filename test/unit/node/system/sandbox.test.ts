@@ -21,7 +21,8 @@ function run(
   return inTemporaryDirectory(async (directory) => {
     const program = join(directory, 'program/main.mjs')
     mkdirSync(join(directory, 'program'))
-    writeFileSync(program, code)
+    // Node.js discards the unread output of a child that has ended, so the program waits for its input.
+    writeFileSync(program, `process.stdin.resume();${code}`)
     writeFileSync(join(directory, 'secret'), '')
     const { child, confinement } = await startConfined({
       program,
@@ -32,6 +33,7 @@ function run(
       secrets: [join(directory, 'secret')],
       ...choose(directory),
     })
+    child.stdin.end()
     return [confinement.isConfined ? 'confined' : confinement.reason, (await text(child.stdout)).trim()]
   })
 }

@@ -150,6 +150,8 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'despite-register': 'If you know why this one differs, add --despite-register',
   'give-register': 'Give it with --register FILE',
   'give-own-list': 'Check them with your own list: --voters FILE',
+  'give-paper-list':
+    'Add --paper-list FILE with all who did, including the lines that you deleted for `roll strike`, or add --paper-list none',
   'name-station': 'add --station NAME',
   'identify-voters': ({ readings }) =>
     `Say which column identifies the voters, with ${columnOptions(readings).join(' or ')}`,

@@ -2,7 +2,7 @@ import { CARRY, planCarry } from '../../office/acts/index.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { askAboutNewcomers, type PaperListOptions } from './earlier-paper.ts'
+import { openPaperList, type PaperListOptions } from './earlier-paper.ts'
 
 interface Options extends OfficeKeyOptions, PaperListOptions {
   readonly register: string
@@ -11,9 +11,8 @@ interface Options extends OfficeKeyOptions, PaperListOptions {
 
 export function runCarry(uuid: string, options: Options, context: CommandContext): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
-    const plan = await planCarry(session, uuid, options, (carried) =>
-      askAboutNewcomers(uuid, carried, options.register, options, context),
-    )
+    const paperList = await openPaperList(uuid, options, context)
+    const plan = await planCarry(session, uuid, { ...options, paperList })
     const { original, voters, absent } = plan.carried
     const common = { election: uuid, voters: voters.length, absent } as const
     if (voters.length === 0) {

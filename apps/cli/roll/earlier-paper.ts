@@ -3,28 +3,28 @@
 import { dirname } from 'node:path'
 import { readOriginals } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import { canStrikeVotersOff, type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
+import { canStrikeVotersOff } from '../../../core/ledger/index.ts'
 import {
   type ActPlan,
   type ApprovedPlan,
-  type CarriedStrikes,
+  type CarryFiles,
   type CheckedRoll,
   coveredBy,
   earlierPaperVoters,
   englishLines,
-  fetchCarriedStrikes,
+  fetchAllCarried,
+  hadPaperVoting,
   listAbsent,
   listVoters,
   noteCarried,
   planStrikes,
   type RollInput,
   STRIKE,
-  settleNewcomers,
   viewerOf,
 } from '../../office/acts/index.ts'
 import { count, ignoring, say, usageError } from '../../office/base/index.ts'
 import { recordsIn, type SigningSession } from '../../office/network/index.ts'
-import { labelOf, quotedNames, readRegisterFile, registerIn } from '../../office/register/index.ts'
+import { readRegisterFile, registerIn } from '../../office/register/index.ts'
 import { printReport, warnOfProblems } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { openPaperFile } from './strike.ts'
@@ -52,7 +52,13 @@ export async function settleEarlierPaper(
   const originals = recordsIn(await readOriginals(client, copy))
   const voters = earlierPaperVoters(copy, originals)
   const findRegister = async (): Promise<string> => options.register?.[0] ?? registerIn(dirname(file))
-  if (voters === 0 && (isExchanged || !(await mayHideVoters(copy, originals, findRegister)))) return undefined
+  const { oldRegister, paperList, voters: ownList } = options
+  if (voters === 0 && (paperList ?? 'none') === 'none') {
+    // Paper voters who had not enrolled have no strike. Only the register of letters has a seal.
+    const register =
+      !isExchanged && (await hadPaperVoting(client, copy)) && (await findRegister().catch(ignoring()))
+    if (!register || (await readRegisterFile(uuid, register)).hasSeal) return undefined
+  }
 
   const fact =
     voters === 0
@@ -72,12 +78,16 @@ export async function settleEarlierPaper(
     return undefined
   }
 
-  const { oldRegister } = options
   if (oldRegister === undefined)
     throw usageError('nothing was signed. To find these voters, add --old-register FILE and --voters FILE')
   const register = await findRegister()
-  const struck = await fetchCarriedStrikes(client, copy, { register, oldRegister })
-  const carried = await askAboutNewcomers(uuid, struck, register, options, context)
+  const list = await openPaperList(uuid, options, context)
+  const carried = await fetchAllCarried(client, copy, {
+    register,
+    oldRegister,
+    paperList: list,
+    voters: ownList,
+  })
   warnOfProblems(context, { problems: listAbsent(carried) })
   if (carried.voters.length === 0) {
     if (voters > 0)
@@ -88,7 +98,6 @@ export async function settleEarlierPaper(
   context.show(
     ...englishLines([say.strike.action({ count: carried.voters.length }), listVoters(carried.voters)]),
   )
-  const { paperList, voters: ownList } = options
   const files = ['--register', register, '--old-register', oldRegister]
   if (paperList) files.push('--paper-list', paperList, ...(ownList ? ['--voters', ownList] : []))
   return async (roll) => {
@@ -107,37 +116,12 @@ export async function settleEarlierPaper(
   }
 }
 
-/** Whether an original can have had paper voters without a strike, because they had not enrolled. */
-async function mayHideVoters(
-  copy: ElectionRecord,
-  originals: readonly ElectionRecord[],
-  findRegister: () => Promise<string>,
-): Promise<boolean> {
-  const wasReady = ({ roll, electionKey }: ElectionRecord): boolean => Boolean(roll && electionKey)
-  if (provisionsOf(copy).paper === false || !originals.some(wasReady)) return false
-
-  // Only the register of letters has a seal.
-  const register = await findRegister().catch(ignoring())
-  return register !== undefined && !(await readRegisterFile(copy.draft.uuid, register)).hasSeal
-}
-
-/** Adds the paper voters who have enrolled only for the copy. Fails if there can be some, and no list says who. */
-export async function askAboutNewcomers(
+export async function openPaperList(
   uuid: string,
-  carried: CarriedStrikes,
-  register: string,
-  { paperList, voters }: PaperListOptions,
+  { paperList }: PaperListOptions,
   context: CommandContext,
-): Promise<CarriedStrikes> {
-  if (carried.newcomers.length === 0 || paperList === 'none') return settleNewcomers(carried, [])
-  if (paperList === undefined)
-    throw usageError(
-      `nothing was signed. These voters have enrolled only for the copy: ${quotedNames(carried.newcomers.map(labelOf))}. ` +
-        'They may have voted on paper before the correction. Add --paper-list FILE with all who did, ' +
-        'including the lines that you deleted for `roll strike`, or add --paper-list none',
-    )
-
-  const file = await openPaperFile(uuid, paperList, {}, context)
-  const listed = await file.findVoters([register], { voters, skipsAbsent: true })
-  return settleNewcomers(carried, listed.voters)
+): Promise<CarryFiles['paperList']> {
+  return paperList === undefined || paperList === 'none'
+    ? paperList
+    : openPaperFile(uuid, paperList, {}, context)
 }

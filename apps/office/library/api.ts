@@ -412,10 +412,17 @@ export interface Registrar {
     voters: readonly VoterRecord[],
     options: StrikeFiles & { readonly reason?: string },
   ): Promise<RequestPlan>
-  /** Plans to strike the paper voters of an original off its corrected copy, like `psephos roll carry`. */
+  /**
+   * Plans to strike the paper voters of an original off its corrected copy, like `psephos roll carry`. If voters have
+   * enrolled only for the copy, `paperVoters` must have all who voted on paper before the correction.
+   */
   planCarry(
     uuid: string,
-    files: { readonly register: string; readonly oldRegister: string },
+    files: Pick<StrikeFiles, 'voters'> & {
+      readonly register: string
+      readonly oldRegister: string
+      readonly paperVoters?: readonly VoterRecord[]
+    },
   ): Promise<Plan<Report>>
   /**
    * Plans to send the return keys of a directory of codes, like `psephos roll return-key`. `pages` are the addresses

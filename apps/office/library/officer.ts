@@ -132,6 +132,7 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   'identify-names': 'Name former voters in "same". If all other names are other people, give "areOthersNew".',
   // Paper
   'give-register': 'Give it as "registers".',
+  'give-paper-list': 'Give all who did as "paperVoters", which may be empty.',
   // Requests
   'release-instead': 'To do that, use planRelease.',
   'choose-candidate': 'Give the name as on the ballot, and its "question" if several have it.',

@@ -18,30 +18,32 @@ import { offerRequest } from './request.ts'
 import { buildVoterList } from './voters.ts'
 
 const FILES = z.strictObject({ registers: TEXTS.min(1), voters: OPTIONAL_TEXT })
+const CARRY_FILES = z.strictObject({
+  register: TEXT,
+  oldRegister: TEXT,
+  voters: OPTIONAL_TEXT,
+  paperVoters: z.array(z.unknown()).optional(),
+})
+
+function toPaperFile(id: string, voters: unknown): PaperFile {
+  const list = buildVoterList(voters)
+  const findVoters: PaperFile['findVoters'] = async (paths, options) => {
+    const known = { ...(await loadKnownVoters(id, paths, options)), stated: ['name', 'id', 'email'] as const }
+    return { voters: findPaperVoters(id, list, known, options) }
+  }
+  return { path: list.path, findVoters }
+}
 
 export function createPaperPlanners(
   officer: Officer,
 ): Pick<Registrar, 'planStrike' | 'planUnstrike' | 'planStrikeRetraction' | 'planCarry' | 'planTotals'> {
   const prepareSearch = (...[id, voters, files]: Parameters<Registrar['planStrike']>) => {
     checkId(id)
-    const list = buildVoterList(voters)
+    const file = toPaperFile(id, voters)
     const { registers, ...own } = checkArgument('files', FILES, files)
 
-    return (session: SigningSession): Promise<ListedVoters> => {
-      const findVoters: PaperFile['findVoters'] = async (paths, options) => {
-        const known = {
-          ...(await loadKnownVoters(id, paths, options)),
-          stated: ['name', 'id', 'email'] as const,
-        }
-        return { voters: findPaperVoters(id, list, known, options) }
-      }
-      return findListedVoters(
-        session,
-        id,
-        { path: list.path, findVoters },
-        { ...own, key: officer.keyFile, register: registers },
-      )
-    }
+    return (session: SigningSession): Promise<ListedVoters> =>
+      findListedVoters(session, id, file, { ...own, key: officer.keyFile, register: registers })
   }
 
   return {
@@ -70,9 +72,10 @@ export function createPaperPlanners(
       })
     },
     planCarry: async (uuid, files) => {
-      const registers = checkArgument('files', z.strictObject({ register: TEXT, oldRegister: TEXT }), files)
+      const { paperVoters, ...paths } = checkArgument('files', CARRY_FILES, files)
+      const paperList = paperVoters && (paperVoters.length > 0 ? toPaperFile(uuid, paperVoters) : 'none')
       return offerAct(officer, CARRY, {
-        plan: (session) => planCarry(session, checkId(uuid), registers),
+        plan: (session) => planCarry(session, checkId(uuid), { ...paths, paperList }),
       })
     },
     planTotals: async (uuid, count, options = {}) => {

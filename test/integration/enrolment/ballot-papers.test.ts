@@ -16,6 +16,7 @@ import { openPapers, type PapersScene, succeeded, withPapers } from '../../suppo
 import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { withFrontEnds } from '../../support/doors/scene.ts'
 import { anEnrolmentServer, exportEvidenceOf } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { untilOpen } from '../../support/enrolment/log-in-town.ts'
@@ -161,6 +162,13 @@ async function strikeAtDesk({ id: election, restart }: Town, ...names: readonly 
   await desk.send('strike', { ...formFields(review.text), passphrase })
 }
 
+async function saveNorthRegister({ id, save }: Town, zip: string): Promise<string> {
+  const [, north] = Object.entries(unzipSync(await readFile(zip))).find(
+    ([path]) => path.includes(memberUuid(id, 1)) && path.endsWith('register.csv'),
+  )!
+  return save('north.csv', north)
+}
+
 /** Cancels the paper North, and lets these people log in for its copy. Returns once all papers are open. */
 async function correctNorth(town: Town, names: readonly string[], list: string, ...options: string[]) {
   const { id, as, save, chain, folder, records } = town
@@ -192,7 +200,8 @@ async function correctNorth(town: Town, names: readonly string[], list: string, 
         'omit',
       ),
     )
-  await bringFiles(town, copy, list)
+  // A running desk may not have seen yet that the copy has its roll.
+  await bringFiles({ ...town, browser: await town.restart() }, copy, list)
 
   const live = () => [records()[0]!, recordOf(chain, copy), records()[2]!]
   for (const { draft } of live().filter(isDraft))
@@ -439,11 +448,17 @@ describe('a log-in for several ballot papers', () => {
       for (const name of ['ada', 'cy']) await enrol(name)
       const zip = await accept(town, list)
       await bringFiles(town, id, list)
+      for (const { draft } of town.records())
+        extend(town.chain, aPreparation(town.chain.networkId, draft, aRoll(1)).keys)
+      // So far the election has no paper voting, so neither the roll nor `roll carry` asks about it.
       const { copy, files, countStruck } = await correctNorth(
         town,
         ['ada', 'ben', 'cy2'],
         list.replace('Ada', 'Adele'),
       )
+      const old = ['--old-register', await saveNorthRegister(town, zip)]
+      succeeded(await as('registrar 2', 'roll', 'carry', copy, ...files, ...old))
+
       const strike = async (lines: string, ...options: readonly string[]): Promise<CommandRun> =>
         as('registrar 2', 'roll', 'strike', id, await save('paper.csv', lines), '--register', zip, ...options)
       const registers = [...files.slice(0, 2), '--yes']
@@ -472,10 +487,10 @@ describe('a log-in for several ballot papers', () => {
   })
 
   it('strikes off paper voters who log in only after a correction, if their paper ballots still count', () => {
-    const list = `${LIST}Eve,eve@x.example,1\nFay,fay@x.example,1\n`
+    const list = `${LIST}Eve,eve@x.example,1\nFay,fay@x.example,1\nGus,gus@x.example,1\nHal,hal@x.example,1\n`
     const run = async (town: Town): Promise<void> => {
       const { id: election, chain, enrol, records } = town
-      for (const name of ['ada', 'cy']) await enrol(name)
+      for (const name of ['ada', 'cy', 'gus', 'hal']) await enrol(name)
       const zip = await accept(town, list)
       await bringFiles(town, election, list)
       for (const { draft } of records()) extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
@@ -491,21 +506,33 @@ describe('a log-in for several ballot papers', () => {
       const found = await browser.send('paper', { election, does: 'find', name: 'Eve' })
       await send({ does: 'note', absent: /name="absent" value="([^"]+)"/.exec(found.text)![1] })
 
-      const [, north] = Object.entries(unzipSync(await readFile(zip))).find(
-        ([path]) => path.includes(memberUuid(election, 1)) && path.endsWith('register.csv'),
-      )!
-      const old = ['--old-register', await town.save('north.csv', Buffer.from(north).toString())]
+      const oldRegister = await saveNorthRegister(town, zip)
+      const old = ['--old-register', oldRegister]
       const paper = ['--paper-list', await town.save('paper.csv', 'name\nBen\nDi\nEve\nFay\n')]
       const answer = ['--earlier-paper', 'count', ...old, ...paper]
       const { copy, files } = await correctNorth(
-        { ...town, browser },
-        ['ada2', 'ben', 'eve'],
-        list.replace('ada@', 'ada2@'),
+        town,
+        ['ada2', 'ben', 'eve', 'gus', 'hal2'],
+        list.replace(/(ada|hal)@/g, '$12@'),
         ...answer,
       )
       const carry = (...options: string[]) =>
         town.as('registrar 2', 'roll', 'carry', copy, ...files, ...old, ...options)
       assert.match((await carry()).stderr, /usage.*Ben.*Eve.*--paper-list/s)
+      await withFrontEnds(town, async ({ registrar }) => {
+        const registers = { register: files[1]!, oldRegister, voters: files[3]! }
+        await assert.rejects(registrar.planCarry(copy, { register: files[1]!, oldRegister }), {
+          code: 'usage',
+          message: /Ben.*Eve/,
+        })
+        // Gus has enrolled for both, but was not struck off before the correction.
+        const paperVoters = [{ name: 'Ben' }, { name: 'Di' }, { name: 'Gus' }]
+        const { view } = await registrar.planCarry(copy, { ...registers, paperVoters })
+        assert.deepEqual(view.parts[1], {
+          list: ['Ben (ben@x.example)', 'Gus (gus@x.example)'],
+          isNumbered: true,
+        })
+      })
       succeeded(await carry(...paper))
       assert.equal(undecidedStrikes(recordOf(chain, copy)), 2)
 
@@ -519,7 +546,19 @@ describe('a log-in for several ballot papers', () => {
       await desk.send('strike', { ...formFields(review.text), passphrase })
       assert.deepEqual([records()[0]!, recordOf(chain, copy)].map(undecidedStrikes), [1, 0])
       assert.equal(recordOf(chain, copy).paper?.struck, 2)
+
+      // Hal votes on paper only now, and is ticked off under one of his two addresses.
+      const tick = async (name: string, unclear = ''): Promise<string> => {
+        const { text } = await desk.send('paper', { election, does: 'find', name, unclear })
+        const voter = /name="voter" value="(\w+)"/.exec(text)![1]!
+        return (await desk.send('paper', { election, voter, unclear })).text
+      }
+      const unclear = /name="unclear" value="(Hal[^"]*hal2@[^"]*)"/.exec(await tick('hal@x.example'))?.[1]
+      assert.ok(unclear)
+      await tick('hal2@x.example', unclear)
+      await strikeAtDesk(town)
+      assert.deepEqual([records()[0]!, recordOf(chain, copy)].map(undecidedStrikes), [2, 1])
     }
-    return inTown({}, run, list)
+    return inTown({ paper: true }, run, list)
   })
 })

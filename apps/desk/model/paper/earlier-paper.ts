@@ -1,22 +1,15 @@
 /** Carries the paper voters of a corrected election over to its copy. */
 
 import { readOriginals } from '../../../../client/index.ts'
-import { collect, groupBy, mapAsync, setOf, unique, without } from '../../../../core/base/index.ts'
+import { collect, mapAsync, setOf, unique, without } from '../../../../core/base/index.ts'
 import {
   canStrikeVotersOff,
   type ElectionRecord,
   isCorrectedElectionCopy,
 } from '../../../../core/ledger/index.ts'
 import { type ApprovedSession, coveredBy, planStrikes } from '../../../office/acts/index.ts'
-import { nameKey } from '../../../office/importing/index.ts'
 import { recordsIn } from '../../../office/network/index.ts'
-import {
-  changePaperFile,
-  type KnownVoter,
-  type PaperFile,
-  paperFileOf,
-  type UnenrolledVoter,
-} from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, paperFileOf, type UnenrolledVoter } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
 import { originalsIn, recordsOf } from '../members.ts'
@@ -25,8 +18,8 @@ import { loadRegisterElections } from './boxes.ts'
 import { findUncarriedTicks } from './carried.ts'
 import { copiesAmong, findUncopiedVoters, namedIn, refusedIn, withClerkDecision } from './copies.ts'
 import { fetchUnstruck } from './late.ts'
+import { changeTicks } from './namesakes.ts'
 import { loadPaperElectorate, loadPaperPeople } from './people.ts'
-import type { RegisteredVoter } from './search.ts'
 import { labelOf, paperVoterOf, signWaitingStrikes } from './strike.ts'
 import { ticked, tickOf, waitingIn, withUnenrolled } from './ticks.ts'
 import { findTakenBack } from './unstrike.ts'
@@ -58,15 +51,14 @@ export async function carryOver(
   for (const record of stillCount ? copies.filter(({ draft }) => draft.uuid in uncopied.named) : [])
     agreed.push(...((await findUncarriedTicks(desk, election, record)) ?? []))
 
-  await changePaperFile(election, (before) => {
+  await changeTicks(election, registered, (before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = withCarried(decided, uncopied.named, stillCount)
     if (election.papers) {
       const refused = Object.fromEntries(refusedIn(before))
       const ticks = late.ticks.map((tick) => ({ ...tick, copies: { ...refused, ...tick.copies } }))
       const carried = ticked(withClerkDecision(ticked(file, ticks), lineages, stillCount), agreed)
-      const namesakes = stillCount ? findNewAddresses(registered, [...earlier, ...ticks]) : []
-      return { ...carried, unclear: unique([...file.unclear, ...late.unclear, ...namesakes]) }
+      return { ...carried, unclear: unique([...file.unclear, ...late.unclear]) }
     }
     if (!stillCount) return file
     const names = unique([...file.unclear, ...uncopied.unclear, ...unclear, ...late.unclear])
@@ -98,21 +90,6 @@ async function findLateEnrolled(
     else if (!absent.has(labelOf(voter))) unclear.push(labelOf(voter))
   }
   return { ticks, unclear }
-}
-
-/** Returns the labels of the namesakes who can be paper voters with a new address, because the list lacks one of the two. */
-function findNewAddresses(
-  people: readonly RegisteredVoter[],
-  ticks: readonly KnownVoter[],
-): readonly string[] {
-  const credentials = setOf(ticks, ({ credential }) => credential)
-  const isTicked = ({ credential }: RegisteredVoter): boolean => credentials.has(credential)
-  const byName = groupBy(people.filter(isTicked), ({ name }) => nameKey(name))
-  const mayBeOnPaper = (person: RegisteredVoter): boolean =>
-    (byName.get(nameKey(person.name)) ?? []).some(
-      (other) => !(person.id && other.id) && !(person.listed && other.listed),
-    )
-  return people.filter((person) => !isTicked(person) && mayBeOnPaper(person)).map(labelOf)
 }
 
 /** Notes whether earlier paper ballots count in some copies. `named` has the number of their voters. */

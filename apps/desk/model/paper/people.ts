@@ -102,7 +102,8 @@ async function loadElectorate(
     const registered = await mapAsync([...registers], ([uuid, path]) => readRegister(uuid, path))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
-    if (shared) registered.push(await loadLatecomers(shared))
+    if (shared)
+      registered.push((await loadLatecomers(shared)).map((person) => ({ ...person, isLatecomer: true })))
     const list = await unlessFailed(loadAcceptedList(election.folder, election.progress))
     const address = list ? addressIndexes(list) : []
     const { people, absent } = list

@@ -16,6 +16,8 @@ import type { KnownVoter } from '../../store/paper.ts'
 export interface RegisteredVoter extends KnownVoter, RegisteredPerson {
   /** Set if registrars have revoked the code of the register. */
   readonly revoked?: 'replaced' | 'removed'
+  /** Whether the voter has logged in only for a corrected ballot paper. */
+  readonly isLatecomer?: boolean
 }
 
 /**

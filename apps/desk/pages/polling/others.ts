@@ -14,12 +14,13 @@ import { recordsIn, recordsOf, uuidsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
 import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
+import { changeTicks } from '../../model/paper/namesakes.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { takesCodes } from '../../model/paper/strike.ts'
 import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
 import { heldExchanges } from '../../model/tasks/enrolment.ts'
 import { listNames } from '../../store/lists.ts'
-import { changePaperFile, type KnownVoter, loadPaperFile, type PaperFile } from '../../store/paper.ts'
+import { type KnownVoter, loadPaperFile, type PaperFile } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, list, strong, withDetailBelow } from '../frame/components.ts'
@@ -161,7 +162,7 @@ export async function takeOver(
     return { ...voter, source, isTicket, copies: answers && Object.fromEntries([...refused, ...answers]) }
   })
 
-  await changePaperFile(election, (before) => ticked(before, imported))
+  await changeTicks(election, people, (before) => ticked(before, imported))
 }
 
 /**

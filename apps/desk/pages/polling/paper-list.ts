@@ -16,6 +16,7 @@ import {
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
+import { changeTicks } from '../../model/paper/namesakes.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { isOpenElsewhere, loadStartTimes, periodsOf, withList } from '../../model/paper/periods.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
@@ -232,7 +233,7 @@ export async function submitList(
   const names = unclear.map(({ name }) =>
     election.papers && isOpenElsewhere(file, name, starts, since) ? `${name} (${period.join(' – ')})` : name,
   )
-  await paper.change((before) => ({
+  await changeTicks(election, electorate.people, (before) => ({
     ...withList(election, before, { voters, names, unenrolled }, starts, since),
     offered: undefined,
   }))

@@ -30,6 +30,7 @@ import { dateTicks, findUncopiedVoters, votingNow } from '../../model/paper/copi
 import { carryOver } from '../../model/paper/earlier-paper.ts'
 import { canJoinActs, planJoinedStrikes } from '../../model/paper/joined-acts.ts'
 import { fetchLapsed, fetchLate, findDoubleVoters, unconfirmedIn } from '../../model/paper/late.ts'
+import { changeTicks } from '../../model/paper/namesakes.ts'
 import { type DeskElectorate, loadPaperElectorate, loadPaperPeople } from '../../model/paper/people.ts'
 import { findPeople, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, loadPaperStatus, type PaperStatus, type PaperStep } from '../../model/paper/status.ts'
@@ -484,7 +485,7 @@ async function tickVoter(
 
   const credential = named?.credential ?? form.text('voter')
   const chosen = electorate.people.filter((voter) => voter.credential === credential)
-  const after = await paper.change((file) => {
+  const after = await changeTicks(election, electorate.people, (file) => {
     if (isBarred(file) || chosen.length === 0) return file
     const ticks =
       election.papers && unclear !== '' ? dateTicks(file, unclear, chosen) : votingNow(election, chosen)

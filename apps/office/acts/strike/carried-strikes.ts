@@ -2,9 +2,15 @@
 
 import { dirname, join } from 'node:path'
 import { allRecords, type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
-import { indexBy, setOf, toHex, unique } from '../../../../core/base/index.ts'
-import { draftedAt, type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
+import { indexBy, toHex, unique } from '../../../../core/base/index.ts'
+import {
+  draftedAt,
+  type ElectionRecord,
+  isCorrectedElectionCopy,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
 import { ignoring, OfficeError } from '../../base/error.ts'
 import { oneLine } from '../../base/format/text.ts'
 import type { ListedPerson } from '../../importing/voters/directory.ts'
@@ -13,7 +19,7 @@ import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
 import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
-import { labelOf } from '../../register/codes/compare.ts'
+import { labelOf, quotedNames } from '../../register/codes/compare.ts'
 import { registersIn } from '../../register/codes/forget.ts'
 import type { TracedPerson } from '../../register/codes/history.ts'
 import { type RegisterEntry, readRegisterFile } from '../../register/codes/register.ts'
@@ -24,6 +30,7 @@ import { noteCarried } from '../release/carried-notes.ts'
 import { checkOwnRegisters } from '../release/noted-registers.ts'
 import { electionName } from '../requests/requests.ts'
 import type { Act } from '../view.ts'
+import type { PaperFile } from './list-strikes.ts'
 import type { StrikeOutcome } from './send.ts'
 import { listVoters, planStrikes, STRIKE, type StrikePlan, signStrikes } from './strike.ts'
 
@@ -40,8 +47,17 @@ export interface CarriedStrikes {
   readonly absent: readonly string[]
   /** How many more are left out, because their strikes were taken back after the original had ended. */
   readonly restored: number
-  /** The voters who have enrolled only for the copy. The original could not strike off those who voted on paper. */
+  /** The voters who have enrolled only for the copy, unless a list says who of them voted on paper. */
   readonly newcomers: readonly RegisterEntry[]
+}
+
+export interface CarryFiles extends OldFiles {
+  /** The register of the copy. */
+  readonly register: string
+  /** The list of all who voted on paper before the correction. */
+  readonly paperList?: PaperFile | 'none' | undefined
+  /** The path of the registrar's own list of voters. */
+  readonly voters?: string | undefined
 }
 
 /** Loads the register of any original of a copy, because an earlier copy may have ended without the strikes. */
@@ -98,11 +114,11 @@ async function fetchRestoredPeople(
   return people
 }
 
-/** Matches the people by the registers of both elections. `register` is that of the copy. */
+/** Matches the people by the registers of both elections, and adds those of the list of paper voters. */
 export async function fetchCarriedStrikes(
   client: Client,
   copy: ElectionRecord,
-  files: OldFiles & { readonly register: string },
+  files: CarryFiles,
 ): Promise<CarriedStrikes> {
   const former = await loadAnyOriginalRegister(client, copy, files)
   const { record, owners } = former.elections[0]!
@@ -111,7 +127,12 @@ export async function fetchCarriedStrikes(
 
   const firsts = unique([...(await client.struckOff(uuid))].map((key) => firstKey(record, key)))
 
-  const takenBack = firsts.length > 0 ? await fetchRestoredPeople(client, copy, former, files) : new Set()
+  const { paperList } = files
+  const found =
+    typeof paperList === 'object' &&
+    (await paperList.findVoters([files.register], { voters: files.voters, skipsAbsent: true }))
+  const takenBack =
+    firsts.length > 0 || found ? await fetchRestoredPeople(client, copy, former, files) : new Set()
 
   const voters: CarriedVoter[] = []
   const absent: string[] = []
@@ -131,32 +152,62 @@ export async function fetchCarriedStrikes(
   }
 
   const restored = firsts.length - voters.length - absent.length
-  const { hasSeal } = await readRegisterFile('', files.oldRegister)
-  const newcomers = hasSeal ? [] : present.people.filter((person) => !former.find(person))
+
+  // A list adds the voters who had no strike yet. A strike that was taken back must not return.
+  const settled = new Set([...firsts, ...(await takenBackKeys(client, record)).credentials])
+  for (const listed of found ? found.voters : []) {
+    const person = present.elections[0]!.owners.get(toHex(listed.credential))
+    const credential = person && present.currentCode(person)
+    if (person === undefined || credential === undefined) continue
+
+    const earlier = former.find(person)
+    if (earlier && (takenBack.has(earlier) || settled.has(toHex(earlier.credentialOf())))) continue
+    voters.push({ name: labelOf(person), credential, person })
+  }
+
+  const isComplete = paperList !== undefined || (await readRegisterFile('', files.oldRegister)).hasSeal
+  const newcomers = isComplete ? [] : present.people.filter((person) => !former.find(person))
   return { original: await client.election(uuid), voters, absent, restored, newcomers }
 }
 
-/** Adds the newcomers who are among the paper voters from before the correction, and so settles all newcomers. */
-export function settleNewcomers(carried: CarriedStrikes, onPaper: readonly PaperVoter[]): CarriedStrikes {
-  const listed = setOf(onPaper, ({ credential }) => toHex(credential))
-  const late = carried.newcomers
-    .map((person) => ({ name: labelOf(person), credential: person.credentialOf(), person }))
-    .filter(({ credential }) => listed.has(toHex(credential)))
-  return { ...carried, voters: [...carried.voters, ...late], newcomers: [] }
+/** Whether people can have voted on paper before a correction: a draft announces paper, or a registrar has used it. */
+export async function hadPaperVoting(client: Client, copy: ElectionRecord): Promise<boolean> {
+  const originals = recordsIn(await readOriginals(client, copy))
+  const wasReady = originals.some(({ roll, electionKey }) => roll && electionKey)
+  if (!wasReady || provisionsOf(copy).paper === false) return false
+
+  const papers = await fetchPapersAround(client, originals.at(-1)!)
+  const records = [...originals, ...(papers ? allRecords(papers) : [])]
+  return records.some((record) => provisionsOf(record).paper || record.paper)
+}
+
+/** Like {@link fetchCarriedStrikes}, but fails if a paper voter can be missing, who had not enrolled for the original. */
+export async function fetchAllCarried(
+  client: Client,
+  copy: ElectionRecord,
+  files: CarryFiles,
+): Promise<CarriedStrikes> {
+  const carried = await fetchCarriedStrikes(client, copy, files)
+  if (carried.newcomers.length === 0 || !(await hadPaperVoting(client, copy))) return carried
+  throw new Refusal(
+    'usage',
+    `nothing was signed. These voters have enrolled only for the copy: ${quotedNames(carried.newcomers.map(labelOf))}. ` +
+      'They may have voted on paper before the correction.',
+    'give-paper-list',
+  )
 }
 
 export type CarryPlan = StrikePlan & { readonly carried: CarriedStrikes }
 
-/** Plans to strike the original's paper voters off a copy. `settle` can decide on its newcomers. */
+/** Plans to strike the original's paper voters off a copy. */
 export async function planCarry(
   session: SigningSession,
   uuid: string,
-  files: OldFiles & { readonly register: string },
-  settle = async (carried: CarriedStrikes): Promise<CarriedStrikes> => carried,
+  files: CarryFiles,
 ): Promise<CarryPlan> {
   const { client, reporter } = session
   const read = await client.election(uuid)
-  const carried = await settle(await fetchCarriedStrikes(client, read.record, files))
+  const carried = await fetchAllCarried(client, read.record, files)
   const doubts = await checkOwnRegisters(session, [
     { read: carried.original, register: files.oldRegister },
     { read, register: files.register },

@@ -12,7 +12,7 @@
  * Remaining risks (docs/security/risks.md):
  * - If the register and `missing.csv` both lack a person, a line without a number can strike off that
  *   person's namesake. A current list of voters prevents this.
- * - If a list has no numbers, a desk shows a voter who logs in for a corrected paper with a new address as two namesakes.
+ * - If a list has no numbers, a voter who logs in for a corrected paper with a new name and address appears as two people.
  * - If the registrar has compared no register at the signing, one without a seal causes only a warning.
  * - If a script signs a reserve's roll without its register, the maker can withhold it to prevent strikes.
  * - Strikes that a registrar sends in many small lists slow down reports.

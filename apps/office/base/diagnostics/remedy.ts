@@ -87,6 +87,7 @@ export type Remedy =
   | 'despite-register'
   | 'give-register'
   | 'give-own-list'
+  | 'give-paper-list'
   | 'name-station'
   | 'identify-voters'
   | 'confirm-column'

@@ -39,7 +39,6 @@ const CONTENT = [
   'consensus',
   'dist',
   'docs',
-  'node',
   'ops',
   'package.json',
   'test',

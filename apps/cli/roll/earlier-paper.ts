@@ -55,9 +55,12 @@ export async function settleEarlierPaper(
   const { oldRegister, paperList, voters: ownList } = options
   if (voters === 0 && (paperList ?? 'none') === 'none') {
     // Paper voters who had not enrolled have no strike. Only the register of letters has a seal.
-    const register =
-      !isExchanged && (await hadPaperVoting(client, copy)) && (await findRegister().catch(ignoring()))
-    if (!register || (await readRegisterFile(uuid, register)).hasSeal) return undefined
+    if (isExchanged || !(await hadPaperVoting(client, copy))) return undefined
+    // A registrar who only signs a roll of letters has no register.
+    const register = await findRegister()
+      .then((path) => readRegisterFile(uuid, path))
+      .catch(ignoring('file-not-found'))
+    if (register === undefined || register.hasSeal) return undefined
   }
 
   const fact =

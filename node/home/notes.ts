@@ -1,6 +1,7 @@
 /**
  * Saves and loads the notes in a home: the last backup, any damage, the settings in use, the pages' certificate, and
- * the web server's confinement. They tell the operator what to do (`../monitoring/health/operator-tasks.ts`). A further note carries the operator's
+ * the web server's confinement. They tell the operator what to do (`../monitoring/health/operator-tasks.ts`).
+ * A further note carries the operator's
  * confirmation of the clock to the node. A missing or damaged note allows nothing, so it counts as no note.
  * They hold no secret.
  */

@@ -25,7 +25,8 @@ export function adviseOnConfinement(
   if (reason === 'filtered' && isSystemdHome(home))
     return {
       advice:
-        "Install this release's unit, and restart the node. A unit of your own, or a container around this system, must allow the calls landlock_*.",
+        "Install this release's unit, and restart the node. " +
+        'A unit of your own, or a container around this system, must allow the calls landlock_*.',
       command: shell`psephos setup --home ${home} && systemctl restart ${systemdUnitNameOf(home)}`,
     }
 

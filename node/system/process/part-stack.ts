@@ -59,8 +59,8 @@ export class PartStack {
   }
 
   /**
-   * Registers a part that signs or decrypts. It is stopped at the first failure, wherever the start or the stop
-   * stands, and again in its turn. So its stop must take effect at once, be final, and be idempotent.
+   * Registers a part that signs or decrypts. It is stopped at the first failure, even during a start or a
+   * stop, and again in its turn. So its stop must take effect at once, be final, and be idempotent.
    */
   ownKeyUser<Part extends Stoppable>(name: string, part: Part): Part {
     addAbortListener(this.failed, () => void Promise.try(stopOrClose, part).catch(ignoreError))

@@ -82,7 +82,7 @@ function tryOpenPath(path: string): number | undefined {
   }
 }
 
-/** Lists Node.js and its libraries, wherever they are installed. */
+/** Lists the paths of the running Node.js and its libraries. */
 function listRuntimeFiles(): ReadonlySet<string> {
   const libraries = readFileSync('/proc/self/maps', 'utf8').match(/(?<= )\/.*\.so(?:\.\d+)*$/gm) ?? []
   return new Set(['/proc/self/exe', ...libraries])

@@ -65,7 +65,7 @@ export interface ListedVoters extends FoundVoters {
   readonly elections: readonly RegisterElection[]
   /** The warnings about registers that could not be checked. */
   readonly doubts: readonly string[]
-  /** The pairs of namesakes who may be one person, and of whom the file names only one. */
+  /** Pairs of namesakes who may be one person. The file names only one of each pair. */
   readonly namesakes?: readonly string[]
 }
 

@@ -9,12 +9,12 @@ import type { StateChange } from '../../storage/index.ts'
 export const HISTORY_RANGES: ReturnType<typeof buildListRanges> = buildListRanges(0, 2 ** 32 - 1)
 
 const LIST_KINDS = new Set(HISTORY_RANGES.map(({ from }) => from[0]))
-/** A board only grows (`core/ledger/state/image.ts`), so a block of plain ballots reads nothing for the digest. */
-const BOARD_KIND = 'b'.charCodeAt(0)
+/** A board and its ciphertexts only grow (`core/ledger/state/image.ts`), so ballots read nothing for the digest. */
+const GROWING_KINDS = new Set<number | undefined>(['b', 'q'].map((kind) => kind.charCodeAt(0)))
 
 /** Marks a change if it belongs to the history. */
 export function markHistory(change: Change): StateChange {
   const { key, value } = change
   if (!LIST_KINDS.has(key[0])) return change
-  return { key, value, history: key[0] === BOARD_KIND ? 'new' : 'replacing' }
+  return { key, value, history: GROWING_KINDS.has(key[0]) ? 'new' : 'replacing' }
 }

@@ -55,7 +55,9 @@ export interface ElectionParts extends EntryParts {
   readonly board: BoardParts
   /** For each index on the roll, the entry that says which registrars have struck off that voter. */
   readonly strikes: Map<number, Uint8Array>
-  /** Ciphertexts for rankings and grades, by the voter's index on the roll. */
+  /** Packed ciphertexts for rankings and grades, by the position of their block's ballots on the board. */
+  readonly ciphertexts: Map<number, Uint8Array>
+  /** Such ciphertexts from releases up to 0.10, by the voter's index on the roll. */
   readonly numbers: Map<number, Uint8Array>
   /** The accepted shuffles, followed by the decryptions, numbered from 0. */
   readonly mixed: Map<number, Uint8Array>
@@ -125,6 +127,7 @@ const KEY_BYTES: Readonly<Record<string, number>> = {
   b: 9,
   s: 9,
   n: 9,
+  q: 9,
   t: 9,
   m: 9,
   p: 13,
@@ -132,12 +135,14 @@ const KEY_BYTES: Readonly<Record<string, number>> = {
 }
 
 /** The parts of an election whose keys end in one number, by their kinds. */
-const NUMBERED_PARTS: Readonly<Record<string, 'strikes' | 'numbers' | 'tickets' | 'mixed'>> = {
-  s: 'strikes',
-  n: 'numbers',
-  t: 'tickets',
-  m: 'mixed',
-}
+const NUMBERED_PARTS: Readonly<Record<string, 'strikes' | 'numbers' | 'ciphertexts' | 'tickets' | 'mixed'>> =
+  {
+    s: 'strikes',
+    n: 'numbers',
+    q: 'ciphertexts',
+    t: 'tickets',
+    m: 'mixed',
+  }
 
 function hasValidLength(kind: string, { length }: Uint8Array): boolean {
   if (kind === 'o') return length <= MAX_COMPANION_BYTES
@@ -189,6 +194,7 @@ export class ImageParts {
       chunks: new Map(),
       board: new BoardParts(),
       strikes: new Map(),
+      ciphertexts: new Map(),
       numbers: new Map(),
       mixed: new Map(),
       parts: new Map(),

@@ -14,6 +14,7 @@ import { hasFinalTally } from '../record/course.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { NO_NUMBERS, withVoterCiphertexts } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
+import { unpackVoterCiphertexts } from '../state/image.ts'
 import type { StoredRoll } from '../state/roll.ts'
 import type { Mixing } from '../types.ts'
 import { type ElectionParts, requireUndamaged, throwDamagedState } from './image-parts.ts'
@@ -25,8 +26,17 @@ import { buildListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
  */
 export function* rebuildVoterMixnetCiphertexts(
   roll: StoredRoll | undefined,
-  { numbers }: ElectionParts,
+  parts: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
+  const numbers = new Map(parts.numbers)
+  for (const [position, packed] of [...parts.ciphertexts].sort(([a], [b]) => a - b)) {
+    const entries =
+      unpackVoterCiphertexts(packed) ??
+      throwDamagedState(`the rankings from ballot ${position} on are malformed`)
+    for (const [rollIndex, bytes] of entries) numbers.set(rollIndex, bytes)
+    yield
+  }
+
   const voters = roll?.voters ?? 0
   for (const rollIndex of numbers.keys())
     if (rollIndex >= voters) throwDamagedState('a ranking has a voter beyond the roll')

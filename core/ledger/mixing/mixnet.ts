@@ -29,7 +29,7 @@ import { countMixnetQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { iterateVoterCiphertexts, withVoterCiphertexts } from '../state/cast-numbers.ts'
 import { type ElectionState, isVoterLeftOut, type Mixnet } from '../state/election-state.ts'
-import { type ChangeLog, encodeVoterCiphertextsDbKey } from '../state/image.ts'
+import { type ChangeLog, encodeCiphertextsDbKey, packVoterCiphertexts } from '../state/image.ts'
 import { withListValues } from '../trees/list-tree.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -53,7 +53,7 @@ export function maxMixedVoters(record: Pick<ElectionRecord, 'draft' | 'safeguard
 }
 
 /**
- * Stores the encrypted rankings and grades from a block's ballots, keyed by each voter's index on the roll.
+ * Stores the encrypted rankings and grades from a block's ballots, before these join the board.
  * They replace those from the voter's previous ballot.
  */
 export function storeVoterMixnetCiphertexts(
@@ -71,11 +71,11 @@ export function storeVoterMixnetCiphertexts(
         isNumbersAnswer(answer) ? [answer.choices.alpha, answer.choices.beta] : [],
       ),
     )
-    log.put(encodeVoterCiphertextsDbKey(election.index, rollIndex), bytes)
     added.push([rollIndex, bytes])
     hashes.push([rollIndex, sha256(bytes)])
   }
 
+  log.put(encodeCiphertextsDbKey(election.index, election.ballots.length), packVoterCiphertexts(added))
   hashes.sort(([a], [b]) => a - b)
   const numbers = withVoterCiphertexts(election.numbers, added)
   return { ...election, numbers, numbersHashes: withListValues(election.numbersHashes, hashes) }

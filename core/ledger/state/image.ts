@@ -23,8 +23,11 @@
  *   s <election: 4> <index: 4>                  the registrars that have struck off the voter at this index
  *                                               on the roll: bit n is registrar n of the draft (4,
  *                                               little-endian). Some have 8 more bytes; see `unpackStrikeEntry`
- *   n <election: 4> <index: 4>                  the encrypted rankings and grades in the last ballot of the
- *                                               voter at this index on the roll
+ *   q <election: 4> <position: 4>               the encrypted rankings and grades in the ballots of that `b`:
+ *                                               their size (4), then for each voter the index on the roll (4)
+ *                                               and the ciphertexts. A voter's last ones count
+ *   n <election: 4> <index: 4>                  the same for one voter, as releases up to 0.10 wrote it. Each
+ *                                               `q` is later
  *   p <election: 4> <trustee: 4> <part: 4>      one part of a trustee's incomplete shuffle or decryption
  *   m <election: 4> <number: 4>                 the shuffles and then the decryptions, numbered from 0; only
  *                                               if ballots are shuffled
@@ -86,7 +89,7 @@ export const encodeRollChunkDbKey: EncodeDbKey<[election: number, registrar: Uin
   keysOfKind('c')
 export const encodeBoardDbKey: EncodeDbKey<[election: number, position: number]> = keysOfKind('b')
 export const encodeStrikeDbKey: EncodeDbKey<[election: number, rollIndex: number]> = keysOfKind('s')
-export const encodeVoterCiphertextsDbKey: EncodeDbKey<[election: number, rollIndex: number]> = keysOfKind('n')
+export const encodeCiphertextsDbKey: EncodeDbKey<[election: number, position: number]> = keysOfKind('q')
 export const encodeMixingPartDbKey: EncodeDbKey<[election: number, owner: number, part: number]> =
   keysOfKind('p')
 export const encodeMixnetOutputDbKey: EncodeDbKey<[election: number, number: number]> = keysOfKind('m')
@@ -100,7 +103,7 @@ export interface KeyRange {
 }
 
 /** The kinds of key that hold an election's lists, ascending. */
-const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
+const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 'q', 's', 't']
 
 export const buildHeadRange = (): KeyRange => ({ from: encodeHeadDbKey(), to: encodeDbKey('i') })
 
@@ -130,6 +133,36 @@ export function packBoardEntries(ids: readonly Uint8Array[], rollIndexes: readon
       bytes[(i + 1) * BOARD_ENTRY_BYTES - fromEnd] = (rollIndexes[i] ?? 0) >>> (8 * fromEnd - 8)
   }
   return bytes
+}
+
+/** Packs the ciphertexts of a block's voters, which all have the same size. */
+export function packVoterCiphertexts(
+  voters: readonly (readonly [rollIndex: number, bytes: Uint8Array])[],
+): Uint8Array {
+  const size = voters[0]?.[1].length ?? 0
+  const packed = new Uint8Array(4 + voters.length * (4 + size))
+  const view = new DataView(packed.buffer)
+  view.setUint32(0, size)
+  for (const [i, [rollIndex, bytes]] of voters.entries()) {
+    view.setUint32(4 + i * (4 + size), rollIndex)
+    packed.set(bytes, 8 + i * (4 + size))
+  }
+  return packed
+}
+
+/** Unpacks the ciphertexts of a block's voters; undefined if they are malformed. */
+export function unpackVoterCiphertexts(
+  packed: Uint8Array,
+): readonly (readonly [rollIndex: number, bytes: Uint8Array])[] | undefined {
+  if (packed.length <= 4) return undefined
+  const view = new DataView(packed.buffer, packed.byteOffset)
+  const step = 4 + view.getUint32(0)
+  if ((packed.length - 4) % step !== 0) return undefined
+
+  const voters: [number, Uint8Array][] = []
+  for (let at = 4; at < packed.length; at += step)
+    voters.push([view.getUint32(at), packed.subarray(at + 4, at + step)])
+  return voters
 }
 
 /** Collects a block's changes to the stored state, keeping only the last value of each key. */

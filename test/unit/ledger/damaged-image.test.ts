@@ -106,9 +106,16 @@ describe('the image of an election that is being mixed', () => {
     'too long a strike': [/unknown key/, [image.encodeStrikeDbKey(0, 0), zeros(5)]],
     'a ranking beyond the roll': [
       /a ranking has a voter beyond/,
-      [image.encodeVoterCiphertextsDbKey(0, 3), junk],
+      [image.encodeCiphertextsDbKey(0, 9), image.packVoterCiphertexts([[3, junk]])],
     ],
-    'a short ranking': [/differ in size/, [image.encodeVoterCiphertextsDbKey(0, 0), junk]],
+    'a short ranking': [
+      /differ in size/,
+      [image.encodeCiphertextsDbKey(0, 9), image.packVoterCiphertexts([[0, junk]])],
+    ],
+    'a part of a ranking': [
+      /are malformed/,
+      [image.encodeCiphertextsDbKey(0, 9), image.packVoterCiphertexts([[0, junk]]).subarray(0, -1)],
+    ],
     'an unreadable ticket': [/named ticket 0: /, [image.encodeTicketDbKey(0, 0), junk]],
     'a gap in the tickets': [/named ticket 0 is missing/, [image.encodeTicketDbKey(0, 1), ticket]],
     'an uncounted ticket': [/tickets are stored/, [image.encodeTicketDbKey(0, 0), ticket]],

@@ -10,6 +10,7 @@ import {
   openScrubbedLevelDatabase,
   type ScrubListener,
   systemFiles,
+  withSegmentFiles,
 } from '../storage/index.ts'
 import { createStartCacheFile } from './chain/start-cache-file.ts'
 import { isPeerOfValidator, validatorsForGossip } from './chain/validators/validator-peers.ts'
@@ -87,7 +88,7 @@ export async function openAdapters(home: UnlockedHome, dependencies: AdapterDepe
  * kept only in memory.
  *
  * The only node of a practice network must also run on Windows, which cannot sync a directory, and without
- * native code. So it uses `portableFiles`, and keeps its chain in one file.
+ * native code. So it uses `portableFiles`, and one file in place of LevelDB.
  */
 async function openStorage(home: UnlockedHome, { logger, stack, peers }: AdapterDependencies) {
   const { directory } = home
@@ -107,7 +108,7 @@ async function openStorage(home: UnlockedHome, { logger, stack, peers }: Adapter
     onScrubFailure: (reason) => logger.warn('the files of the database were not checked', { reason }),
   }
   const database = await (isPractice
-    ? openAppendOnlyFileDatabase(paths.database)
+    ? withSegmentFiles(await openAppendOnlyFileDatabase(paths.database), paths.practiceSegments, files)
     : openScrubbedLevelDatabase(paths.database, scrub))
   // The database's lock keeps other processes out of the home, so it closes after the files.
   stack.own('the database', database)
@@ -126,6 +127,7 @@ async function openStorage(home: UnlockedHome, { logger, stack, peers }: Adapter
   if (isPractice) return storage
   return {
     ...storage,
+    scrubsBlocks: true,
     scratch: createFileScratchSpace(paths.scratch),
     startCache: createStartCacheFile(paths.startCache, files),
   }

@@ -10,7 +10,7 @@ import { sumOf, toHex } from '../core/base/index.ts'
 import { arithmetic, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
-import { type ChainStore, type Database, MAX_WAL_BYTES, type WriteAheadLog } from '../storage/index.ts'
+import { type ChainDatabase, type ChainStore, MAX_WAL_BYTES, type WriteAheadLog } from '../storage/index.ts'
 import { BlockSync } from './block-sync/block-sync.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
 import { BallotRecheck } from './chain/ballot-recheck.ts'
@@ -19,7 +19,7 @@ import { CountReviewer } from './chain/count-reviewer.ts'
 import { catchDamagedBlock } from './chain/damaged-block.ts'
 import { logChainChanges } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
-import { openMigratedStore } from './chain/migration.ts'
+import { createMigrationLog, openMigratedStore } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
 import { StoredBlocks } from './chain/stored-blocks.ts'
@@ -86,7 +86,7 @@ export interface NodePorts extends KeyPorts {
   /** With it, the node checks the wall clock (`safety/clock-rule.ts`). Without it, any time is believed. */
   readonly machineTime?: MachineTime | undefined
   readonly transport: Transport
-  readonly database: Database
+  readonly database: ChainDatabase
   readonly wal: WriteAheadLog
   /**
    * The owner of `wal`, with which a validator recovers (`safety/safety.ts`).
@@ -121,6 +121,8 @@ export interface NodePorts extends KeyPorts {
   readonly onDamagedBlocks?: (heights: readonly number[]) => void
   /** The heights that an earlier run has told last. The node checks them again. */
   readonly damagedBlocks?: readonly number[]
+  /** Whether the node reads all its blocks once after the start, to find damage before a client does. */
+  readonly scrubsBlocks?: boolean
 }
 
 export interface RunningNode extends MonitoredNode {
@@ -153,6 +155,7 @@ export async function startNode(
 
   registerRpcHandlers({ ...parts, diagnostics: () => stripDiskSpace(diagnostics()) })
   await startParts(parts, stack)
+  if (ports.scrubsBlocks) void parts.blocks.scrub()
   stack.defer('the log of readiness', startLoggingReadiness(parts, vitals))
 
   return {
@@ -314,7 +317,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, stack: PartSt
 async function openChain(options: NodeOptions, ports: NodePorts, logger: Logger) {
   const { networkId, pin } = options
   const { clock, verifier, startCache } = ports
-  const store = await openMigratedStore(ports.database, networkId, { clock, logger })
+  const store = await openMigratedStore(ports.database, networkId, createMigrationLog(clock, logger))
   const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) })
   const awaitMend = (height: number): Promise<boolean> => blocks.waitForBlockRefetch(height)
 

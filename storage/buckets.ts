@@ -5,10 +5,10 @@
  */
 
 import { assert, concat } from '../core/base/index.ts'
-import type { BatchOperation, Database } from './types.ts'
+import type { Database } from './types.ts'
 
 /** The version of the layout below. */
-export const SCHEMA_VERSION = 6
+export const SCHEMA_VERSION = 7
 
 /**
  * The bucket numbers. Each comment below gives the bucket's layout as `key -> value`, without the key's
@@ -21,28 +21,37 @@ export const BUCKET = {
   networkId: 1,
   /** nothing -> height of the last finalised block (8 bytes) */
   lastHeight: 2,
-  /** height (8 bytes) -> block, packed (`block-compression.ts`) */
-  block: 3,
-  /** height (8 bytes) -> certificate */
-  certificate: 4,
-  /** first 8 bytes of a transaction id, height (8 bytes), index in the block (4 bytes) -> nothing */
-  transaction: 5,
+  /** Until version 6: height (8 bytes) -> block, packed (`block-compression.ts`) */
+  oldBlock: 3,
+  /** Until version 6: height (8 bytes) -> certificate */
+  oldCertificate: 4,
+  /** Until version 6: first 8 bytes of a transaction id, height (8 bytes), index in the block (4 bytes) -> nothing */
+  oldTransaction: 5,
   /** key in the saved state -> its value */
   state: 6,
   /** nothing -> height up to which this node has verified the proofs of all ballots (8 bytes) */
   proofsVerified: 7,
   /** id of a subject such as an election (32 bytes), height of a block about it (8 bytes) -> nothing */
   subject: 8,
-  /**
-   * nothing -> height up to which the current migration is done (8 bytes); absent when no migration is under
-   * way (`migrations.ts`)
-   */
+  /** nothing -> height up to which a migration from version 5 has indexed subjects (8 bytes); otherwise absent */
   migrated: 9,
   /**
    * nothing -> digest of the history (32 bytes, `history-digest.ts`). It needs no schema version, because it
    * may be missing or outdated, and older releases ignore it
    */
   historyDigest: 10,
+  /** nothing -> height up to which a migration has moved blocks (8 bytes); absent when it is done */
+  moved: 11,
+  /** nothing -> where the next record goes (`segments.ts`) */
+  tail: 12,
+  /** offset in the open segment (4 bytes) -> a small record that the segment's file does not have yet */
+  waiting: 13,
+  /** height (8 bytes) -> location of its block and certificate (`segments.ts`) */
+  location: 14,
+  /** position in the recent list (4 bytes) -> entries of the index of transactions (`id-index.ts`) */
+  recentIds: 15,
+  /** page (2 bytes), run (8 bytes, or none after a migration) -> entries of that index */
+  idPage: 16,
 } as const
 
 export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]
@@ -58,6 +67,17 @@ export function keyRangeOfBucket(bucket: KeyBucket): { readonly from: Uint8Array
 export function encodeUint32(value: number): Uint8Array {
   assert(Number.isSafeInteger(value) && value >= 0 && value < 2 ** 32, 'a stored count fits 32 bits')
   return Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value)
+}
+
+export function encodeUint32s(...values: readonly number[]): Uint8Array {
+  return concat(...values.map(encodeUint32))
+}
+
+/** Decodes this many numbers; undefined if the bytes are missing or have another length. */
+export function decodeUint32s(bytes: Uint8Array | undefined, count: number): readonly number[] | undefined {
+  if (bytes?.length !== 4 * count) return undefined
+  const view = new DataView(bytes.buffer, bytes.byteOffset)
+  return Array.from({ length: count }, (_, i) => view.getUint32(4 * i))
 }
 
 export function encodeUint64(value: number): Uint8Array {
@@ -76,15 +96,6 @@ export function decodeUint64(bytes: Uint8Array): number | undefined {
   if (bytes.length !== 8) return undefined
   const value = new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(0)
   return value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : undefined
-}
-
-/** Builds the write of a value. Its key is the bucket, followed by `parts`. */
-export function buildPut(
-  bucket: KeyBucket,
-  value: Uint8Array,
-  ...parts: readonly Uint8Array[]
-): BatchOperation {
-  return { type: 'put', key: buildBucketKey(bucket, ...parts), value }
 }
 
 /** Loads the number that is a bucket's only value. Returns undefined if it is missing or malformed. */

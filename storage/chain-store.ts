@@ -1,7 +1,7 @@
 /**
- * Stores the finalised chain in a `Database`: blocks, certificates, an index of transactions, an index of
- * blocks by subject (such as an election), and the state after the last block. All data for one height is
- * written in one batch, so after a crash it is either complete or absent.
+ * Stores the finalised chain. Blocks and certificates go into segments (`segments.ts`). The database holds their
+ * locations, an index of transactions (`id-index.ts`), an index of blocks by subject (such as an election), and
+ * the state after the last block. One batch commits a height, so after a crash it is either complete or absent.
  *
  * The store treats blocks, certificates and state changes as opaque bytes, so the caller must have verified
  * them. On opening, the store checks the schema version and the network id. It allows no gaps between
@@ -11,13 +11,11 @@
  * checks the root of the stored state when it starts.
  */
 
-import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
+import { assert, concatAll, equalBytes, Mutex, toHex } from '../core/base/index.ts'
 import { compressBlock, decompressBlock } from './block-compression.ts'
 import {
   BUCKET,
   buildBucketKey,
-  buildPut,
-  decodeUint32,
   decodeUint64,
   encodeUint32,
   encodeUint64,
@@ -29,17 +27,25 @@ import {
 import { createDamagedDatabaseError, StorageError } from './errors.ts'
 import {
   buildHistoryDigestWrite,
+  HistoryBatch,
   hashEntry,
-  hashStoredState,
+  hashStoredEntries,
   loadHistoryDigest,
   mergeHistoryChanges,
 } from './history-digest.ts'
-import { loadSchemaVersion, type MigrationHooks, migrateDatabaseSchema, OLDEST_SCHEMA } from './migrations.ts'
+import { encodeEntries, IdIndex, INDEXED_BYTES } from './id-index.ts'
+import {
+  isMigrationUnfinished,
+  loadSchemaVersion,
+  type MigrationHooks,
+  migrateDatabaseSchema,
+  OLDEST_SCHEMA,
+} from './migrations.ts'
+import { type BlockRecord, buildLocationKey, Segments } from './segments.ts'
 import type {
-  BatchOperation,
+  ChainDatabase,
   ChainStore,
   Database,
-  DatabaseRange,
   FinalisedHeight,
   StateChange,
   StateRange,
@@ -47,12 +53,9 @@ import type {
 } from './types.ts'
 
 const ID_BYTES = 32
-/**
- * How many leading bytes of a transaction id the index stores. Among a billion ids, the chance that some pair
- * shares this prefix is 1 in 40. An attacker needs about 2^64 hashes for each id that is to match a given
- * prefix.
- */
-const INDEXED_BYTES = 8
+const NO_VALUE = new Uint8Array(0)
+const LAST_HEIGHT_KEY = buildBucketKey(BUCKET.lastHeight)
+const VERIFIED_KEY = buildBucketKey(BUCKET.proofsVerified)
 /** Greater than every encoded height, because no height begins with the byte 255. */
 const AFTER_ALL_HEIGHTS: Uint8Array = Uint8Array.of(255)
 
@@ -61,28 +64,30 @@ const AFTER_ALL_HEIGHTS: Uint8Array = Uint8Array.of(255)
  * older release is migrated first (`migrations.ts`).
  */
 export async function openChainStore(
-  database: Database,
+  database: ChainDatabase,
   networkId: Uint8Array,
   upgrade?: MigrationHooks,
 ): Promise<ChainStore> {
   assert(networkId.length === ID_BYTES, 'a network id has 32 bytes')
 
   if (await isDatabaseEmpty(database)) {
-    await database.write([
-      buildPut(BUCKET.schemaVersion, encodeUint32(SCHEMA_VERSION)),
-      buildPut(BUCKET.networkId, networkId),
-      buildPut(BUCKET.lastHeight, encodeUint64(0)),
-      buildProofsVerifiedWrite(0),
-    ])
-    return new DatabaseChainStore(database, 0, 0, 0n)
+    const batch = new HistoryBatch()
+    batch.put(buildBucketKey(BUCKET.schemaVersion), encodeUint32(SCHEMA_VERSION))
+    batch.put(buildBucketKey(BUCKET.networkId), networkId)
+    batch.put(LAST_HEIGHT_KEY, encodeUint64(0))
+    batch.put(VERIFIED_KEY, encodeUint64(0))
+    Segments.create(batch)
+    await database.write(batch.operations)
   }
 
   const version = await loadSupportedSchemaVersion(database, upgrade)
   await requireStoredNetworkId(database, networkId)
-  if (upgrade !== undefined && version < SCHEMA_VERSION)
-    await migrateDatabaseSchema(database, version, upgrade)
-
   const height = await loadRequiredHeight(database, BUCKET.lastHeight, 'the height of the last block')
+  if (version < SCHEMA_VERSION || (await isMigrationUnfinished(database))) {
+    if (upgrade === undefined) throw new StorageError('wrong-schema', 'the database is half converted')
+    await migrateDatabaseSchema(database, { version, height }, upgrade)
+  }
+
   const verifiedTo = await loadRequiredHeight(
     database,
     BUCKET.proofsVerified,
@@ -94,10 +99,14 @@ export async function openChainStore(
     )
   }
 
-  const store = new DatabaseChainStore(database, height, verifiedTo, await loadHistoryDigest(database))
+  const store = new DatabaseChainStore(database, await Segments.open(database), {
+    height,
+    verifiedTo,
+    digest: await loadHistoryDigest(database),
+  })
   // Check that there is a block at the recorded height, and none above it.
   if (height > 0) await store.loadBlock(height)
-  if ((await database.get(buildBucketKey(BUCKET.block, encodeUint64(height + 1)))) !== undefined) {
+  if ((await database.get(buildLocationKey(height + 1))) !== undefined) {
     throw createDamagedDatabaseError(`there is a block above the recorded height ${height}`)
   }
   return store
@@ -110,17 +119,27 @@ export async function loadLastHeight(database: Database): Promise<number> {
 }
 
 class DatabaseChainStore implements ChainStore {
-  readonly #database: Database
+  readonly #database: ChainDatabase
+  readonly #segments: Segments
+  readonly #index: IdIndex
+  readonly #writes = new Mutex()
   #height: number
   #verifiedTo: number
   #digest: bigint
   #isAppending = false
+  #failure: { readonly error: unknown } | undefined
 
-  constructor(database: Database, height: number, verifiedTo: number, digest: bigint) {
+  constructor(
+    database: ChainDatabase,
+    segments: Segments,
+    stored: { readonly height: number; readonly verifiedTo: number; readonly digest: bigint },
+  ) {
     this.#database = database
-    this.#height = height
-    this.#verifiedTo = verifiedTo
-    this.#digest = digest
+    this.#segments = segments
+    this.#index = new IdIndex(database)
+    this.#height = stored.height
+    this.#verifiedTo = stored.verifiedTo
+    this.#digest = stored.digest
   }
 
   height(): number {
@@ -138,29 +157,51 @@ class DatabaseChainStore implements ChainStore {
     }
     const isVerifiedFurther = verifiedTo > this.#verifiedTo
 
+    const batch = new HistoryBatch()
+    batch.put(LAST_HEIGHT_KEY, encodeUint64(lastHeight))
+    if (isVerifiedFurther) batch.put(VERIFIED_KEY, encodeUint64(verifiedTo))
+    batch.digestChange = BigInt(heights.length)
+    for (const finalised of heights) addSubjects(batch, finalised)
+    const replaced = addStateChanges(
+      batch,
+      heights.flatMap(({ changes }) => changes),
+    )
+    const entries = concatAll(
+      heights.map((one) => encodeEntries(one.height, one.transactionIds, one.otherIds)),
+    )
+
     this.#isAppending = true
     try {
-      const blockWrites = heights.flatMap(buildBlockAppendWrites)
-      const changes = heights.flatMap(({ changes }) => changes)
-      const { latest, replaced } = mergeHistoryChanges(changes)
-      let digest = this.#digest + BigInt(heights.length)
-      for (const write of [...blockWrites, ...latest.map(buildStateChangeWrite)])
-        if (write.type === 'put') digest += hashEntry(write.key, write.value)
-      if (replaced.length > 0) digest -= await hashStoredState(this.#database, replaced)
-
-      const operations: BatchOperation[] = [
-        buildPut(BUCKET.lastHeight, encodeUint64(lastHeight)),
-        ...blockWrites,
-        ...changes.map(buildStateChangeWrite),
-        buildHistoryDigestWrite(digest),
-      ]
-      if (isVerifiedFurther) operations.push(buildProofsVerifiedWrite(verifiedTo))
-      await this.#database.write(operations)
+      await this.#writes.runExclusive(async () => {
+        const finishIndex = await this.#index.append(entries, batch)
+        await this.#commit(heights.map(toRecord), batch, replaced)
+        finishIndex()
+      })
       this.#height = lastHeight
-      this.#digest = digest
       if (isVerifiedFurther) this.#verifiedTo = verifiedTo
     } finally {
       this.#isAppending = false
+    }
+  }
+
+  /** Stores records, and then writes the batch. `replaced` has the history's keys that it may overwrite. */
+  async #commit(
+    records: readonly BlockRecord[],
+    batch: HistoryBatch,
+    replaced: readonly Uint8Array[],
+  ): Promise<void> {
+    // A failed batch may be on the disk or not, so the end of the segments is no longer known.
+    if (this.#failure !== undefined) throw this.#failure.error
+    try {
+      const replacedTerms = await hashStoredEntries(this.#database, replaced)
+      await this.#segments.append(records, batch)
+      const digest = this.#digest + batch.digestChange - replacedTerms
+      const operations = [...batch.operations, buildHistoryDigestWrite(digest)]
+      await this.#database.write(operations)
+      this.#digest = digest
+    } catch (error) {
+      this.#failure = { error }
+      throw error
     }
   }
 
@@ -172,7 +213,7 @@ class DatabaseChainStore implements ChainStore {
     assert(height <= this.#height, 'only stored blocks have verified proofs')
     if (height <= this.#verifiedTo) return
 
-    await this.#database.write([buildProofsVerifiedWrite(height)])
+    await this.#database.write([{ type: 'put', key: VERIFIED_KEY, value: encodeUint64(height) }])
     this.#verifiedTo = height
   }
 
@@ -181,63 +222,41 @@ class DatabaseChainStore implements ChainStore {
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined> {
     if (!Number.isSafeInteger(height) || height < 1 || height > this.#height) return undefined
 
-    const [block, certificate] = await Promise.all([
-      this.#database.get(buildBucketKey(BUCKET.block, encodeUint64(height))),
-      this.#database.get(buildBucketKey(BUCKET.certificate, encodeUint64(height))),
-    ])
-    if (block === undefined) throw createDamagedDatabaseError(`the block of height ${height} is missing`)
-    if (certificate === undefined)
-      throw createDamagedDatabaseError(`the certificate of height ${height} is missing`)
-
-    const unpacked = decompressBlock(block)
-    if (unpacked === undefined)
+    const { packed, certificate } = await this.#segments.read(height)
+    const block = decompressBlock(packed)
+    if (block === undefined)
       throw createDamagedDatabaseError(`the block of height ${height} cannot be unpacked`)
-    return { block: unpacked, certificate }
+    return { block, certificate }
+  }
+
+  scanBlocks(): ReturnType<ChainStore['scanBlocks']> {
+    return this.#segments.scan()
   }
 
   async replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
     assert(height >= 1 && height <= this.#height, 'only a stored block is replaced')
-    await this.#database.write(buildBlockAndCertificateWrites(encodeUint64(height), stored))
+    await this.#writes.runExclusive(() =>
+      this.#commit([toRecord({ ...stored, height })], new HistoryBatch(), [buildLocationKey(height)]),
+    )
   }
 
   async findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
-    return id.length === ID_BYTES ? this.#readTransactionLocations(transactionIndexRangeOf(id), id) : []
-  }
-
-  async findUnindexedIds(
-    height: number,
-    ids: readonly (readonly [index: number, id: Uint8Array])[],
-  ): Promise<readonly Uint8Array[]> {
-    const keys = buildTransactionIndexKeys(ids, encodeUint64(height))
-    const found = await (this.#database.hasMany?.(keys) ??
-      Promise.all(keys.map(async (key) => (await this.#database.get(key)) !== undefined)))
-    return ids.filter((_, i) => !found[i]).map(([, id]) => id)
+    return id.length === ID_BYTES ? this.#findByPrefix(id.subarray(0, INDEXED_BYTES)) : []
   }
 
   async findHeightsByIdPrefix(prefix: Uint8Array, limit: number): Promise<readonly number[]> {
-    assert(prefix.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
-    const from = buildBucketKey(BUCKET.transaction, prefix)
-    const to = concat(from, new Uint8Array(INDEXED_BYTES + 1).fill(255))
-
-    const locations = await this.#readTransactionLocations({ from, to, limit }, prefix)
-    return locations.map(({ height }) => height).sort((a, b) => a - b)
+    return (await this.#findByPrefix(prefix)).slice(0, limit).map(({ height }) => height)
   }
 
-  async #readTransactionLocations(
-    range: DatabaseRange,
-    id: Uint8Array,
-  ): Promise<readonly TransactionLocation[]> {
-    const locations: TransactionLocation[] = []
-    for await (const [key] of this.#database.entries(range)) {
-      const location = key.subarray(1 + INDEXED_BYTES)
-      const height = decodeUint64(location.subarray(0, 8))
-      const index = decodeUint32(location.subarray(8))
-      if (height === undefined || index === undefined) {
-        throw createDamagedDatabaseError(`the place of transaction ${toHex(id)} is not 12 bytes`)
-      }
-      locations.push({ height, index })
-    }
-    return locations
+  async #findByPrefix(prefix: Uint8Array): Promise<readonly TransactionLocation[]> {
+    if (!this.#index.isRecentLoaded()) await this.#writes.runExclusive(() => this.#index.loadRecent())
+    return this.#index.find(prefix)
+  }
+
+  async scanIndex(): ReturnType<ChainStore['scanIndex']> {
+    const hasExactly = await this.#writes.runExclusive(() => this.#index.scan())
+    return ({ height, transactionIds, otherIds }) =>
+      hasExactly(height, encodeEntries(height, transactionIds, otherIds))
   }
 
   async findHeightsBySubject(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
@@ -274,67 +293,32 @@ class DatabaseChainStore implements ChainStore {
   }
 }
 
-const NO_VALUE = new Uint8Array(0)
-
-function buildBlockAndCertificateWrites(
-  height: Uint8Array,
-  { block, certificate }: Pick<FinalisedHeight, 'block' | 'certificate'>,
-): BatchOperation[] {
-  return [
-    buildPut(BUCKET.block, compressBlock(block), height),
-    buildPut(BUCKET.certificate, certificate, height),
-  ]
+function toRecord({
+  height,
+  block,
+  certificate,
+}: Pick<FinalisedHeight, 'height' | 'block' | 'certificate'>): BlockRecord {
+  return { height, packed: compressBlock(block), certificate }
 }
 
-function buildBlockAppendWrites(finalised: FinalisedHeight): BatchOperation[] {
-  const height = encodeUint64(finalised.height)
-  const operations = buildBlockAndCertificateWrites(height, finalised)
-
-  const ids = [...finalised.transactionIds.entries(), ...(finalised.otherIds ?? [])]
-  for (const key of buildTransactionIndexKeys(ids, height))
-    operations.push({ type: 'put', key, value: NO_VALUE })
-
-  for (const subject of finalised.subjects) {
+function addSubjects(batch: HistoryBatch, { height, subjects }: FinalisedHeight): void {
+  for (const subject of subjects) {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
-    operations.push(buildPut(BUCKET.subject, NO_VALUE, subject, height))
+    batch.add(buildBucketKey(BUCKET.subject, subject, encodeUint64(height)), NO_VALUE)
   }
-  return operations
 }
 
-function buildStateChangeWrite({ key, value }: StateChange): BatchOperation {
-  const storedKey = buildBucketKey(BUCKET.state, key)
-  return value === undefined ? { type: 'remove', key: storedKey } : { type: 'put', key: storedKey, value }
-}
+/** Adds changes of the saved state to a batch, and returns the history's keys that they may overwrite. */
+function addStateChanges(batch: HistoryBatch, changes: readonly StateChange[]): readonly Uint8Array[] {
+  const toStoredKey = (key: Uint8Array): Uint8Array => buildBucketKey(BUCKET.state, key)
+  for (const { key, value } of changes)
+    if (value === undefined) batch.remove(toStoredKey(key))
+    else batch.put(toStoredKey(key), value)
 
-/**
- * Returns the index keys of a block's transactions. The keys are views into one shared buffer. Separate
- * arrays would each need their own buffer allocated when they are passed to LevelDB.
- */
-function buildTransactionIndexKeys(
-  ids: readonly (readonly [index: number, id: Uint8Array])[],
-  height: Uint8Array,
-): readonly Uint8Array[] {
-  const template = buildBucketKey(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, encodeUint32(0))
-  const keys = new Uint8Array(ids.length * template.length)
-  const view = new DataView(keys.buffer)
-
-  return ids.map(([index, id], at) => {
-    assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
-    const [from, to] = [at * template.length, (at + 1) * template.length]
-    keys.set(template, from)
-    for (let i = 0; i < INDEXED_BYTES; i++) keys[from + 1 + i] = id[i]!
-    view.setUint32(to - 4, index)
-    return keys.subarray(from, to)
-  })
-}
-
-function transactionIndexRangeOf(id: Uint8Array): DatabaseRange {
-  const from = buildBucketKey(BUCKET.transaction, id.subarray(0, INDEXED_BYTES))
-  return { from, to: concat(from, AFTER_ALL_HEIGHTS) }
-}
-
-function buildProofsVerifiedWrite(height: number): BatchOperation {
-  return buildPut(BUCKET.proofsVerified, encodeUint64(height))
+  const { latest, replaced } = mergeHistoryChanges(changes)
+  for (const { key, value } of latest)
+    if (value !== undefined) batch.digestChange += hashEntry(toStoredKey(key), value)
+  return replaced.map(toStoredKey)
 }
 
 async function isDatabaseEmpty(database: Database): Promise<boolean> {

@@ -8,7 +8,7 @@
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
  * - `missing`: a required file is missing, such as the WAL or the last-signed record;
  * - `locked`: another process has the database open;
- * - `full`: a WAL has reached its limit (`MAX_WAL_BYTES`);
+ * - `full`: a WAL has reached its limit (`MAX_WAL_BYTES`), or the disk has no room for a migration;
  * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another
  *   network.
  */

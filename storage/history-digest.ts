@@ -1,7 +1,7 @@
 /**
- * Computes the digest of a chain's *history*: its blocks, certificates and indexes, and the entries of the
- * saved state that the caller marks. The chain store updates the digest with each height. If the entries on
- * disk have that digest, they are the bytes that the node verified and wrote.
+ * Computes the digest of a chain's *history*: its indexes, the entries of the saved state that the caller marks,
+ * and the locations of its blocks, which hold their CRCs. The chain store updates the digest with each height.
+ * If the data on disk has that digest (`history-check.ts`), it is what the node verified and wrote.
  *
  * The digest is the height plus the sum of the entries' SHA-256 hashes, modulo 2^256 (AdHash; Bellare and
  * Micciancio, 1997). A sum needs no order, and can drop an overwritten entry. The height is a term, so that a
@@ -13,12 +13,36 @@
 
 import { hash } from 'node:crypto'
 import { concat, hasErrorCode, sumBigInts, toHex } from '../core/base/index.ts'
-import { BUCKET, buildBucketKey, keyRangeOfBucket } from './buckets.ts'
-import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange, StateChange } from './types.ts'
+import { BUCKET, buildBucketKey } from './buckets.ts'
+import type { BatchOperation, Database, StateChange } from './types.ts'
 
 const DIGEST_BYTES = 32
 const DIGEST_KEY = buildBucketKey(BUCKET.historyDigest)
-const HISTORY_BUCKETS = [BUCKET.block, BUCKET.certificate, BUCKET.transaction, BUCKET.subject]
+
+/** Collects the operations of a batch, and how they change the digest. */
+export class HistoryBatch {
+  readonly operations: BatchOperation[] = []
+  digestChange = 0n
+
+  put(key: Uint8Array, value: Uint8Array): void {
+    this.operations.push({ type: 'put', key, value })
+  }
+
+  remove(key: Uint8Array): void {
+    this.operations.push({ type: 'remove', key })
+  }
+
+  /** Puts an entry of the history. */
+  add(key: Uint8Array, value: Uint8Array): void {
+    this.put(key, value)
+    this.digestChange += hashEntry(key, value)
+  }
+
+  /** Takes an entry out of the digest, because the batch replaces or removes it. */
+  subtract(key: Uint8Array, value: Uint8Array): void {
+    this.digestChange -= hashEntry(key, value)
+  }
+}
 
 /** Returns an entry's term in the digest. */
 export function hashEntry(key: Uint8Array, value: Uint8Array): bigint {
@@ -42,10 +66,9 @@ export function mergeHistoryChanges(changes: readonly StateChange[]): {
   return { latest: [...latest.values()], replaced }
 }
 
-/** Returns the sum of the terms of these keys of the saved state. */
-export async function hashStoredState(database: Database, stateKeys: readonly Uint8Array[]): Promise<bigint> {
-  const terms = stateKeys.map(async (stateKey) => {
-    const key = buildBucketKey(BUCKET.state, stateKey)
+/** Returns the sum of the terms that these keys have on disk. */
+export async function hashStoredEntries(database: Database, keys: readonly Uint8Array[]): Promise<bigint> {
+  const terms = keys.map(async (key) => {
     const value = await readOrEmpty(database, key)
     return value === undefined ? 0n : hashEntry(key, value)
   })
@@ -62,35 +85,7 @@ export function buildHistoryDigestWrite(digest: bigint): BatchOperation {
   return { type: 'put', key: DIGEST_KEY, value: new Uint8Array(Buffer.from(formatDigest(digest), 'hex')) }
 }
 
-/** The offset of a history that fits its stored digest. */
-export const ZERO_DIGEST_OFFSET: string = formatDigest(0n)
-
-/**
- * Hashes the history on disk, and returns its *offset*: its digest minus the stored one, in hexadecimal.
- * Appending heights does not change the offset. `stateRanges` have the history's keys of the saved state.
- */
-export async function loadHistoryDigestOffset(
-  database: Database & DatabaseMaintenance,
-  height: number,
-  stateRanges: readonly Pick<DatabaseRange, 'from' | 'to'>[],
-): Promise<string> {
-  const ranges = [
-    ...HISTORY_BUCKETS.map(keyRangeOfBucket),
-    ...stateRanges.map(({ from, to }) => ({
-      from: buildBucketKey(BUCKET.state, from),
-      to: buildBucketKey(BUCKET.state, to),
-    })),
-  ]
-
-  let digest = BigInt(height)
-  for (const range of ranges)
-    await database.scan(range, (key, value) => {
-      digest += hashEntry(key, value)
-    })
-  return formatDigest(digest - (await loadHistoryDigest(database)))
-}
-
-function formatDigest(digest: bigint): string {
+export function formatDigest(digest: bigint): string {
   return BigInt.asUintN(8 * DIGEST_BYTES, digest)
     .toString(16)
     .padStart(2 * DIGEST_BYTES, '0')

@@ -8,7 +8,7 @@ export { type GuardPaths, prepareDoubleSignGuards } from './double-sign-guards.t
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openAppendOnlyFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, systemFiles } from './files.ts'
-export { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from './history-digest.ts'
+export { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from './history-check.ts'
 export {
   compareSlots,
   createMemoryLastSigned,
@@ -19,6 +19,7 @@ export {
 } from './last-signed.ts'
 export { copyLevelDatabase } from './level-copy.ts'
 export {
+  openChainDatabase,
   openLevelDatabase,
   repairLevelDatabase,
   requireDatabaseUnlocked,
@@ -33,9 +34,12 @@ export {
   MAX_WAL_RECORD_BYTES,
 } from './limits.ts'
 export { createMemoryFiles } from './memory-files.ts'
-export { type DataKind, estimateBlockRangeSize, estimateDiskSizeByKind } from './sizes.ts'
+export type { MigrationProgress } from './migrations.ts'
+export { withSegmentFiles } from './segment-files.ts'
+export { type DataKind, estimateDiskSizeByKind, measureRecords } from './sizes.ts'
 export type {
   BatchOperation,
+  ChainDatabase,
   ChainStore,
   Database,
   DatabaseMaintenance,
@@ -43,6 +47,7 @@ export type {
   FinalisedHeight,
   LastSigned,
   OpenFile,
+  SegmentFiles,
   SigningSlot,
   StateChange,
   WriteAheadLog,

@@ -12,7 +12,9 @@
  * the MANIFEST existed the whole time. The copy then looks like the database after a power cut: it has all
  * batches up to some point. The last log might end in a partial write, which does no harm.
  *
- * The tables are first hard-linked into a staging directory, which is fast whatever their size, and then
+ * A chain's segments are listed afterwards, so they have all records that this database names (`segments.ts`).
+ *
+ * Tables and segments are first hard-linked into a staging directory, which is fast whatever their size, and then
  * copied from there. Never open the staging directory as a database. LevelDB reuses file numbers, so it would
  * write through the links into the original database's files.
  */
@@ -23,6 +25,7 @@ import { hasErrorCode, sumOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { createPrivateDirectory, removeRecursively, toStorageError } from './files.ts'
 import { MAX_COPY_TRIES } from './limits.ts'
+import { SEGMENT_NAME } from './segment-files.ts'
 
 export interface LevelCopy {
   readonly from: string
@@ -45,6 +48,8 @@ export interface LevelCopy {
 export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }: LevelCopy): Promise<void> {
   try {
     await stageLevelFiles(from, staging)
+    for (const name of await fs.readdir(from))
+      if (SEGMENT_NAME.test(name)) await linkOrCopy(join(from, name), join(staging, name))
 
     const names = await fs.readdir(staging)
     const files = await Promise.all(

@@ -17,7 +17,8 @@ import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './a
 import { StorageError, type StorageErrorCode } from './errors.ts'
 import { findDamagedTables } from './level-tables.ts'
 import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
-import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange } from './types.ts'
+import { SEGMENT_NAME, withSegmentFiles } from './segment-files.ts'
+import type { BatchOperation, ChainDatabase, Database, DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 /** Opens the database in a directory, or creates one there. Rejects with `locked`, `damaged` or `failed`. */
 export async function openLevelDatabase(path: string): Promise<Database & DatabaseMaintenance> {
@@ -32,6 +33,11 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
   const fail = createLevelErrorHandler(path)
   await level.open().catch(fail)
   return wrapLevel(level, fail)
+}
+
+/** Like {@link openLevelDatabase}, for a chain. Its segments lie in the same directory, and so move with it. */
+export async function openChainDatabase(path: string): Promise<ChainDatabase & DatabaseMaintenance> {
+  return withSegmentFiles(await openLevelDatabase(path), path)
 }
 
 /**
@@ -89,11 +95,6 @@ function wrapLevel(
       return value && toPlainBytes(value)
     },
 
-    async hasMany(keys: readonly Uint8Array[]): Promise<readonly boolean[]> {
-      for (const key of keys) assertDatabaseKey(key)
-      return level.hasMany([...keys]).catch(fail)
-    },
-
     async write(batch: readonly BatchOperation[]): Promise<void> {
       assertDatabaseBatch(batch)
       try {
@@ -149,8 +150,8 @@ function wrapLevel(
       return level.approximateSize(from, to).catch(fail)
     },
 
-    async compact(): Promise<void> {
-      await level.compactRange(Uint8Array.of(0), Uint8Array.of(255)).catch(fail)
+    async compact({ from, to } = { from: Uint8Array.of(0), to: Uint8Array.of(255) }): Promise<void> {
+      await level.compactRange(from, to).catch(fail)
     },
 
     async close(): Promise<void> {
@@ -167,8 +168,8 @@ function toPlainBytes(bytes: Uint8Array): Uint8Array {
 }
 
 /**
- * Throws if the directory has tables or logs but no file `CURRENT`. LevelDB would delete these tables and
- * logs and start with an empty database.
+ * Throws if the directory has tables, logs or segments but no file `CURRENT`. LevelDB would delete these tables
+ * and logs and start with an empty database.
  */
 async function requireLevelCurrentFile(path: string): Promise<void> {
   let names: readonly string[]
@@ -179,7 +180,7 @@ async function requireLevelCurrentFile(path: string): Promise<void> {
     throw new StorageError('failed', `${path}: cannot be read: ${reasonOf(error)}`, error)
   }
 
-  const hasDataFiles = names.some((name) => /^\d+\.(?:ldb|sst|log)$/.test(name))
+  const hasDataFiles = names.some((name) => /^\d+\.(?:ldb|sst|log)$/.test(name) || SEGMENT_NAME.test(name))
   if (names.includes('CURRENT') || !hasDataFiles) return
   throw new StorageError('damaged', `${path}: the file CURRENT is missing although there are data files`)
 }

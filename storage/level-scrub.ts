@@ -15,10 +15,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { reasonOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { toStorageError } from './files.ts'
-import { openLevelDatabase, requireDatabaseUnlocked } from './level-database.ts'
+import { openChainDatabase, requireDatabaseUnlocked } from './level-database.ts'
 import { findMalformedBlocks, listTables, readTable } from './level-tables.ts'
 import { SCRUB_PAUSE_MS } from './limits.ts'
-import type { Database } from './types.ts'
+import type { ChainDatabase } from './types.ts'
 
 /** The bit that no kind of compression has. */
 const UNREADABLE = 0x80
@@ -31,10 +31,13 @@ export interface ScrubListener {
 }
 
 /**
- * Opens a database like {@link openLevelDatabase}, and scrubs it. After an unclean end, it also rejects with
+ * Opens a database like {@link openChainDatabase}, and scrubs it. After an unclean end, it also rejects with
  * `damaged` if a table cannot be made harmless.
  */
-export async function openScrubbedLevelDatabase(path: string, listener: ScrubListener): Promise<Database> {
+export async function openScrubbedLevelDatabase(
+  path: string,
+  listener: ScrubListener,
+): Promise<ChainDatabase> {
   const marker = join(path, 'OPEN')
   const wasUnclean = (await stat(marker).catch(() => undefined)) !== undefined
   if (wasUnclean) await scrubClosedDatabase(path, listener)
@@ -43,18 +46,16 @@ export async function openScrubbedLevelDatabase(path: string, listener: ScrubLis
   await mkdir(path, { recursive: true })
     .then(() => writeFile(marker, ''))
     .catch(() => undefined)
-  const { get, write, entries, close } = await openLevelDatabase(path)
+  const database = await openChainDatabase(path)
 
   const closing = new AbortController()
   const scrubbing = wasUnclean ? undefined : scrubInBackground(path, listener, closing.signal)
   return {
-    get,
-    write,
-    entries,
+    ...database,
     close: async () => {
       closing.abort()
       await scrubbing
-      await close()
+      await database.close()
       await rm(marker).catch(() => undefined)
     },
   }

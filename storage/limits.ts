@@ -1,4 +1,5 @@
 /** Limits for the storage code. */
+import type { StoreSizes } from './types.ts'
 
 /**
  * Maximum length of a key. A key needs only a bucket number and a few ids of 32 bytes. Long keys waste space,
@@ -25,11 +26,33 @@ export const MAX_DEFLATED_BYTES: number = 384 * 1024
  */
 export const MAX_COPY_TRIES = 100
 
+/** The sizes at which the chain store moves its data. */
+export const STORE_SIZES: StoreSizes = {
+  // A backup can share all segments but the open one, and a chain of 15 GB has a thousand files.
+  segmentBytes: 16 * 1024 * 1024,
+  // A second sync would write at least a page of the file, and one of the file system's journal.
+  smallRecordBytes: 8 * 1024,
+  // A start reads these records.
+  waitingBytes: 128 * 1024,
+  // The list then takes 5 MB of memory, and each page gets 1 kB.
+  recentIds: 2 ** 18,
+}
+
+/** Minimum number of ids in each chunk of the recent list but the last. A block rewrites a shorter chunk. */
+export const MIN_CHUNK_IDS = 32
+
 /**
- * Maximum number of blocks that a migration converts in one batch. With this limit, an interrupted migration
- * loses only about a second of work, and a batch stays below `MAX_BATCH_OPERATIONS`.
+ * Maximum number of blocks, and about how many keys of the index, that a migration converts in one batch. An
+ * interrupted migration then loses less than a second of work, and a batch stays below `MAX_BATCH_OPERATIONS`.
  */
 export const BLOCKS_PER_MIGRATION_CHUNK = 200
+export const KEYS_PER_MIGRATION_CHUNK = 50_000
+
+/** Maximum bytes of blocks that a migration moves before LevelDB must return their space. */
+export const MIGRATION_COMPACTION_BYTES: number = 64 * 1024 * 1024
+
+/** Free space that a migration needs for LevelDB's logs, in addition to its copies. */
+export const MIGRATION_SLACK_BYTES: number = 16 * 1024 * 1024
 
 /**
  * Maximum number of operations in one batch, because LevelDB holds a batch in memory. A full block needs far

@@ -30,8 +30,6 @@ export interface DatabaseRange {
  */
 export interface Database {
   get(key: Uint8Array): Promise<Uint8Array | undefined>
-  /** Says for each key whether it exists. Absent if that would be no faster than calling `get` for each. */
-  hasMany?(keys: readonly Uint8Array[]): Promise<readonly boolean[]>
   /**
    * Applies a batch atomically. Operations apply in order, so the last one on a key wins. The batch is
    * durable when the promise resolves.
@@ -51,16 +49,50 @@ export interface DatabaseMaintenance {
    */
   estimateRangeSize(range: Pick<DatabaseRange, 'from' | 'to'>): Promise<number>
   /**
-   * Removes overwritten and deleted entries from the files. This is slow, and temporarily needs as much free
-   * space as the database uses.
+   * Removes overwritten and deleted entries from the files, or from those of a range. This is slow, and
+   * temporarily needs as much free space as these files use.
    */
-  compact(): Promise<void>
+  compact(range?: Pick<DatabaseRange, 'from' | 'to'>): Promise<void>
   /** Visits the entries of a range in order. For many entries, this is several times as fast as `entries`. */
   scan(
     range: Pick<DatabaseRange, 'from' | 'to'>,
     visit: (key: Uint8Array, value: Uint8Array) => void,
   ): Promise<void>
 }
+
+/** The numbered files that hold a chain's blocks (`segments.ts`). On failure, a method rejects with `failed`. */
+export interface SegmentFiles {
+  /** Reads a range. The result is shorter if the file ends before, is missing, or has a bad sector. */
+  read(segment: number, position: number, length: number): Promise<Uint8Array>
+  /**
+   * Replaces everything from `position` on by these bytes. Creates a missing file, and fills a gap with zeros. The
+   * file is durable when the promise resolves. A power cut before that changes nothing below `position`.
+   */
+  append(segment: number, position: number, bytes: Uint8Array): Promise<void>
+  /** Returns the free bytes of the files' disk. */
+  measureFreeSpace(): Promise<number>
+}
+
+/** The sizes at which the chain store moves its data. They are not part of the format. */
+export interface StoreSizes {
+  /** A segment of this size is closed. */
+  readonly segmentBytes: number
+  /** Maximum bytes of an append whose records wait in the database, and of all waiting records. */
+  readonly smallRecordBytes: number
+  readonly waitingBytes: number
+  /** Maximum number of ids in the index's recent list. */
+  readonly recentIds: number
+}
+
+/** All that holds a chain: a database, and the segments with its blocks. */
+export interface ChainDatabase extends Database, Partial<DatabaseMaintenance> {
+  readonly segments: SegmentFiles
+  /** Smaller sizes than `STORE_SIZES`, with which the short chains of tests and the simulator reach every step. */
+  readonly sizes?: StoreSizes | undefined
+}
+
+/** An id under which the transaction at this index of a block is found. */
+export type IndexedId = readonly [index: number, id: Uint8Array]
 
 /** A change to the saved state. A `value` of undefined removes the key. */
 export interface StateChange {
@@ -74,7 +106,7 @@ export interface StateChange {
 }
 
 /**
- * All the data stored for one finalised height. It is written in one atomic, durable batch. The store treats
+ * All the data stored for one finalised height. It is stored atomically and durably. The store treats
  * the block, the certificate and the state values as opaque bytes.
  */
 export interface FinalisedHeight {
@@ -87,7 +119,7 @@ export interface FinalisedHeight {
    */
   readonly transactionIds: readonly Uint8Array[]
   /** Further ids under which transactions are indexed, each after its transaction's index in the block. */
-  readonly otherIds?: readonly (readonly [index: number, id: Uint8Array])[]
+  readonly otherIds?: readonly IndexedId[]
   /**
    * The ids (32 bytes each) of the subjects that the block is about, such as elections. They are indexed for
    * `ChainStore.findHeightsBySubject`.
@@ -112,11 +144,11 @@ export interface StateRange {
   readonly to?: Uint8Array | undefined
 }
 
-/** The finalised chain and the state after its last block, stored in a `Database`. */
+/** The finalised chain and the state after its last block, stored in a `ChainDatabase`. */
 export interface ChainStore {
   /** Returns the last height, or 0 before the first block. */
   height(): number
-  /** Stores the data of the next heights in one atomic and durable write. Calls must not overlap. */
+  /** Stores the next heights atomically and durably. Calls must not overlap. After a failure, all later ones fail. */
   append(...heights: readonly FinalisedHeight[]): Promise<void>
   /**
    * Returns the height up to which this node has verified the proofs of all ballots. `append` raises that
@@ -134,7 +166,9 @@ export interface ChainStore {
   loadBlock(
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
-  /** Overwrites the block and certificate of a stored height durably, to mend damage. */
+  /** Yields each height in order, and whether its record still has the CRC with which it was written. */
+  scanBlocks(): AsyncIterable<{ readonly height: number; readonly isSound: boolean }>
+  /** Replaces the block and certificate of a stored height durably, to mend damage. */
   replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>
   /**
    * Returns the positions in the chain where the transaction with this id might be. There is rarely more than
@@ -142,13 +176,10 @@ export interface ChainStore {
    * a prefix of each id.
    */
   findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]>
-  /** Returns the ids that the index lacks at their place in this block. Each id follows its index in the block. */
-  findUnindexedIds(
-    height: number,
-    ids: readonly (readonly [index: number, id: Uint8Array])[],
-  ): Promise<readonly Uint8Array[]>
+  /** Reads the whole index. Returns a function that says whether it has exactly the ids of a block. */
+  scanIndex(): Promise<(block: Pick<FinalisedHeight, 'height' | 'transactionIds' | 'otherIds'>) => boolean>
   /**
-   * Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights
+   * Finds up to `limit` transactions whose ids begin with these bytes (2 to 8), and returns their heights
    * in ascending order.
    */
   findHeightsByIdPrefix(prefix: Uint8Array, limit: number): Promise<readonly number[]>

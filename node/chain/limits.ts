@@ -79,3 +79,7 @@ export const MAX_LIST_WAITERS = 48
  * Minimum number of ended elections that the start cache must lack to be written. Fewer hardly delay a start.
  */
 export const MIN_UNCACHED_ELECTIONS = 32
+
+/** How long the scrub of blocks works, and how long it then rests. It reads a gigabyte in about a minute. */
+export const SCRUB_SLICE_MS = 2
+export const SCRUB_PAUSE_MS = 100

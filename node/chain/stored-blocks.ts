@@ -9,7 +9,16 @@
  */
 import { createHash } from 'node:crypto'
 import { encodeCertificate } from '../../consensus/index.ts'
-import { type CodedError, LruMap, ok, type Result, refuse, toHex, unwrap } from '../../core/base/index.ts'
+import {
+  type CodedError,
+  LruMap,
+  ok,
+  type Result,
+  reasonOf,
+  refuse,
+  toHex,
+  unwrap,
+} from '../../core/base/index.ts'
 import { decodeHeaderOf } from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
@@ -17,11 +26,18 @@ import { sleep } from '../system/time/clock.ts'
 import { type ProvenBlock, verifyCertifiedBlock } from './block-import.ts'
 import type { CommonDependencies } from './chain.ts'
 import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
-import { MAX_CHECKED_BLOCKS, MAX_DAMAGED_BLOCKS, MAX_FRESH_BLOCKS, MEND_WAIT_MS } from './limits.ts'
+import {
+  MAX_CHECKED_BLOCKS,
+  MAX_DAMAGED_BLOCKS,
+  MAX_FRESH_BLOCKS,
+  MEND_WAIT_MS,
+  SCRUB_PAUSE_MS,
+  SCRUB_SLICE_MS,
+} from './limits.ts'
 import { ValidatorSets } from './validators/validator-sets.ts'
 
 export interface StoredBlocksDependencies extends Pick<CommonDependencies, 'chain' | 'clock' | 'logger'> {
-  readonly store: Pick<ChainStore, 'loadBlock' | 'replaceBlock'>
+  readonly store: Pick<ChainStore, 'loadBlock' | 'replaceBlock' | 'scanBlocks'>
   /** Is called with the heights of all damaged blocks whenever they change. */
   readonly onChange?: ((heights: readonly number[]) => void) | undefined
 }
@@ -60,7 +76,26 @@ export class StoredBlocks {
     if (damagedEarlier.length > 0) onChange?.(this.listDamagedHeights())
   }
 
-  /** Ends the waits for damaged blocks. */
+  /** Compares all blocks with their CRCs in the background, and checks each that differs. Never rejects. */
+  async scrub(): Promise<void> {
+    const { store, clock, logger } = this.#dependencies
+    const { signal } = this.#stopping
+    try {
+      let restedAt = Number.NEGATIVE_INFINITY
+      for await (const { height, isSound } of store.scanBlocks()) {
+        if (clock.monotonic() - restedAt >= SCRUB_SLICE_MS) {
+          await sleep(clock, SCRUB_PAUSE_MS, signal)
+          restedAt = clock.monotonic()
+        }
+        if (signal.aborted) return
+        if (!isSound) await catchDamagedBlock(this.loadBlock(height))
+      }
+    } catch (error) {
+      if (!signal.aborted) logger.warn('the stored blocks were not checked', { reason: reasonOf(error) })
+    }
+  }
+
+  /** Ends the scrub and the waits for damaged blocks. */
   stop(): void {
     this.#stopping.abort()
   }

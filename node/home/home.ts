@@ -100,6 +100,7 @@ export type DataPaths = Readonly<
   Record<
     | 'data'
     | 'database'
+    | 'practiceSegments'
     | 'journal'
     | 'lastSigned'
     | 'restored'
@@ -119,6 +120,7 @@ export function dataPaths(directory: string): DataPaths {
   return {
     data,
     database: join(data, 'chain'),
+    practiceSegments: join(data, 'segments'),
     journal: join(data, 'journal'),
     lastSigned: join(data, 'last-signed'),
     restored: join(data, 'restored'),

@@ -8,7 +8,7 @@
  */
 
 import type { TrustRoot } from '../../client/index.ts'
-import { equalBytes, hasErrorCode, reasonOf, toHex } from '../../core/base/index.ts'
+import { equalBytes, hasErrorCode, reasonOf } from '../../core/base/index.ts'
 import {
   type Amended,
   amendmentsIn,
@@ -35,7 +35,7 @@ import {
   validatorsRoot,
   type WholeBlock,
 } from '../../core/ledger/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
 import {
   type BlockImportOptions,
   verifyCertifiedBlock,
@@ -113,6 +113,7 @@ export async function checkStoredChain(
   const history = loaded && compare && (await tryCheck(compare))
 
   const from = history?.isVerified ? Math.max(1, height) : 1
+  const isIndexed = history?.isVerified ? undefined : await tryCheck(() => store.scanIndex())
   /** The id of the previous block, or undefined if that block was not read. */
   let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
   for (let current = from; current <= height; current++) {
@@ -124,13 +125,13 @@ export async function checkStoredChain(
       // Without the validator sets there is no check of signatures. That fault is reported above.
       if (sets !== undefined && !verifyCertifiedHeader(header, stored.certificate, sets.rules).ok)
         report(`no quorum signed block ${current} as it is stored`)
-      await checkIndexes(store, stored.block, current, tryCheck, report)
+      if (isIndexed?.({ height: current, ...listIndexedIds(stored.block) }) === false)
+        report(`the index does not have the transactions of block ${current}`)
+      await checkSubjectIndex(store, stored.block, current, tryCheck, report)
     }
     parent = stored && blockId(stored.block.header)
     onHeight?.(current, height)
   }
-
-  if (from === 1) await tryCheck(() => checkIndexKeys(store))
 
   const state = await tryCheck(() => loading)
   if (state !== undefined && !history?.isVerified) await checkEndedElectionLists(store, state, tryCheck)
@@ -175,27 +176,25 @@ async function loadWholeBlock(
   return { block: block.value, certificate: stored.certificate }
 }
 
-async function checkIndexes(
+function listIndexedIds({ transactions }: WholeBlock): Pick<FinalisedHeight, 'transactionIds' | 'otherIds'> {
+  return {
+    transactionIds: transactions.map(({ hash }) => hash),
+    otherIds: listWrappedBallotIds(transactions),
+  }
+}
+
+async function checkSubjectIndex(
   store: ChainStore,
   { transactions }: WholeBlock,
   height: number,
   tryCheck: TryCheck,
   report: ReportFault,
 ): Promise<void> {
-  const ids = [...transactions.map(({ hash }) => hash).entries(), ...listWrappedBallotIds(transactions)]
-  for (const id of (await tryCheck(() => store.findUnindexedIds(height, ids))) ?? [])
-    report(`the index does not have transaction ${toHex(id)} of block ${height}`)
-
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
     await tryCheck(async () => {
       if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
         report(`the index of elections does not have block ${height}`)
     })
-}
-
-/** Reads all keys of the transactions' index in parts, because a malformed key fails the look-ups beside it. */
-async function checkIndexKeys(store: ChainStore): Promise<void> {
-  for (let byte = 0; byte < 256; byte++) await store.findHeightsByIdPrefix(Uint8Array.of(byte), 2 ** 31 - 1)
 }
 
 /** Loads the stored state without the lists of ended elections, and checks it against the last block. */

@@ -9,7 +9,7 @@ import {
   type Database,
   MAX_WAL_BYTES,
   MAX_WAL_RECORD_BYTES,
-  openLevelDatabase,
+  openChainDatabase,
   readLastSigned,
   readWal,
   requireWellFormedLevelTables,
@@ -102,10 +102,12 @@ export async function checkDatabase(
   const close = async (): Promise<void> => database?.close()
   try {
     const { hasWrongChecksum } = await requireWellFormedLevelTables(path, since?.soundTables)
-    const opened = await openLevelDatabase(path)
+    const opened = await openChainDatabase(path)
     database = opened
 
-    const store = await openMigratedStore(database, trust.networkId)
+    const store = await openMigratedStore(opened, trust.networkId, ({ step, done, total }) => {
+      if (step === 'move blocks') onHeight?.(done, total)
+    })
     const compare = async (): Promise<ComparedHistory> => {
       const history = await compareHistory(opened, store.height(), since?.digestOffset)
       // A table's damaged index or filter can hide an entry from look-ups, although the hash has read it.

@@ -9,13 +9,14 @@ import { join } from 'node:path'
 import { present, reasonOf, sumOf } from '../../core/base/index.ts'
 import { decodeHeaderOf, elections, loadLiveState } from '../../core/ledger/index.ts'
 import {
+  type ChainDatabase,
   type ChainStore,
   type Database,
   type DatabaseMaintenance,
   type DataKind,
-  estimateBlockRangeSize,
   estimateDiskSizeByKind,
-  openLevelDatabase,
+  measureRecords,
+  openChainDatabase,
   requireWellFormedLevelTables,
 } from '../../storage/index.ts'
 import { openMigratedStore } from '../chain/migration.ts'
@@ -79,14 +80,14 @@ export async function compactDatabase(
 
 async function withHomeDatabase<T>(
   home: PublicHome,
-  use: (database: Database & DatabaseMaintenance) => Promise<T>,
+  use: (database: ChainDatabase & DatabaseMaintenance) => Promise<T>,
 ): Promise<T> {
   const path = dataPaths(home.directory).database
   try {
     if (!(await pathExists(path)))
       throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
     await requireWellFormedLevelTables(path)
-    const database = await openLevelDatabase(path)
+    const database = await openChainDatabase(path)
     return await use(database).finally(database.close)
   } catch (error) {
     throw toAdvisedError(error, home.directory)
@@ -116,7 +117,7 @@ async function measureDatabase({ directory }: PublicHome): Promise<number> {
  * blocks.
  */
 async function estimateDatabaseGrowth(
-  database: DatabaseMaintenance,
+  database: Database,
   store: ChainStore,
   bytes: number,
   blockBytes: number,
@@ -136,7 +137,7 @@ async function estimateDatabaseGrowth(
 
   const days = (lastTime - (await loadBlockTime(store, low))) / DAY_MS
   if (days === 0) return undefined
-  const share = (await estimateBlockRangeSize(database, low, height + 1)) / blockBytes
+  const share = (await measureRecords(database, low)).blocks / blockBytes
   return { days, bytesPerDay: Math.round((bytes * share) / days) }
 }
 

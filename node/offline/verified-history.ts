@@ -3,12 +3,12 @@
  * elections. The backup hashes them, and compares the result with the node's digest
  * (`storage/history-digest.ts`). If they differ, everything is verified.
  *
- * A sound history differs from the digest if an older release has stored blocks, if a mended block has another
- * certificate, or if the digest is damaged. The difference stays the same while the node goes on, so the backup
- * notes it in the home, and the next backup accepts it.
+ * A sound history differs from the digest if an older release has stored blocks, or if the digest was damaged.
+ * The difference stays the same while the node goes on, so the backup notes it in the home, and the next backup
+ * accepts it.
  */
 import {
-  type Database,
+  type ChainDatabase,
   type DatabaseMaintenance,
   loadHistoryDigestOffset,
   ZERO_DIGEST_OFFSET,
@@ -24,7 +24,7 @@ export interface ComparedHistory {
 
 /** Hashes the history of a database, and compares it with the node's digest and the noted offset. */
 export async function compareHistory(
-  database: Database & DatabaseMaintenance,
+  database: ChainDatabase & DatabaseMaintenance,
   height: number,
   notedOffset: string | undefined,
 ): Promise<ComparedHistory> {

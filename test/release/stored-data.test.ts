@@ -1,4 +1,5 @@
 /** This release opens the stored data of earlier ones. `earlier-towns.test.ts` carries on their open elections. */
+
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -6,11 +7,12 @@ import { unzipSync } from 'fflate'
 import { decryptWithTpm } from '../../apps/cli/tpm.ts'
 import { loadArchiveStatus } from '../../apps/office/audit/archive-status.ts'
 import { trustOf } from '../../apps/office/network/connection.ts'
+import { openMigratedStore } from '../../node/chain/migration.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { loadHomeNote } from '../../node/home/notes.ts'
 import { compareHistory } from '../../node/offline/verified-history.ts'
 import { loadCleanStopRecord } from '../../node/safety/clean-stop.ts'
-import { openChainStore, openLevelDatabase, systemFiles } from '../../storage/index.ts'
+import { openChainDatabase, systemFiles } from '../../storage/index.ts'
 import { filesWithText } from '../support/desk/plain-codes.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
@@ -116,8 +118,8 @@ function filesOf(release: ReleaseName): void {
       const home = stage.path('stopped')
       const { database: path, cleanStop } = dataPaths(home)
       const { networkId } = await trustOf({ genesis: stage.path('town/genesis.json') })
-      const database = await openLevelDatabase(path)
-      const store = await openChainStore(database, networkId)
+      const database = await openChainDatabase(path)
+      const store = await openMigratedStore(database, networkId)
       try {
         const height = store.height()
         assert.equal((await loadCleanStopRecord(cleanStop, systemFiles))?.height, height)

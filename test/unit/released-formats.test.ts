@@ -17,7 +17,7 @@ import { decodeWalRecord } from '../../node/chain/validators/wal-record.ts'
 import { dataPaths, readHome } from '../../node/home/home.ts'
 import { loadHomeWithKeys } from '../../node/keys/files/home-keys.ts'
 import { loadKey } from '../../node/keys/files/key-files.ts'
-import { openLevelDatabase } from '../../storage/index.ts'
+import { openChainDatabase } from '../../storage/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import { runCommand } from '../support/processes/command-line.ts'
@@ -51,7 +51,7 @@ describe('what the released version wrote', () => {
     const { height } = await run<{ height: number }>('db check --home ./town/node-1')
 
     const paths = dataPaths(home)
-    const store = await openMigratedStore(await openLevelDatabase(paths.database), networkId)
+    const store = await openMigratedStore(await openChainDatabase(paths.database), networkId)
     const clock = createManualClock(genesis.time)
     const verifier = createInlineVerifier({ clock })
     const ballots = createBallotArchive(store)

@@ -2,7 +2,7 @@
 import type { Client, TrustRoot } from '../../../client/index.ts'
 import { type ElectionWithCeremony, electionCeremony, elections } from '../../../core/ledger/index.ts'
 import { loadCheckedState, openMigratedStore } from '../../../node/offline/index.ts'
-import type { Database } from '../../../storage/index.ts'
+import type { ChainDatabase } from '../../../storage/index.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 
 export interface ChainView {
@@ -14,7 +14,10 @@ export interface ChainView {
 }
 
 /** Returns the view of a stopped node's database; undefined if it has no block. */
-export async function loadChainView(database: Database, trust: TrustRoot): Promise<ChainView | undefined> {
+export async function loadChainView(
+  database: ChainDatabase,
+  trust: TrustRoot,
+): Promise<ChainView | undefined> {
   const store = await openMigratedStore(database, trust.networkId)
   if (store.height() === 0) return undefined
 

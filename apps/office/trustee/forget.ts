@@ -49,7 +49,7 @@ import {
   systemRandom,
   toAdvisedError,
 } from '../../../node/system/index.ts'
-import { type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { type ChainDatabase, openChainDatabase } from '../../../storage/index.ts'
 import { readInput, requireFree, writeNewFile } from '../base/files/read-write.ts'
 import type { ForgetPlan, ShareOutcome } from './forget-plan.ts'
 import { backupTrustee, requireSeed } from './trustee-home.ts'
@@ -57,7 +57,7 @@ import { backupTrustee, requireSeed } from './trustee-home.ts'
 /** A trustee's home that no other process uses. */
 export interface StoppedHome {
   readonly home: Home
-  readonly database: Database
+  readonly database: ChainDatabase
   /** Replaces the month key in the key file, which keeps its passphrase. */
   readonly store: (months: MonthKey) => Promise<void>
 }
@@ -79,7 +79,7 @@ export async function withStoppedHome<T>(
 ): Promise<T> {
   await readHome(directory)
   return withKeyFilesLock(directory, async () => {
-    const database = await openLevelDatabase(dataPaths(directory).database).catch((cause: unknown) => {
+    const database = await openChainDatabase(dataPaths(directory).database).catch((cause: unknown) => {
       const error = toAdvisedError(cause)
       throw error.code === 'home-in-use' ? new NodeError(error.code, stopFirst(directory), cause) : error
     })

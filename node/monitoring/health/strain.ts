@@ -3,7 +3,7 @@
  * a burst of ballots or a single slow write raises no alarm.
  */
 import { present } from '../../../core/base/index.ts'
-import type { Database } from '../../../storage/index.ts'
+import type { ChainDatabase, SegmentFiles } from '../../../storage/index.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import {
@@ -43,21 +43,22 @@ export class StrainMeter {
     this.#backlog = isBehind ? this.#extend(this.#backlog, waiting) : undefined
   }
 
-  /** Wraps a database, so that its writes are timed. */
-  timeWrites(database: Database): Database {
-    const write: Database['write'] = async (batch) => {
+  /** Wraps a database, so that its writes are timed. A batch's time includes that of its segment. */
+  timeWrites(database: ChainDatabase): ChainDatabase {
+    let segmentMs = 0
+    const append: SegmentFiles['append'] = async (segment, position, bytes) => {
       const startedAt = this.#clock.monotonic()
+      await database.segments.append(segment, position, bytes)
+      segmentMs = this.#clock.monotonic() - startedAt
+    }
+    const write: ChainDatabase['write'] = async (batch) => {
+      const startedAt = this.#clock.monotonic() - segmentMs
+      segmentMs = 0
       await database.write(batch)
       const tookMs = this.#clock.monotonic() - startedAt
       this.#slowWrites = tookMs > SLOW_WRITE_MS ? this.#extend(this.#slowWrites, tookMs) : undefined
     }
-    return present({
-      write,
-      get: database.get.bind(database),
-      hasMany: database.hasMany?.bind(database),
-      entries: database.entries.bind(database),
-      close: database.close.bind(database),
-    })
+    return { ...database, write, segments: { ...database.segments, append } }
   }
 
   read(): Strain {

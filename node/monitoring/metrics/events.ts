@@ -1,6 +1,6 @@
 /** Counts events as they happen, for metrics. Labels name topics and protocols, never a peer (T38). */
 import { NetworkError, type Transport } from '../../../network/index.ts'
-import type { Database } from '../../../storage/index.ts'
+import type { ChainDatabase } from '../../../storage/index.ts'
 import type { Chain } from '../../chain/chain.ts'
 import type { ConsensusStep, Meter } from '../../system/meter.ts'
 import { type Instruments, LONG_TIMES, SHORT_TIMES } from './instruments.ts'
@@ -96,7 +96,7 @@ export function registerBlockMetrics(chain: Chain, instruments: Instruments): vo
   })
 }
 
-export function instrumentDatabase(database: Database, instruments: Instruments): Database {
+export function instrumentDatabase(database: ChainDatabase, instruments: Instruments): ChainDatabase {
   const reads = instruments.counter('storage_reads_total', 'Values read from the database.')
   const readBytes = instruments.counter('storage_read_bytes_total', 'Bytes of the values read.')
   const readSeconds = instruments.histogram(
@@ -116,7 +116,26 @@ export function instrumentDatabase(database: Database, instruments: Instruments)
     reads.inc()
     readBytes.inc(value?.length ?? 0)
   }
+  const { segments } = database
   return {
+    ...database,
+    segments: {
+      ...segments,
+      read: async (segment, position, length) => {
+        const stopTimer = readSeconds.startTimer()
+        const bytes = await segments.read(segment, position, length)
+        stopTimer()
+        countRead(bytes)
+        return bytes
+      },
+      append: async (segment, position, bytes) => {
+        const stopTimer = writeSeconds.startTimer()
+        await segments.append(segment, position, bytes)
+        stopTimer()
+        writes.inc()
+        writtenBytes.inc(bytes.length)
+      },
+    },
     get: async (key) => {
       const stopTimer = readSeconds.startTimer()
       const value = await database.get(key)
@@ -138,7 +157,6 @@ export function instrumentDatabase(database: Database, instruments: Instruments)
         yield entry
       }
     },
-    close: () => database.close(),
   }
 }
 

@@ -9,7 +9,7 @@ import { collectDefaultMetrics, Registry } from 'prom-client'
 import { MAX_HEIGHT } from '../../../consensus/index.ts'
 import { listElectionBriefs } from '../../../core/ledger/index.ts'
 import type { Libp2pOptions, Transport } from '../../../network/index.ts'
-import type { Database } from '../../../storage/index.ts'
+import type { ChainDatabase } from '../../../storage/index.ts'
 import type { KeyHolder } from '../../keys/key-holder.ts'
 import type { Meter } from '../../system/meter.ts'
 import type { Clock } from '../../system/time/clock.ts'
@@ -28,7 +28,7 @@ import type { MonitoredNode } from './monitored-node.ts'
 import { createGaugeUpdater, createMissedBlockCounter } from './readings.ts'
 
 interface CountedPorts {
-  readonly database: Database
+  readonly database: ChainDatabase
   readonly transport: Transport
 }
 

@@ -5,6 +5,7 @@ import { subjectOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
+import { buildLocationKey } from '../../../storage/segments.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
@@ -79,11 +80,7 @@ describe('psephos db', () => {
     }))
 
   for (const [what, keyOf, why] of [
-    [
-      'a certificate in the middle',
-      () => buildBucketKey(BUCKET.certificate, encodeUint64(3)),
-      /certificate of height 3/,
-    ],
+    ['a block in the middle', () => buildLocationKey(3), /block of height 3/],
     [
       'an entry of the index of elections',
       (uuid: string) => buildBucketKey(BUCKET.subject, subjectOf(uuid), encodeUint64(1)),
@@ -131,15 +128,15 @@ describe('psephos db', () => {
         await database.close()
       }
       await remove(
-        buildBucketKey(BUCKET.certificate, encodeUint64(3)),
-        buildBucketKey(BUCKET.block, encodeUint64(5)),
+        buildLocationKey(3),
+        buildLocationKey(5),
         buildBucketKey(BUCKET.subject, subjectOf(uuid), encodeUint64(1)),
       )
       const run = await runCommand(['db', 'check', '--home', home])
       assert.equal(run.exitCode, 1)
       assert.deepEqual(run.stdout.trim().split('\n'), [
         'the index of elections does not have block 1',
-        'the certificate of height 3 is missing',
+        'the block of height 3 is missing',
         'the block of height 5 is missing',
       ])
       assert.match(run.stderr, /^error: storage-damaged: .* in 3 places; .*psephos repair --home \S+$/m)

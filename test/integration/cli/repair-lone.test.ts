@@ -2,10 +2,10 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
-import { openLevelDatabase, saveLastSigned, saveWal } from '../../../storage/index.ts'
+import { openChainDatabase, saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
+import { eraseRecord } from '../../support/storage/damaged-blocks.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
 
 function withLoneHome(use: (home: string, height: number) => Promise<void>): Promise<void> {
@@ -23,8 +23,8 @@ describe('psephos repair for the only validator', () => {
   it('keeps a chain that it cannot recover, unless the operator says that another node has it', () =>
     withLoneHome(async (home, height) => {
       const { database: path } = dataPaths(home)
-      const database = await openLevelDatabase(path)
-      await database.write([{ type: 'remove', key: buildBucketKey(BUCKET.certificate, encodeUint64(3)) }])
+      const database = await openChainDatabase(path)
+      await eraseRecord(database, 3)
       await database.close()
       const before = readdirSync(dirname(path))
       const run = await repair(home)

@@ -1,4 +1,5 @@
 /** One inventory and one check behind `backup`, `restore`, `repair`, `db check` and `doctor`. */
+
 import { strict as assert } from 'node:assert'
 import {
   appendFileSync,
@@ -31,8 +32,7 @@ import { backupHome } from '../../../node/offline/backup.ts'
 import { encodeBackupManifest, loadBackupManifest, syncAndHashFiles } from '../../../node/offline/manifest.ts'
 import { formatDatedBackupName } from '../../../node/offline/rotation.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
-import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
-import { openLevelDatabase } from '../../../storage/index.ts'
+import { openChainDatabase } from '../../../storage/index.ts'
 import { memoize } from '../../support/basics/memoize.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -40,6 +40,7 @@ import { type CommandRun, runCommand } from '../../support/processes/command-lin
 import { lastBlockOf } from '../../support/processes/last-block.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
 import { RELEASE_NAMES } from '../../support/releases/released.ts'
+import { flipCertificateBit } from '../../support/storage/damaged-blocks.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
 
 interface Scene {
@@ -86,10 +87,8 @@ function withScene(validators: number, use: (scene: Scene) => Promise<void>): Pr
 
 /** Flips a bit of an old block's certificate, which a node does not read at its start. */
 async function rot(home: string): Promise<void> {
-  const database = await openLevelDatabase(dataPaths(home).database)
-  const key = buildBucketKey(BUCKET.certificate, encodeUint64(2))
-  const value = (await database.get(key))!.map((byte, at, all) => (at === all.length - 9 ? byte ^ 1 : byte))
-  await database.write([{ type: 'put', key, value }])
+  const database = await openChainDatabase(dataPaths(home).database)
+  await flipCertificateBit(database, 2)
   await database.close()
   for (const name of ['LOG', 'LOG.old', 'LOCK']) rmSync(join(dataPaths(home).database, name), { force: true })
 }

@@ -7,6 +7,7 @@ import { type Database, openAppendOnlyFileDatabase, openLevelDatabase } from '..
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { databaseSuite } from '../../support/contract/database-suite.ts'
+import { aChainDatabase } from '../../support/storage/memory-chain.ts'
 
 databaseSuite('in memory', {
   isDurable: false,
@@ -15,7 +16,7 @@ databaseSuite('in memory', {
 
 databaseSuite('with a counter in front', {
   isDurable: false,
-  with: (use) => use(instrumentDatabase(createMemoryDatabase(), new Instruments()), notDurable),
+  with: (use) => use(instrumentDatabase(aChainDatabase(), new Instruments()), notDurable),
 })
 
 for (const [name, open] of [

@@ -2,6 +2,7 @@
  * Flips a bit of a home or a backup, cuts a file short or deletes it, and follows the printed advice. The
  * judge does not use the check of a home. `PSEPHOS_SEEDS=200 npx mocha FILE` runs more seeds.
  */
+
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'
 import {
@@ -21,11 +22,11 @@ import { toHex } from '../../../core/base/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { loadHomeWithKeys } from '../../../node/keys/files/home-keys.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
-import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
-import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
+import { flipCertificateBit } from '../../support/storage/damaged-blocks.ts'
 import { openDoubleSignGuards } from '../../support/storage/guards.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
 
@@ -93,10 +94,8 @@ for (const validators of [1, 4])
     it('has a judge that convicts a changed certificate and lost guards', () =>
       inTemporaryDirectory(async (place) => {
         cpSync(original.home, place, { recursive: true })
-        const database = await openLevelDatabase(dataPaths(place).database)
-        await database.write([
-          { type: 'put', key: buildBucketKey(BUCKET.certificate, encodeUint64(2)), value: Uint8Array.of(1) },
-        ])
+        const database = await openChainDatabase(dataPaths(place).database)
+        await flipCertificateBit(database, 2)
         await database.close()
         await assert.rejects(requireContent(original, place, undefined), /blocks/)
         rmSync(dataPaths(place).data, { recursive: true })
@@ -114,8 +113,8 @@ async function search(original: Original, place: string, seed: number): Promise<
   const files = all.filter(
     (name) => statSync(join(target, name)).isFile() && statSync(join(target, name)).size > 0,
   )
-  // The tables and logs hold nearly all bytes, so they get half of the damage.
-  const among = draw('large', 2) === 0 ? files : files.filter((name) => /\.(?:ldb|log)$/.test(name))
+  // The tables, logs and segments hold nearly all bytes, so they get half of the damage.
+  const among = draw('large', 2) === 0 ? files : files.filter((name) => /\.(?:ldb|log|seg)$/.test(name))
   const file = among[draw('file', among.length)]!
   const how = (['flip', 'flip', 'cut', 'delete'] as const)[draw('how', 4)]!
   const bytes = readFileSync(join(target, file))
@@ -230,7 +229,7 @@ async function contentOf(home: string): Promise<Content> {
   const [identity, blocks, state] = [{ keys, networkId, peerId }, [] as string[], [] as string[]]
   await inTemporaryDirectory(async (copy) => {
     if (existsSync(dataPaths(home).database)) cpSync(dataPaths(home).database, copy, { recursive: true })
-    const store = await openChainStore(await openLevelDatabase(copy), networkId)
+    const store = await openChainStore(await openChainDatabase(copy), networkId)
     for (let height = 1; height <= store.height(); height++) {
       const { block, certificate } = (await store.loadBlock(height))!
       blocks.push(`${toHex(block)} ${toHex(certificate)}`)

@@ -1,4 +1,5 @@
 /** A node with a checkpoint joins a network that began alone, while the founder runs a second chain. */
+
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { type Checkpoint, encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../client/index.ts'
@@ -6,11 +7,11 @@ import { unwrap } from '../../../core/base/index.ts'
 import { CheckpointUpdater } from '../../../node/chain/checkpoint-updater.ts'
 import { checkpointPath } from '../../../node/home/checkpoint.ts'
 import { SILENT } from '../../../node/index.ts'
-import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aMotionFor, aPublication } from '../../support/ledger/governance-builders.ts'
 import { aDisk, aNodeNetwork, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
+import { eraseRecord } from '../../support/storage/damaged-blocks.ts'
 
 const LIMIT_MS = 600_000
 const CHANGE = 12
@@ -81,9 +82,7 @@ describe('a node with a checkpoint', () => {
     withCheckpoint(async (real, home) => {
       const before = await storedIn(home, real)
       await real.stop(0)
-      await real.disks[0]!.database.write([
-        { type: 'remove', key: buildBucketKey(BUCKET.block, encodeUint64(CHANGE)) },
-      ])
+      await eraseRecord(real.disks[0]!.database, CHANGE)
       const { node } = await real.start(0)
       await (await aKeeper(real, home)).appendValidatorChanges(node)
       assert.deepEqual(await storedIn(home, real), before)

@@ -9,8 +9,7 @@ import { sign } from '../../../core/crypto/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../../network/index.ts'
 import { decodeWalRecord } from '../../../node/chain/validators/wal-record.ts'
 import { NodeError } from '../../../node/index.ts'
-import { createMemoryFiles, type Database, openLastSigned, openWal } from '../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
+import { type ChainDatabase, createMemoryFiles, openLastSigned, openWal } from '../../../storage/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -26,6 +25,7 @@ import {
   nameOf,
   type TestNode,
 } from '../../support/node/node-network.ts'
+import { aChainDatabase, copyChainDatabase } from '../../support/storage/memory-chain.ts'
 
 const VICTIM = 3
 const LIMIT = 1_000_000
@@ -38,7 +38,7 @@ interface Home {
 }
 
 async function aHome(
-  database: Database = createMemoryDatabase(),
+  database: ChainDatabase = aChainDatabase(),
   walBytes?: Uint8Array,
   recordBytes?: Uint8Array,
 ): Promise<Home> {
@@ -48,19 +48,12 @@ async function aHome(
   const close = async (): Promise<void> => {}
   return {
     open: async () => ({
-      database: {
-        get: (key) => database.get(key),
-        write: (batch) => database.write(batch),
-        entries: (range) => database.entries(range),
-        close,
-      },
+      database: { ...database, close },
       wal: await openWal('journal', files),
       lastSigned: await openLastSigned('last-signed', files),
     }),
     copy: async () => {
-      const copied = createMemoryDatabase()
-      for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
-        await copied.write([{ type: 'put', key, value }])
+      const copied = await copyChainDatabase(database)
       return aHome(copied, await files.read('journal', LIMIT), await files.read('last-signed', LIMIT))
     },
   }

@@ -9,13 +9,11 @@ import { markHomeRestored } from '../../../node/home/marks.ts'
 import { NodeError } from '../../../node/index.ts'
 import type { HomeGuards } from '../../../node/safety/restored-home.ts'
 import {
-  type BatchOperation,
+  type ChainDatabase,
   createMemoryFiles,
   createMemoryLastSigned,
   createMemoryWal,
-  type Database,
 } from '../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
@@ -30,6 +28,7 @@ import {
 } from '../../support/node/node-network.ts'
 import { aCrashingDisk, aVolatileWal, type CrashingDisk } from '../../support/storage/crashing-disk.ts'
 import { openHomeGuards } from '../../support/storage/guards.ts'
+import { aChainDatabase, copyChainDatabase } from '../../support/storage/memory-chain.ts'
 import { peerOf, ToleranceWorld } from '../../tools/simulate/tolerance/world.ts'
 
 /** Proposes at height 5, the first one after the backup: it has most to contradict. */
@@ -48,7 +47,7 @@ interface Outcome {
 }
 
 /** The disk of a restored home: the database of the backup, and guards of some kind. */
-type Restore = (database: Database) => Promise<NodeDisk & { readonly guards?: HomeGuards }>
+type Restore = (database: ChainDatabase) => Promise<NodeDisk & { readonly guards?: HomeGuards }>
 
 /**
  * Takes a backup of a running validator, cuts its power at a moment after that, restores the backup, and lets
@@ -64,7 +63,7 @@ async function restoredAfter(moment: number, restore: Restore): Promise<Outcome>
   for (const index of [0, 2]) await network.start(index)
   void network.start(VICTIM, { ...old.disk, transport })
   await network.runUntil(() => network.height(0) >= 4, 20_000, 'four blocks')
-  const backup = await copyOf(below.database)
+  const backup = await copyChainDatabase(below.database)
   const before = old.moments()
   await network.run(4500)
   if (!old.isDead()) {
@@ -169,8 +168,8 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   void start(VICTIM, { ...old.disk, transport })
   await network.runUntil(() => network.height(0) >= 4, 20_000, 'four blocks')
   const backups = new Map([
-    [VICTIM, await copyOf(below.database)],
-    [LATE, await copyOf(network.disks[LATE]!.database)],
+    [VICTIM, await copyChainDatabase(below.database)],
+    [LATE, await copyChainDatabase(network.disks[LATE]!.database)],
   ])
   const before = old.moments()
   await network.run(4500)
@@ -206,15 +205,6 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   await network.stopAll()
   for (const own of watched) failures.push(...own)
   return { checker, before, moments: old.moments(), failures, forks }
-}
-
-async function copyOf(database: Database): Promise<Database> {
-  const copy = createMemoryDatabase()
-  const batch: BatchOperation[] = []
-  for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
-    batch.push({ type: 'put', key, value })
-  await copy.write(batch)
-  return copy
 }
 
 describe('T31 a validator that was restored from a backup', () => {
@@ -258,7 +248,7 @@ describe('T31 a validator that was restored from a backup', () => {
         if (topic === 'consensus') words.hear(payload)
       },
     })
-    const backup = await copyOf(network.disks[VICTIM]!.database)
+    const backup = await copyChainDatabase(network.disks[VICTIM]!.database)
     const copy = await network.start(VICTIM, { ...(await marked()(backup)), transport })
     network.running.set(VICTIM, original)
     await network.runUntil(() => copy.failures.length > 0, 60_000, 'the refusal')
@@ -275,7 +265,7 @@ describe('T31 a validator that was restored from a backup', () => {
     const network = aNodeNetwork(4)
     for (let index = 0; index < 4; index++) await network.start(index)
     await network.runUntil(() => minHeight(network) >= 3, 20_000, 'three blocks')
-    const backup = await copyOf(network.disks[VICTIM]!.database)
+    const backup = await copyChainDatabase(network.disks[VICTIM]!.database)
     await network.stop(VICTIM)
     let isWritten = (): void => undefined
     const slowDisk = new Promise<void>((resolve) => {
@@ -293,7 +283,7 @@ describe('T31 a validator that was restored from a backup', () => {
     const network = aNodeNetwork(2)
     for (const index of [0, 1]) await network.start(index)
     await network.runUntil(() => minHeight(network) >= 3, 20_000, 'three blocks')
-    const backup = await copyOf(network.disks[1]!.database)
+    const backup = await copyChainDatabase(network.disks[1]!.database)
     await network.runUntil(() => minHeight(network) >= 6, 20_000, 'three more')
     await network.stop(1)
     await network.run(5000)
@@ -305,7 +295,7 @@ describe('T31 a validator that was restored from a backup', () => {
 
   it('keeps silent and says what to do where there is nobody to ask', async () => {
     const network = aNodeNetwork(1)
-    const { node } = await network.start(0, await marked()(createMemoryDatabase()))
+    const { node } = await network.start(0, await marked()(aChainDatabase()))
     await network.run(60_000)
     assert.equal(node.chain.height(), 0)
     assert.equal(node.diagnostics().awaitsConsent, true)
@@ -329,7 +319,7 @@ describe('a validator that is restored during a rest', () => {
     const height = network.height(0)
     const transport = withFaults(network.hub.transport('the copy'), { isLost: () => true })
     transport.publish = async () => {}
-    const backup = await copyOf(network.disks[VICTIM]!.database)
+    const backup = await copyChainDatabase(network.disks[VICTIM]!.database)
     const copy = await network.start(VICTIM, { ...(await marked()(backup)), transport })
     network.running.set(VICTIM, original)
     await network.runUntil(() => copy.failures.length > 0, 10_000, 'the refusal')
@@ -344,7 +334,7 @@ describe('a validator that is restored during a rest', () => {
     const findRunning = async (addresses: readonly string[]): Promise<string | undefined> =>
       addresses.find((address) => address.endsWith(peerOf(VICTIM)))
     const ports = { findRunning, transport: network.hub.transport(peerOf(VICTIM)) }
-    await assert.rejects(network.start(VICTIM, { ...(await marked()(createMemoryDatabase())), ...ports }), {
+    await assert.rejects(network.start(VICTIM, { ...(await marked()(aChainDatabase())), ...ports }), {
       code: 'key-in-use',
     })
   })
@@ -355,7 +345,7 @@ describe('a validator that is restored during a rest', () => {
     const { node } = network.running.get(0)!
     await network.runUntil(() => network.height(0) > 0 && node.vitals().isResting, 180_000, 'a rest')
     const height = network.height(0)
-    const backup = await copyOf(network.disks[VICTIM]!.database)
+    const backup = await copyChainDatabase(network.disks[VICTIM]!.database)
     await network.stop(VICTIM)
     const { failures } = await network.start(VICTIM, await marked()(backup))
     const heard = (): number => node.vitals().validators[VICTIM]?.lastHeard?.height ?? 0

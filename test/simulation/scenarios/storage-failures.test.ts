@@ -1,21 +1,22 @@
 /** Disks that fail, and disks that were tampered with or restored in part. */
+
 import { strict as assert } from 'node:assert'
 import { decodeMessage } from '../../../consensus/index.ts'
 import { decodeEnvelope } from '../../../network/index.ts'
 import { NodeError } from '../../../node/index.ts'
-import { type Database, openChainStore, StorageError } from '../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
+import { type ChainDatabase, openChainStore, StorageError } from '../../../storage/index.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { aDisk, aNodeNetwork, minHeight, nameOf } from '../../support/node/node-network.ts'
+import { aChainDatabase } from '../../support/storage/memory-chain.ts'
 
 /** The same chain, with each value of the state's image passed through `alter`. */
 async function copyOf(
-  database: Database,
+  database: ChainDatabase,
   networkId: Uint8Array,
   alter: (value: Uint8Array) => Uint8Array,
-): Promise<Database> {
-  const copy = createMemoryDatabase()
+): Promise<ChainDatabase> {
+  const copy = aChainDatabase()
   const [from, to] = [await openChainStore(database, networkId), await openChainStore(copy, networkId)]
   const changes: { readonly key: Uint8Array; readonly value: Uint8Array }[] = []
   for await (const [key, value] of from.stateEntries()) changes.push({ key, value: alter(value) })
@@ -106,7 +107,7 @@ describe('a node whose storage fails', () => {
       },
     })
     // Its database is lost; journal and last-signed record are not.
-    const fresh = createMemoryDatabase()
+    const fresh = aChainDatabase()
     const { logger, lines } = aCollectedLog()
     await network.start(3, { database: fresh, wal, lastSigned, transport, logger })
     await network.runUntil(() => network.height(3) >= bound + 2, 30_000, 'catching up')

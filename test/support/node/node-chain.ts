@@ -17,7 +17,6 @@ import { Mempool, type MempoolOptions } from '../../../node/mempool/mempool.ts'
 import { SILENT } from '../../../node/system/log/logger.ts'
 import { type Meter, NO_METER } from '../../../node/system/meter.ts'
 import { type ChainStore, openChainStore } from '../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { aCertificate } from '../ledger/certificates.ts'
 import {
@@ -34,6 +33,7 @@ import {
 } from '../ledger/ledger-builders.ts'
 import { encodeWithId } from '../ledger/plain-transactions.ts'
 import { choiceElectionOf } from '../ledger/whole-state.ts'
+import { aChainDatabase } from '../storage/memory-chain.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
 
 export interface NodeChain {
@@ -68,7 +68,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
   const { genesis = aGenesis(), signers = [0, 1] } = options
   const networkId = options.networkId ?? networkIdOf(genesisFile(genesis))
   const clock = createManualClock(GENESIS_TIME + 1000)
-  const store = await openChainStore(createMemoryDatabase(), networkId)
+  const store = await openChainStore(aChainDatabase(), networkId)
   const ballots = createBallotArchive(store)
   const { maxJobs } = options
   const verifier =

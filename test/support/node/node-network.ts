@@ -24,13 +24,12 @@ import type { Transport } from '../../../network/index.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import { deriveTrusteePublicKey } from '../../../node/keys/index.ts'
 import {
+  type ChainDatabase,
   createMemoryLastSigned,
   createMemoryWal,
-  type Database,
   type LastSigned,
   type WriteAheadLog,
 } from '../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { memoizeSignatures } from '../consensus/memoized-signatures.ts'
 import {
@@ -50,6 +49,7 @@ import { named } from '../ledger/replacements.ts'
 import { choiceElectionOf } from '../ledger/whole-state.ts'
 import { createMemoryHub, type MemoryHub } from '../network/memory-hub.ts'
 import type { GossipInFlight } from '../network/memory-transport.ts'
+import { aChainDatabase } from '../storage/memory-chain.ts'
 import { createInlineMixer } from '../trustees/inline-mixer.ts'
 import { createInlineSealer } from '../trustees/inline-sealer.ts'
 import { createInlineVerifier } from './inline-verifier.ts'
@@ -57,24 +57,18 @@ import { type StoppableNode, startStoppableNode, type TestOptions, type TestPort
 
 /** The data that a node keeps when it stops. */
 export interface NodeDisk {
-  readonly database: Database
+  readonly database: ChainDatabase
   readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
 }
 
 /** Creates an empty disk. `close` does nothing, so the next run of the node finds all data. */
 export function aDisk(): NodeDisk {
-  const database = createMemoryDatabase()
   const wal = createMemoryWal()
   const lastSigned = createMemoryLastSigned()
   const close = async (): Promise<void> => {}
   return {
-    database: {
-      get: (key) => database.get(key),
-      write: (batch) => database.write(batch),
-      entries: (range) => database.entries(range),
-      close,
-    },
+    database: { ...aChainDatabase(), close },
     wal: {
       height: () => wal.height(),
       records: () => wal.records(),

@@ -1,12 +1,8 @@
 /** A disk that can be copied while its node runs, as when an operator copies a home or restores a backup. */
-import {
-  type BatchOperation,
-  createMemoryLastSigned,
-  createMemoryWal,
-  type LastSigned,
-} from '../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
+
+import { createMemoryLastSigned, createMemoryWal, type LastSigned } from '../../../storage/index.ts'
 import { aDisk, type NodeDisk } from '../node/node-network.ts'
+import { copyChainDatabase } from './memory-chain.ts'
 
 export interface CopiedDisk extends NodeDisk {
   /** Returns a new disk with the current content. */
@@ -34,14 +30,10 @@ export function aCopiedDisk(): CopiedDisk {
     },
     copy: async () => {
       const copy = {
-        database: createMemoryDatabase(),
+        database: await copyChainDatabase(database),
         wal: createMemoryWal(),
         lastSigned: createMemoryLastSigned(),
       }
-      const batch: BatchOperation[] = []
-      for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
-        batch.push({ type: 'put', key, value })
-      await copy.database.write(batch)
       await copy.wal.reset(wal.height())
       for (const record of wal.records()) await copy.wal.append(record)
       if (signed !== undefined) await copy.lastSigned.sign(signed.slot, signed.bytes, (bytes) => bytes)

@@ -89,8 +89,11 @@ export function aCrashingDisk(below: NodeDisk, wal: VolatileWal, at: number): Cr
     moments: () => moments,
     disk: {
       database: {
-        get: (key) => below.database.get(key),
-        entries: (range) => below.database.entries(range),
+        ...below.database,
+        segments: {
+          ...below.database.segments,
+          append: (...parameters) => guarded(() => below.database.segments.append(...parameters)),
+        },
         write: (batch) => guarded(() => below.database.write(batch)),
         close: async () => {},
       },

@@ -1,4 +1,5 @@
 /** Creates validators' homes that already contain a chain, without running a network. */
+
 import { writeFile } from 'node:fs/promises'
 import { toHex } from '../../../core/base/index.ts'
 import { publicKeyOf, sha256 } from '../../../core/crypto/index.ts'
@@ -13,14 +14,15 @@ import { createHome } from '../../../node/keys/index.ts'
 import { deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import {
+  openChainDatabase,
   openChainStore,
-  openLevelDatabase,
   saveLastSigned,
   saveWal,
   systemFiles,
 } from '../../../storage/index.ts'
 import { aGenesis, privateKeyOf } from '../ledger/ledger-builders.ts'
 import { openDoubleSignGuards } from './guards.ts'
+import { SMALL_SIZES } from './memory-chain.ts'
 import { aTalliedElection, storeBlocks } from './stored-chain.ts'
 
 const SETTINGS: NodeSettings = {
@@ -32,7 +34,7 @@ const SETTINGS: NodeSettings = {
 
 /**
  * Creates the home of the first of `validators` validators. Its database contains an election from its draft
- * to its result. The last two blocks are in LevelDB's log, and the others in a table. `omitted` is
+ * to its result. The last two heights are in LevelDB's log, and the others in a table; the blocks fill several segments. `omitted` is
  * the number of blocks to leave out at the end.
  */
 export async function aStoredHome(
@@ -55,7 +57,10 @@ export async function aStoredHome(
   await lastSigned.close()
   const stored = chain.blocks.slice(0, chain.blocks.length - omitted)
   for (const blocks of [stored.slice(0, -2), stored.slice(-2)]) {
-    const store = await openChainStore(await openLevelDatabase(paths.database), chain.networkId)
+    const store = await openChainStore(
+      { ...(await openChainDatabase(paths.database)), sizes: SMALL_SIZES },
+      chain.networkId,
+    )
     await storeBlocks(store, genesis, chain.networkId, blocks)
     await store.close()
   }

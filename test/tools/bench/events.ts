@@ -18,7 +18,7 @@ import { withClient } from '../../../apps/office/network/connection.ts'
 import { assert } from '../../../core/base/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { CONNECTION_LIMITS } from '../../../node/web/limits.ts'
-import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { type AgedNetwork, withAgedNetwork } from './aged-network.ts'
 import { TLS_CA } from './crowd/devices.ts'
 import type { Heard } from './crowd/listeners-process.ts'
@@ -150,7 +150,7 @@ export function runCatchUp(report: BenchReporter, { scale }: BenchOptions): Prom
 
 async function sumBlocks({ nodes, trust, head }: AgedNetwork): Promise<number> {
   const store = await openChainStore(
-    await openLevelDatabase(dataPaths(nodes[0]!.home).database),
+    await openChainDatabase(dataPaths(nodes[0]!.home).database),
     trust.networkId,
   )
   let bytes = 0

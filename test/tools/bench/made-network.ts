@@ -41,7 +41,7 @@ import { dataPaths } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { systemClock, systemRandom } from '../../../node/index.ts'
 import { createHome, deriveTrusteePublicKey } from '../../../node/keys/index.ts'
-import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
@@ -218,7 +218,7 @@ async function makeChain(
   }: MadeNetworkPlan,
 ): Promise<Pick<MadeNetwork, keyof typeof NO_CHAIN>> {
   const { networkId } = trust
-  const store = await openChainStore(await openLevelDatabase(dataPaths(nodes[0]!.home).database), networkId)
+  const store = await openChainStore(await openChainDatabase(dataPaths(nodes[0]!.home).database), networkId)
   try {
     const verifier = createInlineVerifier({ clock: systemClock })
     const dependencies = { store, verifier, ballots: createBallotArchive(store), clock: systemClock }

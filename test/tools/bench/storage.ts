@@ -36,7 +36,7 @@ import {
 } from '../../../core/ledger/trees/list-tree.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { estimateDiskSizeByKind, openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { estimateDiskSizeByKind, openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { loadStateFrom } from '../../support/ledger/whole-state.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
@@ -60,7 +60,7 @@ async function reportDisk(
   ballots: number,
 ): Promise<void> {
   const path = dataPaths(nodes[0]!.home).database
-  const database = await openLevelDatabase(path)
+  const database = await openChainDatabase(path)
   await database.compact()
   const kinds = await estimateDiskSizeByKind(database)
   await database.close()
@@ -80,7 +80,7 @@ async function reportMessages(
   { nodes, trust, head, uuid }: MadeNetwork,
 ): Promise<void> {
   const store = await openChainStore(
-    await openLevelDatabase(dataPaths(nodes[0]!.home).database),
+    await openChainDatabase(dataPaths(nodes[0]!.home).database),
     trust.networkId,
   )
   try {

@@ -6,7 +6,7 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import { blockId, decodeBlock, decodeTransaction } from '../../../core/ledger/index.ts'
 import { decodeWalRecord } from '../../../node/chain/validators/wal-record.ts'
-import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { decodeWal } from '../../../storage/wal-format.ts'
 import type { BallotFact, BlockFact } from './facts.ts'
 import type { Statements } from './statements.ts'
@@ -36,7 +36,7 @@ export async function readChain(
   uuid: string,
   statements: Statements,
 ): Promise<readonly BlockFact[]> {
-  const store = await openChainStore(await openLevelDatabase(join(home, 'data', 'chain')), networkId)
+  const store = await openChainStore(await openChainDatabase(join(home, 'data', 'chain')), networkId)
   try {
     const blocks: BlockFact[] = []
     for (let height = 1; height <= store.height(); height++) {

@@ -167,6 +167,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'storage/file-database.ts openAppendOnlyFileDatabase': 'decodeWal; what is in the file, openChainStore',
   'storage/level-database.ts openLevelDatabase':
     "LevelDB's own files, which it checks; what is in them, openChainStore",
+  'storage/level-database.ts openChainDatabase': 'openLevelDatabase; what is in the segments, openChainStore',
   'storage/level-scrub.ts openScrubbedLevelDatabase': 'the tables, through the check behind isDamagedTable',
   'storage/level-tables.ts readTable': 'nothing: it returns the bytes of a file',
   'storage/indexed-database.ts openSharedIndexedDatabase': 'nothing: it calls openIndexedDatabase',

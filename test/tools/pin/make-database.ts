@@ -3,21 +3,28 @@
  * the schema version rises, `node test/tools/pin/make-database.ts` keeps the last one of the old layout
  * here, for the tests of migrations.
  */
+
 import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { SCHEMA_VERSION } from '../../../storage/buckets.ts'
-import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
+import { SMALL_SIZES } from '../../support/storage/memory-chain.ts'
 import { aTalliedElection, storeBlocks } from '../../support/storage/stored-chain.ts'
 
+/** With these sizes, the sample has closed segments, waiting records, pages and recent ids. */
+const sizes = SMALL_SIZES
 const genesis = aGenesis({ protocolVersion: 1 })
 const file = join(import.meta.dirname, '../../fixtures', `schema-${SCHEMA_VERSION}.tar.gz`)
 await inTemporaryDirectory(async (directory) => {
   const { chain } = aTalliedElection(genesis)
-  const store = await openChainStore(await openLevelDatabase(join(directory, 'chain')), chain.networkId)
+  const store = await openChainStore(
+    { ...(await openChainDatabase(join(directory, 'chain'))), sizes },
+    chain.networkId,
+  )
   await storeBlocks(store, genesis, chain.networkId, chain.blocks)
   await store.close()
   await writeFile(join(directory, 'genesis.json'), genesisFile(genesis))

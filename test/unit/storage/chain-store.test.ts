@@ -5,25 +5,26 @@ import {
   BUCKET,
   buildBucketKey,
   encodeUint32,
+  encodeUint32s,
   encodeUint64,
   SCHEMA_VERSION,
 } from '../../../storage/buckets.ts'
 import {
   type BatchOperation,
+  type ChainDatabase,
   type ChainStore,
-  type Database,
   type FinalisedHeight,
+  openChainDatabase,
   openChainStore,
-  openLevelDatabase,
 } from '../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aChainDatabase } from '../../support/storage/memory-chain.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32).fill(7)
 
 describe('the chain store', () => {
   it('begins at height 0 with nothing in it', async () => {
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     assert.equal(store.height(), 0)
     assert.equal(await store.loadBlock(0), undefined)
     assert.equal(await store.loadBlock(1), undefined)
@@ -31,7 +32,7 @@ describe('the chain store', () => {
   })
 
   it('gives back blocks, certificates, transactions and state', async () => {
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     await store.append(
       aHeight(1, { transactionIds: [id(1), id(2)], changes: [change('b', 1), change('a', 2)] }),
     )
@@ -46,13 +47,11 @@ describe('the chain store', () => {
     assert.deepEqual(await store.findTransactionLocations(id(3)), [{ height: 2, index: 0 }])
     assert.deepEqual(await store.findTransactionLocations(id(4)), [])
     assert.deepEqual(await store.findTransactionLocations(bytes(1)), [])
-    const places = [id(1), id(2), id(3)].map((one, index) => [index, one] as const)
-    assert.deepEqual(await store.findUnindexedIds(1, [...places, [0, id(2)]]), [id(3), id(2)])
     assert.deepEqual(await stateOf(store), ['b=1', 'c=3'])
   })
 
   it('names all places of ids that begin alike', async () => {
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     const [one, twin, other] = [id(1), id(1).with(8, 9), id(1).with(7, 9)]
     await store.append(aHeight(1, { transactionIds: [one, other] }))
     await store.append(aHeight(2, { transactionIds: [twin] }))
@@ -66,15 +65,15 @@ describe('the chain store', () => {
   })
 
   it('names the heights of transactions by the first bytes of their ids', async () => {
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     const ids = [id(1).with(4, 255).with(5, 255), id(1).with(3, 9), id(1).with(4, 0)]
     for (const [i, one] of ids.entries()) await store.append(aHeight(i + 1, { transactionIds: [one] }))
     assert.deepEqual(await store.findHeightsByIdPrefix(id(1).subarray(0, 4), 10), [1, 3])
-    assert.deepEqual(await store.findHeightsByIdPrefix(id(1).subarray(0, 4), 1), [3])
+    assert.deepEqual(await store.findHeightsByIdPrefix(id(1).subarray(0, 4), 1), [1])
   })
 
   it('names the heights of blocks about a subject, in order and in chunks', async () => {
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     for (const [index, subjects] of [[id(1), id(2)], [], [id(1)], [id(2)], [id(1)]].entries())
       await store.append(aHeight(index + 1, { subjects }))
     assert.deepEqual(await store.findHeightsBySubject(id(1), 0, 10), [1, 3, 5])
@@ -89,10 +88,10 @@ describe('the chain store', () => {
   it('is the same when it is opened again from disk', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'chain')
-      const first = await openChainStore(await openLevelDatabase(path), NETWORK)
+      const first = await openChainStore(await openChainDatabase(path), NETWORK)
       await first.append(aHeight(1, { transactionIds: [id(1)], changes: [change('a', 1)] }))
       await first.close()
-      const second = await openChainStore(await openLevelDatabase(path), NETWORK)
+      const second = await openChainStore(await openChainDatabase(path), NETWORK)
       assert.equal(second.height(), 1)
       assert.deepEqual(await second.loadBlock(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
       assert.deepEqual(await second.findTransactionLocations(id(1)), [{ height: 1, index: 0 }])
@@ -102,7 +101,7 @@ describe('the chain store', () => {
     }))
 
   it('knows how far the proofs were verified: up to the first height that was stored without', async () => {
-    const database = createMemoryDatabase()
+    const database = aChainDatabase()
     const store = await openChainStore(database, NETWORK)
     await store.append(aHeight(1))
     assert.equal(store.proofsVerifiedTo(), 1)
@@ -122,15 +121,15 @@ describe('the chain store', () => {
 
   it('writes each height in one batch', async () => {
     const batches: (readonly BatchOperation[])[] = []
-    const store = await openChainStore(recording(createMemoryDatabase(), batches), NETWORK)
+    const store = await openChainStore(recording(aChainDatabase(), batches), NETWORK)
     batches.length = 0
     await store.append(aHeight(1, { transactionIds: [id(1)], changes: [change('a', 1)] }))
     assert.equal(batches.length, 1)
-    assert.equal(batches[0]?.length, 7)
+    assert.equal(batches[0]?.length, 8)
   })
 
   it('writes several heights in one batch', async () => {
-    const [database, batches] = [createMemoryDatabase(), [] as (readonly BatchOperation[])[]]
+    const [database, batches] = [aChainDatabase(), [] as (readonly BatchOperation[])[]]
     const store = await openChainStore(recording(database, batches), NETWORK)
     batches.length = 0
     await store.append(aHeight(1), aHeight(2, { areProofsDeferred: true }), aHeight(3))
@@ -140,11 +139,11 @@ describe('the chain store', () => {
     await assert.rejects(store.append(aHeight(4), aHeight(6)), AssertionFailure)
   })
 
-  it('stays at its height when a write fails, and takes that height again', async () => {
-    const database = createMemoryDatabase()
+  it('stays at its height when a write fails, and writes again only when it is opened anew', async () => {
+    const database = aChainDatabase()
     let fails = true
-    const failing: Database = {
-      ...ported(database),
+    const failing: ChainDatabase = {
+      ...database,
       write: (batch) => (fails ? Promise.reject(new Error('disk')) : database.write(batch)),
     }
     await openChainStore(database, NETWORK)
@@ -152,12 +151,12 @@ describe('the chain store', () => {
     await assert.rejects(store.append(aHeight(1)), /disk/)
     assert.equal(store.height(), 0)
     fails = false
-    await store.append(aHeight(1))
-    assert.equal(store.height(), 1)
+    await assert.rejects(store.append(aHeight(1)), /disk/)
+    await (await openChainStore(failing, NETWORK)).append(aHeight(1))
   })
 
   it('leaves no gap, repeats no height, and takes one at a time', async () => {
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     await store.append(aHeight(1))
     for (const height of [0, 1, 3]) await assert.rejects(store.append(aHeight(height)), AssertionFailure)
     const [first, second] = await Promise.allSettled([store.append(aHeight(2)), store.append(aHeight(2))])
@@ -166,14 +165,14 @@ describe('the chain store', () => {
   })
 
   it('refuses ids that do not have 32 bytes', async () => {
-    await assert.rejects(openChainStore(createMemoryDatabase(), bytes(1)), AssertionFailure)
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    await assert.rejects(openChainStore(aChainDatabase(), bytes(1)), AssertionFailure)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     await assert.rejects(store.append(aHeight(1, { transactionIds: [bytes(1)] })), AssertionFailure)
     assert.equal(store.height(), 0)
   })
 
   it('closes the database underneath', async () => {
-    const store = await openChainStore(createMemoryDatabase(), NETWORK)
+    const store = await openChainStore(aChainDatabase(), NETWORK)
     await store.close()
     await assert.rejects(store.append(aHeight(1)), { code: 'closed' })
   })
@@ -181,7 +180,7 @@ describe('the chain store', () => {
 
 describe('opening a chain store', () => {
   it('refuses a database of another network, and names both', async () => {
-    const database = createMemoryDatabase()
+    const database = aChainDatabase()
     await openChainStore(database, NETWORK)
     await assert.rejects(openChainStore(database, new Uint8Array(32).fill(8)), {
       code: 'wrong-network',
@@ -192,7 +191,7 @@ describe('opening a chain store', () => {
 
   it('refuses a database of another schema version before it looks at anything else', async () => {
     for (const version of [SCHEMA_VERSION - 1, SCHEMA_VERSION + 1]) {
-      const database = createMemoryDatabase()
+      const database = aChainDatabase()
       await database.write([put(buildBucketKey(BUCKET.schemaVersion), encodeUint32(version))])
       await assert.rejects(openChainStore(database, NETWORK), {
         code: 'wrong-schema',
@@ -202,7 +201,7 @@ describe('opening a chain store', () => {
   })
 
   it('refuses the database of another program, and writes nothing into it', async () => {
-    const database = createMemoryDatabase()
+    const database = aChainDatabase()
     await database.write([put(bytes(65, 66), bytes(1))])
     await assert.rejects(openChainStore(database, NETWORK), {
       code: 'wrong-schema',
@@ -219,8 +218,11 @@ describe('opening a chain store', () => {
       'the last height is beyond counting',
       [put(buildBucketKey(BUCKET.lastHeight), new Uint8Array(8).fill(255))],
     ],
-    ['the last block is missing', [remove(buildBucketKey(BUCKET.block, encodeUint64(2)))]],
-    ['the last certificate is missing', [remove(buildBucketKey(BUCKET.certificate, encodeUint64(2)))]],
+    ['the last block is missing', [remove(buildBucketKey(BUCKET.location, encodeUint64(2)))]],
+    ['the last record is missing', [remove(buildBucketKey(BUCKET.waiting, encodeUint32(21)))]],
+    ['the tail is missing', [remove(buildBucketKey(BUCKET.tail))]],
+    ['the tail lies before the last block', [put(buildBucketKey(BUCKET.tail), encodeUint32s(1, 0, 21))]],
+    ['the tail is far from the synced end', [put(buildBucketKey(BUCKET.tail), encodeUint32s(1, 0, 2 ** 31))]],
     ['the last height is too low', [put(buildBucketKey(BUCKET.lastHeight), encodeUint64(1))]],
     ['the height of the verified proofs is missing', [remove(buildBucketKey(BUCKET.proofsVerified))]],
     [
@@ -229,7 +231,7 @@ describe('opening a chain store', () => {
     ],
   ] as const) {
     it(`refuses a damaged database: ${what}`, async () => {
-      const database = createMemoryDatabase()
+      const database = aChainDatabase()
       const store = await openChainStore(database, NETWORK)
       await store.append(aHeight(1))
       await store.append(aHeight(2))
@@ -239,17 +241,15 @@ describe('opening a chain store', () => {
   }
 
   it('says damaged, not absent, when a block in the middle is gone or a place is nonsense', async () => {
-    const database = createMemoryDatabase()
+    const database = aChainDatabase()
     const store = await openChainStore(database, NETWORK)
     for (const height of [1, 2, 3]) await store.append(aHeight(height, { transactionIds: [id(height)] }))
     await database.write([
-      remove(buildBucketKey(BUCKET.block, encodeUint64(2))),
-      put(buildBucketKey(BUCKET.transaction, id(1)), bytes(1)),
+      remove(buildBucketKey(BUCKET.location, encodeUint64(2))),
+      put(buildBucketKey(BUCKET.idPage, bytes(0, 16)), bytes(1)),
       put(buildBucketKey(BUCKET.subject, id(1), bytes(1)), bytes()),
-      put(buildBucketKey(BUCKET.block, encodeUint64(3)), bytes(2)),
     ])
     await assert.rejects(store.loadBlock(2), { code: 'damaged' })
-    await assert.rejects(store.loadBlock(3), { code: 'damaged', message: /unpacked/ })
     await assert.rejects(store.findTransactionLocations(id(1)), { code: 'damaged' })
     await assert.rejects(store.findHeightsBySubject(id(1), 0, 10), { code: 'damaged' })
   })
@@ -279,19 +279,9 @@ async function stateOf(store: ChainStore): Promise<string[]> {
   return found
 }
 
-/** A port's methods as a plain object, to override one of them. */
-function ported(database: Database): Database {
+function recording(database: ChainDatabase, batches: (readonly BatchOperation[])[]): ChainDatabase {
   return {
-    get: (key) => database.get(key),
-    write: (batch) => database.write(batch),
-    entries: (range) => database.entries(range),
-    close: () => database.close(),
-  }
-}
-
-function recording(database: Database, batches: (readonly BatchOperation[])[]): Database {
-  return {
-    ...ported(database),
+    ...database,
     write: (batch) => {
       batches.push(batch)
       return database.write(batch)

@@ -1,16 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
+import { BUCKET, buildBucketKey, encodeUint32 } from '../../../storage/buckets.ts'
 import {
-  type Database,
+  type ChainDatabase,
   type FinalisedHeight,
   loadHistoryDigestOffset,
+  openChainDatabase,
   openChainStore,
-  openLevelDatabase,
   type StateChange,
   StorageError,
   ZERO_DIGEST_OFFSET,
 } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { eraseRecord } from '../../support/storage/damaged-blocks.ts'
+import { SMALL_SIZES } from '../../support/storage/memory-chain.ts'
 
 const NETWORK = new Uint8Array(32).fill(7)
 const RANGES = [{ from: Uint8Array.of(1), to: Uint8Array.of(9) }]
@@ -25,10 +27,10 @@ function aChange(key: number, value?: number, history: 'new' | 'replacing' = 're
 }
 
 function withDatabase(
-  use: (database: Database, fits: (height: number) => Promise<boolean>) => Promise<void>,
+  use: (database: ChainDatabase, fits: (height: number) => Promise<boolean>) => Promise<void>,
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
-    const database = await openLevelDatabase(directory)
+    const database = await openChainDatabase(directory)
     const fits = async (height: number) =>
       (await loadHistoryDigestOffset(database, height, RANGES)) === ZERO_DIGEST_OFFSET
     await use(database, fits).finally(() => database.close())
@@ -48,46 +50,54 @@ describe("the digest of a chain's history", () => {
       assert.ok(await fits(4))
     }))
 
-  it('fits again if a mended block has its former bytes', () =>
+  it('sees a changed record, and fits again when the block is mended', () =>
     withDatabase(async (database, fits) => {
-      const store = await openChainStore(database, NETWORK)
+      const store = await openChainStore(
+        { ...database, sizes: { ...SMALL_SIZES, smallRecordBytes: 0 } },
+        NETWORK,
+      )
       await store.append(aHeight(1), aHeight(2))
-      await store.replaceBlock(1, { ...aHeight(1), certificate: Uint8Array.of(9) })
+      await eraseRecord(database, 1)
       assert.equal(await fits(2), false)
-      await store.replaceBlock(1, aHeight(1))
+      await store.replaceBlock(1, { ...aHeight(1), certificate: Uint8Array.of(9) })
       assert.ok(await fits(2))
     }))
 
-  it('does not fit if exactly the heights are lost that it has missed', () =>
+  it('follows the index into its pages, and sees damage that was sorted into them', () =>
     withDatabase(async (database, fits) => {
-      await openChainStore(database, NETWORK)
-      const keys = [BUCKET.block, BUCKET.certificate].map((bucket) => buildBucketKey(bucket, encodeUint64(1)))
-      await database.write([
-        { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: encodeUint64(1) },
-        ...keys.map((key) => ({ type: 'put', key, value: Uint8Array.of(0, 1) }) as const),
-      ])
-      await (await openChainStore(database, NETWORK)).append(aHeight(2))
-      await database.write(keys.map((key) => ({ type: 'remove', key })))
-      assert.equal(await fits(2), false)
+      const store = await openChainStore({ ...database, sizes: SMALL_SIZES }, NETWORK)
+      for (let height = 1; height <= 12; height++) await store.append(aHeight(height))
+      assert.ok(await fits(12))
+
+      const key = buildBucketKey(BUCKET.recentIds, encodeUint32(0))
+      await database.write([{ type: 'put', key, value: (await database.get(key))!.with(3, 0) }])
+      await store.append({ ...aHeight(13), transactionIds: Array.from({ length: 9 }, () => NETWORK) })
+      assert.equal(await database.get(key), undefined)
+      assert.equal(await fits(13), false)
+    }))
+
+  it('does not fit a height that it has missed', () =>
+    withDatabase(async (database, fits) => {
+      await (await openChainStore(database, NETWORK)).append(aHeight(1))
+      assert.deepEqual([await fits(1), await fits(2)], [true, false])
     }))
 
   it('ignores a failed write, and lets no unreadable entry stop the store', () =>
     withDatabase(async (database, fits) => {
       let isFull = false
-      const ailing: Database = {
+      const ailing: ChainDatabase = {
+        ...database,
         get: (key) =>
           key[0] === BUCKET.state || key[0] === BUCKET.historyDigest
             ? Promise.reject(new StorageError('damaged', 'a bad sector'))
             : database.get(key),
         write: (batch) => (isFull ? Promise.reject(new Error('the disk is full')) : database.write(batch)),
-        entries: (range) => database.entries(range),
-        close: () => database.close(),
       }
       await openChainStore(database, NETWORK)
-      const store = await openChainStore(ailing, NETWORK)
       isFull = true
-      await assert.rejects(store.append(aHeight(1)), /full/)
+      await assert.rejects((await openChainStore(ailing, NETWORK)).append(aHeight(1)), /full/)
       isFull = false
+      const store = await openChainStore(ailing, NETWORK)
       await store.append(aHeight(1, aChange(1, 1, 'new')))
       assert.ok(await fits(1))
 

@@ -3,7 +3,7 @@ import { AssertionFailure } from '../../../core/base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, MAX_RECORD_BYTES } from '../../../core/ledger/limits.ts'
 import { assertDatabaseBatch } from '../../../storage/argument-checks.ts'
 import { MAX_BATCH_OPERATIONS, MAX_VALUE_BYTES, MAX_WAL_RECORD_BYTES } from '../../../storage/index.ts'
-import { BLOCKS_PER_MIGRATION_CHUNK } from '../../../storage/limits.ts'
+import { BLOCKS_PER_MIGRATION_CHUNK, KEYS_PER_MIGRATION_CHUNK, STORE_SIZES } from '../../../storage/limits.ts'
 
 const KEY: Uint8Array = Uint8Array.of(1)
 
@@ -29,5 +29,11 @@ describe('the limits of storage', () => {
 
   it('leave room in a batch for what a migration writes about the fullest blocks', () => {
     assert.ok(BLOCKS_PER_MIGRATION_CHUNK * MAX_BLOCK_TRANSACTIONS < MAX_BATCH_OPERATIONS)
+    assert.ok(KEYS_PER_MIGRATION_CHUNK < MAX_BATCH_OPERATIONS)
+  })
+
+  it('let the index name every transaction of a block, and a small record wait', () => {
+    assert.ok(MAX_BLOCK_TRANSACTIONS <= 2 ** 16)
+    assert.ok(STORE_SIZES.smallRecordBytes <= STORE_SIZES.waitingBytes)
   })
 })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { toHex, unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
 import {
   blockId,
   networkIdOf,
@@ -11,35 +12,49 @@ import {
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { openMigratedStore } from '../../../node/chain/migration.ts'
-import { BUCKET, buildBucketKey, encodeUint32, SCHEMA_VERSION } from '../../../storage/buckets.ts'
+import { checkStoredChain } from '../../../node/offline/check-chain.ts'
+import { compareHistory } from '../../../node/offline/verified-history.ts'
+import { compressBlock } from '../../../storage/block-compression.ts'
 import {
-  type BatchOperation,
+  BUCKET,
+  buildBucketKey,
+  encodeUint32,
+  encodeUint64,
+  SCHEMA_VERSION,
+} from '../../../storage/buckets.ts'
+import { HistoryBatch } from '../../../storage/history-digest.ts'
+import {
+  type ChainDatabase,
   type ChainStore,
-  type Database,
+  type MigrationProgress,
+  openChainDatabase,
   openChainStore,
-  openLevelDatabase,
+  StorageError,
 } from '../../../storage/index.ts'
-import { BLOCKS_PER_MIGRATION_CHUNK } from '../../../storage/limits.ts'
-import { createMemoryDatabase } from '../../../storage/memory-database.ts'
-import { OLDEST_SCHEMA } from '../../../storage/migrations.ts'
+import { MIGRATION_SLACK_BYTES } from '../../../storage/limits.ts'
+import { loadSchemaVersion, OLDEST_SCHEMA } from '../../../storage/migrations.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
 import { anOldDatabase } from '../../support/releases/old-database.ts'
+import { cutPowerAt, TEARS } from '../../support/storage/cut-chain.ts'
+import { aChainDatabase, readChainContent } from '../../support/storage/memory-chain.ts'
 import { aTalliedElection } from '../../support/storage/stored-chain.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32).fill(7)
 const SUBJECT: Uint8Array = new Uint8Array(32).fill(9)
+const HEIGHT = 12
 
-describe('a database of an older release', () => {
-  for (let version = OLDEST_SCHEMA; version < SCHEMA_VERSION; version++)
+describe('a stored database', () => {
+  for (let version = OLDEST_SCHEMA; version <= SCHEMA_VERSION; version++)
     it(`of schema version ${version} has the same head and state in this one, and a whole index`, () =>
       inTemporaryDirectory(async (directory) => {
         const { path, genesisFile } = await anOldDatabase(version, directory)
         const genesis = unwrap(parseGenesis(genesisFile))
         const networkId = networkIdOf(genesisFile)
         const made = aTalliedElection(genesis)
-        const store = await openMigratedStore(await openLevelDatabase(path), networkId)
+        const database = await openChainDatabase(path)
+        const store = await openMigratedStore(database, networkId)
         const clock = createManualClock(genesis.time)
         const verifier = createInlineVerifier({ clock })
         const ballots = createBallotArchive(store)
@@ -51,38 +66,78 @@ describe('a database of an older release', () => {
           await store.findHeightsBySubject(subjectOf(made.uuid), 0, 100),
           await heightsWithActs(store, made.uuid),
         )
+        assert.deepEqual((await checkStoredChain(store, { genesis, networkId })).faults, [])
+        // Schema 5 has no digest.
+        assert.equal((await compareHistory(database, store.height(), undefined)).isVerified, version > 5)
         await store.close()
-        await (await openChainStore(await openLevelDatabase(path), networkId)).close()
+        await (await openChainStore(await openChainDatabase(path), networkId)).close()
       }))
 
-  it('is brought up to date in chunks that a kill at any write may cut', async () => {
-    const height = 2 * BLOCKS_PER_MIGRATION_CHUNK + 1
-    const old = await anOldChain(height)
-    let writes = 0
-    for (let at = 0, isWhole = false; !isWhole; at++) {
-      const database = await copyOf(old)
-      isWhole = await opened(dyingAt(database, at)).then(
-        () => true,
-        () => false,
-      )
-      const store = await opened(database)
-      assert.equal(
-        (await store.findHeightsBySubject(SUBJECT, 0, height)).length,
-        height,
-        `killed at write ${at}`,
-      )
-      assert.equal(await database.get(buildBucketKey(BUCKET.migrated)), undefined)
-      writes = at
-    }
-    assert.equal(writes, 4, 'three pieces and the end')
+  for (const tear of TEARS)
+    it(`is converted whole after any power cut that leaves ${tear} of a write`, async () => {
+      for (let at = 0, isCut = true; isCut; at++) {
+        const database = await anOldChain(HEIGHT)
+        isCut = await cutPowerAt(database, at, tear, opened)
+        // An older release either has all its entries, or refuses the version.
+        if ((await loadSchemaVersion(database)) !== SCHEMA_VERSION)
+          assert.equal(await countOldEntries(database), 4 * HEIGHT)
+        await assertConverted(database, HEIGHT)
+      }
+    })
+
+  it('has the blocks that the older release has stored after an interrupted conversion', async () => {
+    const database = await anOldChain(2, 6)
+    assert.ok(await cutPowerAt(database, 0, 'all', opened))
+    await growOldChain(database, HEIGHT)
+    await assertConverted(database, HEIGHT)
   })
 
-  it('goes on where it was killed', async () => {
-    const database = await anOldChain(2 * BLOCKS_PER_MIGRATION_CHUNK)
-    await assert.rejects(opened(dyingAt(database, 1)))
-    const seen: number[] = []
-    await opened(database, (done) => seen.push(done))
-    assert.deepEqual(seen, [2 * BLOCKS_PER_MIGRATION_CHUNK])
+  it('tells its progress, and goes on where it was killed', async () => {
+    const database = await anOldChain(HEIGHT, 6)
+    const seen: MigrationProgress[] = []
+    assert.ok(await cutPowerAt(database, 5, 'nothing', (cutting) => opened(cutting, seen)))
+    await assert.rejects(openChainStore(database, NETWORK), { code: 'wrong-schema' })
+    await opened(database, seen)
+    assert.deepEqual(
+      seen.map(({ step, done, total }) => `${step} ${done}/${total}`),
+      [
+        'copy index 256/256',
+        ...[3, 6, 9, 12].map((done) => `move blocks ${done}/12`),
+        `delete old index ${Math.max(...allIds().map((id) => id[0]!))}/256`,
+        'delete old index 256/256',
+      ],
+    )
+  })
+
+  it('stays as it is if the disk has too little room', async () => {
+    const database = await anOldChain(2)
+    const before = await readChainContent(database)
+    const withRoom = (bytes: number): ChainDatabase => ({
+      ...database,
+      segments: { ...database.segments, measureFreeSpace: async () => bytes },
+    })
+    await assert.rejects(opened(withRoom(MIGRATION_SLACK_BYTES - 1)), { code: 'full' })
+    assert.deepEqual(await readChainContent(database), before)
+    await opened(withRoom(MIGRATION_SLACK_BYTES))
+  })
+
+  it('keeps a missing or unreadable block as a damaged one, which can be mended', async () => {
+    const database = await anOldChain(HEIGHT, 6)
+    await database.write([{ type: 'remove', key: buildBucketKey(BUCKET.oldCertificate, encodeUint64(2)) }])
+    const unreadable = toHex(buildBucketKey(BUCKET.oldBlock, encodeUint64(5)))
+    const store = await opened({
+      ...database,
+      get: (key) =>
+        toHex(key) === unreadable
+          ? Promise.reject(new StorageError('damaged', 'a bad sector'))
+          : database.get(key),
+      compact: () => assert.fail('a damaged table cannot be compacted'),
+    })
+    for (const height of [2, 5]) {
+      await assert.rejects(store.loadBlock(height), { code: 'damaged' })
+      await store.replaceBlock(height, blockAt(height))
+    }
+    await assertConverted(database, HEIGHT, 3)
   })
 
   it('stays as it is where it belongs to another network, or where a block cannot be read', async () => {
@@ -119,50 +174,63 @@ async function heightsWithActs(store: ChainStore, uuid: string): Promise<readonl
   return heights
 }
 
-/** A chain of blocks without meaning, with the oldest schema version that there is a way from. */
-async function anOldChain(height: number): Promise<Database> {
-  const database = createMemoryDatabase()
-  const store = await openChainStore(database, NETWORK)
-  const bytes = Uint8Array.of(1)
-  for (let at = 1; at <= height; at++)
-    await store.append({
-      height: at,
-      block: bytes,
-      certificate: bytes,
-      transactionIds: [],
-      subjects: [],
-      changes: [],
-    })
-  await database.write([
-    { type: 'put', key: buildBucketKey(BUCKET.schemaVersion), value: encodeUint32(OLDEST_SCHEMA) },
-  ])
+function blockAt(height: number): { readonly block: Uint8Array; readonly certificate: Uint8Array } {
+  return { block: new Uint8Array(2000).fill(height), certificate: new Uint8Array(500).fill(height) }
+}
+
+const idsAt = (height: number) => [0, 1].map((index) => sha256(`${height} ${index}`))
+const allIds = () => Array.from({ length: HEIGHT }, (_, index) => idsAt(index + 1)).flat()
+
+/** A chain of blocks without meaning, as an older release lays it out. */
+async function anOldChain(height: number, version = OLDEST_SCHEMA): Promise<ChainDatabase> {
+  const [database, batch] = [aChainDatabase(), new HistoryBatch()]
+  batch.put(buildBucketKey(BUCKET.schemaVersion), encodeUint32(version))
+  batch.put(buildBucketKey(BUCKET.networkId), NETWORK)
+  batch.put(buildBucketKey(BUCKET.proofsVerified), encodeUint64(0))
+  await database.write(batch.operations)
+  await growOldChain(database, height)
   return database
 }
 
-function opened(database: Database, onDone: (done: number) => void = () => {}): Promise<ChainStore> {
-  const upgrade = {
+async function growOldChain(database: ChainDatabase, last: number): Promise<void> {
+  const [batch, nothing] = [new HistoryBatch(), new Uint8Array(0)]
+  const hasSubjects = (await loadSchemaVersion(database)) === 6
+  for (let at = 1; at <= last; at++) {
+    const height = encodeUint64(at)
+    batch.put(buildBucketKey(BUCKET.oldBlock, height), compressBlock(blockAt(at).block))
+    batch.put(buildBucketKey(BUCKET.oldCertificate, height), blockAt(at).certificate)
+    for (const [index, id] of idsAt(at).entries())
+      batch.put(
+        buildBucketKey(BUCKET.oldTransaction, id.subarray(0, 8), height, encodeUint32(index)),
+        nothing,
+      )
+    if (hasSubjects) batch.put(buildBucketKey(BUCKET.subject, SUBJECT, height), nothing)
+  }
+  batch.put(buildBucketKey(BUCKET.lastHeight), encodeUint64(last))
+  await database.write(batch.operations)
+}
+
+function opened(database: ChainDatabase, seen: MigrationProgress[] = []): Promise<ChainStore> {
+  return openChainStore(database, NETWORK, {
     subjectsOf: () => [SUBJECT],
-    onProgress: ({ done }: { readonly done: number }) => onDone(done),
-  }
-  return openChainStore(database, NETWORK, upgrade)
+    onProgress: (progress) => seen.push(progress),
+  })
 }
 
-/** The database as a process sees it that is killed at its write of this number, from 0. */
-function dyingAt(database: Database, at: number): Database {
-  let writes = 0
-  return {
-    get: (key) => database.get(key),
-    entries: (range) => database.entries(range),
-    write: (batch) => (writes++ >= at ? Promise.reject(new Error('killed')) : database.write(batch)),
-    close: () => database.close(),
-  }
+async function countOldEntries(database: ChainDatabase): Promise<number> {
+  const range = { from: Uint8Array.of(BUCKET.oldBlock), to: Uint8Array.of(BUCKET.oldTransaction + 1) }
+  return (await Array.fromAsync(database.entries(range))).length
 }
 
-async function copyOf(database: Database): Promise<Database> {
-  const copy = createMemoryDatabase()
-  const batch: BatchOperation[] = []
-  for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
-    batch.push({ type: 'put', key, value })
-  await copy.write(batch)
-  return copy
+async function assertConverted(database: ChainDatabase, last: number, leftOver = 0): Promise<void> {
+  await opened(database)
+  const store = await openChainStore(database, NETWORK)
+  const isIndexed = await store.scanIndex()
+  for (let height = 1; height <= last; height++) {
+    assert.deepEqual(await store.loadBlock(height), blockAt(height))
+    assert.deepEqual(await store.findTransactionLocations(idsAt(height)[1]!), [{ height, index: 1 }])
+    assert.ok(isIndexed({ height, transactionIds: idsAt(height) }))
+  }
+  assert.equal((await store.findHeightsBySubject(SUBJECT, 0, last)).length, last)
+  assert.equal(await countOldEntries(database), leftOver)
 }

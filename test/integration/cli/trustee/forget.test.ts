@@ -11,7 +11,7 @@ import { dataPaths } from '../../../../node/home/home.ts'
 import { saveKey } from '../../../../node/keys/files/key-files.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'
-import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
+import { openChainDatabase, openChainStore } from '../../../../storage/index.ts'
 import { archiveOf, viewOf } from '../../../support/client/certified-peers.ts'
 import { anExchangeDraft, ENROLLED } from '../../../support/ledger/exchange-builders.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -278,7 +278,7 @@ describe('psephos trustee forget', () => {
       await held(scene, ALONE)
       await reachMonth(on, '2025-02')
       await saveKey(at('A/keys/validator.key'), privateKeyOf('validator 1'), 'validator')
-      const store = await openChainStore(await openLevelDatabase(dataPaths(at('A')).database), on.networkId)
+      const store = await openChainStore(await openChainDatabase(dataPaths(at('A')).database), on.networkId)
       await storeBlocks(store, on.genesis, on.networkId, (await scene.publish()).blocks)
       await refuses(scene, '2025-02', /^error: home-in-use: .*stop it first/)
       assert.match((await scene.run('month-keys', 'A', '--out', at('new'))).stderr, /^error: home-in-use: /)

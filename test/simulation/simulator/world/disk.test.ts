@@ -112,7 +112,7 @@ describe('a process on a simulated disk', () => {
   })
 
   it('has a journal whose records count as undurable until the disk has them', async () => {
-    const disk = await SimulatedDisk.with([], 0)
+    const disk = await SimulatedDisk.with(undefined, 0)
     const open = await disk.open({ moments: new ProcessLife(), onSign: (message) => message })
     await open.wal.reset(5)
     await open.wal.append(bytes(4, 1))
@@ -123,7 +123,7 @@ describe('a process on a simulated disk', () => {
   })
 
   it('has a last-signed record that is durable before the key is used', async () => {
-    const disk = await SimulatedDisk.with([], 0)
+    const disk = await SimulatedDisk.with(undefined, 0)
     const open = await disk.open({
       moments: new ProcessLife(),
       onSign: (message) => {
@@ -139,7 +139,10 @@ describe('a process on a simulated disk', () => {
   })
 
   it('has a database that refuses while it is full, and has lost nothing', async () => {
-    const disk = await SimulatedDisk.with([{ type: 'put', key: bytes(1, 1), value: bytes(1, 1) }], 0)
+    const disk = await SimulatedDisk.with(
+      { entries: [{ type: 'put', key: bytes(1, 1), value: bytes(1, 1) }], segments: [] },
+      0,
+    )
     const { database } = await disk.open({ moments: new ProcessLife(), onSign: (message) => message })
     disk.ailment = 'full'
     const write = database.write([{ type: 'remove', key: bytes(1, 1) }])

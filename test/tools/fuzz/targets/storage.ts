@@ -1,4 +1,5 @@
 /** Decoders of what lies on a disk that may be damaged: WAL, last-signed record, database. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
@@ -9,18 +10,19 @@ import { decodeWalRecord, encodeWalRecord } from '../../../../node/chain/validat
 import { decodeUint32, decodeUint64, encodeUint32, encodeUint64 } from '../../../../storage/buckets.ts'
 import { StorageError } from '../../../../storage/errors.ts'
 import {
+  type ChainDatabase,
   createMemoryFiles,
-  type Database,
   MAX_KEY_BYTES,
   openChainStore,
   openLevelDatabase,
 } from '../../../../storage/index.ts'
 import { isDamagedTable } from '../../../../storage/level-tables.ts'
-import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
+import { STORE_SIZES } from '../../../../storage/limits.ts'
 import { decodeWal, encodeWalFrame, encodeWalHeader } from '../../../../storage/wal-format.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { authentic } from '../../../support/consensus/builders.ts'
 import { openDoubleSignGuards } from '../../../support/storage/guards.ts'
+import { aChainDatabase } from '../../../support/storage/memory-chain.ts'
 import { hexBytes, packedEntries, unpackedEntries, vectors } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
 import type { DecodeOutcome, FuzzTarget } from '../types.ts'
@@ -193,7 +195,11 @@ async function chainStore(): Promise<FuzzTarget> {
   })
   return {
     name: 'chain store',
-    covers: ['storage/chain-store.ts openChainStore'],
+    covers: [
+      'storage/chain-store.ts openChainStore',
+      'storage/segments.ts decodeLocation',
+      'storage/buckets.ts decodeUint32s',
+    ],
     form: 'bytes',
     samples: [packedEntries(await entriesOf(sample))],
     take: (input) =>
@@ -208,16 +214,20 @@ async function chainStore(): Promise<FuzzTarget> {
   }
 }
 
-/** A database of these entries; those whose keys it does not take are left out. */
-export async function databaseOf(entries: Iterable<readonly [Uint8Array, Uint8Array]>): Promise<Database> {
-  const database = createMemoryDatabase()
+/** A database of these entries; those whose keys it does not take are left out. Small records stay among them. */
+export async function databaseOf(
+  entries: Iterable<readonly [Uint8Array, Uint8Array]>,
+): Promise<ChainDatabase> {
+  const database = aChainDatabase(STORE_SIZES)
   const batch = [...entries].filter(([key]) => key.length > 0 && key.length <= MAX_KEY_BYTES)
   await database.write(batch.map(([key, value]) => ({ type: 'put', key, value })))
   return database
 }
 
 /** Everything in a database. */
-export async function entriesOf(database: Database): Promise<readonly (readonly [Uint8Array, Uint8Array])[]> {
+export async function entriesOf(
+  database: ChainDatabase,
+): Promise<readonly (readonly [Uint8Array, Uint8Array])[]> {
   const entries: (readonly [Uint8Array, Uint8Array])[] = []
   for await (const entry of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
     entries.push(entry)

@@ -151,4 +151,18 @@ export const MEMORY: readonly PlantedBug[] = [
     profile: 'disks',
     seeds: { from: 5, count: 30 },
   },
+  {
+    name: 'segment-not-awaited',
+    rule: 'A segment is synced before the batch that points into it',
+    edits: [
+      {
+        file: 'storage/segments.ts',
+        find: 'await this.#database.segments.append(segment, synced, bytes)',
+        replace: 'void this.#database.segments.append(segment, synced, bytes).catch(() => undefined)',
+      },
+    ],
+    convictedBy: ['ballots', 'agreement', 'liveness'],
+    profile: 'disks',
+    seeds: FIRST,
+  },
 ]

@@ -1,24 +1,25 @@
 /**
  * A disk that remembers all its writes in order, so that it can be put back to the moment after any of them.
  */
+
 import {
+  type ChainDatabase,
   createMemoryFiles,
-  type Database,
   type DurableFiles,
   type OpenFile,
 } from '../../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
+import { aChainDatabase } from '../../../support/storage/memory-chain.ts'
 
 interface Content {
   readonly files: DurableFiles
-  readonly database: Database
+  readonly database: ChainDatabase
 }
 
 export type Write = (content: Content) => Promise<void>
 
 /** Opens a disk with these writes, and adds all further ones to the list. Each first awaits `seek`. */
 export async function openDisk(writes: Write[], seek: () => Promise<void>): Promise<Content> {
-  const content = { files: createMemoryFiles(), database: createMemoryDatabase() }
+  const content = { files: createMemoryFiles(), database: aChainDatabase() }
   for (const write of writes) await write(content)
   const add = async (write: Write): Promise<void> => {
     await seek()
@@ -40,8 +41,11 @@ export async function openDisk(writes: Write[], seek: () => Promise<void>): Prom
       open,
     },
     database: {
-      get: (key) => content.database.get(key),
-      entries: (range) => content.database.entries(range),
+      ...content.database,
+      segments: {
+        ...content.database.segments,
+        append: (...parameters) => add(({ database }) => database.segments.append(...parameters)),
+      },
       write: (batch) => add(({ database }) => database.write(batch)),
       close: nothing,
     },

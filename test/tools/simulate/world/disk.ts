@@ -1,26 +1,35 @@
 /**
- * The disk of one machine: a database, the journal and the last-signed record. The latter two are the
- * product's own code over simulated files; the database is the memory adapter, whose batches are whole or
+ * The disk of one machine: a database, segments, the journal and the last-signed record. The latter three
+ * are simulated files; the database is the memory adapter, whose batches are whole or
  * absent. Everything can end before and after each effect, fail, or find no room.
  */
+
 import { assert } from '../../../../core/base/index.ts'
 import { decompressBlock } from '../../../../storage/block-compression.ts'
-import { BUCKET, buildBucketKey, encodeUint64 } from '../../../../storage/buckets.ts'
+import { toStorageError } from '../../../../storage/files.ts'
 import {
-  type BatchOperation,
-  type Database,
+  type ChainDatabase,
   type LastSigned,
   openLastSigned,
   openWal,
+  type SegmentFiles,
   StorageError,
   type WriteAheadLog,
 } from '../../../../storage/index.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
+import { Segments } from '../../../../storage/segments.ts'
+import {
+  type ChainContent,
+  createMemorySegments,
+  SMALL_SIZES,
+  writeChainContent,
+} from '../../../support/storage/memory-chain.ts'
 import type { Dice } from '../types.ts'
 import { type Moments, SimulatedFiles, systemError } from './files.ts'
 import { ProcessLife } from './life.ts'
 
 const JOURNAL = '/home/journal'
+const segmentPath = (segment: number): string => `/home/segment-${segment}`
 const LAST_SIGNED = '/home/last-signed.json'
 
 /** Height, round and step of a signature. */
@@ -28,7 +37,7 @@ export type SlotTuple = readonly [number, number, number]
 
 /** What one process sees of the disk, and what an outsider sees of the process. */
 export interface OpenDisk {
-  readonly database: Database
+  readonly database: ChainDatabase
   readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
   /** Journal records that this process has and a power cut could take. */
@@ -46,12 +55,12 @@ export class SimulatedDisk {
   readonly #database = createMemoryDatabase()
 
   /**
-   * A disk with a database that holds these entries, of a validator that has signed at all heights up to one,
+   * A disk with a database that has this content, of a validator that has signed at all heights up to one,
    * or nothing (0).
    */
-  static async with(entries: readonly BatchOperation[], signedUpTo: number): Promise<SimulatedDisk> {
+  static async with(content: ChainContent | undefined, signedUpTo: number): Promise<SimulatedDisk> {
     const disk = new SimulatedDisk()
-    await disk.#database.write(entries)
+    if (content !== undefined) await writeChainContent(content, disk.#openDatabase(new ProcessLife()))
     if (signedUpTo === 0) return disk
     const record = await openLastSigned(LAST_SIGNED, disk.#files.opened(new ProcessLife()))
     // Above its commit, which is in the certificate: its timer ran out before the block was final.
@@ -88,10 +97,13 @@ export class SimulatedDisk {
 
   /** A block that the database has. */
   async block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array }> {
-    const packed = await this.#database.get(buildBucketKey(BUCKET.block, encodeUint64(height)))
-    const block = packed && decompressBlock(packed)
-    const certificate = await this.#database.get(buildBucketKey(BUCKET.certificate, encodeUint64(height)))
-    assert(block !== undefined && certificate !== undefined, 'the database has the block')
+    const segments = await Segments.open({
+      ...this.#database,
+      segments: { ...createMemorySegments(), read: async (...range) => this.#readSegment(...range) },
+    })
+    const { packed, certificate } = await segments.read(height)
+    const block = decompressBlock(packed)
+    assert(block !== undefined, 'the disk has the block')
     return { block, certificate }
   }
 
@@ -137,9 +149,11 @@ export class SimulatedDisk {
     }
   }
 
-  #openDatabase(moments: Moments): Database {
+  #openDatabase(moments: Moments): ChainDatabase {
     const database = this.#database
     return {
+      segments: this.#openSegments(moments),
+      sizes: SMALL_SIZES,
       get: (key) => this.#reading(() => database.get(key)),
       entries: (range) => database.entries(range),
       write: async (batch) => {
@@ -154,6 +168,32 @@ export class SimulatedDisk {
       },
       close: async () => {},
     }
+  }
+
+  #openSegments(moments: Moments): SegmentFiles {
+    const files = this.#files.opened(moments)
+    return {
+      read: (segment, position, length) =>
+        this.#reading(async () => this.#readSegment(segment, position, length)),
+      append: async (segment, position, bytes) => {
+        const path = segmentPath(segment)
+        try {
+          if (this.#files.durable(path) === undefined) await files.replace(path, new Uint8Array(0))
+          const file = await files.open(path)
+          await file.truncate(position)
+          await file.write(bytes, position)
+          await file.sync()
+        } catch (error) {
+          throw toStorageError(path, error)
+        }
+      },
+      measureFreeSpace: async () => Number.POSITIVE_INFINITY,
+    }
+  }
+
+  /** Reads only what is synced, because the store may rely on nothing else. */
+  #readSegment(segment: number, position: number, length: number): Uint8Array {
+    return this.#files.durable(segmentPath(segment))?.slice(position, position + length) ?? new Uint8Array(0)
   }
 
   async #reading<T>(read: () => Promise<T>): Promise<T> {

@@ -18,7 +18,7 @@ import { Chain } from '../../../../node/chain/chain.ts'
 import { findDueTrusteeDuty } from '../../../../node/keys/trustee/duty.ts'
 import { createDutyTransaction, type TrusteeIdentity } from '../../../../node/keys/trustee/transactions.ts'
 import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { type Database, openChainStore } from '../../../../storage/index.ts'
+import { type ChainDatabase, openChainStore } from '../../../../storage/index.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { GENESIS_TIME, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { encodeWithId } from '../../../support/ledger/plain-transactions.ts'
@@ -45,7 +45,7 @@ export interface Ground {
 export async function openGround(
   genesis: Genesis,
   networkId: Uint8Array,
-  database: Database,
+  database: ChainDatabase,
 ): Promise<Ground> {
   const clock = processClock(
     new VirtualClock(GENESIS_TIME),

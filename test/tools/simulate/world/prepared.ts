@@ -6,6 +6,7 @@
  * One correct trustee more than there may be adversaries is needed to decrypt: two of `f + 2`, so that two of
  * them are correct.
  */
+
 import { strict as assert } from 'node:assert'
 import { maxFaulty, quorum } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -22,8 +23,6 @@ import {
   type State,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import type { BatchOperation, Database } from '../../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
 import {
   aDraft,
@@ -34,6 +33,7 @@ import {
 } from '../../../support/ledger/ledger-builders.ts'
 import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
 import { trusteeAt } from '../../../support/node/node-network.ts'
+import { aChainDatabase, type ChainContent, readChainContent } from '../../../support/storage/memory-chain.ts'
 import { VOTERS } from '../plan.ts'
 import type { SimulationFacts } from '../types.ts'
 import { SimulatedBallotBox } from './ballots.ts'
@@ -67,7 +67,7 @@ export interface PreparedWorld {
   readonly upgradeFrom?: number
   readonly governance: SimulationFacts['governance']
   /** What a database has then. */
-  readonly entries: readonly BatchOperation[]
+  readonly content: ChainContent
   /** Whose trustees hold the election's key. */
   readonly trustees: number
   /** Of the roll. */
@@ -133,7 +133,7 @@ async function prepare(n: number, prospect: Prospect): Promise<PreparedWorld> {
     opensAt,
     closesAt: opensAt + OPEN_FOR_MS,
   })
-  const database = createMemoryDatabase()
+  const database = aChainDatabase()
   const roll = aRoll(VOTERS)
   const ground = await openGround(genesis, networkId, database)
   if (prospect === 'paper') await holdExchange(ground, draft, trustees)
@@ -163,7 +163,7 @@ async function prepare(n: number, prospect: Prospect): Promise<PreparedWorld> {
     version,
     ...(isUpgrading ? { upgradeFrom } : {}),
     governance: { noticeBlocks: noticeBlocks(genesis), decisions: governance(state).decisions },
-    entries: await entriesOf(database),
+    content: await readChainContent(database),
     trustees,
     credentials: roll.map(({ credential }) => credential),
     ballots: new SimulatedBallotBox(election),
@@ -176,12 +176,4 @@ function aDecision(networkId: Uint8Array, state: State, from: number): readonly 
   const motion = aMotion({ networkId, state }, mover!, { from })
   const deciding = others.slice(0, quorum(others.length + 1) - 1)
   return [motion, ...deciding.map((name) => anApproval({ networkId }, name, motion))]
-}
-
-async function entriesOf(database: Database): Promise<readonly BatchOperation[]> {
-  const entries: BatchOperation[] = []
-  for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) })) {
-    entries.push({ type: 'put', key, value })
-  }
-  return entries
 }

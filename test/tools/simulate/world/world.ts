@@ -83,7 +83,7 @@ export class SimulatedWorld {
     for (const seat of plan.seats) {
       const isNew = late.has(seat.name)
       const height = isNew ? 0 : prepared.startHeight
-      const disk = await SimulatedDisk.with(isNew ? [] : prepared.entries, height)
+      const disk = await SimulatedDisk.with(isNew ? undefined : prepared.content, height)
       const kind = seat.role === 'puppet' ? plan.adversaries.get(seat.index!) : undefined
       const wrap = kind === undefined ? undefined : strings(seat, plan.seats, conspiracies.get(kind)!, around)
       const skewMs = plan.skewsMs.get(seat.name) ?? 0

@@ -1,4 +1,5 @@
 /** Whole nodes in memory whose disk has a damaged block: the only validator, and an observer. */
+
 import { strict as assert } from 'node:assert'
 import { fromHex, unwrap } from '../../../../core/base/index.ts'
 import { decodeBlock, genesisFile } from '../../../../core/ledger/index.ts'
@@ -10,9 +11,9 @@ import {
 } from '../../../../network/index.ts'
 import { openApiReader } from '../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createPublicApiHandler } from '../../../../node/web/api/routes.ts'
-import { compressBlock, decompressBlock } from '../../../../storage/block-compression.ts'
 import { BUCKET, buildBucketKey, encodeUint64 } from '../../../../storage/buckets.ts'
-import { type BatchOperation, type Database, openChainStore } from '../../../../storage/index.ts'
+import { type ChainDatabase, openChainStore } from '../../../../storage/index.ts'
+import { buildLocationKey } from '../../../../storage/segments.ts'
 import { memoize } from '../../../support/basics/memoize.ts'
 import { aCertificate, certified } from '../../../support/ledger/forged-blocks.ts'
 import { aMadeChain, aPeer } from '../../../support/ledger/made-chain.ts'
@@ -25,15 +26,10 @@ import {
   heedless,
   nameOf,
 } from '../../../support/node/node-network.ts'
+import { changeRecord, eraseRecord, flipCertificateBit } from '../../../support/storage/damaged-blocks.ts'
+import { readChainContent, writeChainContent } from '../../../support/storage/memory-chain.ts'
 
 const [VALIDATOR, OBSERVER] = [0, 1]
-
-async function entriesOf(database: Database): Promise<readonly BatchOperation[]> {
-  const entries: BatchOperation[] = []
-  for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
-    entries.push({ type: 'put', key, value })
-  return entries
-}
 
 /** A chain with an open election. Block `height` has the first voter's ballot, and 20 blocks follow it. */
 const model = memoize(
@@ -47,39 +43,45 @@ const model = memoize(
     await network.runUntil(() => network.height(VALIDATOR) >= height + 20, 120_000, 'later blocks')
     const [head, now] = [network.height(VALIDATOR), network.clock.now()]
     await network.stopAll()
-    return { uuid, ballot, height, head, now, entries: await entriesOf(network.disks[0]!.database) }
+    return {
+      uuid,
+      ballot,
+      height,
+      head,
+      now,
+      networkId: network.networkId,
+      content: await readChainContent(network.disks[0]!.database),
+    }
   },
 )
 
-type Damage = (database: Database, height: number) => Promise<void>
+type Damage = (database: ChainDatabase, height: number) => Promise<void>
 
-function changed(
-  bucket: typeof BUCKET.block | typeof BUCKET.certificate,
-  change: (value: Uint8Array) => Uint8Array | undefined,
-): Damage {
-  return async (database, height) => {
-    const key = buildBucketKey(bucket, encodeUint64(height))
-    const value = change((await database.get(key))!)
-    await database.write([value === undefined ? { type: 'remove', key } : { type: 'put', key, value }])
+/** Changes a block's bytes. A flipped bit in its packed form would rarely change exactly that place. */
+const inBlock =
+  (at: number): Damage =>
+  async (database, height) => {
+    const store = await openChainStore(database, (await model()).networkId)
+    const { block, certificate } = (await store.loadBlock(height))!
+    await store.replaceBlock(height, { block: block.with(at, block.at(at)! ^ 1), certificate })
   }
-}
-const flip = (bytes: Uint8Array, at: number): Uint8Array => bytes.with(at, bytes.at(at)! ^ 1)
-const inBlock = (at: number): Damage =>
-  changed(BUCKET.block, (value) => compressBlock(flip(decompressBlock(value)!, at)))
 
 const DAMAGES = {
   'a flipped bit in its header': inBlock(120),
   'a flipped bit in a ballot': inBlock(-20),
-  'a flipped bit in a signature': changed(BUCKET.certificate, (value) => flip(value, -9)),
-  'no entry': changed(BUCKET.block, () => undefined),
-  'no certificate': changed(BUCKET.certificate, () => undefined),
-  'an entry that cannot be unpacked': changed(BUCKET.block, () => Uint8Array.of(9)),
-  'the entries of another height': async (database, height) => {
-    for (const bucket of [BUCKET.block, BUCKET.certificate]) {
-      const other = await database.get(buildBucketKey(bucket, encodeUint64(1)))
-      await changed(bucket, () => other)(database, height)
-    }
-  },
+  'a flipped bit in a signature': flipCertificateBit,
+  'no entry': (database, height) => database.write([{ type: 'remove', key: buildLocationKey(height) }]),
+  'zeros in place of its record': eraseRecord,
+  'a record that cannot be unpacked': (database, height) =>
+    changeRecord(
+      database,
+      height,
+      (record, { certificateLength }) => void record.fill(9, 16 + certificateLength),
+    ),
+  'the location of another height': async (database, height) =>
+    database.write([
+      { type: 'put', key: buildLocationKey(height), value: (await database.get(buildLocationKey(1)))! },
+    ]),
 } satisfies Record<string, Damage>
 
 /** Gives both nodes a copy of the model's chain. None runs yet. */
@@ -88,7 +90,7 @@ async function aScene() {
   const network = aNodeNetwork(1)
   await network.run(made.now - network.clock.now())
   const disks = [aDisk(), aDisk()]
-  for (const { database } of disks) await database.write(made.entries)
+  for (const { database } of disks) await writeChainContent(made.content, database)
   const stranger = network.hub.transport('stranger')
   await stranger.start()
   /** The damaged heights that each node has told last. */

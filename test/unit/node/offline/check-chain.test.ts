@@ -5,16 +5,16 @@ import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
 import { MAX_REPORTED_ERRORS } from '../../../../node/offline/limits.ts'
 import { BUCKET, buildBucketKey, encodeUint64 } from '../../../../storage/buckets.ts'
 import { openChainStore } from '../../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { aLongChain } from '../../../support/ledger/made-chain.ts'
+import { aChainDatabase } from '../../../support/storage/memory-chain.ts'
 
 describe('the check of a chain', () => {
-  it('finds a malformed key of the index, tells so many faults that a person reads them, and counts the rest', async () => {
+  it('finds a malformed page of the index, tells so many faults that a person reads them, and counts the rest', async () => {
     const height = MAX_REPORTED_ERRORS + 10
     const { chain, payloads } = aLongChain(aGenesis({ validators: 4 }), height)
     const { genesis, networkId, image } = chain
-    const database = createMemoryDatabase()
+    const database = aChainDatabase()
     const store = await openChainStore(database, networkId)
     for (const [index, payload] of payloads.entries()) {
       const { block, certificate } = unwrap(decodeCertifiedBlock(payload))
@@ -31,17 +31,17 @@ describe('the check of a chain', () => {
     const sound = await checkStoredChain(store, chain)
     assert.deepEqual([sound.height, sound.faults, sound.count], [height, [], 0])
 
-    const key = buildBucketKey(BUCKET.transaction, new Uint8Array(21).fill(7))
-    await database.write([{ type: 'put', key, value: new Uint8Array(0) }])
-    assert.match((await checkStoredChain(store, chain)).faults.join(), /is not 12 bytes/)
+    const key = buildBucketKey(BUCKET.idPage, Uint8Array.of(7, 7))
+    await database.write([{ type: 'put', key, value: new Uint8Array(15) }])
+    assert.match((await checkStoredChain(store, chain)).faults.join(), /has 15 bytes/)
     await database.write([{ type: 'remove', key }])
 
     const lost = Array.from({ length: MAX_REPORTED_ERRORS + 1 }, (_, index) => index + 1)
     await database.write(
-      lost.map((at) => ({ type: 'remove', key: buildBucketKey(BUCKET.certificate, encodeUint64(at)) })),
+      lost.map((at) => ({ type: 'remove', key: buildBucketKey(BUCKET.location, encodeUint64(at)) })),
     )
     const { faults, count } = await checkStoredChain(store, { genesis, networkId })
     assert.deepEqual([faults.length, count], [MAX_REPORTED_ERRORS, lost.length])
-    assert.equal(faults[0], 'the certificate of height 1 is missing')
+    assert.equal(faults[0], 'the block of height 1 is missing')
   })
 })

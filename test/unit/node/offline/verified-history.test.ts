@@ -1,4 +1,5 @@
 /** A backup's check skips the history that the node has verified, and still finds all damage. */
+
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -8,9 +9,12 @@ import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
 import { checkDatabase } from '../../../../node/offline/check-data.ts'
 import { compareHistory } from '../../../../node/offline/verified-history.ts'
 import { BUCKET, buildBucketKey, keyRangeOfBucket } from '../../../../storage/buckets.ts'
-import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
+import { type BatchOperation, openChainDatabase, openChainStore } from '../../../../storage/index.ts'
+import { buildLocationKey } from '../../../../storage/segments.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, extend } from '../../../support/ledger/ledger-builders.ts'
+import { flipCertificateBit } from '../../../support/storage/damaged-blocks.ts'
+import { SMALL_SIZES } from '../../../support/storage/memory-chain.ts'
 import { aTalliedElection, storeBlocks } from '../../../support/storage/stored-chain.ts'
 
 const DIGEST_KEY = buildBucketKey(BUCKET.historyDigest)
@@ -19,7 +23,7 @@ async function aScene(directory: string) {
   const genesis = aGenesis({ validators: 1 })
   const { chain } = aTalliedElection(genesis)
   extend(chain, [])
-  const database = await openLevelDatabase(directory)
+  const database = { ...(await openChainDatabase(directory)), sizes: SMALL_SIZES }
   const openStore = () => openChainStore(database, chain.networkId)
   const growTo = async (height: number) => {
     const store = await openStore()
@@ -52,6 +56,12 @@ function withScene(use: (scene: Awaited<ReturnType<typeof aScene>>) => Promise<v
     const scene = await aScene(directory)
     await use(scene).finally(() => scene.database.close())
   })
+}
+
+function listDamages(key: Uint8Array, value: Uint8Array): readonly BatchOperation[] {
+  const flipped = value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte))
+  const removal = { type: 'remove', key } as const
+  return value.length > 0 ? [removal, { type: 'put', key, value: flipped }] : [removal]
 }
 
 describe('the verified history of a backup', () => {
@@ -121,7 +131,7 @@ describe('the verified history of a backup', () => {
         await growTo(last)
         const noted = isUpgraded ? (await check()).offset : undefined
         const ranges = [
-          ...[BUCKET.block, BUCKET.certificate, BUCKET.transaction, BUCKET.subject].map(keyRangeOfBucket),
+          ...[BUCKET.recentIds, BUCKET.idPage, BUCKET.subject].map(keyRangeOfBucket),
           // The boards and the rolls.
           ...HISTORY_RANGES.slice(0, 2).map(({ from, to }) => ({
             from: buildBucketKey(BUCKET.state, from),
@@ -133,12 +143,7 @@ describe('the verified history of a backup', () => {
           let entries = 0
           for await (const [key, value] of database.entries({ ...range, limit: 4 })) {
             entries++
-            const flipped = value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte))
-            const damages = [
-              { type: 'remove', key },
-              { type: 'put', key, value: flipped },
-            ] as const
-            for (const damage of damages.slice(0, value.length > 0 ? 2 : 1)) {
+            for (const damage of listDamages(key, value)) {
               await database.write([damage])
               assert.ok((await check(noted)).found.faults > 0, `${damage.type} ${toHex(key)}`)
             }
@@ -146,6 +151,14 @@ describe('the verified history of a backup', () => {
           }
           assert.ok(entries > 0)
         }
+        for (let height = 1; height <= last; height++) {
+          await flipCertificateBit(database, height)
+          assert.ok((await check(noted)).found.faults > 0, `certificate ${height}`)
+          await flipCertificateBit(database, height)
+        }
         assert.deepEqual((await check(noted)).found, { blocks: 1, faults: 0 })
+
+        await database.write([{ type: 'remove', key: buildLocationKey(2) }])
+        assert.ok((await check(noted)).found.faults > 0)
       }))
 })

@@ -33,11 +33,11 @@ import { createGaugeUpdater } from '../../../../../node/monitoring/metrics/readi
 import { ApiError, type ApiReader } from '../../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createPublicApiHandler } from '../../../../../node/web/api/routes.ts'
 import { createMemoryLastSigned, createMemoryWal, openChainStore } from '../../../../../storage/index.ts'
-import { createMemoryDatabase } from '../../../../../storage/memory-database.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { aCertificate } from '../../../../support/ledger/forged-blocks.ts'
 import { loadStateFrom } from '../../../../support/ledger/whole-state.ts'
 import { type StoppableNode, startStoppableNode } from '../../../../support/node/start-node.ts'
+import { aChainDatabase } from '../../../../support/storage/memory-chain.ts'
 import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'
 import type { HttpGet } from '../types.ts'
 import { VERIFIER } from './verifier.ts'
@@ -68,7 +68,7 @@ export async function openSite(
     // The node's timers only serve agreement and catching up, which do not happen here.
     clock: { ...clock, setTimer: () => ({ cancel: () => undefined }) },
     transport,
-    database: createMemoryDatabase(),
+    database: aChainDatabase(),
     wal: createMemoryWal(),
     lastSigned: createMemoryLastSigned(),
     random: seededRandom('node'),

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { SLOW_WRITE_MS, STRAIN_MS } from '../../../../../node/monitoring/health/limits.ts'
 import { StrainMeter } from '../../../../../node/monitoring/health/strain.ts'
-import { createMemoryDatabase } from '../../../../../storage/memory-database.ts'
+import { aChainDatabase } from '../../../../support/storage/memory-chain.ts'
 
 describe('the strain on a node', () => {
   it('is a backlog only if blocks fall behind without a break', () => {
@@ -24,7 +24,7 @@ describe('the strain on a node', () => {
   it('is a slow disk only if many writes in a row are slow', async () => {
     let now = 0
     const meter = new StrainMeter({ monotonic: () => now })
-    const database = meter.timeWrites(createMemoryDatabase())
+    const database = meter.timeWrites(aChainDatabase())
     const write = async (times: number, tookMs: number, gapMs: number): Promise<number | undefined> => {
       for (let i = 0; i < times; i++) {
         const writing = database.write([{ type: 'put', key: Uint8Array.of(1), value: Uint8Array.of(i) }])

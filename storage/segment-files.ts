@@ -7,7 +7,8 @@ import * as fs from 'node:fs'
 import { statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { hasErrorCode } from '../core/base/index.ts'
+import { hasErrorCode, Mutex } from '../core/base/index.ts'
+import { StorageError } from './errors.ts'
 import { createPrivateDirectory, systemFiles, toStorageError, withStorageErrors } from './files.ts'
 import type { ChainDatabase, Database, DurableFiles, SegmentFiles } from './types.ts'
 
@@ -20,24 +21,37 @@ export function formatSegmentName(segment: number): string {
   return `blocks-${String(segment).padStart(6, '0')}.seg`
 }
 
-/** Joins a database with the segments in a directory. `files` makes the name of a new segment durable. */
+/**
+ * Joins a database with the segments in a directory. `files` makes the name of a new segment durable. The
+ * database's lock also guards the segments, so closing waits for a running append, and refuses later ones.
+ */
 export function withSegmentFiles<T extends Database>(
   database: T,
   directory: string,
   files: Pick<DurableFiles, 'prepare'> = systemFiles,
 ): T & ChainDatabase {
   const pathOf = (segment: number): string => join(directory, formatSegmentName(segment))
+  const appends = new Mutex()
   let durableSegment: number | undefined
+  let isClosed = false
+
+  const append: SegmentFiles['append'] = async (segment, position, bytes) => {
+    if (isClosed) throw new StorageError('closed', `${directory}: the database is closed`)
+    if (segment !== durableSegment) await createPrivateDirectory(directory)
+    const wasEmpty = await appendAndSync(pathOf(segment), position, bytes)
+    if (segment !== durableSegment || wasEmpty) await files.prepare(pathOf(segment))
+    durableSegment = segment
+  }
+  const close = async (): Promise<void> => {
+    isClosed = true
+    await appends.waitForUnlock()
+    await database.close()
+  }
 
   const segments: SegmentFiles = {
     read: (segment, position, length) => readRange(pathOf(segment), position, length),
     append: (segment, position, bytes) =>
-      withStorageErrors(pathOf(segment), async () => {
-        if (segment !== durableSegment) await createPrivateDirectory(directory)
-        const wasEmpty = await appendAndSync(pathOf(segment), position, bytes)
-        if (segment !== durableSegment || wasEmpty) await files.prepare(pathOf(segment))
-        durableSegment = segment
-      }),
+      appends.runExclusive(() => withStorageErrors(pathOf(segment), () => append(segment, position, bytes))),
     measureFreeSpace: () =>
       withStorageErrors(directory, async () => {
         await createPrivateDirectory(directory)
@@ -45,7 +59,7 @@ export function withSegmentFiles<T extends Database>(
         return bavail * bsize
       }),
   }
-  return { ...database, segments }
+  return { ...database, segments, close }
 }
 
 async function readRange(path: string, position: number, length: number): Promise<Uint8Array> {

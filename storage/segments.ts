@@ -162,7 +162,7 @@ export class Segments {
     batch.put(TAIL_KEY, encodeUint32s(this.#tail.segment, this.#tail.synced, this.#tail.end))
   }
 
-  /** Reads all records in the order of their heights, and yields each location with the CRC that its record has now. */
+  /** Reads all records in the order of their heights, and yields the CRC that each has now. */
   async *scan(): AsyncIterable<{ readonly height: number; readonly crc: number; readonly isSound: boolean }> {
     let window: { segment: number; offset: number; bytes: Uint8Array } | undefined
     const readAhead = async ({ segment, offset, length }: RecordLocation): Promise<Uint8Array> => {

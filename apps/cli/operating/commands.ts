@@ -215,7 +215,7 @@ proofs of the ballots again; psephos audit does that, from an archive.`)
   command('compact', 'free the space of replaced and deleted data')
     .explain(`
 LevelDB also does this by itself, bit by bit. This command does all of it at once, and needs as much free
-space as the database takes.`)
+space as the state and the indexes take.`)
     .examples('psephos db compact --home ./home')
     .runs(async () => (await import('./db.ts')).runDbCompact)
 }

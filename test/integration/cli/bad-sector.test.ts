@@ -1,9 +1,10 @@
 /** A daemon on a real LevelDB. If LevelDB parsed the damaged table, it would end the process of this test. */
 import { strict as assert } from 'node:assert'
+import { randomBytes } from 'node:crypto'
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dataPaths, genesisPath } from '../../../node/home/home.ts'
-import { loadHomeNote, saveHomeNote } from '../../../node/home/notes.ts'
+import { saveHomeNote } from '../../../node/home/notes.ts'
 import { SILENT, startDaemon } from '../../../node/index.ts'
 import { createHome, hideKeys, loadHomeWithKeys } from '../../../node/keys/index.ts'
 import { loadHomeFacts } from '../../../node/monitoring/health/home-facts.ts'
@@ -11,8 +12,9 @@ import { listOperatorTasks } from '../../../node/monitoring/health/operator-task
 import type { RootLogger } from '../../../node/system/index.ts'
 import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { formatSegmentName } from '../../../storage/segment-files.ts'
-import { buildLocationKey } from '../../../storage/segments.ts'
+import { buildLocationKey, buildWaitingKey } from '../../../storage/segments.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { until } from '../../support/processes/processes.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
@@ -20,22 +22,28 @@ import { aStoredHome } from '../../support/storage/stored-home.ts'
 const HEIGHT = 2
 const KEY = buildLocationKey(HEIGHT)
 
-/** Gives the block's location a table of its own, and zeroes that table's first bytes. */
+/** Fills a table's first data block, at which the reads of a start end. The store ignores this key. */
+const FILLER = { type: 'put', key: buildWaitingKey(2 ** 32 - 1), value: new Uint8Array(randomBytes(5000)) } as const
+
+/** Gives the block's location the second data block of a new table, and zeroes its first bytes. */
 async function zeroLocation(path: string): Promise<void> {
   const database = await openChainDatabase(path)
   await database.compact()
   const value = (await database.get(KEY))!
-  await database.write([{ type: 'put', key: KEY, value }])
+  await database.write([FILLER, { type: 'put', key: KEY, value }])
   await database.close()
   await (await openChainDatabase(path)).close()
 
   const tables = readdirSync(path).filter((name) => name.endsWith('.ldb'))
   const newest = join(path, tables.sort().at(-1)!)
-  writeFileSync(newest, readFileSync(newest).fill(0, 0, 40))
+  const table = readFileSync(newest)
+  // After a data block's last value come 8 bytes of restart points, and a trailer of 5.
+  const start = table.indexOf(FILLER.value) + FILLER.value.length + 13
+  writeFileSync(newest, table.fill(0, start, start + 40))
 }
 
-/** Starts an observer on a damaged copy of a chain, and waits until it has fetched all damaged blocks again. */
-async function mendCopy(directory: string, damage: (home: string, path: string) => Promise<void>) {
+/** Starts an observer on a damaged copy of a chain, and waits until it has fetched the lost blocks again. */
+async function mendCopy(directory: string, lost: readonly number[], damage: (home: string, path: string) => Promise<void>) {
   const [sound, damaged] = [join(directory, 'sound'), join(directory, 'damaged')]
   const { networkId } = await aStoredHome(sound)
   await createHome(damaged, {
@@ -50,16 +58,17 @@ async function mendCopy(directory: string, damage: (home: string, path: string) 
   const home = await loadHomeWithKeys(damaged)
   const peer = await startDaemon({ home: hideKeys(await loadHomeWithKeys(sound)), logger })
   try {
-    const node = await startDaemon({ home: hideKeys(home), peers: peer.addresses(), logger })
-    const isMended = async () => (await loadHomeNote(damaged, 'damage'))?.blocks?.length === 0 || undefined
-    await until('the blocks are mended', isMended).finally(node.stop)
+    const log = aCollectedLog()
+    const node = await startDaemon({ home: hideKeys(home), peers: peer.addresses(), logger: log.logger as RootLogger })
+    const mendedHeights = () => log.lines.filter((line) => line.includes('fetched again')).map((line) => JSON.parse(line).height)
+    await until('the blocks are mended', async () => lost.every((height) => mendedHeights().includes(height)) || undefined).finally(node.stop)
   } finally {
     await peer.stop()
   }
 
   const loadBlocks = async (of: string) => {
     const store = await openChainStore(await openChainDatabase(dataPaths(of).database), networkId)
-    return Promise.all([1, HEIGHT].map((height) => store.loadBlock(height))).finally(() => store.close())
+    return Promise.all(lost.map((height) => store.loadBlock(height))).finally(() => store.close())
   }
   assert.deepEqual(await loadBlocks(damaged), await loadBlocks(sound))
   return home
@@ -68,7 +77,7 @@ async function mendCopy(directory: string, damage: (home: string, path: string) 
 describe('a node whose last run has ended at a bad sector', () => {
   it('starts, fetches the block again, and tells its operator', () =>
     inTemporaryDirectory(async (directory) => {
-      const home = await mendCopy(directory, async (damaged, path) => {
+      const home = await mendCopy(directory, [HEIGHT], async (damaged, path) => {
         await zeroLocation(path)
         writeFileSync(join(path, 'OPEN'), '')
         // This note makes the node read the block at its start.
@@ -82,6 +91,6 @@ describe('a node whose last run has ended at a bad sector', () => {
 describe('a node that has lost a segment', () => {
   it('finds that by itself, and fetches the blocks again', () =>
     inTemporaryDirectory(async (directory) => {
-      await mendCopy(directory, async (_, path) => rmSync(join(path, formatSegmentName(1))))
+      await mendCopy(directory, [1, 2], async (_, path) => rmSync(join(path, formatSegmentName(1))))
     }))
 })

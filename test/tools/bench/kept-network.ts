@@ -1,4 +1,5 @@
 /** Keeps a made network with a long chain in `~/.cache/psephos-bench`, because it takes minutes to make. */
+import { convertForCheckout } from './released-layout.ts'
 import { copyFile, cp, link, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -23,6 +24,8 @@ export async function withKeptNetwork<N extends MadeNetwork, T>(
     () => undefined,
   )
   const made = known && Date.now() - known.madeAt < KEPT_MS ? known : await makeAndKeep(kept, make)
+
+  await convertForCheckout(made.nodes[0]!.home)
 
   const directory = await mkdtemp(join(kept, 'run-'))
   try {

@@ -186,6 +186,7 @@ for (const [name, openDatabase] of Object.entries(ADAPTERS))
           assert.ok((await segments.measureFreeSpace()) > 0)
         }
         await database.close()
+        await assert.rejects(database.segments.append(1, 0, Uint8Array.of(1)), { code: 'closed' })
       }))
 
     it('never change once they are closed, also if their blocks are mended', () =>

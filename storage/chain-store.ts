@@ -254,7 +254,7 @@ class DatabaseChainStore implements ChainStore {
   }
 
   async scanIndex(): ReturnType<ChainStore['scanIndex']> {
-    const hasExactly = await this.#writes.runExclusive(() => this.#index.scan())
+    const hasExactly = await this.#writes.runExclusive(() => this.#index.scan(this.#height))
     return ({ height, transactionIds, otherIds }) =>
       hasExactly(height, encodeEntries(height, transactionIds, otherIds))
   }

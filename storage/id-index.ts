@@ -94,11 +94,11 @@ export class IdIndex {
   }
 
   /** Reads the whole index as look-ups do. Returns a function that says if it has exactly these entries for a height. */
-  async scan(): Promise<(height: number, entries: Uint8Array) => boolean> {
-    const sums = new Map<number, number>()
+  async scan(lastHeight: number): Promise<(height: number, entries: Uint8Array) => boolean> {
+    const sums = new Int32Array(lastHeight + 1)
     const visit = (entries: Uint8Array, at: number): void => {
       const { height } = decodeLocation(entries, at)
-      sums.set(height, ((sums.get(height) ?? 0) + mixEntry(entries, at)) | 0)
+      if (height <= lastHeight) sums[height]! += mixEntry(entries, at)
     }
 
     for await (const [, entries] of this.#database.entries(keyRangeOfBucket(BUCKET.recentIds)))
@@ -114,7 +114,7 @@ export class IdIndex {
       visitAll(entries, (_, at) => {
         sum = (sum + mixEntry(entries, at)) | 0
       })
-      return sum === (sums.get(height) ?? 0)
+      return sum === sums[height]
     }
   }
 

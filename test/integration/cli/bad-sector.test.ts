@@ -14,8 +14,8 @@ import { openChainDatabase, openChainStore } from '../../../storage/index.ts'
 import { formatSegmentName } from '../../../storage/segment-files.ts'
 import { buildLocationKey, buildWaitingKey } from '../../../storage/segments.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
+import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { until } from '../../support/processes/processes.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
 
@@ -23,7 +23,11 @@ const HEIGHT = 2
 const KEY = buildLocationKey(HEIGHT)
 
 /** Fills a table's first data block, at which the reads of a start end. The store ignores this key. */
-const FILLER = { type: 'put', key: buildWaitingKey(2 ** 32 - 1), value: new Uint8Array(randomBytes(5000)) } as const
+const FILLER = {
+  type: 'put',
+  key: buildWaitingKey(2 ** 32 - 1),
+  value: new Uint8Array(randomBytes(5000)),
+} as const
 
 /** Gives the block's location the second data block of a new table, and zeroes its first bytes. */
 async function zeroLocation(path: string): Promise<void> {
@@ -43,7 +47,11 @@ async function zeroLocation(path: string): Promise<void> {
 }
 
 /** Starts an observer on a damaged copy of a chain, and waits until it has fetched the lost blocks again. */
-async function mendCopy(directory: string, lost: readonly number[], damage: (home: string, path: string) => Promise<void>) {
+async function mendCopy(
+  directory: string,
+  lost: readonly number[],
+  damage: (home: string, path: string) => Promise<void>,
+) {
   const [sound, damaged] = [join(directory, 'sound'), join(directory, 'damaged')]
   const { networkId } = await aStoredHome(sound)
   await createHome(damaged, {
@@ -59,9 +67,17 @@ async function mendCopy(directory: string, lost: readonly number[], damage: (hom
   const peer = await startDaemon({ home: hideKeys(await loadHomeWithKeys(sound)), logger })
   try {
     const log = aCollectedLog()
-    const node = await startDaemon({ home: hideKeys(home), peers: peer.addresses(), logger: log.logger as RootLogger })
-    const mendedHeights = () => log.lines.filter((line) => line.includes('fetched again')).map((line) => JSON.parse(line).height)
-    await until('the blocks are mended', async () => lost.every((height) => mendedHeights().includes(height)) || undefined).finally(node.stop)
+    const node = await startDaemon({
+      home: hideKeys(home),
+      peers: peer.addresses(),
+      logger: log.logger as RootLogger,
+    })
+    const mendedHeights = () =>
+      log.lines.filter((line) => line.includes('fetched again')).map((line) => JSON.parse(line).height)
+    await until(
+      'the blocks are mended',
+      async () => lost.every((height) => mendedHeights().includes(height)) || undefined,
+    ).finally(node.stop)
   } finally {
     await peer.stop()
   }

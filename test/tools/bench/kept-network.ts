@@ -1,5 +1,5 @@
 /** Keeps a made network with a long chain in `~/.cache/psephos-bench`, because it takes minutes to make. */
-import { convertForCheckout } from './released-layout.ts'
+
 import { copyFile, cp, link, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -8,6 +8,7 @@ import { dataPaths } from '../../../node/home/home.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { prepareHome } from './daemons.ts'
 import type { MadeNetwork } from './made-network.ts'
+import { convertForCheckout } from './released-layout.ts'
 
 /** A network is made anew after this time, well before its open election closes. */
 const KEPT_MS = 20 * 86_400_000

@@ -5,7 +5,13 @@ import { join } from 'node:path'
 import { unpackVoterCiphertexts } from '../../../core/ledger/state/image.ts'
 import { openMigratedStore } from '../../../node/chain/migration.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { BUCKET, buildBucketKey, encodeUint32, encodeUint64, keyRangeOfBucket } from '../../../storage/buckets.ts'
+import {
+  BUCKET,
+  buildBucketKey,
+  encodeUint32,
+  encodeUint64,
+  keyRangeOfBucket,
+} from '../../../storage/buckets.ts'
 import { HistoryBatch } from '../../../storage/history-digest.ts'
 import { ENTRY_BYTES } from '../../../storage/id-index.ts'
 import { loadLastHeight, openChainDatabase } from '../../../storage/index.ts'
@@ -43,10 +49,12 @@ export async function convertForRelease(home: string): Promise<void> {
     await writeIfFull()
   }
 
-  const stateKey = (kind: string, ...parts: readonly Uint8Array[]) => buildBucketKey(BUCKET.state, Uint8Array.of(kind.charCodeAt(0)), ...parts)
+  const stateKey = (kind: string, ...parts: readonly Uint8Array[]) =>
+    buildBucketKey(BUCKET.state, Uint8Array.of(kind.charCodeAt(0)), ...parts)
   for await (const [key, value] of database.entries({ from: stateKey('q'), to: stateKey('r') })) {
     batch.remove(key)
-    for (const [voter, bytes] of unpackVoterCiphertexts(value) ?? []) batch.put(stateKey('n', key.subarray(2, 6), encodeUint32(voter)), bytes)
+    for (const [voter, bytes] of unpackVoterCiphertexts(value) ?? [])
+      batch.put(stateKey('n', key.subarray(2, 6), encodeUint32(voter)), bytes)
     await writeIfFull()
   }
 

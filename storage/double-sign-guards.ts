@@ -2,7 +2,7 @@
  * Detects whether one of the two files that guard against double signing was lost: the WAL or the last-signed
  * record.
  *
- * Both files are created on a node's first start, before anything is signed. Later they are replaced but
+ * Both files are created on a node's first start, before anything is signed. Later they are changed but
  * never removed. A missing file must therefore have been lost, unless the node's home directory is new. A
  * home counts as new if its chain has no block and neither file has recorded anything. In a new home, a
  * missing file only means that the first start has not completed.
@@ -33,8 +33,8 @@ export async function prepareDoubleSignGuards(
   const record = await readLastSigned(paths.lastSigned, files)
   const journal = await readWal(paths.journal, files)
 
-  const journalHeight = journal === undefined ? 0 : journal.height
-  const isNewHome = chainHeight === 0 && record?.recorded === undefined && journalHeight === 0
+  const isJournalNew = journal === undefined || (journal.ok && journal.height === 0)
+  const isNewHome = chainHeight === 0 && record?.recorded === undefined && isJournalNew
   if (!isNewHome && record === undefined)
     throw createMissingGuardFileError(paths.lastSigned, 'what this validator signed last')
   if (!isNewHome && journal === undefined)

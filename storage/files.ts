@@ -84,7 +84,7 @@ const syncDescriptor = promisify(fsync)
 /**
  * Opens a file or directory, writes `bytes` if given, and syncs it to disk. Only the sync runs on another
  * thread. The other calls are synchronous, because handing them to a thread would take longer than running
- * them. Speed matters because a validator replaces three files for each block.
+ * them.
  */
 async function openWriteAndSync(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)

@@ -12,6 +12,8 @@ export { loadHistoryDigestOffset, ZERO_DIGEST_OFFSET } from './history-check.ts'
 export {
   compareSlots,
   createMemoryLastSigned,
+  createSignedSlot,
+  highestSlotOf,
   openLastSigned,
   readLastSigned,
   type SignedSlot,

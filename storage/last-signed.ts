@@ -1,12 +1,22 @@
 /**
- * Implements the `LastSigned` interface with a file. The file holds one line of JSON, and is replaced as a
- * whole before each new signature.
+ * Implements the `LastSigned` interface with a file, after CometBFT's `privval/file.go`.
  *
  * Before signing, the code durably saves the slot (height, round and step) and the hash of the bytes to be
- * signed. After a crash, the file might therefore name a slot whose signature never reached the caller. If
- * the caller asks for the same bytes again, they are signed again. The signature is the same, because Ed25519
- * is deterministic (RFC 8032 section 5.1.6). So the file does not need to store the signature, and it
- * contains no secret.
+ * signed. The same write can *reserve* the next steps of the round for given bytes, so that a round needs one
+ * sync. After a crash, the file might therefore name statements that were never signed. If the caller asks for
+ * the same bytes again, they are signed again. The signature is the same, because Ed25519 is deterministic
+ * (RFC 8032 section 5.1.6). So the file contains neither a signature nor a secret.
+ *
+ * The file has three copies of the record, each a line of JSON with a checksum that fills a page. The highest
+ * intact copy counts. A new record overwrites two copies, and after the sync also the third:
+ *
+ * - A power cut can tear only the two. The third then has the record before, and nothing later was signed.
+ * - Once a signature is made, every copy has its record. So damage to copies never brings back an older record,
+ *   and the file is refused if none is intact. Only a power cut can undo the third copy. If the other two are
+ *   then both damaged too, the file equals a torn one, and the WAL is the remaining guard.
+ *
+ * The first signature of a process replaces the whole file. That mends damaged copies, and converts the single
+ * line that releases up to 0.10 wrote (version 1).
  *
  * The file exists even before the validator's first signature, but without a slot. A missing file must
  * therefore have been lost (`double-sign-guards.ts`).
@@ -15,6 +25,7 @@ import { crc32 } from 'node:zlib'
 import {
   assert,
   type CodedError,
+  concat,
   equalBytes,
   fromHex,
   fromJson,
@@ -29,18 +40,22 @@ import {
 } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { NO_FILES, systemFiles, toStorageError, withStorageErrors } from './files.ts'
-import { MAX_LAST_SIGNED_BYTES } from './limits.ts'
-import type { DurableFiles, LastSigned, SigningSlot } from './types.ts'
+import { LAST_SIGNED_COPY_BYTES, MAX_LAST_SIGNED_BYTES } from './limits.ts'
+import type { DurableFiles, LastSigned, OpenFile, SigningSlot } from './types.ts'
 
-const VERSION = 1
+const VERSION = 2
+const SPACE = 0x20
+const NEWLINE = 0x0a
 
-/** The highest signed slot, and the SHA-256 of the bytes signed in it. */
+/** The highest slot for which the record was written, and the SHA-256 of the bytes signed in it. */
 export interface SignedSlot {
   readonly slot: SigningSlot
   readonly hash: Uint8Array
+  /** The hashes of the bytes that may have been signed in the next steps of the round, if any. */
+  readonly reserved?: readonly Uint8Array[]
 }
 
-/** The content of the file. `recorded` is the last signed slot; undefined if nothing was signed yet. */
+/** The content of the file. `recorded` is undefined if nothing was signed yet. */
 export interface LastSignedContent {
   readonly recorded: SignedSlot | undefined
 }
@@ -78,88 +93,128 @@ export function saveLastSigned(
 export function openLastSigned(path: string, files: DurableFiles = systemFiles): Promise<LastSigned> {
   return withStorageErrors(path, async () => {
     await files.prepare(path)
-    return createLastSigned(path, files, (await readLastSigned(path, files))?.recorded)
+    return new FileLastSigned(path, files, (await readLastSigned(path, files))?.recorded)
   })
 }
 
 export function createMemoryLastSigned(): LastSigned {
-  return createLastSigned('memory', NO_FILES, undefined)
+  return new FileLastSigned('memory', NO_FILES, undefined)
 }
 
-function createLastSigned(path: string, files: DurableFiles, recorded: SignedSlot | undefined): LastSigned {
-  const mutex = new Mutex()
-  /** The signature for the recorded slot, if this process has made it. */
-  let signature: Uint8Array | undefined
-  let refusal: StorageError | undefined
+class FileLastSigned implements LastSigned {
+  readonly #path: string
+  readonly #files: DurableFiles
+  readonly #mutex = new Mutex()
+  #recorded: SignedSlot | undefined
+  /** Undefined until this process has written the record. Before that, it may be only in the system's cache. */
+  #file: OpenFile | undefined
+  /** Whether the next write spares the first copy or the last. The spared one was synced by the write before. */
+  #sparesFirst = false
+  #refusal: StorageError | undefined
 
-  const saveSlot = async (next: SignedSlot): Promise<void> => {
+  constructor(path: string, files: DurableFiles, recorded: SignedSlot | undefined) {
+    this.#path = path
+    this.#files = files
+    this.#recorded = recorded
+  }
+
+  sign(
+    slot: SigningSlot,
+    bytes: Uint8Array,
+    sign: (bytes: Uint8Array) => Uint8Array,
+    following: readonly Uint8Array[] = [],
+  ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
+    assertValidSigningSlot(slot)
+    const statement = bytes.slice()
+    const wanted = createSignedSlot(slot, statement, following)
+
+    return this.#mutex.runExclusive(async () => {
+      if (this.#refusal !== undefined) throw this.#refusal
+
+      const last = this.#recorded
+      if (last !== undefined && compareSlots(slot, last.slot) < 0) {
+        return refuse(
+          'slot-regression',
+          `${describeSlot(slot)} is below ${describeSlot(last.slot)}, the last one signed`,
+        )
+      }
+      const allowed = findRecordedHash(last, slot)
+      if (allowed !== undefined && !equalBytes(wanted.hash, allowed))
+        return refuse('conflicting-statement', `another statement is recorded for ${describeSlot(slot)}`)
+
+      if (last === undefined || allowed === undefined) await this.#save(wanted)
+      else if (this.#file === undefined) await this.#save(last)
+      return ok(sign(statement))
+    })
+  }
+
+  lastSlot(): SigningSlot | undefined {
+    return this.#recorded && highestSlotOf(this.#recorded)
+  }
+
+  mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean {
+    assertValidSigningSlot(slot)
+    if (this.#recorded === undefined) return false
+    const allowed = findRecordedHash(this.#recorded, slot)
+    return allowed ? equalBytes(sha256(bytes), allowed) : compareSlots(slot, this.#recorded.slot) < 0
+  }
+
+  close(): Promise<void> {
+    return this.#mutex.runExclusive(async () => {
+      const file = this.#file
+      this.#refusal = new StorageError('closed', `${this.#path}: the last-signed record is closed`)
+      this.#file = undefined
+      await file?.close()
+    })
+  }
+
+  async #save(next: SignedSlot): Promise<void> {
+    const bytes = encodeLastSigned(next)
     try {
-      await files.replace(path, encodeLastSigned(next))
+      if (this.#file === undefined) {
+        await this.#files.replace(this.#path, bytes)
+        this.#file = await this.#files.open(this.#path)
+      } else await this.#overwrite(this.#file, bytes)
     } catch (error) {
-      refusal = toStorageError(path, error)
-      throw refusal
+      this.#refusal = toStorageError(this.#path, error)
+      throw this.#refusal
     }
-
-    recorded = next
-    signature = undefined
+    this.#recorded = next
   }
 
-  return {
-    sign(
-      slot: SigningSlot,
-      bytes: Uint8Array,
-      sign: (bytes: Uint8Array) => Uint8Array,
-    ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
-      assertValidSigningSlot(slot)
-      const statement = bytes.slice()
-
-      return mutex.runExclusive(async () => {
-        if (refusal !== undefined) throw refusal
-
-        const hash = sha256(statement)
-        const last = recorded
-        const order = last === undefined ? 1 : compareSlots(slot, last.slot)
-        if (last !== undefined && order < 0) {
-          return refuse(
-            'slot-regression',
-            `${describeSlot(slot)} is below ${describeSlot(last.slot)}, the last one signed`,
-          )
-        }
-        if (last !== undefined && order === 0 && !equalBytes(hash, last.hash)) {
-          return refuse(
-            'conflicting-statement',
-            `another statement was already signed for ${describeSlot(slot)}`,
-          )
-        }
-
-        if (order > 0) await saveSlot({ slot: { ...slot }, hash })
-        signature ??= sign(statement).slice()
-        return ok(signature.slice())
-      })
-    },
-
-    lastSlot(): SigningSlot | undefined {
-      return recorded && { ...recorded.slot }
-    },
-
-    mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean {
-      assertValidSigningSlot(slot)
-      if (recorded === undefined) return false
-      const order = compareSlots(slot, recorded.slot)
-      return order < 0 || (order === 0 && equalBytes(sha256(bytes), recorded.hash))
-    },
-
-    close(): Promise<void> {
-      return mutex.runExclusive(async () => {
-        refusal = new StorageError('closed', `${path}: the last-signed record is closed`)
-      })
-    },
+  async #overwrite(file: OpenFile, bytes: Uint8Array): Promise<void> {
+    const page = LAST_SIGNED_COPY_BYTES
+    await file.write(bytes.subarray(page), this.#sparesFirst ? page : 0)
+    await file.sync()
+    await file.write(bytes.subarray(2 * page), this.#sparesFirst ? 0 : 2 * page)
+    this.#sparesFirst = !this.#sparesFirst
   }
+}
+
+/** Returns the record of a statement, which reserves the next steps of its round for the `following` ones. */
+export function createSignedSlot(
+  slot: SigningSlot,
+  bytes: Uint8Array,
+  following: readonly Uint8Array[],
+): SignedSlot {
+  const signed = { slot: { ...slot }, hash: sha256(bytes) }
+  return following.length === 0 ? signed : { ...signed, reserved: following.map((next) => sha256(next)) }
+}
+
+/** Returns the highest slot in which the validator may have signed. */
+export function highestSlotOf({ slot, reserved = [] }: SignedSlot): SigningSlot {
+  return { ...slot, step: slot.step + reserved.length }
 }
 
 /** Compares two slots: negative if the first one is lower. */
 export function compareSlots(a: SigningSlot, b: SigningSlot): number {
   return a.height - b.height || a.round - b.round || a.step - b.step
+}
+
+/** Returns the hash of the only bytes that a record allows in a slot; undefined if it does not name the slot. */
+function findRecordedHash(recorded: SignedSlot | undefined, slot: SigningSlot): Uint8Array | undefined {
+  if (recorded?.slot.height !== slot.height || recorded.slot.round !== slot.round) return undefined
+  return [recorded.hash, ...(recorded.reserved ?? [])][slot.step - recorded.slot.step]
 }
 
 function isNonNegativeInteger(value: unknown): value is number {
@@ -175,17 +230,40 @@ function describeSlot(slot: SigningSlot): string {
 }
 
 function encodeLastSigned(recorded: SignedSlot | undefined): Uint8Array {
-  // JSON leaves out undefined fields.
-  const { height, round, step } = recorded?.slot ?? {}
-  const content = { version: VERSION, height, round, step, hash: recorded && toHex(recorded.hash) }
-  const checksum = crc32(JSON.stringify(content)).toString(16).padStart(8, '0')
-  return utf8(`${JSON.stringify({ ...content, checksum })}\n`)
+  const copy = encodeCopy(recorded, VERSION)
+  assert(copy.length === LAST_SIGNED_COPY_BYTES, 'a record fits into a page')
+  return concat(copy, copy, copy)
 }
 
-/** Decodes a record. It must be exactly what `encodeLastSigned` writes, checksum included. */
+function encodeCopy(recorded: SignedSlot | undefined, version: number): Uint8Array {
+  // JSON leaves out undefined fields.
+  const { height, round, step } = recorded?.slot ?? {}
+  const reserved = recorded?.reserved?.map((hash) => toHex(hash))
+  const content = { version, height, round, step, hash: recorded && toHex(recorded.hash), reserved }
+  const checksum = crc32(JSON.stringify(content)).toString(16).padStart(8, '0')
+  const line = utf8(JSON.stringify({ ...content, checksum }))
+
+  const copy = new Uint8Array(Math.max(line.length + 1, version === 1 ? 0 : LAST_SIGNED_COPY_BYTES))
+  copy.fill(SPACE).set(line)
+  copy[copy.length - 1] = NEWLINE
+  return copy
+}
+
+/** Decodes the highest intact copy. A copy must be exactly what `encodeCopy` writes, checksum included. */
 function decodeLastSigned(bytes: Uint8Array, path: string): LastSignedContent {
-  const recorded = equalBytes(encodeLastSigned(undefined), bytes) ? undefined : parseSignedSlot(bytes)
-  if (equalBytes(encodeLastSigned(recorded), bytes)) return { recorded }
+  const version = bytes.length === MAX_LAST_SIGNED_BYTES ? VERSION : 1
+  const copyBytes = version === 1 ? bytes.length : LAST_SIGNED_COPY_BYTES
+
+  let highest: LastSignedContent | undefined
+  for (let at = 0; at < bytes.length; at += copyBytes) {
+    const copy = bytes.subarray(at, at + copyBytes)
+    const recorded = parseSignedSlot(copy)
+    if (!equalBytes(encodeCopy(recorded, version), copy)) continue
+    const known = highest?.recorded
+    if (known === undefined || (recorded !== undefined && compareSlots(recorded.slot, known.slot) > 0))
+      highest = { recorded }
+  }
+  if (highest !== undefined) return highest
   throw new StorageError(
     'damaged',
     `${path}: not a last-signed record, so what this validator may still sign is unknown`,
@@ -196,14 +274,15 @@ function parseSignedSlot(bytes: Uint8Array): SignedSlot | undefined {
   const value = fromJson(bytes)
   if (!isObject(value)) return undefined
 
-  const { height, round, step, hash } = value
-  const digest = typeof hash === 'string' ? fromHex(hash, 32) : undefined
-  if (
-    !isNonNegativeInteger(height) ||
-    !isNonNegativeInteger(round) ||
-    !isNonNegativeInteger(step) ||
-    digest === undefined
-  )
+  const { height, round, step } = value
+  if (!isNonNegativeInteger(height) || !isNonNegativeInteger(round) || !isNonNegativeInteger(step))
     return undefined
-  return { slot: { height, round, step }, hash: digest }
+
+  // A malformed hash is left out, so that the copy differs from its encoding.
+  const [hash, ...reserved] = [value.hash, value.reserved]
+    .flat()
+    .flatMap((text) => (typeof text === 'string' && fromHex(text, 32)) || [])
+  if (hash === undefined) return undefined
+  const signed = { slot: { height, round, step }, hash }
+  return reserved.length === 0 ? signed : { ...signed, reserved }
 }

@@ -77,14 +77,22 @@ export const SCRUB_PAUSE_MS = 100
 export const MAX_WAL_RECORD_BYTES: number = 8 * 1024 * 1024
 
 /**
- * Maximum size of the WAL, because the whole file is read into memory. The WAL holds the records of
- * one height, usually a few kilobytes. With four validators, the limit is reached only if consensus is stuck
- * at one height for weeks.
+ * Maximum size of the WAL, because the whole file is read into memory. A height usually needs a few kilobytes.
+ * With four validators, the limit is reached only if consensus is stuck at one height for weeks.
  */
 export const MAX_WAL_BYTES: number = 256 * 1024 * 1024
 
-/** Maximum size of a last-signed file. Valid files have less than 200 bytes. */
-export const MAX_LAST_SIGNED_BYTES = 4096
+/**
+ * Maximum bytes of finished heights that stay in the WAL. Dropping them costs one more sync, so the limit has room
+ * for some hundred small blocks.
+ */
+export const MAX_WAL_HISTORY_BYTES: number = 1024 * 1024
+
+/** Size of each copy of the last-signed record: a page, so that a torn write cannot reach another copy. */
+export const LAST_SIGNED_COPY_BYTES = 4096
+
+/** Maximum size of a last-signed file, which has three copies. */
+export const MAX_LAST_SIGNED_BYTES: number = 3 * LAST_SIGNED_COPY_BYTES
 
 /** How long a page waits for another page to release the database. A closing page needs only moments. */
 export const LOCK_TIMEOUT_MS = 2000

@@ -239,9 +239,9 @@ export interface WriteAheadLog {
    * with `full` if the WAL would exceed `MAX_WAL_BYTES`.
    */
   append(record: Uint8Array): Promise<void>
-  /** Makes all appended records durable. */
+  /** Makes the height and all appended records durable. */
   sync(): Promise<void>
-  /** Removes all records and moves the WAL to the given height, atomically and durably. */
+  /** Removes all records and moves the WAL to the given height. That is not durable until `sync`. */
   reset(height: number): Promise<void>
   /** Syncs, then closes. */
   close(): Promise<void>
@@ -265,18 +265,20 @@ export interface SigningSlot {
 export interface LastSigned {
   /**
    * Signs the bytes in this slot. Calls run one at a time, in order. If the callback `sign` throws, the call
-   * rejects with that error and the slot stays used.
+   * rejects with that error and the slot stays used. `following` reserves the next steps of the round for
+   * these bytes, unless this slot is reserved itself. Signing them needs no further write.
    */
   sign(
     slot: SigningSlot,
     bytes: Uint8Array,
     sign: (bytes: Uint8Array) => Uint8Array,
+    following?: readonly Uint8Array[],
   ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>>
+  /** Returns the highest slot that is signed or reserved. */
   lastSlot(): SigningSlot | undefined
   /**
-   * Returns whether these bytes might have been signed in this slot. The result is true for any slot below
-   * the last signed slot, and false for any slot above it. For the last signed slot itself, it is true only
-   * if the bytes match the recorded hash.
+   * Returns whether these bytes might have been signed in this slot. In the recorded slot and the reserved ones,
+   * the bytes must match their hash. The result is true for any lower slot, and false for any higher one.
    */
   mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean
   /** Waits for running calls, then refuses further ones. */

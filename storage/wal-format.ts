@@ -4,7 +4,11 @@
  *     file   = header frame*
  *     header = "PSEPHOSJ" | version, 4 bytes | height, 8 bytes | checksum of the 20 bytes before, 4 bytes
  *     frame  = length of the body, 4 bytes | checksum of those 4 bytes | checksum of the body | body
- *     body   = (length of the record, 4 bytes | record)+
+ *     body   = mark? (length of the record, 4 bytes | record)*, but not empty
+ *     mark   = ff ff ff ff | height, 8 bytes
+ *
+ * A mark begins another height, and voids all earlier records. Releases up to 0.10 wrote no marks, and refuse
+ * them as damage.
  *
  * Each `sync` writes one frame, so a power cut can affect only the last frame. That frame is then torn:
  * either the file ends early, or some of the frame's sectors were never written and read as zeros. The
@@ -13,13 +17,16 @@
  * - A length that does not match its checksum counts as damage, unless its sector was never written and no
  *   intact frame follows. The length has its own checksum because a corrupted length could otherwise make all
  *   later frames look like one torn frame.
- * - A body that does not match its checksum counts as damage if another frame follows it.
+ * - A body that does not match its checksum counts as damage, unless one of its sectors was never written and
+ *   nothing follows it.
  */
 import { crc32 } from 'node:zlib'
 import { assert, utf8 } from '../core/base/index.ts'
 
 const MAGIC: Uint8Array = utf8('PSEPHOSJ')
 const VERSION = 1
+/** Stands in place of a record's length. No record is that long. */
+const MARK = 0xffff_ffff
 
 /** The number of bytes that a disk writes atomically. Larger sector sizes are multiples of this. */
 const SECTOR_BYTES = 512
@@ -27,6 +34,7 @@ const SECTOR_BYTES = 512
 export const HEADER_BYTES = 24
 export const FRAME_HEADER_BYTES = 12
 export const RECORD_HEADER_BYTES = 4
+export const MARK_BYTES = 12
 
 export type WalContent =
   | {
@@ -38,12 +46,7 @@ export type WalContent =
        */
       readonly intactBytes: number
     }
-  | {
-      readonly ok: false
-      readonly offset: number
-      readonly what: string
-      readonly height: number | undefined
-    }
+  | { readonly ok: false; readonly offset: number; readonly what: string }
 
 export function encodeWalHeader(height: number): Uint8Array {
   assert(Number.isSafeInteger(height) && height >= 0, 'a journal belongs to a height')
@@ -56,14 +59,19 @@ export function encodeWalHeader(height: number): Uint8Array {
   return bytes
 }
 
-/** Encodes records as one frame. There must be at least one record. */
-export function encodeWalFrame(records: readonly Uint8Array[]): Uint8Array {
-  assert(records.length > 0, 'a frame has a record')
-  const bodyBytes = records.reduce((sum, record) => sum + RECORD_HEADER_BYTES + record.length, 0)
+/** Encodes records as one frame, after a mark if they begin a height. Without a mark, there must be a record. */
+export function encodeWalFrame(records: readonly Uint8Array[], height?: number): Uint8Array {
+  assert(records.length > 0 || height !== undefined, 'a frame is not empty')
+  const markBytes = height === undefined ? 0 : MARK_BYTES
+  const bodyBytes = records.reduce((sum, record) => sum + RECORD_HEADER_BYTES + record.length, markBytes)
   const bytes = new Uint8Array(FRAME_HEADER_BYTES + bodyBytes)
   const view = dataViewOf(bytes)
 
-  let at = FRAME_HEADER_BYTES
+  if (height !== undefined) {
+    view.setUint32(FRAME_HEADER_BYTES, MARK, true)
+    view.setBigUint64(FRAME_HEADER_BYTES + RECORD_HEADER_BYTES, BigInt(height), true)
+  }
+  let at = FRAME_HEADER_BYTES + markBytes
   for (const record of records) {
     view.setUint32(at, record.length, true)
     bytes.set(record, at + RECORD_HEADER_BYTES)
@@ -76,25 +84,32 @@ export function encodeWalFrame(records: readonly Uint8Array[]): Uint8Array {
   return bytes
 }
 
+/** Decodes the last height of a file. The height of a damaged file is unknown, because damage can hide a mark. */
 export function decodeWal(bytes: Uint8Array): WalContent {
-  const height = decodeWalHeader(bytes)
-  if (height === undefined)
-    return { ok: false, height, offset: 0, what: 'the header is not that of a journal' }
+  let height = decodeWalHeader(bytes)
+  if (height === undefined) return { ok: false, offset: 0, what: 'the header is not that of a journal' }
 
-  const records: Uint8Array[] = []
+  let records: Uint8Array[] = []
   let at = HEADER_BYTES
   while (at < bytes.length) {
     const frame = decodeWalFrame(bytes, at)
     if (frame.type === 'torn') break
-    if (frame.type === 'damaged') return { ok: false, height, offset: at, what: frame.what }
+    if (frame.type === 'damaged') return { ok: false, offset: at, what: frame.what }
+    if (frame.height !== undefined) [height, records] = [frame.height, []]
     for (const record of frame.records) records.push(record)
     at = frame.end
   }
   return { ok: true, height, records, intactBytes: at }
 }
 
+interface FrameBody {
+  /** The height of its mark, if it has one. */
+  readonly height: number | undefined
+  readonly records: readonly Uint8Array[]
+}
+
 type Frame =
-  | { readonly type: 'intact'; readonly records: readonly Uint8Array[]; readonly end: number }
+  | (FrameBody & { readonly type: 'intact'; readonly end: number })
   | { readonly type: 'torn' }
   | { readonly type: 'damaged'; readonly what: string }
 
@@ -113,14 +128,21 @@ function decodeWalFrame(bytes: Uint8Array, at: number): Frame {
 
   const body = bytes.subarray(at + FRAME_HEADER_BYTES, end)
   if (view.getUint32(at + 8, true) !== crc32(body)) {
-    return end === bytes.length
+    return end === bytes.length && hasUnwrittenSector(bytes, at)
       ? { type: 'torn' }
-      : { type: 'damaged', what: 'a frame does not fit its checksum, and more follows it' }
+      : { type: 'damaged', what: 'a frame does not fit its checksum' }
   }
 
-  const records = decodeWalFrameRecords(body)
-  if (records === undefined) return { type: 'damaged', what: 'the records of a frame do not fill it' }
-  return { type: 'intact', records, end }
+  const content = decodeWalFrameBody(body)
+  if (content === undefined) return { type: 'damaged', what: 'the records of a frame do not fill it' }
+  return { type: 'intact', ...content, end }
+}
+
+/** Whether a sector has only zeros from position `from` on. */
+function hasUnwrittenSector(bytes: Uint8Array, from: number): boolean {
+  for (let at = from - (from % SECTOR_BYTES); at < bytes.length; at += SECTOR_BYTES)
+    if (isAllZeros(bytes.subarray(Math.max(at, from), at + SECTOR_BYTES))) return true
+  return false
 }
 
 /**
@@ -147,10 +169,13 @@ function hasIntactWalFrameFrom(bytes: Uint8Array, from: number): boolean {
   return false
 }
 
-function decodeWalFrameRecords(body: Uint8Array): readonly Uint8Array[] | undefined {
+function decodeWalFrameBody(body: Uint8Array): FrameBody | undefined {
   const view = dataViewOf(body)
+  const hasMark = body.length >= MARK_BYTES && view.getUint32(0, true) === MARK
+  const height = hasMark ? decodeHeight(view, RECORD_HEADER_BYTES) : undefined
+
   const records: Uint8Array[] = []
-  let at = 0
+  let at = height === undefined ? 0 : MARK_BYTES
   while (at < body.length) {
     if (body.length - at < RECORD_HEADER_BYTES) return undefined
     const end = at + RECORD_HEADER_BYTES + view.getUint32(at, true)
@@ -158,16 +183,18 @@ function decodeWalFrameRecords(body: Uint8Array): readonly Uint8Array[] | undefi
     records.push(body.slice(at + RECORD_HEADER_BYTES, end))
     at = end
   }
-  return records.length > 0 ? records : undefined
+  return body.length > 0 ? { height, records } : undefined
 }
 
 function decodeWalHeader(bytes: Uint8Array): number | undefined {
   if (bytes.length < HEADER_BYTES || !MAGIC.every((byte, i) => bytes[i] === byte)) return undefined
   const view = dataViewOf(bytes)
   if (view.getUint32(20, true) !== crc32(bytes.subarray(0, 20))) return undefined
-  if (view.getUint32(8, true) !== VERSION) return undefined
+  return view.getUint32(8, true) === VERSION ? decodeHeight(view, 12) : undefined
+}
 
-  const height = view.getBigUint64(12, true)
+function decodeHeight(view: DataView, at: number): number | undefined {
+  const height = view.getBigUint64(at, true)
   return height <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(height) : undefined
 }
 

@@ -1,20 +1,20 @@
 /**
  * Implements the `WriteAheadLog` interface (WAL) with the file `data/journal`. Appended records stay in
- * memory until `sync` writes them as one frame and flushes that frame to disk. Moving to another height
- * replaces the file. After a failed write, the WAL accepts no more records, because the file's contents are
- * unknown until it is reopened.
+ * memory until `sync` writes them as one frame and flushes that frame to disk. A new height also reaches the disk
+ * with its first frame, so it costs no sync of its own. That frame replaces the file if the finished heights have
+ * grown beyond `MAX_WAL_HISTORY_BYTES`. After a failed write, the WAL accepts no more records, because the file's
+ * contents are unknown until it is reopened.
  *
  * Only one process may have the WAL open at a time. The lock on the database in the same home directory
  * ensures this.
  *
- * When the WAL is opened, its last frame is dropped if a power cut left it incomplete. A last frame that
- * was fully written and later corrupted looks the same, so it is dropped too. In that case, the last-signed
- * record still prevents double signing.
+ * When the WAL is opened, its last frame is dropped if a power cut left it incomplete. A synced frame looks the same
+ * if the disk has later cut it off or zeroed it. In that case, the last-signed record still prevents double signing.
  */
 import { assert, concat, Mutex } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { NO_FILE, NO_FILES, systemFiles, toStorageError, withStorageErrors } from './files.ts'
-import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
+import { MAX_WAL_BYTES, MAX_WAL_HISTORY_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
 import type { DurableFiles, OpenFile, WriteAheadLog } from './types.ts'
 import {
   decodeWal,
@@ -22,6 +22,7 @@ import {
   encodeWalHeader,
   FRAME_HEADER_BYTES,
   HEADER_BYTES,
+  MARK_BYTES,
   RECORD_HEADER_BYTES,
   type WalContent,
 } from './wal-format.ts'
@@ -78,11 +79,16 @@ export async function saveWal(
   records: readonly Uint8Array[],
   files: DurableFiles = systemFiles,
 ): Promise<void> {
-  const header = encodeWalHeader(height)
+  const bytes = encodeWalFile(height, records)
   await withStorageErrors(path, async () => {
     await files.prepare(path)
-    await files.replace(path, records.length === 0 ? header : concat(header, encodeWalFrame(records)))
+    await files.replace(path, bytes)
   })
+}
+
+function encodeWalFile(height: number, records: readonly Uint8Array[]): Uint8Array {
+  const header = encodeWalHeader(height)
+  return records.length === 0 ? header : concat(header, encodeWalFrame(records))
 }
 
 export class FileWal implements WriteAheadLog {
@@ -99,6 +105,8 @@ export class FileWal implements WriteAheadLog {
    */
   #projectedBytes: number
   #pending: Uint8Array[] = []
+  /** Whether the file does not have the height yet. */
+  #isHeightPending = false
   /** Set once the WAL is closed or a write has failed. All further calls fail with this error. */
   #refusal: StorageError | undefined
 
@@ -154,19 +162,12 @@ export class FileWal implements WriteAheadLog {
 
   reset(height: number): Promise<void> {
     return this.#runWhileUsable(async () => {
-      const header = encodeWalHeader(height)
-      await this.#writeOrDisable(async () => {
-        // Close first, because Windows cannot replace an open file.
-        await this.#file.close()
-        await this.#files.replace(this.#path, header)
-        this.#file = await this.#files.open(this.#path)
-      })
-
+      assert(Number.isSafeInteger(height) && height >= 0, 'a journal belongs to a height')
       this.#height = height
       this.#records = []
       this.#pending = []
-      this.#end = HEADER_BYTES
-      this.#projectedBytes = HEADER_BYTES
+      this.#isHeightPending = true
+      this.#projectedBytes = Math.min(this.#end, MAX_WAL_HISTORY_BYTES) + FRAME_HEADER_BYTES + MARK_BYTES
     })
   }
 
@@ -189,25 +190,32 @@ export class FileWal implements WriteAheadLog {
     })
   }
 
+  /** Writes what is pending. If that fails, the WAL accepts no more records. */
   async #flush(): Promise<void> {
-    if (this.#pending.length === 0) return
-
-    const frame = encodeWalFrame(this.#pending)
-    this.#pending = []
-    await this.#writeOrDisable(async () => {
-      await this.#file.write(frame, this.#end)
-      await this.#file.sync()
-    })
-    this.#end += frame.length
-  }
-
-  /** Runs `work` on the file. If `work` fails, the WAL accepts no more records. */
-  async #writeOrDisable(work: () => Promise<void>): Promise<void> {
     try {
-      await work()
+      if (this.#isHeightPending && this.#end > MAX_WAL_HISTORY_BYTES) await this.#replaceFile()
+      else if (this.#isHeightPending || this.#pending.length > 0) await this.#appendFrame()
     } catch (error) {
       this.#refusal = toStorageError(this.#path, error)
       throw this.#refusal
     }
+    this.#pending = []
+    this.#isHeightPending = false
+  }
+
+  async #appendFrame(): Promise<void> {
+    const frame = encodeWalFrame(this.#pending, this.#isHeightPending ? this.#height : undefined)
+    await this.#file.write(frame, this.#end)
+    await this.#file.sync()
+    this.#end += frame.length
+  }
+
+  async #replaceFile(): Promise<void> {
+    const bytes = encodeWalFile(this.#height, this.#pending)
+    // Close first, because Windows cannot replace an open file.
+    await this.#file.close()
+    await this.#files.replace(this.#path, bytes)
+    this.#file = await this.#files.open(this.#path)
+    this.#end = bytes.length
   }
 }

@@ -3,7 +3,9 @@
  * core asks for. Safety depends on this order:
  *
  * 1. An input that changes the state is appended to the WAL before its effects are carried out.
- * 2. The WAL is synced to disk before the node signs or finalises anything (persist, then speak).
+ * 2. The WAL is synced to disk before the node signs (persist, then speak). Only the prepare for our own proposal
+ *    needs no sync, because a replay makes that proposal again. Finalising needs none either, because the chain
+ *    stores the block with its certificate.
  * 3. Before a message is sent, the last-signed record must allow its signature. If the record refuses, the
  *    message is dropped.
  * 4. After a restart, the node replays the WAL's inputs without sending anything. Then it carries out
@@ -269,14 +271,15 @@ export class HeightRun {
   /** Carries out every pending request that can start now, and repeats until no new requests appear. */
   async #carryOutEffects(effects: readonly Effect[]): Promise<void> {
     this.#resendAndReportEvidence(effects)
+    let hasJustProposed = false
     for (;;) {
       if (this.isOver) return
       const requests = this.#pendingEffects.claimStartable((request) => this.#canStartEffect(request))
       if (requests.length === 0) return
 
-      if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {
-        await this.#dependencies.wal.sync()
-      }
+      const needsSync = (request: PendingEffect): boolean =>
+        request.type === 'sign' && !(hasJustProposed && request.draft.kind === 'prepare')
+      if (requests.some(needsSync)) await this.#dependencies.wal.sync()
 
       const ownMessages: AuthenticMessage[] = []
       for (const request of requests) {
@@ -285,6 +288,7 @@ export class HeightRun {
         if (message !== undefined) ownMessages.push(message)
       }
 
+      hasJustProposed = ownMessages.at(-1)?.kind === 'proposal'
       for (const message of ownMessages)
         this.#resendAndReportEvidence(await this.#stepAndRecord({ type: 'message', message }))
     }

@@ -93,7 +93,11 @@ export class ConsensusReactor {
     this.#signerLimits = new SignerRateLimits(clock)
 
     const onFailure = (error: unknown): void => this.#runner.halt(error)
-    this.#twinDetector = new TwinDetector(options, { ...dependencies, onFailure })
+    this.#twinDetector = new TwinDetector(options, {
+      ...dependencies,
+      isUnprepared: ({ height, round }) => this.#runner.isUnprepared(height, round),
+      onFailure,
+    })
     this.#latestVotes = new LatestVotes(validatorSets, clock, (signed) =>
       this.#twinDetector.checkStatement(signed),
     )

@@ -150,6 +150,12 @@ export class ConsensusRunner {
     return this.#run?.height === height ? this.#run.state.round : 0
   }
 
+  /** Whether this validator votes at a height, and has not been prepared in this round or a later one. */
+  isUnprepared(height: number, round: number): boolean {
+    const state = this.#run?.height === height ? this.#run.state : undefined
+    return state?.self !== undefined && (state.prepared?.round ?? -1) < round
+  }
+
   queues(): readonly QueueFill[] {
     return [
       { queue: 'mailbox', length: this.#queuedMessages, limit: MAX_MAILBOX },

@@ -77,10 +77,10 @@ export class VoteSigner {
     }
 
     const signed = { statement, validator: self.index, signature: signature.value }
-    // The cast is safe, because a draft has all other fields of its message. `authenticate` checks the
-    // result.
-    const message = authenticate({ ...attachments, signed } as Message, validators, networkId)
-    assert(message.ok, 'our own messages are authentic')
+    // The cast is safe, because a draft has all other fields of its message. No signature needs verifying,
+    // because the attached ones were verified when they arrived.
+    const message = authenticate({ ...attachments, signed } as Message, validators, networkId, () => true)
+    assert(message.ok, 'our own messages are well-formed')
 
     this.rememberForResending(message.value)
     this.#publish(message.value)

@@ -22,12 +22,15 @@ type BodyOf<Kind> = Omit<Extract<Transaction, { kind: Kind }>, 'kind' | 'validat
 export interface KeyHolder {
   /** Lists the validator's public keys, the oldest first. An observer has none. */
   listValidatorKeys(): readonly Uint8Array[]
-  /** Returns the slot of the last-signed record. While the record is locked, it is the highest of all slots. */
+  /** Returns the highest slot that the last-signed record covers, or the highest of all while it is locked. */
   lastSlot(): SigningSlot | undefined
   /** Whether the last-signed record covers a statement, so that this home may have signed it. */
   mayHaveSigned(statement: Statement): boolean
 
-  /** Signs a statement of consensus once the record durably covers it. Repeats the last signature if asked again. */
+  /**
+   * Signs a statement of consensus once the record durably covers it. A proposal or prepare binds the later votes
+   * of its round to its block. Repeats the signatures for that block if asked again.
+   */
   signStatement(validator: Uint8Array, statement: Statement): Signing
   signPulse(validator: Uint8Array, pulse: Omit<Pulse, 'signature'>): Signing
   /** Tells a recovering peer this node's height. Refuses if the record is more than one height above it. */

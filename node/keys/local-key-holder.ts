@@ -6,7 +6,7 @@ import { signTransactionBy } from '../../core/ledger/index.ts'
 import type { LastSigned } from '../../storage/index.ts'
 import type { KeyHolder, Signing } from './key-holder.ts'
 import type { KeySet } from './key-set.ts'
-import { encodePulseForSigning, mayReportHeight, signingSlotOf } from './signing-rules.ts'
+import { encodePulseForSigning, listFollowingVotes, mayReportHeight, signingSlotOf } from './signing-rules.ts'
 
 export interface LocalKeyHolder extends KeyHolder {
   /** Replaces the key sets. One record guards all of them, because only one key has the seat at a height. */
@@ -39,7 +39,12 @@ export function createLocalKeyHolder(
 
     signStatement: (validator, statement) =>
       signAs(validator, (signer) =>
-        record.sign(signingSlotOf(statement), encode(statement), (bytes) => signer.sign(bytes)),
+        record.sign(
+          signingSlotOf(statement),
+          encode(statement),
+          (bytes) => signer.sign(bytes),
+          listFollowingVotes(statement).map(encode),
+        ),
       ),
     signPulse: (validator, pulse) =>
       signAs(validator, (signer) => ok(signer.sign(encodePulseForSigning(networkId, pulse)))),

@@ -11,6 +11,7 @@ import { assert, Mutex, refuse } from '../../core/base/index.ts'
 import {
   compareSlots,
   type DurableFiles,
+  highestSlotOf,
   type LastSigned,
   openLastSigned,
   prepareDoubleSignGuards,
@@ -41,8 +42,10 @@ export async function openSigningRecord(
   const paths = dataPaths(home)
   const hasMark = async (path: string): Promise<boolean> =>
     (await files.read(path, MAX_MARK_BYTES)) !== undefined
-  const readSlot = async (): Promise<SigningSlot | undefined> =>
-    (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
+  const readSlot = async (): Promise<SigningSlot | undefined> => {
+    const recorded = (await readLastSigned(paths.lastSigned, files))?.recorded
+    return recorded && highestSlotOf(recorded)
+  }
   const openFile = async (height: number): Promise<LastSigned> => {
     await prepareDoubleSignGuards(paths, height, files)
     return openLastSigned(paths.lastSigned, files)
@@ -58,11 +61,11 @@ export async function openSigningRecord(
   let hasSigned = false
 
   const lastSigned: LastSigned = {
-    sign: async (slot, bytes, sign) => {
+    sign: async (...request) => {
       if (open === undefined)
         return refuse('slot-regression', 'this home was restored, and it is not known yet what it signed')
       hasSigned = true
-      return open.sign(slot, bytes, sign)
+      return open.sign(...request)
     },
     lastSlot: () => (open === undefined ? HIGHEST_SLOT : open.lastSlot()),
     mayHaveSigned: (slot, bytes) => open?.mayHaveSigned(slot, bytes) ?? true,

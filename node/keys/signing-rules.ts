@@ -13,6 +13,13 @@ export function signingSlotOf({ height, round, kind }: Statement): SigningSlot {
   return { height, round, step: STEP[kind] }
 }
 
+/** Returns the votes for the same block that follow a statement in its round, if the round succeeds. */
+export function listFollowingVotes(statement: Statement): readonly Statement[] {
+  if (statement.kind === 'roundChange') return []
+  const kinds = (['prepare', 'commit'] as const).filter((kind) => STEP[kind] > STEP[statement.kind])
+  return kinds.map((kind) => ({ ...statement, kind }))
+}
+
 /** Whether a validator's last signature is at most one height above its last block. */
 export function mayReportHeight(last: SigningSlot | undefined, height: number): boolean {
   return (last?.height ?? 0) <= height + 1

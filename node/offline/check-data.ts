@@ -149,11 +149,7 @@ async function checkWal(path: string, signatory: Signatory): Promise<WalConditio
     const content = await readWal(path)
     if (content === undefined) return { is: 'missing' }
     if (!content.ok)
-      return {
-        is: 'damaged',
-        what: `at byte ${content.offset}: ${content.what}`,
-        height: content.height,
-      }
+      return { is: 'damaged', what: `at byte ${content.offset}: ${content.what}`, height: undefined }
 
     const { height } = content
     if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }

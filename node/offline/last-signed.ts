@@ -9,11 +9,10 @@ import {
   verifySigned,
 } from '../../consensus/index.ts'
 import { equalBytes } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
-import { compareSlots, type SignedSlot } from '../../storage/index.ts'
+import { compareSlots, createSignedSlot, type SignedSlot } from '../../storage/index.ts'
 import { decodeWalRecord, hasVotingBar } from '../chain/validators/wal-record.ts'
-import { signingSlotOf } from '../keys/signing-rules.ts'
+import { listFollowingVotes, signingSlotOf } from '../keys/signing-rules.ts'
 import { createSigningBarrier } from '../safety/signed-slots.ts'
 
 export interface Signatory {
@@ -31,9 +30,9 @@ export interface Signatory {
 
 /**
  * Derives the last-signed record from a sound WAL. The validator stores every input durably before it
- * signs a statement that follows from that input. So replaying the WAL yields every statement that was
- * signed, and possibly some that were about to be signed. The resulting record also forbids signing below the
- * WAL's height.
+ * signs a statement that follows from that input, apart from its own proposal, whose prepare the record reserves.
+ * So the result covers every statement that was signed, and possibly some that were about to be signed. It also
+ * forbids signing below the WAL's height.
  *
  * Returns undefined if a WAL entry cannot be decoded. If `isCertain` is false, the validator set is only
  * a guess. If a signature in the WAL shows that guess to be wrong, the returned record also forbids
@@ -54,10 +53,11 @@ export function deriveLastSigned(
 
   let state = createState({ height, validators, timing, self })
   let highest: SignedSlot = createSigningBarrier(height - 1)
+  const encode = (statement: Statement): Uint8Array => statementBytes(networkId, statement)
   const noteSigned = (statement: Statement): void => {
     const slot = signingSlotOf(statement)
     if (compareSlots(slot, highest.slot) <= 0) return
-    highest = { slot, hash: sha256(statementBytes(networkId, statement)) }
+    highest = createSignedSlot(slot, encode(statement), listFollowingVotes(statement).map(encode))
   }
 
   for (const bytes of records) {
@@ -79,9 +79,11 @@ export function deriveLastSigned(
 
 const STATEMENTS = ['round change', 'proposal', 'prepare', 'commit']
 
-export function describeLastSignedSlot({ slot: { height, round, step } }: SignedSlot): string {
+export function describeLastSignedSlot(recorded: SignedSlot): string {
+  const { height, round, step } = recorded.slot
   const statement = STATEMENTS[step] ?? `step ${step}`
+  const later = recorded.reserved === undefined ? '' : ', or a later vote for its block'
   return round === MAX_ROUND
     ? `nothing more is signed up to height ${height}`
-    : `the last statement is a ${statement} of height ${height}, round ${round}`
+    : `the last statement is a ${statement} of height ${height}, round ${round}${later}`
 }

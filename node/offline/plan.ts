@@ -25,7 +25,7 @@
  * - A home that has stopped with `key-in-use` is treated as a restored one.
  */
 import { MAX_ROUND } from '../../consensus/index.ts'
-import { compareSlots, type SignedSlot } from '../../storage/index.ts'
+import { compareSlots, highestSlotOf, type SignedSlot } from '../../storage/index.ts'
 import { COMMIT_STEP, createSigningBarrier } from '../safety/signed-slots.ts'
 import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import type { DatabaseCondition, DataConditions, GuardConditions } from './check-data.ts'
@@ -291,13 +291,15 @@ export function inferGuardedHeight(database: DatabaseCondition, guards: GuardCon
 
   // A validator stores a block before it begins the next height.
   const stored = Math.max(0, walHeightOf(guards) - 1)
-  const slot = lastSignedSlotOf(guards)?.slot
-  if (slot === undefined) return stored
+  const recorded = lastSignedSlotOf(guards)
+  if (recorded === undefined) return stored
 
   // It signs a commit before it stores the block. After a kill in between, its WAL gives the same block.
+  const { slot } = recorded
   const implied = isJournalSound ? journal.implies?.slot : undefined
   const isReplayed = slot.round !== MAX_ROUND && implied !== undefined && compareSlots(implied, slot) >= 0
-  return Math.max(stored, slot.step === COMMIT_STEP && !isReplayed ? slot.height : slot.height - 1)
+  const mayHaveCommitted = highestSlotOf(recorded).step === COMMIT_STEP
+  return Math.max(stored, mayHaveCommitted && !isReplayed ? slot.height : slot.height - 1)
 }
 
 export function databaseHeightOf(database: DatabaseCondition): number {

@@ -7,6 +7,9 @@
  * restored from a backup that is older than the statement. In both cases the validator would equivocate if it
  * continued. Before its first signature it recovers (`safety.ts`), and later it stops.
  *
+ * The record reserves a round's commit before it is signed, so it cannot tell whether it was. The WAL can: it has a
+ * quorum of prepares before each commit.
+ *
  * The node checks every statement that is signed with its key and appears in gossip or in a certificate.
  * Before it signs its first statement, it also asks its peers for the last statement that they have received
  * from this validator. A peer cannot invent a statement, because that would take our signature. A peer can
@@ -33,6 +36,8 @@ import type { Logger } from '../system/log/logger.ts'
 
 export interface TwinDetectorDependencies {
   readonly keyHolder: Pick<KeyHolder, 'lastSlot' | 'mayHaveSigned'>
+  /** Whether this validator votes at the slot's height, and has not been prepared in its round or later [R9]. */
+  readonly isUnprepared: (slot: SigningSlot) => boolean
   readonly transport: Transport
   readonly logger: Logger
   /** Begins a recovery because of an unknown statement, and returns whether that was still possible. */
@@ -69,7 +74,11 @@ export class TwinDetector {
    * directory.
    */
   #isUnrecorded(statement: Statement): boolean {
-    return !this.#dependencies.keyHolder.mayHaveSigned(statement)
+    const { keyHolder, isUnprepared } = this.#dependencies
+    if (!keyHolder.mayHaveSigned(statement)) return true
+
+    const [slot, last] = [signingSlotOf(statement), keyHolder.lastSlot()]
+    return statement.kind === 'commit' && last !== undefined && compareSlots(slot, last) === 0 && isUnprepared(slot)
   }
 
   get highestOwnVoteHeard(): Statement | undefined {

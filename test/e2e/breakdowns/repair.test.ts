@@ -134,7 +134,7 @@ async function loseEverything(town: RunningTown, home: string): Promise<void> {
   await town.kill(VICTIM)
   const data = join(home, 'data')
   flip(join(data, 'journal'), 3)
-  flip(join(data, 'last-signed'), 3)
+  writeFileSync(join(data, 'last-signed'), 'spoiled')
   await expectFailure(['start', '--home', home], 'storage-damaged', /psephos repair --home /, {
     program: HERE,
   })

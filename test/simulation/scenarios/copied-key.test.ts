@@ -11,7 +11,7 @@ import { createMemoryLastSigned, createMemoryWal } from '../../../storage/index.
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
-import { withFaults } from '../../support/network/faulty-transport.ts'
+import { type TransportFaults, withFaults } from '../../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,
   minHeight,
@@ -21,6 +21,7 @@ import {
   type TestNode,
 } from '../../support/node/node-network.ts'
 import { aCopiedDisk, type CopiedDisk } from '../../support/storage/copied-disk.ts'
+import { readEnvelope } from '../../tools/simulate/checkers/wire.ts'
 
 const COPIED = 3
 
@@ -141,6 +142,35 @@ describe('a validator key on two machines', () => {
     await network.runUntil(() => emptied.failures.length > 0, 20_000, 'the refusal')
     assertInUse(emptied)
     assert.equal(words.statements(COPIED), 0)
+    await network.stopAll()
+  })
+
+  it('T31 a disk from between a prepare and its commit is refused, although its record allows that commit', async () => {
+    const network = aNodeNetwork(4)
+    const disk = aCopiedDisk()
+    const kindOf = (payload: Uint8Array): string => readEnvelope(payload).vote.said.kind
+    let old: NodeDisk | undefined
+    const transport = withFaults(network.hub.transport(nameOf(COPIED)), {
+      onPublish: async (topic, payload) => {
+        if (topic === 'consensus' && kindOf(payload) === 'prepare') old ??= await disk.copy()
+      },
+      isLost: (topic, payload) => topic === 'consensus' && kindOf(payload) === 'commit',
+    })
+    // The height stays open, because nobody gets a quorum of commits.
+    for (const index of [0, 1]) {
+      const isLost: TransportFaults['isLost'] = (topic, payload) =>
+        topic === 'consensus' && kindOf(payload) === 'commit' && readEnvelope(payload).vote.validator !== COPIED
+      await network.start(index, { transport: withFaults(network.hub.transport(nameOf(index)), { isLost }) })
+    }
+    await network.start(COPIED, { ...disk, transport })
+    await network.runUntil(() => old !== undefined, 10_000, 'the prepare')
+    await network.run(100)
+    await network.stop(COPIED)
+    assert.deepEqual(old!.lastSigned.lastSlot(), disk.lastSigned.lastSlot())
+
+    const restored = await network.start(COPIED, old)
+    await network.runUntil(() => restored.failures.length > 0, 20_000, 'the refusal')
+    assertInUse(restored)
     await network.stopAll()
   })
 

@@ -1,8 +1,7 @@
 /** The last-signed record that a journal implies, against the one that a node keeps. */
 import { strict as assert } from 'node:assert'
-import { sha256 } from '../../../core/crypto/index.ts'
 import { deriveLastSigned, type Signatory } from '../../../node/offline/last-signed.ts'
-import { compareSlots, type LastSigned, type SignedSlot } from '../../../storage/index.ts'
+import { compareSlots, createSignedSlot, type LastSigned, type SignedSlot } from '../../../storage/index.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../support/node/node-network.ts'
 
@@ -18,11 +17,13 @@ function signatory({ genesis, networkId }: NodeNetwork, self: number): Signatory
 /** Tells what is signed, as the record has it by then. */
 function overheard(record: LastSigned, onSigned: (signed: SignedSlot) => void): LastSigned {
   return {
-    sign: (slot, bytes, sign) =>
-      record.sign(slot, bytes, (own) => {
-        onSigned({ slot, hash: sha256(own) })
+    sign: (slot, bytes, sign, following = []) => {
+      const tellAndSign = (own: Uint8Array): Uint8Array => {
+        onSigned(createSignedSlot(slot, own, following))
         return sign(own)
-      }),
+      }
+      return record.sign(slot, bytes, tellAndSign, following)
+    },
     lastSlot: () => record.lastSlot(),
     mayHaveSigned: (slot, bytes) => record.mayHaveSigned(slot, bytes),
     close: () => record.close(),

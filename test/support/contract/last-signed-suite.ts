@@ -35,21 +35,28 @@ function signing(harness: LastSignedHarness): void {
       }
     }))
 
-  it('gives the stored signature when asked for the same again, and does not sign twice', () =>
-    harness.with(async (guard) => {
-      const signer = countingSigner()
-      const first = await guard.sign(at(1, 0, 2), bytes(7), signer.sign)
-      const second = await guard.sign(at(1, 0, 2), bytes(7), signer.sign)
-      assert.deepEqual(second, first)
-      assert.equal(signer.calls(), 1)
-    }))
-
-  it('does not let its stored signature be changed from outside', () =>
+  it('signs the same again when asked for it', () =>
     harness.with(async (guard) => {
       const first = await guard.sign(at(1, 0, 2), bytes(7), toySignature)
-      if (first.ok) first.value.fill(0)
-      const second = await guard.sign(at(1, 0, 2), bytes(7), toySignature)
-      assert.deepEqual(second, { ok: true, value: bytes(1, 7) })
+      assert.deepEqual(await guard.sign(at(1, 0, 2), bytes(7), toySignature), first)
+    }))
+
+  it('T31 signs only the reserved statements in reserved slots, and each of them again', () =>
+    harness.with(async (first, reopen) => {
+      await first.sign(at(1, 0, 1), bytes(1), toySignature, [bytes(2), bytes(3)])
+      const guard = harness.isDurable ? await reopen() : first
+      assert.deepEqual(guard.lastSlot(), at(1, 0, 3))
+      for (const step of [3, 1, 2]) {
+        const other = await guard.sign(at(1, 0, step), bytes(9), toySignature)
+        assert.equal(!other.ok && other.error.code, 'conflicting-statement')
+        assert.equal(guard.mayHaveSigned(at(1, 0, step), bytes(9)), false)
+        assert.equal(guard.mayHaveSigned(at(1, 0, step), bytes(step)), true)
+        assert.ok((await guard.sign(at(1, 0, step), bytes(step), toySignature, [bytes(9)])).ok)
+      }
+
+      assert.ok((await guard.sign(at(1, 1, 0), bytes(9), toySignature)).ok)
+      const left = await guard.sign(at(1, 0, 3), bytes(3), toySignature)
+      assert.equal(!left.ok && left.error.code, 'slot-regression')
     }))
 
   it('keeps the slot taken when the signer fails', () =>

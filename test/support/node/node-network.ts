@@ -78,7 +78,7 @@ export function aDisk(): NodeDisk {
       close,
     },
     lastSigned: {
-      sign: (slot, bytes, sign) => lastSigned.sign(slot, bytes, sign),
+      sign: (...request) => lastSigned.sign(...request),
       lastSlot: () => lastSigned.lastSlot(),
       mayHaveSigned: (slot, bytes) => lastSigned.mayHaveSigned(slot, bytes),
       close,
@@ -93,7 +93,7 @@ export function aDisk(): NodeDisk {
  */
 export function heedless(record: LastSigned): LastSigned {
   return {
-    sign: (slot, bytes, sign) => record.sign(slot, bytes, sign),
+    sign: (...request) => record.sign(...request),
     lastSlot: () => ({ height: MAX_HEIGHT, round: MAX_ROUND, step: 3 }),
     mayHaveSigned: () => true,
     close: () => record.close(),

@@ -12,17 +12,18 @@ export interface CopiedDisk extends NodeDisk {
 /** Creates an empty {@link CopiedDisk}. */
 export function aCopiedDisk(): CopiedDisk {
   const { database, wal, lastSigned } = aDisk()
-  let signed: Pick<SignRequest, 'slot' | 'bytes'> | undefined
+  /** The signed requests of the last height, which give a copy the same record. */
+  let signed: readonly Parameters<LastSigned['sign']>[] = []
   return {
     database,
     wal,
     lastSigned: {
-      sign: (slot, bytes, sign) => {
-        const request = { slot: { ...slot }, bytes: bytes.slice() }
-        return lastSigned.sign(slot, bytes, (own) => {
-          signed = request
+      sign: (slot, bytes, sign, following) => {
+        const noteAndSign = (own: Uint8Array): Uint8Array => {
+          signed = [...signed.filter(([{ height }]) => height === slot.height), [slot, own, sign, following]]
           return sign(own)
-        })
+        }
+        return lastSigned.sign(slot, bytes, noteAndSign, following)
       },
       lastSlot: () => lastSigned.lastSlot(),
       mayHaveSigned: (slot, bytes) => lastSigned.mayHaveSigned(slot, bytes),
@@ -36,13 +37,8 @@ export function aCopiedDisk(): CopiedDisk {
       }
       await copy.wal.reset(wal.height())
       for (const record of wal.records()) await copy.wal.append(record)
-      if (signed !== undefined) await copy.lastSigned.sign(signed.slot, signed.bytes, (bytes) => bytes)
+      for (const request of signed) await copy.lastSigned.sign(...request)
       return copy
     },
   }
-}
-
-interface SignRequest {
-  readonly slot: Parameters<LastSigned['sign']>[0]
-  readonly bytes: Uint8Array
 }

@@ -1,9 +1,10 @@
 /**
  * A disk that loses power at a chosen moment. Between any two operations everything can stop, and unsynced
- * records of the WAL are lost. It also checks "persist, then speak": nothing may be signed while records
- * are unsynced.
+ * records of the WAL are lost. It also checks "persist, then speak": nothing but the prepare for an own
+ * proposal may be signed while records are unsynced.
  */
-import type { WriteAheadLog } from '../../../storage/index.ts'
+import { isDeepStrictEqual } from 'node:util'
+import type { SigningSlot, WriteAheadLog } from '../../../storage/index.ts'
 import type { NodeDisk } from '../node/node-network.ts'
 
 export interface CrashingDisk {
@@ -35,25 +36,23 @@ export function aVolatileWal(): VolatileWal {
     height: 0,
     records: [],
   }
-  let pending: Uint8Array[] = []
+  let current = durable
   return {
-    height: () => durable.height,
-    records: () => [...durable.records, ...pending],
+    height: () => current.height,
+    records: () => current.records,
     append: async (record) => {
-      pending.push(record.slice())
+      current = { ...current, records: [...current.records, record.slice()] }
     },
     sync: async () => {
-      durable = { height: durable.height, records: [...durable.records, ...pending] }
-      pending = []
+      durable = current
     },
     reset: async (height) => {
-      durable = { height, records: [] }
-      pending = []
+      current = { height, records: [] }
     },
     close: async () => {},
-    pending: () => pending.length,
+    pending: () => current.records.length - (current.height === durable.height ? durable.records.length : 0),
     cutPower: () => {
-      pending = []
+      current = durable
     },
   }
 }
@@ -66,6 +65,7 @@ export function aCrashingDisk(below: NodeDisk, wal: VolatileWal, at: number): Cr
   const spokeTooEarly: string[] = []
   let moments = 0
   let isDead = false
+  let lastSlot: SigningSlot | undefined
   const cut = (): void => {
     if (isDead) return
     isDead = true
@@ -106,9 +106,12 @@ export function aCrashingDisk(below: NodeDisk, wal: VolatileWal, at: number): Cr
         close: async () => {},
       },
       lastSigned: {
-        sign: (slot, bytes, sign) => {
-          if (wal.pending() > 0) spokeTooEarly.push(`${JSON.stringify(slot)} over ${wal.pending()} records`)
-          return guarded(() => below.lastSigned.sign(slot, bytes, sign))
+        sign: (slot, ...request) => {
+          const followsProposal = slot.step === 2 && isDeepStrictEqual(lastSlot, { ...slot, step: 1 })
+          if (wal.pending() > Number(followsProposal))
+            spokeTooEarly.push(`${JSON.stringify(slot)} over ${wal.pending()} records`)
+          lastSlot = slot
+          return guarded(() => below.lastSigned.sign(slot, ...request))
         },
         lastSlot: () => below.lastSigned.lastSlot(),
         mayHaveSigned: (slot, bytes) => below.lastSigned.mayHaveSigned(slot, bytes),

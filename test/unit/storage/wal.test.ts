@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
-import { mkdir, readdir, readFile, rm, truncate, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { NO_FILE, NO_FILES } from '../../../storage/files.ts'
-import { MAX_WAL_BYTES, openWal, type WriteAheadLog } from '../../../storage/index.ts'
+import { createMemoryFiles, MAX_WAL_BYTES, openWal, readWal, type WriteAheadLog } from '../../../storage/index.ts'
+import { MAX_WAL_HISTORY_BYTES } from '../../../storage/limits.ts'
 import { FileWal } from '../../../storage/wal.ts'
 import {
   decodeWal,
@@ -38,8 +39,8 @@ describe('the WAL after a power cut', () => {
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
       const first = journalFile(4, [[record(1)]])
-      const last = encodeWalFrame([randomBytes(100)])
-      for (const tail of [new Uint8Array(last.length), last.map((byte, i) => (i < 50 ? byte : 0))]) {
+      const last = encodeWalFrame([randomBytes(1000)])
+      for (const tail of [new Uint8Array(last.length), last.map((byte, i) => (first.length + i < 512 ? byte : 0))]) {
         await writeFile(path, Buffer.concat([first, tail]))
         await withJournal(path, async (wal) => {
           assert.deepEqual(wal.records(), [record(1)])
@@ -48,21 +49,46 @@ describe('the WAL after a power cut', () => {
       }
     }))
 
-  it('keeps the old height or has the new one when it was cut while another height began', () =>
-    inTemporaryDirectory(async (directory) => {
-      const path = join(directory, 'journal')
-      await writeFile(path, journalFile(4, [[record(1)]]))
-      await writeFile(`${path}.new`, journalFile(5, []).subarray(0, 10))
-      await withJournal(path, async (wal) => {
-        assert.equal(wal.height(), 4)
-        assert.deepEqual(wal.records(), [record(1)])
-        await wal.reset(5)
-      })
-      assert.deepEqual(await readdir(directory), ['journal'])
-      await withJournal(path, async (wal) => {
-        assert.equal(wal.height(), 5)
-      })
-    }))
+  it('keeps the old height until the first frame of the new one is whole', async () => {
+    const [old, next] = [journalFile(4, [[record(1)]]), encodeWalFrame([record(2)], 5)]
+    for (let length = 0; length <= next.length; length++) {
+      const read = decodeWal(Uint8Array.of(...old, ...next.subarray(0, length)))
+      const expected = length < next.length ? [4, [record(1)]] : [5, [record(2)]]
+      assert.deepEqual(read.ok && [read.height, read.records], expected)
+    }
+  })
+})
+
+describe('the WAL over many heights', () => {
+  it('has the bytes that release 0.11 writes', async () => {
+    const files = createMemoryFiles()
+    const wal = await openWal('journal', files)
+    for (const height of [4, 5]) {
+      await wal.reset(height)
+      for (const value of [1, 2]) await Promise.all([wal.append(record(height, value)), wal.sync()])
+    }
+
+    const fixture = await readFile('test/fixtures/guards/journal')
+    assert.deepEqual(await files.read('journal', MAX_WAL_BYTES), Uint8Array.from(fixture))
+    const read = decodeWal(Uint8Array.from(fixture))
+    assert.deepEqual(read.ok && [read.height, read.records], [5, [record(5, 1), record(5, 2)]])
+  })
+
+  it('drops the finished heights once they are beyond their limit', async () => {
+    for (const excess of [0, 1]) {
+      const files = createMemoryFiles()
+      const length = MAX_WAL_HISTORY_BYTES + excess - HEADER_BYTES - frameBytes([0])
+      await files.replace('journal', journalFile(4, [[new Uint8Array(length)]]))
+      const wal = await openWal('journal', files)
+      await wal.reset(5)
+      for (const value of [1, 2]) await Promise.all([wal.append(record(value)), wal.sync()])
+
+      const read = await readWal('journal', files)
+      assert.ok(read?.ok)
+      assert.deepEqual([read.height, read.records], [5, [record(1), record(2)]])
+      assert.equal(read.intactBytes < 100, excess === 1)
+    }
+  })
 })
 
 describe('the WAL after a kill', () => {
@@ -91,12 +117,11 @@ describe('the WAL after a kill', () => {
 })
 
 describe('a damaged WAL', () => {
-  it('is refused with file and offset when any bit before its last frame is flipped', () =>
+  it('is refused with file and offset when any bit of it is flipped', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
       const whole = journalFile(4, [[record(1, 2, 3)], [record(4)], [record(5)]])
-      const last = whole.length - frameBytes([1])
-      for (let at = 0; at < last; at++) {
+      for (let at = 0; at < whole.length; at++) {
         const flipped = Uint8Array.from(whole)
         flipped[at]! ^= 1 << (at % 8)
         await writeFile(path, flipped)
@@ -193,20 +218,19 @@ describe('the WAL and the disk', () => {
       await assert.rejects(openWal(join(directory, 'journal')), { code: 'failed' })
     }))
 
-  it('takes nothing more after a write failed', () =>
-    inTemporaryDirectory(async (directory) => {
-      const wal = await openWal(join(directory, 'home', 'journal'))
-      await rm(join(directory, 'home'), { recursive: true })
-      await assert.rejects(wal.reset(2), { code: 'failed', message: /free space/ })
-      await assert.rejects(wal.append(record(1)), { code: 'failed' })
-      await assert.rejects(wal.sync(), { code: 'failed' })
-      assert.equal(wal.height(), 0)
-      await wal.close()
-    }))
+  it('takes nothing more after a write failed', async () => {
+    const failing = { ...NO_FILE, sync: () => Promise.reject(new Error('ENOSPC')) }
+    const wal = new FileWal('journal', NO_FILES, failing, { height: 4, records: [], intactBytes: HEADER_BYTES })
+    await wal.append(record(1))
+    await assert.rejects(wal.sync(), { code: 'failed', message: /free space/ })
+    await assert.rejects(wal.append(record(1)), { code: 'failed' })
+    await assert.rejects(wal.reset(5), { code: 'failed' })
+    await wal.close()
+  })
 })
 
 function journalFile(height: number, frames: readonly (readonly Uint8Array[])[]): Uint8Array {
-  return Uint8Array.from(Buffer.concat([encodeWalHeader(height), ...frames.map(encodeWalFrame)]))
+  return Uint8Array.from(Buffer.concat([encodeWalHeader(height), ...frames.map((frame) => encodeWalFrame(frame))]))
 }
 
 function frameBytes(recordLengths: readonly number[]): number {

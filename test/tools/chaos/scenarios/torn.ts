@@ -3,8 +3,9 @@
  * a power cut leaves: the daemon starts. Anything else is damage: it is refused with one clear line, and what
  * that line advises helps.
  */
-import { copyFile, cp, readFile, rename, truncate, writeFile } from 'node:fs/promises'
+import { appendFile, copyFile, cp, readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { LAST_SIGNED_COPY_BYTES } from '../../../../storage/limits.ts'
 import { decodeWal, FRAME_HEADER_BYTES, HEADER_BYTES } from '../../../../storage/wal-format.ts'
 import { walPath } from '../records.ts'
 import type { Scenario, ScenarioFigures } from '../scenario.ts'
@@ -20,11 +21,11 @@ async function run(world: ChaosWorld): Promise<ScenarioFigures> {
   const restored = dice.between(0, VALIDATORS - 1)
   await backUp(world, restored)
   for (const place of victims.slice(0, 2)) {
-    const frames = await killWithFrames(world, place, 1)
-    const last = frames.at(-1)!
-    const cut = dice.between(last.start + 1, last.end - 1)
-    world.say(`torn: the journal of daemon ${place + 1} ends at byte ${cut} of ${last.end}`)
-    await truncate(walPath(world.daemon(place).home), cut)
+    const { start, end } = (await killWithFrames(world, place, 1)).at(-1)!
+    const path = walPath(world.daemon(place).home)
+    const cut = dice.between(start + 1, end - 1)
+    world.say(`torn: the journal of daemon ${place + 1} gets ${cut - start} bytes of a further frame`)
+    await appendFile(path, (await readFile(path)).subarray(start, cut))
     await world.daemon(place).start()
     await world.catchesUp(place)
     await world.goesOn(1)
@@ -47,7 +48,6 @@ async function killWithFrames(world: ChaosWorld, place: number, count: number): 
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     await world.pause(dice.between(0, 700))
     const path = walPath(world.daemon(place).home)
-    // Most of the time a journal is short: strike while it is not.
     await world.until(
       `the journal of daemon ${place + 1} has ${count} frames`,
       async () => framesOf(await readFile(path)).length >= count,
@@ -78,7 +78,8 @@ async function refusesLastSigned(world: ChaosWorld, place: number): Promise<void
   await world.kill(place)
   const path = join(world.daemon(place).home, 'data', 'last-signed')
   await copyFile(path, `${path}.kept`)
-  await flip(path, world.dice.fork('last-signed').between(2, (await readFile(path)).length - 3))
+  const at = world.dice.fork('last-signed').between(0, LAST_SIGNED_COPY_BYTES - 1)
+  for (const copy of [0, 1, 2]) await flip(path, copy * LAST_SIGNED_COPY_BYTES + at)
   await refuses(world, place, /^error: storage-damaged: .*last-signed: not a last-signed record/)
   await rename(`${path}.kept`, path)
   await world.daemon(place).start()

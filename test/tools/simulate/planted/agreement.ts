@@ -222,13 +222,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
       },
       {
         file: 'storage/last-signed.ts',
-        find: 'order === 0 && !equalBytes(hash, last.hash)) {',
-        replace: 'order === 0 && !equalBytes(hash, last.hash) && hash.length === 0) {',
-      },
-      {
-        file: 'storage/last-signed.ts',
-        find: 'signature ??= sign(statement).slice()',
-        replace: 'signature = sign(statement).slice()',
+        find: '!equalBytes(wanted.hash, allowed))',
+        replace: '!equalBytes(allowed, allowed))',
       },
     ],
     convictedBy: ['single-signing'],
@@ -274,13 +269,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
       },
       {
         file: 'storage/last-signed.ts',
-        find: 'if (last !== undefined && order < 0) {',
-        replace: 'if (last !== undefined && order < -Number.MAX_VALUE) {',
-      },
-      {
-        file: 'storage/last-signed.ts',
-        find: 'signature ??= sign(statement).slice()',
-        replace: 'signature = sign(statement).slice()',
+        find: 'compareSlots(slot, last.slot) < 0) {',
+        replace: 'compareSlots(slot, last.slot) < -Number.MAX_VALUE) {',
       },
     ],
     convictedBy: ['single-signing'],

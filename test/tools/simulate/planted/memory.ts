@@ -10,8 +10,8 @@ export const MEMORY: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/height-run.ts',
-        find: "if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {",
-        replace: "if (requests.some(({ type }) => type === 'finalise')) {",
+        find: "!(hasJustProposed && request.draft.kind === 'prepare')",
+        replace: "(hasJustProposed || request.draft.kind !== 'prepare')",
       },
     ],
     convictedBy: ['persist-before-speak'],
@@ -24,9 +24,8 @@ export const MEMORY: readonly PlantedBug[] = [
     edits: [
       {
         file: 'storage/wal.ts',
-        find: `      await this.#file.write(frame, this.#end)
-      await this.#file.sync()`,
-        replace: `      await this.#file.write(frame, this.#end)`,
+        find: '    await this.#file.sync()\n',
+        replace: '',
       },
     ],
     convictedBy: ['persist-before-speak'],
@@ -40,9 +39,17 @@ export const MEMORY: readonly PlantedBug[] = [
       {
         file: 'storage/last-signed.ts',
         find: 'encodeLastSigned(next)',
-        replace: 'encodeLastSigned(recorded ?? next)',
+        replace: 'encodeLastSigned(this.#recorded ?? next)',
       },
     ],
+    convictedBy: ['persist-before-speak'],
+    profile: 'calm',
+    seeds: FIRST,
+  },
+  {
+    name: 'record-not-synced',
+    rule: 'Persist, then speak: the overwritten copies of the last-signed record are synced',
+    edits: [{ file: 'storage/last-signed.ts', find: '    await file.sync()\n', replace: '' }],
     convictedBy: ['persist-before-speak'],
     profile: 'calm',
     seeds: FIRST,
@@ -61,18 +68,13 @@ export const MEMORY: readonly PlantedBug[] = [
       },
       {
         file: 'storage/last-signed.ts',
-        find: 'if (last !== undefined && order < 0) {',
-        replace: 'if (last !== undefined && order < -Number.MAX_VALUE) {',
+        find: 'compareSlots(slot, last.slot) < 0) {',
+        replace: 'compareSlots(slot, last.slot) < -Number.MAX_VALUE) {',
       },
       {
         file: 'storage/last-signed.ts',
-        find: 'order === 0 && !equalBytes(hash, last.hash)) {',
-        replace: 'order === 0 && !equalBytes(hash, hash)) {',
-      },
-      {
-        file: 'storage/last-signed.ts',
-        find: 'signature ??= sign(statement).slice()',
-        replace: 'signature = sign(statement).slice()',
+        find: '!equalBytes(wanted.hash, allowed))',
+        replace: '!equalBytes(allowed, allowed))',
       },
     ],
     convictedBy: ['single-signing'],

@@ -84,15 +84,16 @@ export class SimulatedDisk {
     return this.#files.cutPower(dice)
   }
 
-  /** The last-signed record as it would be found after a power cut: read as what it is, JSON. */
+  /**
+   * The highest slot of the last-signed record as a power cut would leave it: read as what it is, JSON. Every
+   * write syncs the second of its three lines.
+   */
   durableSlot(): SlotTuple | undefined {
     const bytes = this.#files.durable(LAST_SIGNED)
     if (bytes === undefined) return undefined
-    const { height, round, step } = JSON.parse(Buffer.from(bytes).toString()) as Readonly<
-      Record<string, number | undefined>
-    >
+    const { height, round, step, reserved = [] } = JSON.parse(Buffer.from(bytes).toString().split('\n')[1]!)
     assert(height !== undefined && round !== undefined && step !== undefined, 'the record names a slot')
-    return [height, round, step]
+    return [height, round, step + reserved.length]
   }
 
   /** A block that the database has. */
@@ -141,7 +142,7 @@ export class SimulatedDisk {
         close: () => wal.close(),
       },
       lastSigned: {
-        sign: (slot, bytes) => lastSigned.sign(slot, bytes, options.onSign),
+        sign: (slot, bytes, _sign, following) => lastSigned.sign(slot, bytes, options.onSign, following),
         lastSlot: () => lastSigned.lastSlot(),
         mayHaveSigned: (slot, bytes) => lastSigned.mayHaveSigned(slot, bytes),
         close: () => lastSigned.close(),

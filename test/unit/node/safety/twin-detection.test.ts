@@ -67,6 +67,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
       keyHolder: createLocalKeyHolder(NETWORK, [], record),
       transport,
       logger: SILENT,
+      isUnprepared: () => false,
       tryRecoverFrom: () => false,
       onFailure: (error) => failures.push(error),
     },

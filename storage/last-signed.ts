@@ -7,13 +7,13 @@
  * the same bytes again, they are signed again. The signature is the same, because Ed25519 is deterministic
  * (RFC 8032 section 5.1.6). So the file contains neither a signature nor a secret.
  *
- * The file has three copies of the record, each a line of JSON with a checksum that fills a page. The highest
- * intact copy counts. A new record overwrites two copies, and after the sync also the third:
+ * The file has two pairs of copies. Each copy is a line of JSON with a checksum that fills a page, and the highest
+ * intact one counts. A new record overwrites one pair, and after the sync also the other:
  *
- * - A power cut can tear only the two. The third then has the record before, and nothing later was signed.
+ * - A power cut can tear only one pair. The other was synced, and covers all that was signed.
  * - Once a signature is made, every copy has its record. So damage to copies never brings back an older record,
- *   and the file is refused if none is intact. Only a power cut can undo the third copy. If the other two are
- *   then both damaged too, the file equals a torn one, and the WAL is the remaining guard.
+ *   and the file is refused if none is intact. Only a power cut can undo the second pair. If both copies of the
+ *   first are then damaged too, the file equals a torn one, and the WAL is the remaining guard.
  *
  * The first signature of a process replaces the whole file. That mends damaged copies, and converts the single
  * line that releases up to 0.10 wrote (version 1).
@@ -108,8 +108,8 @@ class FileLastSigned implements LastSigned {
   #recorded: SignedSlot | undefined
   /** Undefined until this process has written the record. Before that, it may be only in the system's cache. */
   #file: OpenFile | undefined
-  /** Whether the next write spares the first copy or the last. The spared one was synced by the write before. */
-  #sparesFirst = false
+  /** The position of the pair that the last write has not synced. The next write begins with it. */
+  #unsyncedAt = 0
   #refusal: StorageError | undefined
 
   constructor(path: string, files: DurableFiles, recorded: SignedSlot | undefined) {
@@ -183,11 +183,11 @@ class FileLastSigned implements LastSigned {
   }
 
   async #overwrite(file: OpenFile, bytes: Uint8Array): Promise<void> {
-    const page = LAST_SIGNED_COPY_BYTES
-    await file.write(bytes.subarray(page), this.#sparesFirst ? page : 0)
+    const pair = bytes.subarray(bytes.length / 2)
+    await file.write(pair, this.#unsyncedAt)
     await file.sync()
-    await file.write(bytes.subarray(2 * page), this.#sparesFirst ? 0 : 2 * page)
-    this.#sparesFirst = !this.#sparesFirst
+    this.#unsyncedAt = pair.length - this.#unsyncedAt
+    await file.write(pair, this.#unsyncedAt)
   }
 }
 
@@ -232,7 +232,7 @@ function describeSlot(slot: SigningSlot): string {
 function encodeLastSigned(recorded: SignedSlot | undefined): Uint8Array {
   const copy = encodeCopy(recorded, VERSION)
   assert(copy.length === LAST_SIGNED_COPY_BYTES, 'a record fits into a page')
-  return concat(copy, copy, copy)
+  return concat(copy, copy, copy, copy)
 }
 
 function encodeCopy(recorded: SignedSlot | undefined, version: number): Uint8Array {

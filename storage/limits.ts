@@ -91,8 +91,8 @@ export const MAX_WAL_HISTORY_BYTES: number = 1024 * 1024
 /** Size of each copy of the last-signed record: a page, so that a torn write cannot reach another copy. */
 export const LAST_SIGNED_COPY_BYTES = 4096
 
-/** Maximum size of a last-signed file, which has three copies. */
-export const MAX_LAST_SIGNED_BYTES: number = 3 * LAST_SIGNED_COPY_BYTES
+/** Maximum size of a last-signed file, which has four copies. */
+export const MAX_LAST_SIGNED_BYTES: number = 4 * LAST_SIGNED_COPY_BYTES
 
 /** How long a page waits for another page to release the database. A closing page needs only moments. */
 export const LOCK_TIMEOUT_MS = 2000

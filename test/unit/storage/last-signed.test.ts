@@ -10,6 +10,7 @@ import { SimulatedFiles } from '../../tools/simulate/world/files.ts'
 import { ProcessLife } from '../../tools/simulate/world/life.ts'
 
 const PATH = 'last-signed'
+const COPIES = [0, 1, 2, 3]
 const SLOT: SigningSlot = { height: 12, round: 3, step: 2 }
 const STATEMENT: Uint8Array = Uint8Array.of(7)
 
@@ -67,9 +68,9 @@ describe('the last-signed record in a file', () => {
       await guard.sign({ ...SLOT, height }, STATEMENT, echo)
       const whole = (await files.read(PATH, MAX_LAST_SIGNED_BYTES))!
       for (let at = 0; at < LAST_SIGNED_COPY_BYTES; at += at < 150 ? 1 : 263) {
-        for (const copies of [[0], [1], [2], [0, 1], [0, 2], [1, 2]])
+        for (const copies of [0, 1, 2, 3].map((intact) => COPIES.toSpliced(intact, 1)))
           assert.equal(await heightIn(flip(whole, copies, at)), height)
-        for (const bytes of [flip(whole, [0, 1, 2], at), whole.subarray(0, at + 1)])
+        for (const bytes of [flip(whole, COPIES, at), whole.subarray(0, at + 1)])
           await assert.rejects(heightIn(bytes), { name: 'StorageError', code: 'damaged' })
       }
     }
@@ -92,9 +93,8 @@ describe('the last-signed record in a file', () => {
 
       const left = disk.durable(PATH)!
       assert.ok([signedHeight, signedHeight + 1].includes((await heightIn(left))!), `run ${run}`)
-      for (const copy of [0, 1, 2]) {
-        const height = await heightIn(flip(left, [copy], 20)).catch(() => 'refused' as const)
-        assert.ok(height === 'refused' || height! >= signedHeight, `run ${run}, copy ${copy}`)
+      for (const copy of COPIES) {
+        assert.ok((await heightIn(flip(left, [copy], 20)))! >= signedHeight, `run ${run}, copy ${copy}`)
       }
     }
   })
@@ -104,7 +104,7 @@ describe('the last-signed record in a file', () => {
       const path = join(directory, 'last-signed.json')
       for (const [size, message] of [
         [MAX_LAST_SIGNED_BYTES, /not a last-signed record/],
-        [MAX_LAST_SIGNED_BYTES + 1, /12289 bytes/],
+        [MAX_LAST_SIGNED_BYTES + 1, /16385 bytes/],
       ] as const) {
         await writeFile(path, new Uint8Array(size))
         await assert.rejects(openLastSigned(path), { code: 'damaged', message })

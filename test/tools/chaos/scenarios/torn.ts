@@ -79,7 +79,7 @@ async function refusesLastSigned(world: ChaosWorld, place: number): Promise<void
   const path = join(world.daemon(place).home, 'data', 'last-signed')
   await copyFile(path, `${path}.kept`)
   const at = world.dice.fork('last-signed').between(0, LAST_SIGNED_COPY_BYTES - 1)
-  for (const copy of [0, 1, 2]) await flip(path, copy * LAST_SIGNED_COPY_BYTES + at)
+  for (const copy of [0, 1, 2, 3]) await flip(path, copy * LAST_SIGNED_COPY_BYTES + at)
   await refuses(world, place, /^error: storage-damaged: .*last-signed: not a last-signed record/)
   await rename(`${path}.kept`, path)
   await world.daemon(place).start()

@@ -33,7 +33,7 @@ export function walDecoders(): readonly FuzzTarget[] {
   const file = concat(
     encodeWalHeader(7),
     encodeWalFrame(records.slice(0, 2)),
-    encodeWalFrame([withBlock]),
+    encodeWalFrame([withBlock], 8),
     encodeWalFrame([new Uint8Array(0)]),
   )
   const files = [encodeWalHeader(0), file, file.slice(0, -3)]
@@ -65,13 +65,15 @@ export const RECORD: Readonly<Record<string, unknown>> = {
   hash: 'ab'.repeat(32),
 }
 
+const FOUR_COPIES = new URL('../../../fixtures/guards/last-signed', import.meta.url)
+
 /** The file as it lies on the disk, whatever its checksum. */
 function lastSigned(): FuzzTarget {
   return {
     name: 'last-signed record',
     covers: ['storage/last-signed.ts readLastSigned'],
     form: 'bytes',
-    samples: [withChecksum(JSON.stringify(RECORD))],
+    samples: [withChecksum(JSON.stringify(RECORD)), new Uint8Array(readFileSync(FOUR_COPIES))],
     take: openedBesideAJournal,
   }
 }
@@ -99,7 +101,7 @@ export function withChecksum(content: string): Uint8Array {
 function openedBesideAJournal(record: Uint8Array): Promise<DecodeOutcome> {
   return declaredLater(StorageError, async () => {
     const files = createMemoryFiles()
-    await files.replace('journal', encodeWalHeader(7))
+    await files.replace('journal', encodeWalHeader(14))
     await files.replace('last-signed', record)
     const { wal, lastSigned } = await openDoubleSignGuards(
       { journal: 'journal', lastSigned: 'last-signed' },

@@ -84,16 +84,17 @@ export class SimulatedDisk {
     return this.#files.cutPower(dice)
   }
 
-  /**
-   * The highest slot of the last-signed record as a power cut would leave it: read as what it is, JSON. Every
-   * write syncs the second of its three lines.
-   */
+  /** The highest slot of the last-signed record as a power cut would leave it: read as what it is, lines of JSON. */
   durableSlot(): SlotTuple | undefined {
     const bytes = this.#files.durable(LAST_SIGNED)
     if (bytes === undefined) return undefined
-    const { height, round, step, reserved = [] } = JSON.parse(Buffer.from(bytes).toString().split('\n')[1]!)
-    assert(height !== undefined && round !== undefined && step !== undefined, 'the record names a slot')
-    return [height, round, step + reserved.length]
+    const lines = Buffer.from(bytes).toString().trim().split('\n')
+    const slots = lines.map((line): SlotTuple => {
+      const { height, round, step, reserved = [] } = JSON.parse(line)
+      assert(height !== undefined && round !== undefined && step !== undefined, 'the record names a slot')
+      return [height, round, step + reserved.length]
+    })
+    return slots.sort((a, b) => b[0] - a[0] || b[1] - a[1] || b[2] - a[2])[0]
   }
 
   /** A block that the database has. */

@@ -67,6 +67,14 @@ describe('the key holder', () => {
     }
   })
 
+  it('T31 commits only the block that it has prepared in a round', async () => {
+    const { holder } = await open((await aHomeThatSigned()).files)
+    const commit = (block?: string) => ({ ...prepare(9, block), kind: 'commit' }) as Statement
+    assert.equal(await codeOf(holder.signStatement(OWN, commit('bb'))), 'conflicting-statement')
+    assert.equal(await codeOf(holder.signStatement(OWN, commit())), 'signed')
+    assert.equal(await codeOf(holder.signStatement(OWN, { ...commit('bb'), round: 1 })), 'signed')
+  })
+
   it('signs only the first of two conflicting votes that arrive together', async () => {
     const { holder } = await open(createMemoryFiles())
     const codes = ['aa', 'bb'].map((block) => codeOf(holder.signStatement(OWN, prepare(1, block))))

@@ -9,12 +9,13 @@
  *
  * - The *longest interval* grows with the size of the last blocks, and so is the same on all validators. After
  *   it, each of them begins the height and starts the timer of its round.
- * - A node's *own interval* follows from the processor time that its last blocks cost, and is never longer.
- *   The proposer begins after it, and the others begin with its proposal [R3]. If the proposer is absent, they
- *   all begin after their own intervals, and skip its round [R24].
+ * - The *own interval* is never longer. It grows with the rate of ballots, from `blockIntervalMs` for a few voters
+ *   towards `CROWD_INTERVAL_MS`. The proposer begins after it, and the others begin with its proposal [R3]. If the
+ *   proposer is absent, they all begin after it, and skip its round [R24].
  *
- * So a fast machine never starts a timer that a slow proposer could miss. A fast quorum could still leave a
- * slow validator behind, so a proposer begins early only while all validators keep up.
+ * Neither depends on the machine, so a faster machine or cheaper code saves processor time, and makes no more
+ * blocks. A fast quorum could leave a slow validator behind, so a proposer begins early only while all validators
+ * keep up.
  */
 import { type State as HeightState, proposerOf } from '../../consensus/index.ts'
 import { memoize, sumOf } from '../../core/base/index.ts'
@@ -37,10 +38,12 @@ import {
   BLOCK_INTERVAL_BALLOT_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
-  BUSY_SHARE,
   CALM_BALLOTS,
   COMMIT_PAUSE_MS,
+  CROWD_BALLOTS,
+  CROWD_INTERVAL_MS,
   FULL_BLOCK_SHARE,
+  GOSSIP_LEAD_MS,
   RECENT_BALLOTS_MS,
 } from './limits.ts'
 import type { Presence } from './presence.ts'
@@ -57,6 +60,8 @@ export interface BlockPacerDependencies {
   readonly idleMs: () => number | undefined
   readonly presence: Pick<Presence, 'findAbsent' | 'haveAllReached'>
   readonly onWork: (height: number) => void
+  /** Called when transactions must leave this node to reach the next proposer in time. */
+  readonly onBlockNear: () => void
 }
 
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
@@ -68,11 +73,8 @@ export const electionsDueAt: (state: State) => number = memoize((state: State): 
 
 interface RecentBlock {
   readonly ballots: number
-  /** The time from the start of the height before to the start of this one. Infinite if unknown. */
-  readonly intervalMs: number
-  /** The monotonic clock and `Clock.busy` when the block became final. */
+  /** When the block became final, on the monotonic clock. */
   readonly at: number
-  readonly busyMs: number | undefined
 }
 
 export class BlockPacer {
@@ -83,10 +85,9 @@ export class BlockPacer {
   #proposer = { index: 0, isSelf: false }
   #workDueAt = 0
   #timer: Timer | undefined
+  #leadTimer: Timer | undefined
   #longestIntervalMs: number
   #ownIntervalMs: number
-  /** The shortest interval before any recent block. */
-  #shortestIntervalMs = 0
   #recentBlocks: readonly RecentBlock[] = []
   /**
    * When the last height began on this node, on the monotonic clock. Undefined if the node did not take part
@@ -111,7 +112,6 @@ export class BlockPacer {
    * node. The intervals count from then, so they include the time spent agreeing on that block.
    */
   afterCommit({ block }: Pick<CommittedBlock, 'block'>, begunAt?: number): void {
-    const intervalMs = (begunAt ?? Number.POSITIVE_INFINITY) - (this.#lastBegunAt ?? Number.NEGATIVE_INFINITY)
     this.#lastBegunAt = begunAt
     this.#begunAt = 0
 
@@ -121,27 +121,27 @@ export class BlockPacer {
     const transactions = isFull ? [] : block.transactions
     const ballots = transactions.filter(({ transaction }) => transaction.kind === 'ballot').length
 
-    const { clock } = this.#dependencies
+    const { clock, onBlockNear } = this.#dependencies
     const now = clock.monotonic()
     this.#recentBlocks = [
       ...this.#recentBlocks.filter(({ at }) => at > now - RECENT_BALLOTS_MS),
-      { ballots, intervalMs, at: now, busyMs: clock.busy?.() },
+      { ballots, at: now },
     ]
     const recentBallots = isFull ? 0 : sumOf(this.#recentBlocks, (recent) => recent.ballots)
     const parameters = this.#parameters()
     this.#longestIntervalMs = computeBlockIntervalMs(transactions.length, parameters, recentBallots)
-    this.#shortestIntervalMs = Math.min(...this.#recentBlocks.map((recent) => recent.intervalMs))
 
-    const affordableMs = Math.ceil(computeMeanBusyMs(this.#recentBlocks) / BUSY_SHARE)
-    this.#ownIntervalMs = Math.min(
-      this.#longestIntervalMs,
-      Math.max(parameters.blockIntervalMs, affordableMs),
-    )
+    const crowdMs = Math.floor((CROWD_INTERVAL_MS * recentBallots) / (recentBallots + CROWD_BALLOTS))
+    this.#ownIntervalMs = Math.min(this.#longestIntervalMs, Math.max(parameters.blockIntervalMs, crowdMs))
+
+    this.#leadTimer?.cancel()
+    const nearMs = (begunAt ?? now) + this.#ownIntervalMs - GOSSIP_LEAD_MS - now
+    if (crowdMs > 2 * GOSSIP_LEAD_MS) this.#leadTimer = clock.setTimer(Math.max(0, nearMs), onBlockNear)
   }
 
-  /** Whether this node's processors need rare blocks. It then also handles ballots in batches. */
+  /** Whether so many ballots come that blocks are rare. The node then also handles ballots in batches. */
   get isBusy(): boolean {
-    return this.#ownIntervalMs > this.#parameters().blockIntervalMs + BATCH_LEAD_MS
+    return this.#ownIntervalMs > Math.max(this.#parameters().blockIntervalMs, 2 * BATCH_LEAD_MS)
   }
 
   setAwaitedHeight({ height, n, self }: Pick<HeightState, 'height' | 'n' | 'self'>): void {
@@ -213,22 +213,14 @@ export class BlockPacer {
 
     // Once a height has begun, its block is built, and the ballot can only reach the one after it.
     const begunAt = Math.max(this.#lastBegunAt, this.#begunAt)
-    // Other proposers may be faster than this node.
-    const intervalMs = Math.min(this.#ownIntervalMs, this.#shortestIntervalMs)
-    return Math.max(0, begunAt + intervalMs - BATCH_LEAD_MS - clock.monotonic())
+    return Math.max(0, begunAt + this.#ownIntervalMs - BATCH_LEAD_MS - clock.monotonic())
   }
 
   stop(): void {
     this.#awaitedHeight = 0
     this.#timer?.cancel()
+    this.#leadTimer?.cancel()
   }
-}
-
-/** Returns how long the process kept the machine busy from one block to the next. Infinite if unknown. */
-function computeMeanBusyMs(blocks: readonly RecentBlock[]): number {
-  const [first, last] = [blocks[0]?.busyMs, blocks.at(-1)?.busyMs]
-  if (first === undefined || last === undefined || blocks.length < 2) return Number.POSITIVE_INFINITY
-  return (last - first) / (blocks.length - 1)
 }
 
 /**

@@ -30,11 +30,15 @@ export const CLOCK_LOOK_MS = 500
 /** How often a validator checks whether the proposer for which it waits has become absent [R24]. */
 export const ABSENCE_LOOK_MS = 250
 /**
- * The share of its machine that a node may use before it proposes less often. It is small, so that a sudden
- * crowd finds room, and four nodes can share a machine. Blocks get the part of it that other work leaves, so
- * they become rarer gradually.
+ * The interval between blocks that a growing crowd approaches. Rarer blocks would save under 2% of a core, but
+ * delay a receipt beyond a second.
  */
-export const BUSY_SHARE = 0.2
+export const CROWD_INTERVAL_MS = 500
+/**
+ * The number of ballots in `RECENT_BALLOTS_MS` at which the interval is half of `CROWD_INTERVAL_MS`. So it is 100 ms
+ * up to 20 ballots a second, 140 ms at 30, 280 ms at 100, and 440 ms at 600.
+ */
+export const CROWD_BALLOTS = 240
 /**
  * Milliseconds added to the longest interval between blocks, for each transaction in the last block.
  * Processing one transaction takes about this long when four nodes share two CPU cores.
@@ -42,7 +46,7 @@ export const BUSY_SHARE = 0.2
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /**
  * Further milliseconds for each ballot that became final in the last `RECENT_BALLOTS_MS`, beyond
- * `CALM_BALLOTS`. So from about five ballots a second on, a busy proposer may make blocks rare. All validators
+ * `CALM_BALLOTS`. So from about five ballots a second on, a proposer may wait for a slow validator. All validators
  * need the same numbers here, because they start their timers by them.
  */
 export const BLOCK_INTERVAL_BALLOT_MS = 100
@@ -50,8 +54,10 @@ export const RECENT_BALLOTS_MS = 3000
 export const CALM_BALLOTS = 6
 /** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
 export const BLOCK_INTERVAL_MAX_MS = 1000
-/** How long before a height a node verifies and gossips the ballots that it has held. */
+/** How long before a height a node verifies the ballots that it has held. */
 export const BATCH_LEAD_MS = 200
+/** How long before a height a node gossips the ballots that wait for their batch, if blocks are rare. */
+export const GOSSIP_LEAD_MS = 100
 /**
  * A block counts as full once it reaches this fraction of the maximum block size. The remaining space would
  * hold fewer than ten ordinary ballots.

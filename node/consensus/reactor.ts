@@ -53,7 +53,6 @@ export interface ConsensusReactorDependencies
   readonly rest: RestScheduler
   readonly sync: BlockSync
   readonly transport: Transport
-  readonly ownTransactions: { gossipPendingBatch(): void }
   readonly tryRecoverFrom: TwinDetectorDependencies['tryRecoverFrom']
 }
 

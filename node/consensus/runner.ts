@@ -29,6 +29,7 @@ export interface ConsensusRunnerDependencies
   readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake' | 'onFarewell' | 'sendSignOfLife'>
   readonly presence: Presence
+  readonly ownTransactions: { gossipPendingBatch(): void }
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
@@ -66,6 +67,7 @@ export class ConsensusRunner {
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
       presence,
       onWork: (height) => this.#signalBlockIsDue(height),
+      onBlockNear: () => dependencies.ownTransactions.gossipPendingBatch(),
     })
 
     rest.onWake(() => this.pacer.beginHeightWhenDue())

@@ -3,7 +3,6 @@
  * loop. The node has no other source of time. In tests and simulators, time stands still until the test
  * advances it.
  */
-import { readUsableCores } from '../process/usable-cores.ts'
 
 export interface Timer {
   cancel(): void
@@ -22,11 +21,6 @@ export interface Clock {
    * for durations and deadlines.
    */
   monotonic(): number
-  /**
-   * Milliseconds for which this process has kept the machine busy: its processor time, divided by the number
-   * of usable cores. A node whose clock lacks it counts as overloaded.
-   */
-  busy?(): number
   /** Calls back once, after `afterMs` milliseconds. */
   setTimer(afterMs: number, callback: () => void): Timer
   /** Yields to the event loop. Long loops call it between two chunks of work. */
@@ -51,19 +45,10 @@ export function sleep(
   })
 }
 
-/** Maximum number of cores that count. A node cannot fill more, because one thread executes its blocks. */
-const MAX_CORES = 4
-let cores: number | undefined
-
 export const systemClock: Clock = {
   now: () => Date.now(),
   // Rounded to whole milliseconds, like the wall clock, because durations appear in logs and reports.
   monotonic: () => Math.floor(performance.now()),
-  busy: () => {
-    const { user, system } = process.cpuUsage()
-    cores ??= Math.min(readUsableCores(), MAX_CORES)
-    return (user + system) / 1000 / cores
-  },
   setTimer: (afterMs, callback) => {
     const timer = setTimeout(callback, afterMs)
     return { cancel: () => clearTimeout(timer) }

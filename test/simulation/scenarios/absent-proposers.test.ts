@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { proposerOf } from '../../../consensus/index.ts'
 import { isBeforeClosing } from '../../../core/ledger/index.ts'
-import { type Clock, SILENT, sleep } from '../../../node/index.ts'
+import { SILENT, sleep } from '../../../node/index.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
@@ -37,15 +37,19 @@ describe('a network in which validators fail', () => {
     await stopped
   })
 
-  /** The ports of a machine with idle processors. Each write of a block or signature takes `diskMs()`. */
+  /** The ports of a machine. Each write of a block or signature takes `diskMs()`. */
   function portsOf(index: number, diskMs = (): number => 0): Partial<TestPorts> {
-    const clock: Clock = { ...network.clock, busy: () => 0 }
+    const { clock } = network
     const { database, lastSigned } = network.disks[index]!
     const wait = async (): Promise<void> => (diskMs() > 0 ? sleep(clock, diskMs()) : undefined)
     return {
-      clock,
       database: { ...database, write: (batch) => wait().then(() => database.write(batch)) },
-      lastSigned: { ...lastSigned, sign: (...args) => wait().then(() => lastSigned.sign(...args)) },
+      lastSigned: {
+        sign: (...args) => wait().then(() => lastSigned.sign(...args)),
+        lastSlot: () => lastSigned.lastSlot(),
+        mayHaveSigned: (...args) => lastSigned.mayHaveSigned(...args),
+        close: () => lastSigned.close(),
+      },
     }
   }
 

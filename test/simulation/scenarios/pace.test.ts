@@ -1,7 +1,7 @@
-/** The pace of blocks while ballots keep coming, among whole nodes on unequal machines. */
+/** The pace of blocks while ballots keep coming, among whole nodes. */
 import { strict as assert } from 'node:assert'
-import { BLOCK_INTERVAL_MAX_MS, BUSY_SHARE, MAX_HEIGHTS_AHEAD } from '../../../node/consensus/limits.ts'
-import { type Clock, SILENT, sleep } from '../../../node/index.ts'
+import { MAX_HEIGHTS_AHEAD } from '../../../node/consensus/limits.ts'
+import { SILENT, sleep } from '../../../node/index.ts'
 import {
   aNodeNetwork,
   anOpenElection,
@@ -10,21 +10,24 @@ import {
   type NodeNetwork,
 } from '../../support/node/node-network.ts'
 
-/** Without `busyShare`, a node keeps the longest interval, as release 0.8 does. */
-interface Machine {
-  readonly busyShare?: number
-  /** How long each block keeps the machine busy, apart from `busyShare`. */
-  readonly blockMs?: number
-  readonly writeMs?: number
+/** The first ballots only bring the network to its pace. */
+const LEAD_MS = 3000
+const MEASURED_MS = 3000
+
+interface Load {
+  /** Ballots a second, which go to all nodes in turn. */
+  readonly rate: number
+  /** How long each node takes to store a block. */
+  readonly writeMs?: readonly number[]
 }
 
-const IDLE: Machine = { busyShare: BUSY_SHARE / 2 }
-const OVERLOADED: Machine = { busyShare: 1 }
-const OLDER: Machine = {}
-const BALLOT_GAP_MS = 150
-/** The first half of the ballots only brings the network to its pace. */
-const BALLOTS = 60
-const MEASURED_MS = (BALLOTS / 2) * BALLOT_GAP_MS
+interface Pace {
+  readonly intervalMs: number
+  /** The time from casting a ballot until it is final. */
+  readonly p95Ms: number
+  /** The most blocks that a node lagged. */
+  readonly lag: number
+}
 
 describe('a network in which ballots keep coming', () => {
   let network: NodeNetwork
@@ -34,63 +37,64 @@ describe('a network in which ballots keep coming', () => {
     await stopped
   })
 
-  /** Checks that each block took one round. Returns the mean interval, and the most blocks that a node lagged. */
-  async function castSteadily(machines: readonly Machine[]): Promise<{ intervalMs: number; lag: number }> {
-    network = aNodeNetwork(machines.length, SILENT, () => 5)
+  /** Checks that each block takes one round. */
+  async function castSteadily({ rate, writeMs = [0, 0, 0, 0] }: Load): Promise<Pace> {
+    network = aNodeNetwork(writeMs.length, SILENT, () => 5)
+    const { clock } = network
     let isVoting = false
-    for (const [index, { busyShare, blockMs = 0, writeMs }] of machines.entries()) {
-      const clock: Clock = { ...network.clock }
-      const countBlocks = (): number => (network.running.has(index) ? network.height(index) : 0)
-      if (busyShare !== undefined) clock.busy = () => busyShare * clock.monotonic() + blockMs * countBlocks()
-      const { database } = network.disks[index]!
+    for (const [index, { database }] of network.disks.entries()) {
       const write: typeof database.write = async (batch) => {
-        if (isVoting && writeMs !== undefined) await sleep(clock, writeMs)
+        if (isVoting && writeMs[index]! > 0) await sleep(clock, writeMs[index]!)
         await database.write(batch)
       }
-      await network.start(index, { clock, database: { ...database, write } })
+      await network.start(index, { database: { ...database, write } })
     }
     await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
-    const { uuid } = await anOpenElection(network, BALLOTS, 1)
+    const ballots = (rate * (LEAD_MS + MEASURED_MS)) / 1000
+    const { uuid } = await anOpenElection(network, ballots, 1)
 
-    const rounds = new Set<number>()
-    network.running.get(0)!.node.chain.onCommit(({ round }) => rounds.add(round))
-    let [halfway, lag] = [0, 0]
+    const [castAt, waits, blockTimes] = [new Map<string, number>(), [] as number[], [] as number[]]
+    const [rounds, start] = [new Set<number>(), clock.now()]
+    network.running.get(0)!.node.chain.onCommit(({ round, block }) => {
+      rounds.add(round)
+      const measured = block.transactions.flatMap(({ id }) => castAt.get(id) ?? [])
+      waits.push(...measured.map((at) => clock.now() - at))
+      if (measured.length > 0) blockTimes.push(clock.now())
+    })
+
+    let lag = 0
     isVoting = true
-    for (let voter = 0; voter < BALLOTS; voter++) {
-      if (voter === BALLOTS / 2) halfway = network.height(0)
-      await castThrough(network, 0, uuid, voter, [[1, 0]])
-      await network.run(BALLOT_GAP_MS)
+    for (let voter = 0; voter < ballots; voter++) {
+      await network.run(start + Math.round((1000 * voter) / rate) - clock.now())
+      const id = await castThrough(network, voter % writeMs.length, uuid, voter, [[1, 0]])
+      if (clock.now() >= start + LEAD_MS) castAt.set(id, clock.now())
       lag = Math.max(lag, network.height(0) - minHeight(network))
     }
-    const intervalMs = MEASURED_MS / (network.height(0) - halfway)
-
-    await network.runUntil(() => network.record(0, uuid)?.voted === BALLOTS, 3000, 'all ballots')
+    await network.runUntil(() => waits.length === castAt.size, 5000, 'all ballots')
     assert.deepEqual([...rounds], [0])
-    return { intervalMs, lag }
+
+    const intervalMs = Math.round((blockTimes.at(-1)! - blockTimes[0]!) / (blockTimes.length - 1))
+    return { intervalMs, p95Ms: waits.toSorted((a, b) => a - b)[Math.floor(0.95 * waits.length)]!, lag }
   }
 
-  it('gives each ballot a block at once while the processors have room', async () => {
-    assert.equal((await castSteadily([IDLE, IDLE, IDLE, IDLE])).intervalMs, BALLOT_GAP_MS)
-  })
+  for (const [rate, expectedMs, maxWaitMs] of [
+    [5, 200, 30],
+    [30, 140, 170],
+    [100, 280, 400],
+  ] as const)
+    it(`makes a block every ${expectedMs} ms at ${rate} ballots a second`, async () => {
+      const { intervalMs, p95Ms } = await castSteadily({ rate })
+      assert.ok(Math.abs(intervalMs - expectedMs) <= 10, `a block every ${intervalMs} ms`)
+      assert.ok(p95Ms <= maxWaitMs, `a wait of ${p95Ms} ms`)
+    })
 
-  it('makes blocks rare when the processors are overloaded', async () => {
-    const { intervalMs } = await castSteadily([OVERLOADED, OVERLOADED, OVERLOADED, OVERLOADED])
-    assert.ok(intervalMs >= 0.9 * BLOCK_INTERVAL_MAX_MS, `${intervalMs} ms`)
-  })
-
-  it('gives blocks the time that other work leaves on a slow machine', async () => {
-    const slow = { busyShare: BUSY_SHARE - 0.06, blockMs: 14 }
-    const { intervalMs } = await castSteadily([slow, slow, slow, slow])
-    assert.ok(intervalMs > 200 && intervalMs < 300, `${intervalMs} ms`)
-  })
-
-  it('agrees in one round among idle, overloaded and older validators, each at its own pace', async () => {
-    const { intervalMs } = await castSteadily([IDLE, OVERLOADED, IDLE, OLDER])
-    assert.ok(intervalMs > 0.4 * BLOCK_INTERVAL_MAX_MS && intervalMs < 0.7 * BLOCK_INTERVAL_MAX_MS)
+  it('makes as many blocks on slower machines', async () => {
+    const { intervalMs } = await castSteadily({ rate: 30, writeMs: [60, 60, 60, 60] })
+    assert.ok(Math.abs(intervalMs - 140) <= 10, `a block every ${intervalMs} ms`)
   })
 
   it('does not leave a validator with a slow disk behind', async () => {
-    const { lag } = await castSteadily([IDLE, IDLE, IDLE, IDLE, IDLE, IDLE, { ...IDLE, writeMs: 700 }])
+    const { lag } = await castSteadily({ rate: 7, writeMs: [0, 0, 0, 0, 0, 0, 700] })
     assert.ok(lag <= MAX_HEIGHTS_AHEAD + 1, `${lag} blocks`)
   })
 })

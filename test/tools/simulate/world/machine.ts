@@ -114,16 +114,11 @@ export class SimulatedMachine {
     const life = new ProcessLife(async () => {
       if (seeks.chance(SEEK_CHANCE)) await sleep(clock, seeks.between(1, MAX_SEEK_MS))
     })
-    // Machines are unequal: some have room for frequent blocks, and some do not.
-    const busyShare = this.#around.dice.fork(`load of ${this.seat.name}`).between(0, 20) / 100
-    const clock: Clock = {
-      ...processClock(
-        this.#around.clock,
-        () => this.#skewMs + this.#wrongMs,
-        () => life.isDead,
-      ),
-      busy: () => busyShare * this.#around.clock.now(),
-    }
+    const clock: Clock = processClock(
+      this.#around.clock,
+      () => this.#skewMs + this.#wrongMs,
+      () => life.isDead,
+    )
     const { now, setTimer } = clock
     const inner = this.#around.hub.transport(this.seat.name, { now, setTimer })
     const running: Running = {

@@ -35,6 +35,7 @@ async function aPace(): Promise<Paced> {
     idleMs: () => on.genesis.parameters.heartbeatMs,
     presence: { findAbsent: () => [], haveAllReached: () => true },
     onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.lastCommittedAt()]),
+    onBlockNear: () => {},
   })
   on.chain.onCommit((committed) => pace.afterCommit(committed))
   return { on, pace, works, waiting }
@@ -146,8 +147,8 @@ describe('the pace of blocks', () => {
 
   it('holds no ballot back if an election is about to close', async () => {
     for (const [leftMs, heldMs] of [
-      [2000, 0],
-      [4000, BLOCK_INTERVAL_MAX_MS - BATCH_LEAD_MS],
+      [1400, 0],
+      [4000, 446 - BATCH_LEAD_MS],
     ] as const) {
       const { on, pace, works, waiting } = await aPace()
       const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 9000 })

@@ -78,7 +78,12 @@ export class TwinDetector {
     if (!keyHolder.mayHaveSigned(statement)) return true
 
     const [slot, last] = [signingSlotOf(statement), keyHolder.lastSlot()]
-    return statement.kind === 'commit' && last !== undefined && compareSlots(slot, last) === 0 && isUnprepared(slot)
+    return (
+      statement.kind === 'commit' &&
+      last !== undefined &&
+      compareSlots(slot, last) === 0 &&
+      isUnprepared(slot)
+    )
   }
 
   get highestOwnVoteHeard(): Statement | undefined {

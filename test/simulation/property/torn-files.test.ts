@@ -47,7 +47,9 @@ const lastFrame = fc
   .map((bytes) => [Uint8Array.of(1, ...bytes)])
 
 function journalOf(height: number, synced: readonly (readonly Uint8Array[])[]): Uint8Array {
-  return new Uint8Array(Buffer.concat([encodeWalHeader(height), ...synced.map((frame) => encodeWalFrame(frame))]))
+  return new Uint8Array(
+    Buffer.concat([encodeWalHeader(height), ...synced.map((frame) => encodeWalFrame(frame))]),
+  )
 }
 
 /** What is there, and the whole last frame only where all of it came. */

@@ -159,7 +159,9 @@ describe('a validator key on two machines', () => {
     // The height stays open, because nobody gets a quorum of commits.
     for (const index of [0, 1]) {
       const isLost: TransportFaults['isLost'] = (topic, payload) =>
-        topic === 'consensus' && kindOf(payload) === 'commit' && readEnvelope(payload).vote.validator !== COPIED
+        topic === 'consensus' &&
+        kindOf(payload) === 'commit' &&
+        readEnvelope(payload).vote.validator !== COPIED
       await network.start(index, { transport: withFaults(network.hub.transport(nameOf(index)), { isLost }) })
     }
     await network.start(COPIED, { ...disk, transport })

@@ -4,7 +4,13 @@ import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { NO_FILE, NO_FILES } from '../../../storage/files.ts'
-import { createMemoryFiles, MAX_WAL_BYTES, openWal, readWal, type WriteAheadLog } from '../../../storage/index.ts'
+import {
+  createMemoryFiles,
+  MAX_WAL_BYTES,
+  openWal,
+  readWal,
+  type WriteAheadLog,
+} from '../../../storage/index.ts'
 import { MAX_WAL_HISTORY_BYTES } from '../../../storage/limits.ts'
 import { FileWal } from '../../../storage/wal.ts'
 import {
@@ -40,7 +46,10 @@ describe('the WAL after a power cut', () => {
       const path = join(directory, 'journal')
       const first = journalFile(4, [[record(1)]])
       const last = encodeWalFrame([randomBytes(1000)])
-      for (const tail of [new Uint8Array(last.length), last.map((byte, i) => (first.length + i < 512 ? byte : 0))]) {
+      for (const tail of [
+        new Uint8Array(last.length),
+        last.map((byte, i) => (first.length + i < 512 ? byte : 0)),
+      ]) {
         await writeFile(path, Buffer.concat([first, tail]))
         await withJournal(path, async (wal) => {
           assert.deepEqual(wal.records(), [record(1)])
@@ -220,7 +229,11 @@ describe('the WAL and the disk', () => {
 
   it('takes nothing more after a write failed', async () => {
     const failing = { ...NO_FILE, sync: () => Promise.reject(new Error('ENOSPC')) }
-    const wal = new FileWal('journal', NO_FILES, failing, { height: 4, records: [], intactBytes: HEADER_BYTES })
+    const wal = new FileWal('journal', NO_FILES, failing, {
+      height: 4,
+      records: [],
+      intactBytes: HEADER_BYTES,
+    })
     await wal.append(record(1))
     await assert.rejects(wal.sync(), { code: 'failed', message: /free space/ })
     await assert.rejects(wal.append(record(1)), { code: 'failed' })
@@ -230,7 +243,9 @@ describe('the WAL and the disk', () => {
 })
 
 function journalFile(height: number, frames: readonly (readonly Uint8Array[])[]): Uint8Array {
-  return Uint8Array.from(Buffer.concat([encodeWalHeader(height), ...frames.map((frame) => encodeWalFrame(frame))]))
+  return Uint8Array.from(
+    Buffer.concat([encodeWalHeader(height), ...frames.map((frame) => encodeWalFrame(frame))]),
+  )
 }
 
 function frameBytes(recordLengths: readonly number[]): number {

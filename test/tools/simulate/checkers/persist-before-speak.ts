@@ -4,7 +4,15 @@
  * nothing that others have heard.
  */
 import type { CreateSimulationChecker } from '../types.ts'
-import { compareSlots, describeStatement, isSame, readEnvelope, readSigned, slotOf, type WireStatement } from './wire.ts'
+import {
+  compareSlots,
+  describeStatement,
+  isSame,
+  readEnvelope,
+  readSigned,
+  slotOf,
+  type WireStatement,
+} from './wire.ts'
 
 export const persistBeforeSpeak: CreateSimulationChecker = (facts, convict) => {
   const lastSigned = new Map<string, WireStatement>()
@@ -15,7 +23,9 @@ export const persistBeforeSpeak: CreateSimulationChecker = (facts, convict) => {
         const [before, next] = [lastSigned.get(seat), readSigned(bytes, facts.networkId)]
         lastSigned.set(seat, next)
         const followsProposal =
-          before?.kind === 'proposal' && next.kind === 'prepare' && isSame({ ...before, kind: 'prepare' }, next)
+          before?.kind === 'proposal' &&
+          next.kind === 'prepare' &&
+          isSame({ ...before, kind: 'prepare' }, next)
         if (undurable > Number(followsProposal))
           convict(`${seat} signs with ${undurable} journal records that a power cut would take`)
       }

@@ -150,7 +150,7 @@ describe('the key holder', () => {
       validators: [],
       elections: [],
     }
-    const recorded = { height: 9, round: 0, step: 2 }
+    const recorded = { height: 9, round: 0, step: 3 }
     recovery.lock()
 
     await consent.saveRequest(wait)

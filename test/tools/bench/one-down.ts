@@ -1,7 +1,8 @@
 /**
  * Measures what a failed validator costs the voters, with real daemons. Each case first measures the whole network,
- * and then the same daemons with the fault. The figure is the p95 from when a ballot was due until a certified block
- * with it was read. In both halves, the ballots go to the validators that will not fail.
+ * and then the same daemons with the fault. A ballot waits from when it was due until a certified block with it was
+ * read. The figures are the p95 of these waits, and the longest one from the moment of the fault. In both halves,
+ * the ballots go to the validators that will not fail.
  *
  * Proxies in this process make the round trip of `far`. A library that is loaded into one daemon slows its `fsync`,
  * so that case needs GCC.
@@ -14,6 +15,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type RunningDaemons, startDaemons } from '../../../apps/cli/daemons.ts'
 import type { WindowFigures } from '../../../apps/cli/load/recorder.ts'
+import type { LoadOutcome } from '../../../apps/cli/load/run.ts'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
 import { cast, DESK, PSEPHOS, prepareHome } from './daemons.ts'
@@ -22,6 +24,8 @@ import { type BenchOptions, type BenchReporter, median, progress } from './repor
 
 /** Seconds of ballots before the whole network is measured, and between a fault and its measurement. */
 const WARM_UP_S = 10
+/** Seconds of ballots before a fault, so that it finds some of them on their way. */
+const LEAD_S = 1
 const SLOW_DISK = { syncMs: 250, rate: 80 }
 
 /** A running network. Its last validators are the ones that fail. */
@@ -29,6 +33,11 @@ interface Stage {
   signalFailing(signal: NodeJS.Signals): void
   restartFailing(pauseMs: number): Promise<void>
   slowDownDisk(): void
+}
+
+interface Figures extends WindowFigures {
+  /** The longest wait. With a fault, it covers the warm-up too. */
+  readonly longestMs: number
 }
 
 interface Case {
@@ -51,7 +60,7 @@ const CASES: Readonly<Record<string, Case>> = {
     validators: 4,
     failing: 1,
     isMeasuredAtOnce: true,
-    fault: (stage, seconds) => sleep(1000).then(() => stage.restartFailing(250 * seconds)),
+    fault: (stage, seconds) => stage.restartFailing(250 * seconds),
   },
   'two-of-seven': { validators: 7, failing: 2, fault: kill },
   'three-of-ten': { validators: 10, failing: 3, fault: kill },
@@ -72,24 +81,28 @@ export async function run(report: BenchReporter, options: BenchOptions): Promise
   for (const [name, chosen] of Object.entries(CASES)) {
     if (options.validators > 0 && options.validators !== chosen.validators) continue
     const rate = chosen.hasSlowDisk ? SLOW_DISK.rate : options.rate
-    const rounds: (readonly WindowFigures[])[] = []
+    const rounds: (readonly Figures[])[] = []
     while (rounds.length < options.rounds) {
       const halves = await measure(chosen, rate, options.seconds)
-      progress(`${name}: p95 ${halves.map(({ fromDue }) => fromDue.p95?.toFixed(0)).join(' ms, then ')} ms`)
+      const waits = halves.map(
+        ({ fromDue, longestMs }) => `p95 ${fromDue.p95?.toFixed(0)} ms, longest ${longestMs.toFixed(0)} ms`,
+      )
+      progress(`${name}: ${waits.join('; then ')}`)
       rounds.push(halves)
     }
 
-    const compare = (figure: string, unit: string, read: (window: WindowFigures) => number): void => {
+    const compare = (figure: string, unit: string, read: (figures: Figures) => number): void => {
       const [whole = 0, faulty = 0] = [0, 1].map((half) => median(rounds.map((round) => read(round[half]!))))
       report(`one-down.${name}.${figure}`, faulty, unit, { against: ['the whole network', whole] })
     }
     compare('p95', 'ms', ({ fromDue }) => fromDue.p95 ?? Number.NaN)
+    compare('longest', 'ms', ({ longestMs }) => longestMs)
     if (chosen.hasSlowDisk) compare('rate', 'a second', ({ finalisedPerSecond }) => finalisedPerSecond)
   }
 }
 
 /** Returns the figures of the whole network, and those with the fault. */
-async function measure(chosen: Case, rate: number, seconds: number): Promise<readonly WindowFigures[]> {
+async function measure(chosen: Case, rate: number, seconds: number): Promise<readonly Figures[]> {
   const { validators, failing, roundTripMs, isMeasuredAtOnce, fault } = chosen
   const ports = await findFreePorts(2 * validators)
   const [listening, dialled] = [ports.slice(0, validators), roundTripMs ? ports.slice(validators) : ports]
@@ -102,28 +115,31 @@ async function measure(chosen: Case, rate: number, seconds: number): Promise<rea
   })
 
   const half = rate * (WARM_UP_S + seconds)
-  const castTwice = (network: MadeNetwork, stage: Stage): Promise<readonly WindowFigures[]> => {
+  const castTwice = (network: MadeNetwork, stage: Stage): Promise<readonly Figures[]> => {
     const nodes = network.nodes.slice(0, -failing)
     const addresses = nodes.map(({ address }) => address)
     return withClient(network.trust, addresses, DESK, async (connection) => {
-      const castHalf = async (from: number, warmUp: number): Promise<WindowFigures> => {
+      const castHalf = async (from: number, warmUp: number): Promise<LoadOutcome> => {
         const load = { ballots: network.spare.slice(from), rate, warmUp, seconds, settle: 60 }
-        const { window, fates } = await cast({ ...connection, network: { nodes } }, load)
-        if (fates.finalised < fates.offered)
-          throw new Error(`${fates.offered - fates.finalised} ballots are lost`)
-        return window
+        const outcome = await cast({ ...connection, network: { nodes } }, load)
+        const lost = outcome.fates.offered - outcome.fates.finalised
+        if (lost > 0) throw new Error(`${lost} ballots are lost`)
+        return outcome
       }
       const whole = await castHalf(0, WARM_UP_S)
       const [, faulty] = await Promise.all([
-        fault(stage, seconds),
-        castHalf(half, isMeasuredAtOnce ? 0 : WARM_UP_S),
+        sleep(1000 * LEAD_S).then(() => fault(stage, seconds)),
+        castHalf(half, isMeasuredAtOnce ? 0 : LEAD_S + WARM_UP_S),
       ])
-      return [whole, faulty]
+      return [
+        { ...whole.window, longestMs: whole.window.fromDue.max ?? Number.NaN },
+        { ...faulty.window, longestMs: faulty.book.window(0, Infinity).fromDue.max ?? Number.NaN },
+      ]
     })
   }
 
   try {
-    return await withNetwork({ validators, placeOf, spare: 2 * half }, (network) =>
+    return await withNetwork({ validators, placeOf, spare: 2 * half + rate * LEAD_S }, (network) =>
       withStage(network, chosen, (stage) => castTwice(network, stage)),
     )
   } finally {

@@ -1,18 +1,21 @@
 /**
- * Decides which validators are absent, so that no round waits for their proposals [R24]. A skipped round is an
- * early timeout, and so a wrong answer costs time but never safety.
+ * Decides which validators are absent, so that no round waits for their proposals [R24] [R25]. A skipped round is
+ * an early timeout, and so a wrong answer costs time but never safety.
  */
+import { PATIENCE_FACTOR, PATIENCE_TIMEOUT_SHARE } from './limits.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import type { State } from './state.ts'
 import type { Timing } from './types.ts'
 import { votesOf } from './vote-counting.ts'
 
-/** The signs of life of one validator. Only its own signatures count, so no peer can speak for it. */
+/** The signs of life of one validator. Only its own signatures and connections count, so no peer can speak for it. */
 export interface SignOfLife {
   /** Milliseconds since its last signed message arrived. */
   readonly silentMs: number
   /** Whether its last signed message says that it stops. */
   readonly hasLeft: boolean
+  /** Whether we have lost contact with its node, and it has signed nothing since [R25]. */
+  readonly isLost: boolean
 }
 
 /**
@@ -24,10 +27,23 @@ export function findAbsentValidators(
   quietMs: number,
   { roundTimeoutMs }: Timing,
 ): readonly number[] {
-  const absent = validators.flatMap(({ silentMs, hasLeft }, index) =>
-    hasLeft || silentMs > quietMs + roundTimeoutMs ? [index] : [],
+  const absent = validators.flatMap(({ silentMs, hasLeft, isLost }, index) =>
+    isLost || hasLeft || silentMs > quietMs + roundTimeoutMs ? [index] : [],
   )
   return validators.length - absent.length >= quorum(validators.length) ? absent : []
+}
+
+/**
+ * [R25] Returns how long a connected proposer may leave a question unanswered. `slowestMs` is the longest time that
+ * a recent round or one of its answers has taken.
+ */
+export function computePatienceMs(slowestMs: number, { roundTimeoutMs }: Timing): number {
+  return Math.max(PATIENCE_TIMEOUT_SHARE * roundTimeoutMs, PATIENCE_FACTOR * slowestMs)
+}
+
+/** Whether our round is supported and has no proposal yet. That also holds before the height begins. */
+export function awaitsProposal(state: State): boolean {
+  return state.isSupported && votesOf(state, state.round).proposal === undefined
 }
 
 /**
@@ -35,7 +51,6 @@ export function findAbsentValidators(
  * skipped, so validators that disagree about absence still meet in one of them.
  */
 export function shouldSkipRound(state: State, absent: readonly number[]): boolean {
-  const { height, round, n, isBegun, isSupported } = state
-  const isWaiting = isBegun && isSupported && votesOf(state, round).proposal === undefined
-  return isWaiting && round < n && absent.includes(proposerOf(height, round, n))
+  const { height, round, n, isBegun } = state
+  return isBegun && awaitsProposal(state) && round < n && absent.includes(proposerOf(height, round, n))
 }

@@ -46,7 +46,6 @@ import {
   GOSSIP_LEAD_MS,
   RECENT_BALLOTS_MS,
 } from './limits.ts'
-import type { Presence } from './presence.ts'
 
 export interface BlockPacerDependencies {
   readonly clock: Clock
@@ -58,7 +57,12 @@ export interface BlockPacerDependencies {
    * call `beginHeightWhenDue` when that changes.
    */
   readonly idleMs: () => number | undefined
-  readonly presence: Pick<Presence, 'findAbsent' | 'haveAllReached'>
+  /** See `presence.ts`. */
+  readonly presence: {
+    findAbsent(): readonly number[]
+    haveAllReached(height: number): boolean
+    expectProposal(height: number): void
+  }
   readonly onWork: (height: number) => void
   /** Called when transactions must leave this node to reach the next proposer in time. */
   readonly onBlockNear: () => void
@@ -183,10 +187,14 @@ export class BlockPacer {
     const computeWaitMs = (intervalMs: number): number =>
       Math.max(pauseMs, Math.min(intervalMs, maxIntervalMs) - sinceBeginMs, idleMs)
 
-    let waitMs = computeWaitMs(this.#longestIntervalMs)
-    if (this.#proposer.isSelf || presence.findAbsent().includes(this.#proposer.index)) {
+    // A proposer like this node begins after the own interval, so a proposal is expected from then on [R25].
+    const ownWaitMs = computeWaitMs(this.#ownIntervalMs)
+    if (ownWaitMs <= 0) presence.expectProposal(this.#awaitedHeight)
+
+    let waitMs = ownWaitMs > 0 ? ownWaitMs : computeWaitMs(this.#longestIntervalMs)
+    if (ownWaitMs <= 0 && (this.#proposer.isSelf || presence.findAbsent().includes(this.#proposer.index))) {
       const lagMs = presence.haveAllReached(chain.height() - 1) ? 0 : COMMIT_PAUSE_MS
-      waitMs = Math.min(waitMs, Math.max(lagMs, computeWaitMs(this.#ownIntervalMs)))
+      waitMs = Math.min(waitMs, lagMs)
     }
 
     if (waitMs > 0) {

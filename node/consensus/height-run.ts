@@ -49,7 +49,7 @@ import { NodeError } from '../system/error.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'
 import type { Timer } from '../system/time/clock.ts'
 import type { BlockTimes } from './block-times.ts'
-import { ABSENCE_LOOK_MS, MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
+import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { type PendingEffect, PendingEffects } from './pending-effects.ts'
 import type { Presence } from './presence.ts'
 import type { Proposer } from './proposer.ts'
@@ -69,7 +69,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly sync: Pick<BlockSync, 'requestMissingBlock' | 'pollPeersUntilHeight'>
   readonly times: BlockTimes
   readonly proposer: Proposer
-  readonly presence: Pick<Presence, 'findAbsent'>
+  readonly presence: Pick<Presence, 'findAbsent' | 'expectProposal'>
   /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
   readonly enqueue: (work: () => Promise<void>) => void
   /** Called when a validator has signed two conflicting statements. */
@@ -91,7 +91,6 @@ export class HeightRun {
   readonly #hasShortForms: boolean
   #state: State
   #roundTimer: Timer | undefined
-  #absenceTimer: Timer | undefined
   /** Whether this node carries out all requests of the consensus core. If false, it only finalises blocks. */
   #isActive = false
 
@@ -172,7 +171,6 @@ export class HeightRun {
     this.#isActive = false
     this.#signer?.stopResending()
     this.#roundTimer?.cancel()
-    this.#absenceTimer?.cancel()
     this.#ended.abort()
   }
 
@@ -323,16 +321,14 @@ export class HeightRun {
 
   /** [R24] Lets the round time out as soon as it only waits for an absent proposer. */
   skipAbsentProposer(): void {
-    const { clock, enqueue, presence } = this.#dependencies
-    this.#absenceTimer?.cancel()
+    const { presence } = this.#dependencies
     if (!this.#isActive || this.#signer === undefined || !this.#state.isBegun) return
 
+    presence.expectProposal(this.height)
     if (shouldSkipRound(this.#state, presence.findAbsent())) {
       this.#logStep('timeout', ['R24'])
       this.#setRoundTimer(this.#state.round, 0)
-      return
     }
-    this.#absenceTimer = clock.setTimer(ABSENCE_LOOK_MS, () => enqueue(async () => this.skipAbsentProposer()))
   }
 
   #setRoundTimer(round: number, afterMs: number): void {

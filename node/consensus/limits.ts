@@ -27,8 +27,16 @@ export const LAST_BALLOTS_LEAD_MS = 100
  * shortly before an election opens or closes, blocks can take a minute or more each.
  */
 export const CLOCK_LOOK_MS = 500
-/** How often a validator checks whether the proposer for which it waits has become absent [R24]. */
-export const ABSENCE_LOOK_MS = 250
+/** How often a validator checks whether the proposer for which it waits has become absent [R24] [R25]. */
+export const ABSENCE_LOOK_MS = 100
+/** Minimum time between a late proposer's answer and the next question [R25]. */
+export const MIN_QUESTION_GAP_MS = 200
+/** How long a slow answer makes a validator more patient with that proposer [R25]. */
+export const SLOW_ANSWER_MEMORY_MS = 600_000
+/** Maximum number of recent rounds whose durations are remembered [R25]. */
+export const MAX_TIMED_ROUNDS = 32
+/** Maximum number of waiting ballots, beyond twice the largest recent block, that cannot stall a proposer [R25]. */
+export const MAX_SURPLUS_BALLOTS = 256
 /**
  * The interval between blocks that a growing crowd approaches. Rarer blocks would save under 2% of a core, but
  * delay a receipt beyond a second.

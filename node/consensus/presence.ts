@@ -2,16 +2,34 @@
  * Collects the signs of life from which `consensus/absence.ts` decides who is absent [R24]. A running validator
  * signs something at each height: a vote, or a pulse if the others were faster. Between blocks it sends pulses or
  * repeats its votes. A validator that stops cleanly says so in a last pulse.
+ *
+ * A crash shows sooner in the validator's connections [R25]. A proposal is *overdue* one usual round after this node
+ * would have made it. From then until the block is final, the node looks at them again and again (`reachability.ts`).
  */
-import { findAbsentValidators } from '../../consensus/index.ts'
+import {
+  awaitsProposal,
+  findAbsentValidators,
+  proposerOf,
+  type SignOfLife,
+  type State,
+} from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
-import type { CommonDependencies } from '../chain/chain.ts'
+import { listActiveElections, statusOf } from '../../core/ledger/index.ts'
+import type { PeerName } from '../../network/index.ts'
+import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import { peerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import type { Timer } from '../system/time/clock.ts'
+import { electionsDueAt } from './block-pacing.ts'
 import { EXCUSED_SILENCE_MS } from './idle/limits.ts'
 import type { RestScheduler } from './idle/rest-scheduler.ts'
 import type { LatestVotes } from './latest-votes.ts'
+import { ABSENCE_LOOK_MS, MAX_CLOCK_LEAD_MS, MAX_SURPLUS_BALLOTS, MAX_TIMED_ROUNDS } from './limits.ts'
+import { Reachability } from './reachability.ts'
 
-export interface PresenceDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
+export interface PresenceDependencies extends CommonDependencies {
+  readonly mempool: Pick<Mempool, 'size' | 'waitingBallotCount' | 'verifyingCount'>
   readonly votes: Pick<LatestVotes, 'lastHeardByValidator'>
   readonly rest: Pick<RestScheduler, 'lastPulseOf' | 'restedMsSince'>
 }
@@ -22,16 +40,65 @@ export class Presence {
   readonly #startedAt: number
   /** When the last two blocks became final, on the monotonic clock. */
   #committedAt: readonly [earlier: number, last: number]
+  readonly #reachability: Reachability
+  /** The last heights that ended in round 0: the time from their beginning here, and their number of transactions. */
+  #rounds: readonly { readonly ms: number; readonly transactions: number }[] = []
+  #onOverdue = async (): Promise<void> => {}
+  #timer: Timer | undefined
+  #isStopped = false
 
   constructor(validatorSets: ValidatorSets, dependencies: PresenceDependencies) {
     this.#validatorSets = validatorSets
     this.#dependencies = dependencies
     this.#startedAt = dependencies.clock.monotonic()
     this.#committedAt = [this.#startedAt, this.#startedAt]
+    this.#reachability = new Reachability(dependencies)
   }
 
-  afterCommit(): void {
-    this.#committedAt = [this.#committedAt[1], this.#dependencies.clock.monotonic()]
+  /** `begunAt` is when the block's height began on this node. */
+  afterCommit({ round, block }: CommittedBlock, begunAt: number | undefined): void {
+    const now = this.#dependencies.clock.monotonic()
+    this.#committedAt = [this.#committedAt[1], now]
+    this.#timer?.cancel()
+    this.#timer = undefined
+    if (this.#findOwnIndex() === undefined) return
+
+    this.#reachability.refreshLinks(this.#listPeers())
+    if (round > 0 || begunAt === undefined) return
+    const timed = { ms: now - begunAt, transactions: block.transactions.length }
+    this.#rounds = [...this.#rounds, timed].slice(-MAX_TIMED_ROUNDS)
+  }
+
+  /** Sets the listener that is called again and again while a block is overdue, each time after its last call has ended. */
+  onOverdue(listener: () => Promise<void>): void {
+    this.#onOverdue = listener
+  }
+
+  /** Notes that a height is due. Only the first call for the next height counts. */
+  expectProposal(height: number): void {
+    const isNext = height === this.#dependencies.chain.height() + 1
+    if (!isNext || this.#timer !== undefined || this.#findOwnIndex() === undefined) return
+    const durations = this.#rounds.map(({ ms }) => ms).sort((a, b) => a - b)
+    this.#scheduleLook(ABSENCE_LOOK_MS + (durations[durations.length >> 1] ?? 0))
+  }
+
+  /** [R25] Examines the connections to the next proposers, if our round waits for its proposal. */
+  lookForProposer(state: State): void {
+    const { height, round, n } = state
+    if (height <= this.#dependencies.chain.height() || !awaitsProposal(state)) return
+
+    const [peers, proposer] = [this.#listPeers(), proposerOf(height, round, n)]
+    this.#reachability.look({
+      proposers: [...peers.slice(proposer), ...peers.slice(0, proposer)],
+      slowestRoundMs: this.#mayProposerStall() ? Infinity : Math.max(...this.#rounds.map(({ ms }) => ms)),
+      timing: state.timing,
+    })
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#timer?.cancel()
+    this.#reachability.stop()
   }
 
   /** Returns the indices of the validators that are absent at the next height. */
@@ -55,17 +122,54 @@ export class Presence {
     return this.#listSigns().every((last, index) => last.height >= height || absent.includes(index))
   }
 
-  #listSigns(): readonly { readonly silentMs: number; readonly hasLeft: boolean; readonly height: number }[] {
+  #scheduleLook(afterMs: number): void {
+    if (this.#isStopped) return
+    const timer = this.#dependencies.clock.setTimer(afterMs, async () => {
+      await this.#onOverdue()
+      if (this.#timer === timer) this.#scheduleLook(ABSENCE_LOOK_MS)
+    })
+    this.#timer = timer
+  }
+
+  /**
+   * Whether recent rounds say nothing about the next block. After a rest, connections may be dead and memory paged
+   * out. Other work than the usual ballots can keep a proposer's main thread busy.
+   */
+  #mayProposerStall(): boolean {
+    const { clock, chain, mempool } = this.#dependencies
+    if (this.#rounds.length === 0 || clock.monotonic() - this.#committedAt[0] > EXCUSED_SILENCE_MS) return true
+
+    const usualBallots = 2 * Math.max(...this.#rounds.map(({ transactions }) => transactions))
+    const isCrowd = mempool.size + mempool.verifyingCount > usualBallots + MAX_SURPLUS_BALLOTS
+    if (isCrowd || mempool.size > mempool.waitingBallotCount) return true
+
+    const state = chain.state()
+    const isCounting = listActiveElections(state).some(({ record }) => statusOf(record) === 'decrypting')
+    return isCounting || electionsDueAt(state) <= clock.now() + MAX_CLOCK_LEAD_MS
+  }
+
+  #findOwnIndex(): number | undefined {
+    return this.#validatorSets.ownSeatAt(this.#dependencies.chain.height() + 1)?.index
+  }
+
+  /** Lists the peer ids that the validators of the next height have published. */
+  #listPeers(): readonly (PeerName | undefined)[] {
+    return this.#validatorSets.currentAmendedGenesis().validators.map(peerOfValidator)
+  }
+
+  #listSigns(): readonly (SignOfLife & { readonly height: number })[] {
     const { clock, chain, votes, rest } = this.#dependencies
     const next = chain.height() + 1
-    const self = this.#validatorSets.ownSeatAt(next)?.index
+    const [self, peers] = [this.#findOwnIndex(), this.#listPeers()]
 
     return this.#validatorSets.at(next).keys.map((key, index) => {
-      if (index === self) return { silentMs: 0, hasLeft: false, height: next }
+      if (index === self) return { silentMs: 0, hasLeft: false, isLost: false, height: next }
       const author = toHex(key)
       const [vote, pulse] = [votes.lastHeardByValidator().get(author), rest.lastPulseOf(author)]
+      const signedAt = Math.max(this.#startedAt, vote?.at ?? 0, pulse?.at ?? 0)
       return {
-        silentMs: clock.monotonic() - Math.max(this.#startedAt, vote?.at ?? 0, pulse?.at ?? 0),
+        silentMs: clock.monotonic() - signedAt,
+        isLost: this.#reachability.isLost(peers[index], signedAt),
         // A vote for the height after the pulse's block may be older than the pulse.
         hasLeft: pulse?.isFarewell === true && (vote?.height ?? 0) <= pulse.height + 1,
         height: Math.max(vote?.height ?? 0, pulse?.height ?? 0),

@@ -71,10 +71,14 @@ export class ConsensusRunner {
     })
 
     rest.onWake(() => this.pacer.beginHeightWhenDue())
-    rest.onFarewell(() => {
-      this.pacer.beginHeightWhenDue()
-      void this.#enqueue(async () => this.#run?.skipAbsentProposer())
-    })
+    rest.onFarewell(() => void this.#enqueue(async () => this.#skipAbsentProposer()))
+    presence.onOverdue(() =>
+      this.#enqueue(async () => {
+        if (this.#run === undefined || !this.#isAllowed) return
+        presence.lookForProposer(this.#run.state)
+        this.#skipAbsentProposer()
+      }),
+    )
     mempool.onAdded((entry) => {
       const { workDueAt } = this.pacer
       if (workDueAt > 0 && mempool.nextBlockNeededAt([entry]) < workDueAt) this.pacer.beginHeightWhenDue()
@@ -96,7 +100,7 @@ export class ConsensusRunner {
   afterCommit(committed: CommittedBlock): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
     this.pacer.afterCommit(committed, run?.begunAt)
-    this.#dependencies.presence.afterCommit()
+    this.#dependencies.presence.afterCommit(committed, run?.begunAt)
     if (run?.hasSigned !== true) this.#dependencies.rest.sendSignOfLife()
     void this.#enqueue(() => this.#enterNextHeight())
   }
@@ -112,6 +116,11 @@ export class ConsensusRunner {
 
   get isVotingAllowed(): boolean {
     return this.#isAllowed
+  }
+
+  #skipAbsentProposer(): void {
+    this.pacer.beginHeightWhenDue()
+    this.#run?.skipAbsentProposer()
   }
 
   #signalBlockIsDue(height: number): void {
@@ -214,6 +223,7 @@ export class ConsensusRunner {
 
   async stop(): Promise<void> {
     this.pacer.stop()
+    this.#dependencies.presence.stop()
     this.#isStopped = true
     this.#run?.end()
     await this.#mutex.waitForUnlock()

@@ -20,7 +20,7 @@ import {
   stateRoot,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import type { Transport } from '../../../network/index.ts'
+import { derivePeerName, type Transport } from '../../../network/index.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import { deriveTrusteePublicKey } from '../../../node/keys/index.ts'
 import {
@@ -103,6 +103,17 @@ export function heedless(record: LastSigned): LastSigned {
 /** Returns the name of a validator's transport and key. */
 export function nameOf(index: number): string {
   return `validator ${index + 1}`
+}
+
+/** Returns a well-formed peer id for a node's name. */
+export function peerIdOf(name: string): string {
+  return derivePeerName(sha256(name))
+}
+
+/** Returns addresses for a genesis of `n` validators, which name their peer ids. Nothing listens there. */
+export function publishedAddresses(n: number): Readonly<Record<string, readonly string[]>> {
+  const names = Array.from({ length: n }, (_, index) => nameOf(index))
+  return Object.fromEntries(names.map((name) => [name, [`/ip4/192.0.2.1/tcp/7000/p2p/${peerIdOf(name)}`]]))
 }
 
 /** Returns the seed of the trustee in a validator's daemon. */

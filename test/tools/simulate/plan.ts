@@ -102,6 +102,8 @@ export interface SimulationPlan {
   readonly isResting?: true
   /** Whether validators stop and die in a network that has no other faults. */
   readonly hasAbsences?: true
+  /** Whether nodes run under the peer ids that the validators have published, as they do without sentries. */
+  readonly hasKnownPeers?: boolean
 }
 
 /** The most that correct clocks are wrong, unless they were set so. */
@@ -192,7 +194,7 @@ export function createPlan(
     ...(knobs.changes && { isChanging: true }),
     ...(knobs.onPaper && { isOnPaper: true }),
     ...(knobs.isResting && { isResting: true }),
-    ...(knobs.stops && { hasAbsences: true }),
+    ...(knobs.stops && { hasAbsences: true, hasKnownPeers: dice.fork('known peers').chance(0.5) }),
   }
 }
 

@@ -202,6 +202,7 @@ function factsOf(plan: SimulationPlan, ground: PreparedWorld): SimulationFacts {
     livenessMs: livenessBound(plan.adversaries.size, plan.isOnPaper),
     timing: ground.genesis.parameters,
     hasSoundNetwork: plan.hasAbsences === true,
+    hasKnownPeers: plan.hasKnownPeers === true,
   }
 }
 

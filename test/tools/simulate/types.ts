@@ -74,6 +74,8 @@ export interface SimulationFacts {
   readonly timing: { readonly heartbeatMs: number; readonly roundTimeoutMs: number }
   /** Whether every message arrives promptly from the start, and not only after `healed`. */
   readonly hasSoundNetwork: boolean
+  /** Whether a node can tell which of its peers is which validator. */
+  readonly hasKnownPeers?: boolean
 }
 
 /** A ballot that a voter made: the world keeps the truth that the ledger must find out. */

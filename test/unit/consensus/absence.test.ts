@@ -1,14 +1,15 @@
 import { strict as assert } from 'node:assert'
-import { findAbsentValidators } from '../../../consensus/index.ts'
+import { computePatienceMs, findAbsentValidators } from '../../../consensus/index.ts'
 
 const TIMING = { roundTimeoutMs: 3000, roundTimeoutStepMs: 1000, roundTimeoutCapMs: 30_000 }
-const HERE = { silentMs: 0, hasLeft: false }
-const LEFT = { silentMs: 0, hasLeft: true }
+const HERE = { silentMs: 0, hasLeft: false, isLost: false }
+const LEFT = { ...HERE, hasLeft: true }
+const LOST = { ...HERE, isLost: true }
 
 describe('[R24] a validator is absent', () => {
   it('after a round timeout of silence beyond the time in which it had nothing to sign', () => {
     const absentAfter = (silentMs: number): readonly number[] =>
-      findAbsentValidators([HERE, HERE, { silentMs, hasLeft: false }, HERE], 500, TIMING)
+      findAbsentValidators([HERE, HERE, { ...HERE, silentMs }, HERE], 500, TIMING)
     assert.deepEqual(absentAfter(3500), [])
     assert.deepEqual(absentAfter(3501), [2])
   })
@@ -20,5 +21,17 @@ describe('[R24] a validator is absent', () => {
   it('only while the others are a quorum', () => {
     assert.deepEqual(findAbsentValidators([HERE, LEFT, LEFT, HERE], 0, TIMING), [])
     assert.deepEqual(findAbsentValidators([HERE, LEFT], 0, TIMING), [])
+  })
+})
+
+describe('[R25] a validator', () => {
+  it('is absent once contact is lost, unless the others are no quorum', () => {
+    assert.deepEqual(findAbsentValidators([HERE, HERE, LOST, HERE], 0, TIMING), [2])
+    assert.deepEqual(findAbsentValidators([HERE, LEFT, LOST, HERE], 0, TIMING), [])
+  })
+
+  it('may take 0.7 s to answer, or three times as long as the slowest round', () => {
+    const patience = [0, 230, 400].map((slowestMs) => computePatienceMs(slowestMs, TIMING))
+    assert.deepEqual(patience, [690, 690, 1200])
   })
 })

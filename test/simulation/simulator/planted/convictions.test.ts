@@ -32,6 +32,7 @@ const USUAL: readonly string[] = [
   'timeout-in-seconds',
   'late-block-prepared',
   'absence-by-certificates',
+  'closed-connection-ignored',
 ]
 
 const usualBugs = PLANTED.filter(({ name }) => USUAL.includes(name))

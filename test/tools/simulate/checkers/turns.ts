@@ -1,12 +1,13 @@
 /**
- * Turns [R24]: a correct, connected validator gets its turns, and the others do not wait for an absent one.
+ * Turns [R24] [R25]: a correct, connected validator gets its turns, and the others do not wait for an absent one.
  *
  * 1. No correct validator leaves the round of a connected proposer before its timeout.
  * 2. If the connected validators are a quorum, the block of a connected proposer becomes final in round 0.
  * 3. Round 0 ends at once if its proposer has said farewell, or died a timeout before the last two blocks.
+ * 4. It also does if the proposer has just died, and a validator was connected to it under its published peer id.
  *
  * A validator is *connected* at a height if it votes, the network is sound, and it got the last two blocks
- * about as soon as any other node. Promises 2 and 3 are judged only in runs whose network is always sound,
+ * about as soon as any other node. Promises 2 to 4 are judged only in runs whose network is always sound,
  * because the adversaries of other runs can hold up a round in other ways.
  */
 import type { Convict, CreateSimulationChecker, Happening, SimulationFacts } from '../types.ts'
@@ -26,6 +27,8 @@ class Turns {
   readonly #commits = new Map<number, Map<string, number>>()
   /** The highest round that a correct validator has asked for at a height, and when the first one did. */
   readonly #rounds = new Map<number, { readonly round: number; readonly atMs: number }>()
+  /** For each node's latest process, those that have committed a block since both started. */
+  readonly #acquaintances = new Map<string, Set<string>>()
   #chainTime: number
 
   constructor(facts: SimulationFacts, convict: Convict) {
@@ -39,8 +42,19 @@ class Turns {
   observe(happening: Happening): void {
     this.#sets.observe(happening)
     this.#attendance.observe(happening)
+    this.#noteAcquaintances(happening)
     if (happening.type === 'said') this.#observeStatement(happening)
     if (happening.type === 'committed') this.#observeCommit(happening)
+  }
+
+  #noteAcquaintances(happening: Happening): void {
+    if (happening.type === 'started') {
+      for (const others of this.#acquaintances.values()) others.delete(happening.seat)
+      this.#acquaintances.set(happening.seat, new Set())
+    }
+    if (happening.type !== 'committed' || !this.#facts.hasKnownPeers) return
+    for (const [seat, others] of this.#acquaintances)
+      if (this.#attendance.departureOf(seat) === undefined) others.add(happening.seat)
   }
 
   /** Only the first round change for a round is judged, because later ones may follow it [R15]. */
@@ -71,11 +85,13 @@ class Turns {
 
     const knownAt = departure.atMs + SOUND_DELAY_MS + timing.roundTimeoutMs
     const isKnown = departure.hasSaidFarewell || knownAt < this.#finalAt(height - 2)
-    const hasWitness = this.#findConnectedQuorum(height, atMs).some((seat) =>
-      this.#attendance.hasAttendedSince(seat, departure.atMs),
+    const hasWitness = this.#findConnectedQuorum(height, atMs).some(
+      (seat) =>
+        this.#attendance.hasAttendedSince(seat, departure.atMs) &&
+        (isKnown || this.#acquaintances.get(proposer)?.has(seat)),
     )
     const waitedMs = atMs - Math.max(departure.atMs, this.#finalAt(height - 1))
-    if (isKnown && hasWitness && waitedMs > timing.heartbeatMs + timing.roundTimeoutMs / 2)
+    if (hasWitness && waitedMs > timing.heartbeatMs + timing.roundTimeoutMs / 2)
       this.#convict(`all wait ${waitedMs} ms for ${proposer} at height ${height}, although it is absent`)
   }
 

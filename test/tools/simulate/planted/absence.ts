@@ -56,7 +56,41 @@ export const ABSENCE: readonly PlantedBug[] = [
     edits: [{ file: 'consensus/absence.ts', find: 'hasLeft || silentMs >', replace: 'silentMs >' }],
     convictedBy: ['turns'],
     profile: 'absence',
-    seeds: { from: 2, count: 30 },
+    seeds: { from: 9, count: 30 },
+  },
+  {
+    name: 'closed-connection-ignored',
+    rule: 'R25: no round waits for a proposer whose connections have closed',
+    edits: [
+      {
+        file: 'node/consensus/reachability.ts',
+        find: 'link.isOpen = connected.has(peer)',
+        replace: 'if (!connected.has(peer)) this.#links.delete(peer)',
+      },
+    ],
+    convictedBy: ['turns'],
+    profile: 'absence',
+    seeds: { from: 18, count: 30 },
+  },
+  {
+    name: 'loss-without-end',
+    rule: 'R25: a new connection or signature ends the loss of contact',
+    edits: [
+      {
+        file: 'node/consensus/reachability.ts',
+        find: 'this.#links.get(peer)?.isOpen) continue',
+        replace: 'this.#links.has(peer)) continue',
+      },
+      { file: 'node/consensus/reachability.ts', find: '      link.doubt = undefined\n', replace: '' },
+      {
+        file: 'node/consensus/reachability.ts',
+        find: ' && signedAt <= doubt.since + ABSENCE_LOOK_MS',
+        replace: '',
+      },
+    ],
+    convictedBy: ['turns'],
+    profile: 'absence',
+    seeds: { from: 1, count: 30 },
   },
   {
     name: 'last-ballots-left-out',

@@ -29,7 +29,7 @@ import type { SimulatedNetwork } from './network.ts'
 import type { PreparedWorld } from './prepared.ts'
 import type { RunStatistics } from './tally.ts'
 import type { SimulationTrace } from './trace.ts'
-import { processTransport } from './transport.ts'
+import { processTransport, renamePeers } from './transport.ts'
 
 /** How long a process that stops by itself may take to end. */
 export const STOPPING_MS = 300
@@ -52,6 +52,8 @@ export interface MachineSurroundings {
   readonly dice: Dice
   /** The seats of the adversaries that evade bans. */
   readonly evaders: ReadonlySet<string>
+  /** The ids by which nodes know their peers, by seat. Without an id, they use the seat's name. */
+  readonly peerIds: ReadonlyMap<string, string>
   readonly tell: (happened: Happened) => void
 }
 
@@ -247,7 +249,7 @@ export class SimulatedMachine {
   }
 
   #ports(running: Running, clock: Clock, disk: OpenDisk, life: number): TestPorts {
-    const { network, trace, clock: time, dice, tell, prepared, evaders } = this.#around
+    const { network, trace, clock: time, dice, tell, prepared, evaders, peerIds } = this.#around
     const { name, role } = this.seat
     const transport = processTransport(running.transport, {
       clock,
@@ -264,7 +266,7 @@ export class SimulatedMachine {
     const bytes = dice.fork(`randomness of ${name} ${life}`)
     return {
       clock,
-      transport: this.#wrap?.(transport, clock, () => running.node) ?? transport,
+      transport: renamePeers(this.#wrap?.(transport, clock, () => running.node) ?? transport, peerIds),
       database: disk.database,
       wal: disk.wal,
       lastSigned: role === 'puppet' ? heedless(disk.lastSigned) : disk.lastSigned,

@@ -32,7 +32,7 @@ import {
   GENESIS_TIME,
 } from '../../../support/ledger/ledger-builders.ts'
 import { choiceElectionOf } from '../../../support/ledger/whole-state.ts'
-import { trusteeAt } from '../../../support/node/node-network.ts'
+import { publishedAddresses, trusteeAt } from '../../../support/node/node-network.ts'
 import { aChainDatabase, type ChainContent, readChainContent } from '../../../support/storage/memory-chain.ts'
 import { VOTERS } from '../plan.ts'
 import type { SimulationFacts } from '../types.ts'
@@ -121,6 +121,7 @@ async function prepare(n: number, prospect: Prospect): Promise<PreparedWorld> {
       validators: n,
       trustees: parties,
       protocolVersion: version,
+      addresses: prospect === 'absences' ? publishedAddresses(n) : {},
     }),
     parameters: PARAMETERS[prospect],
   }

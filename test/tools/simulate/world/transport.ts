@@ -56,6 +56,23 @@ export function processTransport(inner: Transport, parts: TransportParts): Trans
   }
 }
 
+/** Shows a node its peers under these ids, while the simulator goes on using the names of seats. */
+export function renamePeers(inner: Transport, ids: ReadonlyMap<string, PeerName>): Transport {
+  if (ids.size === 0) return inner
+  const seats = new Map([...ids].map(([seat, id]) => [id, seat]))
+  const idOf = (seat: string): PeerName => ids.get(seat) ?? seat
+  const seatOf = (id: PeerName): string => seats.get(id) ?? id
+  return {
+    ...inner,
+    self: idOf(inner.self),
+    peers: () => inner.peers().map((peer) => ({ ...peer, id: idOf(peer.id) })),
+    subscribe: (topic, handler) => inner.subscribe(topic, (from, payload) => handler(idOf(from), payload)),
+    handle: (protocol, handler) => inner.handle(protocol, (from, ...rest) => handler(idOf(from), ...rest)),
+    request: (peer, ...rest) => inner.request(seatOf(peer), ...rest),
+    penalise: (peer, ...rest) => inner.penalise(seatOf(peer), ...rest),
+  }
+}
+
 interface Question {
   readonly peer: PeerName
   readonly protocol: Protocol

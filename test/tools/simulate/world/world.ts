@@ -6,6 +6,7 @@
 import { encodeTransaction } from '../../../../core/ledger/index.ts'
 import { NEXT_RELEASE } from '../../../support/ledger/governance-builders.ts'
 import { createMemoryHub, type MemoryHub } from '../../../support/network/memory-hub.ts'
+import { peerIdOf } from '../../../support/node/node-network.ts'
 import { createDice } from '../dice.ts'
 import { type Event, type SimulationPlan, seatName } from '../plan.ts'
 import type { AdversaryKind, CreateAdversary, Dice } from '../types.ts'
@@ -77,7 +78,19 @@ export class SimulatedWorld {
     const evaders = new Set(
       [...plan.adversaries].filter(([, kind]) => kinds[kind]!.evadesBans).map(([index]) => seatName(index)),
     )
-    const around: MachineSurroundings = { clock, hub, network, trace, tally, prepared, dice, evaders, tell }
+    const peerIds = new Map(plan.hasKnownPeers ? plan.seats.map(({ name }) => [name, peerIdOf(name)]) : [])
+    const around: MachineSurroundings = {
+      clock,
+      hub,
+      network,
+      trace,
+      tally,
+      prepared,
+      dice,
+      evaders,
+      peerIds,
+      tell,
+    }
     const machines = new Map<string, SimulatedMachine>()
     const late = awaited(plan)
     for (const seat of plan.seats) {

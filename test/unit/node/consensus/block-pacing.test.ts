@@ -33,7 +33,7 @@ async function aPace(): Promise<Paced> {
     chain: on.chain,
     workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),
     idleMs: () => on.genesis.parameters.heartbeatMs,
-    presence: { findAbsent: () => [], haveAllReached: () => true },
+    presence: { findAbsent: () => [], haveAllReached: () => true, expectProposal: () => {} },
     onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.lastCommittedAt()]),
     onBlockNear: () => {},
   })

@@ -96,6 +96,13 @@ describe('the checker of turns', () => {
     assert.deepEqual([count('stopping', 4900, 7800), count('killed', 1000, 7800)], [1, 1])
     assert.deepEqual([count('stopping', 4900, 6300), count('killed', 4900, 7800)], [0, 0])
   })
+
+  it('convicts a wait for a proposer that just died only if the others knew its peer', () => {
+    const killed: Happening = { type: 'killed', atMs: 5100, seat: seatOf(PROPOSER) }
+    const run = [...START_OF_RUN, ...commits(FIRST, 5000), killed, ...commits(SECOND, 6000, OTHERS), ...roundChange(7800)]
+    assert.deepEqual(judge('turns', run, SOUND), [])
+    assert.match(judge('turns', run, { ...SOUND, hasKnownPeers: true }).join(), /all wait 1800 ms/)
+  })
 })
 
 describe('the checker of punctual ballots', () => {

@@ -3,7 +3,13 @@
  * module treats block ids as opaque. References such as [R1] point to the numbered rules in this folder's
  * README.md.
  */
-export { awaitsProposal, computePatienceMs, findAbsentValidators, shouldSkipRound } from './absence.ts'
+export {
+  awaitsProposal,
+  computePatienceMs,
+  findAbsentValidators,
+  type SignOfLife,
+  shouldSkipRound,
+} from './absence.ts'
 export { authenticate, signaturesOf, verifySigned } from './authenticate.ts'
 export {
   decodeCertificate,

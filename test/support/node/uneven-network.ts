@@ -167,7 +167,6 @@ export class UnevenNetwork {
     const self = peerOf(index)
     const clock: Clock = {
       ...nodes.clock,
-      busy: () => 0,
       setTimer: (afterMs, callback) => {
         let isCancelled = false
         const fire = (): void => void (isCancelled || callback())

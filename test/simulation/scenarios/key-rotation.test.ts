@@ -204,6 +204,7 @@ describe('a validator that changes its keys in place', () => {
           keyHolder,
           transport: world.hub.transport('detector'),
           logger: SILENT,
+          isUnprepared: () => false,
           tryRecoverFrom: () => false,
           onFailure: ({ code }) => failures.push(code),
         },

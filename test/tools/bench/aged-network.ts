@@ -13,6 +13,7 @@ import { systemRandom } from '../../../node/index.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import * as build from '../../support/ledger/ledger-builders.ts'
 import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
+import { RELEASED_VERSION } from '../../support/releases/released.ts'
 import { withKeptNetwork } from './kept-network.ts'
 import { type Certify, fillingCredentials, type MadeNetwork, withNetwork, YES_OR_NO } from './made-network.ts'
 import { progress } from './report.ts'
@@ -61,6 +62,7 @@ async function make(directory: string, halfYears: number): Promise<AgedNetwork> 
     validators: 4,
     spare: SPARE_BALLOTS,
     directory,
+    protocolVersion: RELEASED_VERSION,
     history: { ms: halfYears * HALF_YEAR_MS, write },
   }
   return withNetwork(plan, async (made) => ({ ...made, old }))

@@ -147,6 +147,8 @@ export async function castAtOnce(
 /** Totals since the start of a process, or of the machine. */
 export interface Costs {
   readonly cpuMs: readonly number[]
+  /** Bytes of the pages that each process has sent to the disk. */
+  readonly writtenBytes: readonly number[]
   /** Bytes over the loopback device, from all processes. */
   readonly loopbackBytes: number
 }
@@ -156,32 +158,42 @@ const TICK_MS = 10
 
 /** Runs `work`, and returns what the processes used meanwhile. Linux only, like everything below. */
 export async function costsOf(pids: readonly number[], work: () => Promise<unknown>): Promise<Costs> {
-  const before = await Promise.all(pids.map(cpuMsOf))
-  const bytesBefore = await loopbackBytes()
+  const readCosts = async (): Promise<Costs> => ({
+    cpuMs: await Promise.all(pids.map(cpuMsOf)),
+    writtenBytes: await Promise.all(pids.map(readWrittenBytes)),
+    loopbackBytes: await loopbackBytes(),
+  })
+  const before = await readCosts()
   await work()
-  const after = await Promise.all(pids.map(cpuMsOf))
-  const cpuMs = after.map((ms, i) => ms - before[i]!)
-  return { cpuMs, loopbackBytes: (await loopbackBytes()) - bytesBefore }
+  const after = await readCosts()
+  return {
+    cpuMs: after.cpuMs.map((ms, i) => ms - before.cpuMs[i]!),
+    writtenBytes: after.writtenBytes.map((bytes, i) => bytes - before.writtenBytes[i]!),
+    loopbackBytes: after.loopbackBytes - before.loopbackBytes,
+  }
 }
 
-/** The outcome of a load, and the processor time for each offered ballot: a daemon's, and this process's. */
+/** The outcome of a load, and the costs of each offered ballot for a daemon and for this process. */
 export interface CostedOutcome extends LoadOutcome {
   readonly daemonMs: number
+  readonly daemonBytes: number
   readonly clientMs: number
 }
 
-/** Like `cast`, and measures the processor time. */
+/** Like `cast`, and measures the processor time and the writes to the disk. */
 export async function castWithCosts(
   daemons: BenchDaemons,
   load: Omit<LoadSettings, 'settle'>,
 ): Promise<CostedOutcome> {
   let outcome: LoadOutcome | undefined
-  const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
+  const { cpuMs, writtenBytes } = await costsOf([...daemons.pids, process.pid], async () => {
     outcome = await cast(daemons, load)
   })
-  const each = cpuMs.map((ms) => ms / outcome!.fates.offered)
-  const clientMs = each.pop()!
-  return { ...outcome!, daemonMs: each.reduce((sum, ms) => sum + ms) / each.length, clientMs }
+  const { offered } = outcome!.fates
+  const ofDaemon = (costs: readonly number[]): number =>
+    costs.slice(0, -1).reduce((sum, cost) => sum + cost) / daemons.pids.length / offered
+  const clientMs = cpuMs.at(-1)! / offered
+  return { ...outcome!, daemonMs: ofDaemon(cpuMs), daemonBytes: ofDaemon(writtenBytes), clientMs }
 }
 
 /** Returns the processor time of a process and its web server since their start. */
@@ -192,6 +204,10 @@ export async function cpuMsOf(pid: number): Promise<number> {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
   const web = findWebProcess(pid)
   return TICK_MS * (Number(fields[11]) + Number(fields[12])) + (web === undefined ? 0 : await cpuMsOf(web))
+}
+
+async function readWrittenBytes(pid: number): Promise<number> {
+  return Number(/^write_bytes: (\d+)/m.exec(await readFile(`/proc/${pid}/io`, 'utf8'))?.[1])
 }
 
 async function loopbackBytes(): Promise<number> {

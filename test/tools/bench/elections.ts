@@ -20,6 +20,7 @@ import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { aDraft, aPreparation, aTrustee } from '../../support/ledger/ledger-builders.ts'
 import { encodeWithId } from '../../support/ledger/plain-transactions.ts'
 import { choiceElectionOf } from '../../support/ledger/whole-state.ts'
+import { RELEASED_VERSION } from '../../support/releases/released.ts'
 import { alternate, type Build, createComparer, programOf } from './builds.ts'
 import { type CostedCrowd, costedCrowd, reportFailed, withServedPages } from './crowd/served.ts'
 import { largestMemory } from './daemons.ts'
@@ -135,9 +136,8 @@ function withElections<T>(
       }
     }
   }
-  return withNetwork({ validators: 4, abstaining: 1, history: { ms: 0, write } }, (network) =>
-    use({ network, ballots }),
-  )
+  const plan = { validators: 4, abstaining: 1, history: { ms: 0, write }, protocolVersion: RELEASED_VERSION }
+  return withNetwork(plan, (network) => use({ network, ballots }))
 }
 
 /** Adds elections that open an hour after the chain's time, and returns their uuids. */

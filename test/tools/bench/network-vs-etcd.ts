@@ -6,10 +6,11 @@
  * In each of `--rounds`, both run for a minute at the highest rate that they keep up. etcd's own measurement
  * finds its rate (`etcdctl check perf --load=xl`: 1,000 clients, at most 15,000 writes a second). New daemons are
  * offered `--rate`, after a warm-up. If they fall behind, other new daemons are offered a little less than the
- * first ones finalised, and so on. Then new daemons are offered that rate without a warm-up. Needs Debian's
+ * first ones finalised, and so on. At the end, new daemons are offered that rate without a warm-up. Needs Debian's
  * packages etcd-server and etcd-client.
  *
- * `batches` offers a fixed rate for `--seconds`, to this build and the release in turn.
+ * `batches` offers a fixed rate for `--seconds`, to this build and the release in turn. Each runs its newest protocol
+ * version.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -21,6 +22,8 @@ import type { BallotList } from '../../../apps/cli/load/ballot-file.ts'
 import { spareProcessors } from '../../../apps/cli/load/load.ts'
 import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { RELEASED_VERSION } from '../../support/releases/released.ts'
 import { alternate, type Build, createComparer, programOf } from './builds.ts'
 import { withCachedNetwork } from './cached-network.ts'
 import { type BenchDaemons, type CostedOutcome, cast, castWithCosts, withDaemons } from './daemons.ts'
@@ -51,12 +54,11 @@ export async function run(report: BenchReporter, { rate, rounds }: BenchOptions)
 
   const writes: number[] = []
   const tries: Figures[] = []
-  const colds: number[] = []
   for (let round = 0; round < rounds; round++) {
     writes.push(await withEtcd(writesPerSecond))
     for await (const figures of lowerRateUntilKeptUp(rate)) tries.push(figures)
-    colds.push(await castOnColdDaemons(tries.at(-1)!.rate))
   }
+  const cold = await castOnColdDaemons(tries.at(-1)!.rate)
 
   const kept = tries.filter(hasKeptUp)
   const middle = (read: (figures: Figures) => number): number => median(kept.map(read))
@@ -70,7 +72,7 @@ export async function run(report: BenchReporter, { rate, rounds }: BenchOptions)
       note: `for ${RACE_S} s${isHighest ? '' : '; a higher --rate may be kept up, too'}`,
     },
   )
-  report('network-vs-etcd.cold', median(colds), 'a second', {
+  report('network-vs-etcd.cold', cold, 'a second', {
     against: ['the warm rate', middle((figures) => figures.window.finalisedPerSecond)],
     note: `in the first ${COLD_S} s after a start`,
   })
@@ -131,10 +133,11 @@ export async function runBatches(
     ({ daemonMs }) => daemonMs,
     `of a core, a ballot and daemon; the client took ${clientMs} ms a ballot`,
   )
+  compare.figure('written', 'bytes', ({ daemonBytes }) => daemonBytes, 'to the disk, for a ballot and daemon')
 }
 
 /** The figures of one load. The counts include the warm-up. */
-interface Figures extends Pick<CostedOutcome, 'window' | 'daemonMs' | 'clientMs'> {
+interface Figures extends Pick<CostedOutcome, 'window' | 'daemonMs' | 'daemonBytes' | 'clientMs'> {
   readonly rate: number
   readonly offered: number
   readonly missing: number
@@ -149,16 +152,18 @@ function castOnNewDaemons(build: Build, { rate, seconds }: Due): Promise<Figures
       `${warming.rate} ballots a second for ${warming.seconds} s, then ${rate} for ${LEAD_S} + ${seconds} s`,
     )
     const warmed = await cast(daemons, { ...warming, warmUp: 0, ballots })
-    const { window, fates, daemonMs, clientMs } = await castWithCosts(daemons, {
+    const { window, fates, daemonMs, daemonBytes, clientMs } = await castWithCosts(daemons, {
       ...due,
       ballots: ballots.slice(first),
     })
     const offered = warmed.fates.offered + fates.offered
     const missing = offered - warmed.fates.finalised - fates.finalised
-    return { rate, window, daemonMs, clientMs, offered, missing }
+    return { rate, window, daemonMs, daemonBytes, clientMs, offered, missing }
   }
-  return withCachedNetwork(first + ballotsNeeded(due), (network, ballots) =>
-    withDaemons(network, (daemons) => measure(daemons, ballots), programOf(build)),
+  return withCachedNetwork(
+    first + ballotsNeeded(due),
+    (network, ballots) => withDaemons(network, (daemons) => measure(daemons, ballots), programOf(build)),
+    { build, protocolVersion: build === 'own' ? NEWEST_VERSION : RELEASED_VERSION },
   )
 }
 

@@ -11,6 +11,7 @@ import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { letterLink } from '../../../client/index.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
+import { RELEASED_VERSION } from '../../support/releases/released.ts'
 import { alternate, type Build, createComparer, programOf } from './builds.ts'
 import { withDaemons } from './daemons.ts'
 import { type MadeNetworkPlan, withNetwork } from './made-network.ts'
@@ -69,7 +70,7 @@ async function measure(
 
 /** Runs the daemons of a build, and gives `use` the link in a voter's letter. */
 function withLink<T>(plan: MadeNetworkPlan, build: Build, use: (link: string) => Promise<T>): Promise<T> {
-  return withNetwork(plan, async (network) => {
+  return withNetwork({ ...plan, protocolVersion: RELEASED_VERSION }, async (network) => {
     const [port] = await findFreePorts(1)
     const pages = { listen: `127.0.0.1:${port}`, hosts: [] }
     await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)

@@ -3,7 +3,7 @@
  * files survive a power cut. A new file is durable once both the file and its directory are synced. To
  * replace a file, the code writes a complete new file and renames it over the old one.
  */
-import { closeSync, existsSync, fsync, openSync, writeFileSync } from 'node:fs'
+import { closeSync, existsSync, fstatSync, fsync, openSync, writeFileSync, writeSync } from 'node:fs'
 import {
   constants,
   copyFile,
@@ -114,9 +114,14 @@ async function readIfPresent(path: string, maxBytes: number): Promise<Uint8Array
   }
 }
 
+/** Like `openWriteAndSync`, the result writes on this thread. */
 function wrapFileHandle(file: FileHandle): OpenFile {
   return {
-    write: (bytes, position) => writeAllBytes(file, bytes, position),
+    write: async (bytes, position) => {
+      for (let done = 0; done < bytes.length;)
+        done += writeSync(file.fd, bytes, done, bytes.length - done, position + done)
+    },
+    isDetached: () => fstatSync(file.fd).nlink !== 1,
     truncate: (length) => file.truncate(length),
     sync: () => file.datasync(),
     close: () => file.close(),

@@ -16,7 +16,8 @@
  *   first are then damaged too, the file equals a torn one, and the WAL is the remaining guard.
  *
  * The first signature of a process replaces the whole file. That mends damaged copies, and converts the single
- * line that releases up to 0.10 wrote (version 1).
+ * line that releases up to 0.10 wrote (version 1). A detached file is replaced too, because a restart would not
+ * find the writes to it.
  *
  * The file exists even before the validator's first signature, but without a slot. A missing file must
  * therefore have been lost (`double-sign-guards.ts`).
@@ -171,7 +172,8 @@ class FileLastSigned implements LastSigned {
   async #save(next: SignedSlot): Promise<void> {
     const bytes = encodeLastSigned(next)
     try {
-      if (this.#file === undefined) {
+      if (this.#file === undefined || this.#file.isDetached?.()) {
+        await this.#file?.close()
         await this.#files.replace(this.#path, bytes)
         this.#file = await this.#files.open(this.#path)
       } else await this.#overwrite(this.#file, bytes)

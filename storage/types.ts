@@ -80,6 +80,8 @@ export interface StoreSizes {
   /** Maximum bytes of an append whose records wait in the database, and of all waiting records. */
   readonly smallRecordBytes: number
   readonly waitingBytes: number
+  /** Minimum size of a candidate. */
+  readonly candidateBytes: number
   /** Maximum number of ids in the index's recent list. */
   readonly recentIds: number
 }
@@ -222,6 +224,8 @@ export interface OpenFile {
   write(bytes: Uint8Array, position: number): Promise<void>
   truncate(length: number): Promise<void>
   sync(): Promise<void>
+  /** Whether another program has removed or replaced the file, or linked it into a snapshot. */
+  isDetached?(): boolean
   close(): Promise<void>
 }
 

@@ -7,8 +7,8 @@
  *     body   = mark? (length of the record, 4 bytes | record)*, but not empty
  *     mark   = ff ff ff ff | height, 8 bytes
  *
- * A mark begins another height, and voids all earlier records. Releases up to 0.10 wrote no marks, and refuse
- * them as damage.
+ * A mark begins another height, and voids all earlier records. Releases up to 0.10 wrote version 1, which has no
+ * marks. They must not read a header before marks, because their repair would trust its outdated height.
  *
  * Each `sync` writes one frame, so a power cut can affect only the last frame. That frame is then torn:
  * either the file ends early, or some of the frame's sectors were never written and read as zeros. The
@@ -24,7 +24,7 @@ import { crc32 } from 'node:zlib'
 import { assert, utf8 } from '../core/base/index.ts'
 
 const MAGIC: Uint8Array = utf8('PSEPHOSJ')
-const VERSION = 1
+const VERSION = 2
 /** Stands in place of a record's length. No record is that long. */
 const MARK = 0xffff_ffff
 
@@ -190,7 +190,7 @@ function decodeWalHeader(bytes: Uint8Array): number | undefined {
   if (bytes.length < HEADER_BYTES || !MAGIC.every((byte, i) => bytes[i] === byte)) return undefined
   const view = dataViewOf(bytes)
   if (view.getUint32(20, true) !== crc32(bytes.subarray(0, 20))) return undefined
-  return view.getUint32(8, true) === VERSION ? decodeHeight(view, 12) : undefined
+  return [1, VERSION].includes(view.getUint32(8, true)) ? decodeHeight(view, 12) : undefined
 }
 
 function decodeHeight(view: DataView, at: number): number | undefined {

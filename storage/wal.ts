@@ -1,9 +1,11 @@
 /**
  * Implements the `WriteAheadLog` interface (WAL) with the file `data/journal`. Appended records stay in
  * memory until `sync` writes them as one frame and flushes that frame to disk. A new height also reaches the disk
- * with its first frame, so it costs no sync of its own. That frame replaces the file if the finished heights have
- * grown beyond `MAX_WAL_HISTORY_BYTES`. After a failed write, the WAL accepts no more records, because the file's
- * contents are unknown until it is reopened.
+ * with its first frame, so it costs no sync of its own. After a failed write, the WAL accepts no more records, because
+ * the file's contents are unknown until it is reopened.
+ *
+ * Finished heights stay in the file until a new height replaces it. That happens beyond `MAX_WAL_HISTORY_BYTES`, on
+ * closing, if the file is detached, and once in each process, because the file may have an older version.
  *
  * Only one process may have the WAL open at a time. The lock on the database in the same home directory
  * ensures this.
@@ -107,6 +109,7 @@ export class FileWal implements WriteAheadLog {
   #pending: Uint8Array[] = []
   /** Whether the file does not have the height yet. */
   #isHeightPending = false
+  #mayKeepFile = false
   /** Set once the WAL is closed or a write has failed. All further calls fail with this error. */
   #refusal: StorageError | undefined
 
@@ -174,6 +177,7 @@ export class FileWal implements WriteAheadLog {
   close(): Promise<void> {
     return this.#mutex.runExclusive(async () => {
       if (this.#refusal?.code === 'closed') return
+      this.#mayKeepFile = false
       try {
         if (this.#refusal === undefined) await this.#flush()
       } finally {
@@ -193,7 +197,7 @@ export class FileWal implements WriteAheadLog {
   /** Writes what is pending. If that fails, the WAL accepts no more records. */
   async #flush(): Promise<void> {
     try {
-      if (this.#isHeightPending && this.#end > MAX_WAL_HISTORY_BYTES) await this.#replaceFile()
+      if (this.#isHeightPending && this.#isReplacementDue()) await this.#replaceFile()
       else if (this.#isHeightPending || this.#pending.length > 0) await this.#appendFrame()
     } catch (error) {
       this.#refusal = toStorageError(this.#path, error)
@@ -201,6 +205,10 @@ export class FileWal implements WriteAheadLog {
     }
     this.#pending = []
     this.#isHeightPending = false
+  }
+
+  #isReplacementDue(): boolean {
+    return !this.#mayKeepFile || this.#end > MAX_WAL_HISTORY_BYTES || this.#file.isDetached?.() === true
   }
 
   async #appendFrame(): Promise<void> {
@@ -217,5 +225,6 @@ export class FileWal implements WriteAheadLog {
     await this.#files.replace(this.#path, bytes)
     this.#file = await this.#files.open(this.#path)
     this.#end = bytes.length
+    this.#mayKeepFile = true
   }
 }

@@ -77,10 +77,12 @@ export class VoteSigner {
     }
 
     const signed = { statement, validator: self.index, signature: signature.value }
-    // The cast is safe, because a draft has all other fields of its message. No signature needs verifying,
-    // because the attached ones were verified when they arrived.
-    const message = authenticate({ ...attachments, signed } as Message, validators, networkId, () => true)
-    assert(message.ok, 'our own messages are well-formed')
+    // Attached signatures were verified when they arrived, and peers verify ours. But a lone validator's commit is
+    // the whole certificate, which no peer could mend after a hardware fault.
+    const isTrusted = (): boolean => validators.keys.length > 1 || statement.kind !== 'commit'
+    // The cast is safe, because a draft has all other fields of its message.
+    const message = authenticate({ ...attachments, signed } as Message, validators, networkId, isTrusted)
+    assert(message.ok, 'our own messages are authentic')
 
     this.rememberForResending(message.value)
     this.#publish(message.value)

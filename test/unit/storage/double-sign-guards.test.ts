@@ -45,6 +45,22 @@ describe('the guards against double signing, opened together', () => {
       await refuses(paths, 4, 'missing', /journal of height 5 is missing/)
     }))
 
+  it('T31 are written anew if they are removed or replaced under a running validator', () =>
+    withPaths(async (paths) => {
+      const { wal, lastSigned } = await openDoubleSignGuards(paths, NEW)
+      for (const height of [1, 2]) {
+        await rm(paths.journal)
+        await saveLastSigned(paths.lastSigned, undefined)
+        await Promise.all([wal.reset(height), wal.sync()])
+        await lastSigned.sign({ ...SIGNED.slot, height }, SIGNED.hash, (bytes) => bytes)
+      }
+      await Promise.all([wal.close(), lastSigned.close()])
+
+      const next = await openDoubleSignGuards(paths, 1)
+      assert.deepEqual([next.wal.height(), next.lastSigned.lastSlot()?.height], [2, 2])
+      await next.wal.close()
+    }))
+
   it('T31 stay as they are when one is damaged', () =>
     withPaths(async (paths) => {
       await saveLastSigned(paths.lastSigned, SIGNED)

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { crc32 } from 'node:zlib'
 import * as fc from 'fast-check'
 import { NO_FILE, NO_FILES } from '../../../storage/files.ts'
 import {
@@ -87,16 +88,31 @@ describe('the WAL over many heights', () => {
     for (const excess of [0, 1]) {
       const files = createMemoryFiles()
       const length = MAX_WAL_HISTORY_BYTES + excess - HEADER_BYTES - frameBytes([0])
-      await files.replace('journal', journalFile(4, [[new Uint8Array(length)]]))
       const wal = await openWal('journal', files)
-      await wal.reset(5)
+      await Promise.all([wal.reset(4), wal.append(new Uint8Array(length)), wal.sync(), wal.reset(5)])
       for (const value of [1, 2]) await Promise.all([wal.append(record(value)), wal.sync()])
 
       const read = await readWal('journal', files)
       assert.ok(read?.ok)
       assert.deepEqual([read.height, read.records], [5, [record(1), record(2)]])
       assert.equal(read.intactBytes < 100, excess === 1)
+
+      await Promise.all([wal.reset(6), wal.close()])
+      assert.deepEqual(await files.read('journal', MAX_WAL_BYTES), encodeWalHeader(6))
     }
+  })
+
+  it('T31 puts no new height behind a header that release 0.10 can read', async () => {
+    const files = createMemoryFiles()
+    const old = Buffer.from(journalFile(4, [[record(1)]]))
+    old.writeUint32LE(1, 8)
+    old.writeUint32LE(crc32(old.subarray(0, 20)), 20)
+    await files.replace('journal', Uint8Array.from(old))
+
+    const wal = await openWal('journal', files)
+    assert.deepEqual([wal.height(), wal.records()], [4, [record(1)]])
+    await Promise.all([wal.reset(5), wal.sync()])
+    assert.equal((await files.read('journal', MAX_WAL_BYTES))?.[8], 2)
   })
 })
 

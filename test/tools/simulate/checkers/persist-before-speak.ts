@@ -1,7 +1,7 @@
 /**
  * Persist, then speak: when a validator signs, everything that it has journalled is durable, apart from its
- * own proposal before its prepare; when a message leaves, the last-signed record is durable up to the message's slot. A power cut at any moment then forgets
- * nothing that others have heard.
+ * own proposal before its prepare; when a message leaves, the last-signed record is durable up to the message's
+ * slot. A power cut at any moment then forgets nothing that others have heard.
  */
 import type { CreateSimulationChecker } from '../types.ts'
 import {

@@ -52,6 +52,8 @@ export const BUCKET = {
   recentIds: 15,
   /** page (2 bytes), run (8 bytes, or none after a migration) -> entries of that index */
   idPage: 16,
+  /** nothing -> location of the next height's candidate, if it has one (`segments.ts`) */
+  candidate: 17,
 } as const
 
 export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]

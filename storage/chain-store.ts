@@ -34,6 +34,7 @@ import {
   mergeHistoryChanges,
 } from './history-digest.ts'
 import { encodeEntries, IdIndex, INDEXED_BYTES } from './id-index.ts'
+import { STORE_SIZES } from './limits.ts'
 import {
   isMigrationUnfinished,
   loadSchemaVersion,
@@ -41,7 +42,7 @@ import {
   migrateDatabaseSchema,
   OLDEST_SCHEMA,
 } from './migrations.ts'
-import { type BlockRecord, buildLocationKey, Segments } from './segments.ts'
+import { type BlockRecord, buildLocationKey, type RecordLocation, Segments } from './segments.ts'
 import type {
   ChainDatabase,
   ChainStore,
@@ -99,7 +100,11 @@ export async function openChainStore(
     )
   }
 
-  const store = new DatabaseChainStore(database, await Segments.open(database), {
+  const segments = await Segments.open(database)
+  const candidate = await segments.readCandidate(height + 1)
+  const block = candidate && decompressBlock(candidate.packed)
+  const store = new DatabaseChainStore(database, segments, {
+    candidate: candidate && block && { location: candidate.location, block },
     height,
     verifiedTo,
     digest: await loadHistoryDigest(database),
@@ -118,6 +123,11 @@ export async function loadLastHeight(database: Database): Promise<number> {
   return loadRequiredHeight(database, BUCKET.lastHeight, 'the height of the last block')
 }
 
+interface Candidate {
+  readonly location: RecordLocation
+  readonly block: Uint8Array
+}
+
 class DatabaseChainStore implements ChainStore {
   readonly #database: ChainDatabase
   readonly #segments: Segments
@@ -126,13 +136,19 @@ class DatabaseChainStore implements ChainStore {
   #height: number
   #verifiedTo: number
   #digest: bigint
+  #candidate: Candidate | undefined
   #isAppending = false
   #failure: { readonly error: unknown } | undefined
 
   constructor(
     database: ChainDatabase,
     segments: Segments,
-    stored: { readonly height: number; readonly verifiedTo: number; readonly digest: bigint },
+    stored: {
+      readonly height: number
+      readonly verifiedTo: number
+      readonly digest: bigint
+      readonly candidate: Candidate | undefined
+    },
   ) {
     this.#database = database
     this.#segments = segments
@@ -140,6 +156,7 @@ class DatabaseChainStore implements ChainStore {
     this.#height = stored.height
     this.#verifiedTo = stored.verifiedTo
     this.#digest = stored.digest
+    this.#candidate = stored.candidate
   }
 
   height(): number {
@@ -170,13 +187,16 @@ class DatabaseChainStore implements ChainStore {
       heights.map((one) => encodeEntries(one.height, one.transactionIds, one.otherIds)),
     )
 
+    const unwritten = this.#settleCandidate(heights, batch)
+
     this.#isAppending = true
     try {
       await this.#writes.runExclusive(async () => {
         const finishIndex = await this.#index.append(entries, batch)
-        await this.#commit(heights.map(toRecord), batch, replaced)
+        await this.#commit(batch, replaced, () => this.#segments.append(unwritten.map(toRecord), batch))
         finishIndex()
       })
+      if (lastHeight > this.#height) this.#candidate = undefined
       this.#height = lastHeight
       if (isVerifiedFurther) this.#verifiedTo = verifiedTo
     } finally {
@@ -184,21 +204,48 @@ class DatabaseChainStore implements ChainStore {
     }
   }
 
-  /** Stores records, and then writes the batch. `replaced` has the history's keys that it may overwrite. */
-  async #commit(
-    records: readonly BlockRecord[],
+  /** Ends the candidate in a batch, and returns the heights whose blocks must still be written. */
+  #settleCandidate(heights: readonly FinalisedHeight[], batch: HistoryBatch): readonly FinalisedHeight[] {
+    const [candidate, [next, ...later]] = [this.#candidate, heights]
+    if (candidate === undefined || next === undefined) return heights
+
+    const isFinal = equalBytes(candidate.block, next.block)
+    Segments.settleCandidate(next.height, candidate.location, isFinal ? next.certificate : undefined, batch)
+    return isFinal ? later : heights
+  }
+
+  async saveCandidate(block: Uint8Array): Promise<boolean> {
+    assert(!this.#isAppending, 'a candidate is saved between two heights')
+    const { candidateBytes } = this.#database.sizes ?? STORE_SIZES
+    if (block.length < candidateBytes || this.#candidate !== undefined) return false
+
+    const batch = new HistoryBatch()
+    const write = () => this.#segments.appendCandidate(this.#height + 1, compressBlock(block), batch)
+    const location = await this.#writes.runExclusive(() => this.#commit(batch, [], write))
+    this.#candidate = { location, block }
+    return true
+  }
+
+  candidate(): Uint8Array | undefined {
+    return this.#candidate?.block
+  }
+
+  /** Writes records, and then the batch. `replaced` has the history's keys that it may overwrite. */
+  async #commit<T>(
     batch: HistoryBatch,
     replaced: readonly Uint8Array[],
-  ): Promise<void> {
+    writeRecords: () => Promise<T>,
+  ): Promise<T> {
     // A failed batch may be on the disk or not, so the end of the segments is no longer known.
     if (this.#failure !== undefined) throw this.#failure.error
     try {
       const replacedTerms = await hashStoredEntries(this.#database, replaced)
-      await this.#segments.append(records, batch)
+      const written = await writeRecords()
       const digest = this.#digest + batch.digestChange - replacedTerms
       const operations = [...batch.operations, buildHistoryDigestWrite(digest)]
       await this.#database.write(operations)
       this.#digest = digest
+      return written
     } catch (error) {
       this.#failure = { error }
       throw error
@@ -235,9 +282,9 @@ class DatabaseChainStore implements ChainStore {
 
   async replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
     assert(height >= 1 && height <= this.#height, 'only a stored block is replaced')
-    await this.#writes.runExclusive(() =>
-      this.#commit([toRecord({ ...stored, height })], new HistoryBatch(), [buildLocationKey(height)]),
-    )
+    const batch = new HistoryBatch()
+    const write = () => this.#segments.append([toRecord({ ...stored, height })], batch)
+    await this.#writes.runExclusive(() => this.#commit(batch, [buildLocationKey(height)], write))
   }
 
   async findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {

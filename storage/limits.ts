@@ -32,6 +32,8 @@ export const STORE_SIZES: StoreSizes = {
   segmentBytes: 16 * 1024 * 1024,
   // A second sync would write at least a page of the file, and one of the file system's journal.
   smallRecordBytes: 8 * 1024,
+  // A candidate costs one more batch, and so some pages.
+  candidateBytes: 32 * 1024,
   // A start reads these records.
   waitingBytes: 128 * 1024,
   // The list then takes 5 MB of memory, and each page gets 1 kB.
@@ -84,9 +86,9 @@ export const MAX_WAL_BYTES: number = 256 * 1024 * 1024
 
 /**
  * Maximum bytes of finished heights that stay in the WAL. Dropping them costs one more sync, so the limit has room
- * for some hundred small blocks.
+ * for a hundred small blocks. It is no higher, because damage to them also makes the WAL unusable.
  */
-export const MAX_WAL_HISTORY_BYTES: number = 1024 * 1024
+export const MAX_WAL_HISTORY_BYTES: number = 256 * 1024
 
 /** Size of each copy of the last-signed record: a page, so that a torn write cannot reach another copy. */
 export const LAST_SIGNED_COPY_BYTES = 4096

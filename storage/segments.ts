@@ -4,7 +4,7 @@
  * which says where the next record goes.
  *
  *     record   = height, 8 | certificate's length, 4 | block's length, 4 | certificate | packed block
- *     location = segment, 4 | offset, 4 | record's length, 4 | certificate's length, 4 | record's CRC-32, 4
+ *     location = segment, 4 | offset, 4 | record's length, 4 | certificate's length, 4 | CRC-32, 4 | certificate?
  *     tail     = segment, 4 | synced bytes, 4 | end, 4
  *
  * **The database's batch is the only commit.** A segment is synced before the batch that points into it. So
@@ -15,6 +15,10 @@
  * second sync would write more than the record. The waiting records go into the segment with the next large
  * block, or when there are enough of them.
  *
+ * **A large block is written before the vote.** A validator must keep a block for which it votes. So it stores the
+ * block as the height's *candidate*: a record without a certificate. If that block becomes final, the certificate
+ * follows its location, and the CRC covers both. Otherwise the record stays unused.
+ *
  * **A closed segment never changes**, so backups can share it. A mended block is a new record at the tail, and
  * nothing requires records to be in the order of their heights. To cut an election's ballots out of a segment,
  * append its records anew without them, and delete the file. A certificate signs only the header, so it stays
@@ -24,7 +28,7 @@
  * damaged block. The CRC lets scrubs and backups find damage without decoding a block.
  */
 import { crc32 } from 'node:zlib'
-import { equalBytes } from '../core/base/index.ts'
+import { assert, concat, equalBytes, hasErrorCode } from '../core/base/index.ts'
 import {
   BUCKET,
   buildBucketKey,
@@ -42,7 +46,9 @@ import { MAX_VALUE_BYTES, SCAN_BYTES, SCAN_ENTRIES, STORE_SIZES } from './limits
 import type { ChainDatabase, Database } from './types.ts'
 
 const HEADER_BYTES = 16
+const LOCATION_BYTES = 20
 const TAIL_KEY = buildBucketKey(BUCKET.tail)
+const CANDIDATE_KEY = buildBucketKey(BUCKET.candidate)
 
 /** A record's content. The block is packed (`block-compression.ts`). */
 export interface BlockRecord {
@@ -57,6 +63,8 @@ export interface RecordLocation {
   readonly length: number
   readonly certificateLength: number
   readonly crc: number
+  /** Present if the record was a candidate. */
+  readonly certificate?: Uint8Array | undefined
 }
 
 /** The open segment. The records from `synced` up to `end` wait in the database. */
@@ -105,7 +113,29 @@ export class Segments {
   async read(height: number): Promise<BlockRecord> {
     const location = decodeLocation(await this.#database.get(buildLocationKey(height)))
     if (location === undefined) throw createDamagedDatabaseError(`the block of height ${height} is missing`)
+    const record = await this.#readRecord(height, location)
 
+    const blockAt = HEADER_BYTES + location.certificateLength
+    const certificate = location.certificate ?? record.slice(HEADER_BYTES, blockAt)
+    return { height, certificate, packed: record.subarray(blockAt) }
+  }
+
+  /** Reads a height's candidate; undefined if it has none, or that is damaged. */
+  async readCandidate(
+    height: number,
+  ): Promise<{ readonly location: RecordLocation; readonly packed: Uint8Array } | undefined> {
+    try {
+      const location = decodeLocation(await this.#database.get(CANDIDATE_KEY))
+      if (location === undefined) return undefined
+      const record = await this.#readRecord(height, location)
+      return crc32(record) === location.crc ? { location, packed: record.subarray(HEADER_BYTES) } : undefined
+    } catch (error) {
+      if (hasErrorCode(error, 'damaged')) return undefined
+      throw error
+    }
+  }
+
+  async #readRecord(height: number, location: RecordLocation): Promise<Uint8Array> {
     const { segment, offset, length, certificateLength } = location
     const tail = this.#tail
     // Otherwise the next append would overwrite the record.
@@ -114,15 +144,43 @@ export class Segments {
 
     const record =
       this.#findWaiting(location) ?? (await this.#database.segments.read(segment, offset, length))
-    const blockAt = HEADER_BYTES + certificateLength
-    const header = encodeHeader(height, certificateLength, length - blockAt)
+    const header = encodeHeader(height, certificateLength, length - HEADER_BYTES - certificateLength)
     if (record.length !== length || !equalBytes(record.subarray(0, HEADER_BYTES), header))
       throw createDamagedDatabaseError(`the block of height ${height} is missing in segment ${segment}`)
-    return { height, certificate: record.slice(HEADER_BYTES, blockAt), packed: record.subarray(blockAt) }
+    return record
   }
 
   /** Stores records, and adds their locations to a batch. The caller must write it, or stop appending. */
   async append(records: readonly BlockRecord[], batch: HistoryBatch): Promise<void> {
+    for (const [height, location] of await this.#write(records, batch))
+      batch.add(buildLocationKey(height), encodeLocation(location))
+  }
+
+  /** Like `append`, for a candidate. Returns its location. */
+  async appendCandidate(height: number, packed: Uint8Array, batch: HistoryBatch): Promise<RecordLocation> {
+    const [written] = await this.#write([{ height, packed, certificate: new Uint8Array(0) }], batch)
+    assert(written !== undefined, 'a record has a location')
+    batch.put(CANDIDATE_KEY, encodeLocation(written[1]))
+    return written[1]
+  }
+
+  /** Ends a height's candidate in a batch. With a certificate, it becomes the height's block. */
+  static settleCandidate(
+    height: number,
+    location: RecordLocation,
+    certificate: Uint8Array | undefined,
+    batch: HistoryBatch,
+  ): void {
+    batch.remove(CANDIDATE_KEY)
+    if (certificate === undefined) return
+    const crc = crc32(certificate, location.crc)
+    batch.add(buildLocationKey(height), concat(encodeLocation({ ...location, crc }), certificate))
+  }
+
+  async #write(
+    records: readonly BlockRecord[],
+    batch: HistoryBatch,
+  ): Promise<readonly (readonly [height: number, location: RecordLocation])[]> {
     const sizes = this.#database.sizes ?? STORE_SIZES
     const { segment, synced, end: start } = this.#tail
     const end = records.reduce((sum, record) => sum + measureRecord(record), start)
@@ -131,16 +189,11 @@ export class Segments {
     const from = mayWait ? start : synced
     const bytes = new Uint8Array(end - from)
     let offset = start
+    const written: (readonly [number, RecordLocation])[] = []
     for (const record of records) {
       const encoded = encodeRecordInto(bytes.subarray(offset - from), record)
-      const location = encodeUint32s(
-        segment,
-        offset,
-        encoded.length,
-        record.certificate.length,
-        crc32(encoded),
-      )
-      batch.add(buildLocationKey(record.height), location)
+      const [length, certificateLength] = [encoded.length, record.certificate.length]
+      written.push([record.height, { segment, offset, length, certificateLength, crc: crc32(encoded) }])
       if (mayWait) {
         batch.put(buildWaitingKey(offset), encoded)
         this.#waiting.set(offset, encoded)
@@ -160,6 +213,7 @@ export class Segments {
       this.#tail = isFull ? { segment: segment + 1, synced: 0, end: 0 } : { segment, synced: end, end }
     }
     batch.put(TAIL_KEY, encodeUint32s(this.#tail.segment, this.#tail.synced, this.#tail.end))
+    return written
   }
 
   /** Reads all records in the order of their heights, and yields the CRC that each has now. */
@@ -178,7 +232,8 @@ export class Segments {
     }
 
     for await (const [height, location] of iterateLocations(this.#database, 1)) {
-      const crc = crc32(this.#findWaiting(location) ?? (await readAhead(location)))
+      const recordCrc = crc32(this.#findWaiting(location) ?? (await readAhead(location)))
+      const crc = location.certificate ? crc32(location.certificate, recordCrc) : recordCrc
       yield { height, crc, isSound: crc === location.crc }
     }
   }
@@ -216,9 +271,17 @@ export function buildLocationKey(height: number): Uint8Array {
 
 /** Decodes a location; undefined if it is missing or malformed. */
 export function decodeLocation(bytes: Uint8Array | undefined): RecordLocation | undefined {
-  const [segment = 0, offset = 0, length = 0, certificateLength = 0, crc = 0] = decodeUint32s(bytes, 5) ?? []
+  const numbers = decodeUint32s(bytes?.subarray(0, LOCATION_BYTES), 5)
+  if (bytes === undefined || numbers === undefined) return undefined
+  const [segment = 0, offset = 0, length = 0, certificateLength = 0, crc = 0] = numbers
   if (length < HEADER_BYTES + certificateLength || length > MAX_VALUE_BYTES) return undefined
-  return { segment, offset, length, certificateLength, crc }
+
+  const certificate = bytes.length > LOCATION_BYTES ? bytes.slice(LOCATION_BYTES) : undefined
+  return { segment, offset, length, certificateLength, crc, certificate }
+}
+
+function encodeLocation({ segment, offset, length, certificateLength, crc }: RecordLocation): Uint8Array {
+  return encodeUint32s(segment, offset, length, certificateLength, crc)
 }
 
 /** Returns the key of the waiting record at this offset of the open segment. */

@@ -25,9 +25,9 @@ export async function measureRecords(
   fromHeight: number,
 ): Promise<{ readonly blocks: number; readonly certificates: number }> {
   let [blocks, certificates] = [0, 0]
-  for await (const [, { length, certificateLength }] of iterateLocations(database, fromHeight)) {
+  for await (const [, { length, certificateLength, certificate }] of iterateLocations(database, fromHeight)) {
     blocks += length - certificateLength
-    certificates += certificateLength
+    certificates += certificate?.length ?? certificateLength
   }
   return { blocks, certificates }
 }

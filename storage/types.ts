@@ -153,6 +153,13 @@ export interface ChainStore {
   /** Stores the next heights atomically and durably. Calls must not overlap. After a failure, all later ones fail. */
   append(...heights: readonly FinalisedHeight[]): Promise<void>
   /**
+   * Stores a proposed block durably as the next height's *candidate*, which `append` does not write again. Returns
+   * false if the block is too small, or the height has a candidate. Calls must not overlap with `append`.
+   */
+  saveCandidate(block: Uint8Array): Promise<boolean>
+  /** Returns the next height's candidate; undefined if it has none, or that is damaged. */
+  candidate(): Uint8Array | undefined
+  /**
    * Returns the height up to which this node has verified the proofs of all ballots. `append` raises that
    * height only if the proofs of the new block and of all earlier blocks are verified.
    */

@@ -15,6 +15,7 @@ import {
   ok,
   type Result,
   refuse,
+  sumOf,
   toHex,
 } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
@@ -365,6 +366,30 @@ export class Chain {
    */
   proofsVerifiedTo(): number {
     return this.#dependencies.store.proofsVerifiedTo()
+  }
+
+  /**
+   * Stores a proposed block as the candidate of its height (`ChainStore.saveCandidate`), and returns whether it did.
+   * A candidate takes its space for ever. So at least half of it must be distinct, verified ballots, which the chain
+   * needs room for anyway.
+   */
+  async saveCandidate({ header, transactions, bytes }: WholeBlock): Promise<boolean> {
+    const verifiedBytes = sumOf(transactions, ({ transaction, id, bytes }) =>
+      transaction.kind === 'ballot' && this.isTransactionVerified(id) ? bytes.length : 0,
+    )
+    if (2 * verifiedBytes < bytes.length || !checkArrangement(this.#state, transactions).ok) return false
+
+    return this.#commits.runExclusive(
+      async () =>
+        !this.#isStopped &&
+        header.height === this.height() + 1 &&
+        this.#dependencies.store.saveCandidate(bytes),
+    )
+  }
+
+  /** Returns the encoded candidate of the next height, if it has one. */
+  candidate(): Uint8Array | undefined {
+    return this.#dependencies.store.candidate()
   }
 
   /**

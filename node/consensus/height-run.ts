@@ -13,6 +13,11 @@
  *
  * An input that leaves the state unchanged and has no effects is not written to the WAL, because a replay
  * does not need it.
+ *
+ * A validator must be able to supply a prepared block after all validators have lost power [R9]. So a block is stored
+ * with its first input: a large one as the chain store's candidate, where it stays if it becomes final, and any
+ * other in the WAL. A repaired database may lack the candidate, and the other validators must then finalise the
+ * height. If they are no quorum, every block goes into the WAL.
  */
 
 import {
@@ -36,7 +41,7 @@ import {
   step,
   wasPrepared,
 } from '../../consensus/index.ts'
-import { assert, type CodedError, LruMap, present, toHex } from '../../core/base/index.ts'
+import { assert, type CodedError, equalBytes, LruMap, present, toHex } from '../../core/base/index.ts'
 import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '../../core/ledger/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
@@ -44,7 +49,8 @@ import type { Chain } from '../chain/chain.ts'
 import { createDivergenceError } from '../chain/divergence.ts'
 import { blockIdOfInput } from '../chain/validators/consensus-message.ts'
 import type { OwnSeat } from '../chain/validators/validator-sets.ts'
-import { decodeWalRecord, encodeWalRecord, hasVotingBar } from '../chain/validators/wal-record.ts'
+import { decodeWalRecord, encodeWalRecord, hasVotingBar, IN_STORE } from '../chain/validators/wal-record.ts'
+import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
 import { NodeError } from '../system/error.ts'
 import type { Meter, QueueFill } from '../system/meter.ts'
 import type { Timer } from '../system/time/clock.ts'
@@ -238,9 +244,15 @@ export class HeightRun {
 
     const block = id === undefined || this.#blocksInWal.has(id) ? undefined : this.#blocks.get(id)
     const storedInput = this.#hasShortForms ? stripPreparesFromInput(input, before) : input
-    await this.#dependencies.wal.append(encodeWalRecord({ input: storedInput, block: block?.bytes }))
+    const storedBlock = block && ((await this.#saveCandidate(block)) ? IN_STORE : block.bytes)
+    await this.#dependencies.wal.append(encodeWalRecord({ input: storedInput, block: storedBlock }))
     if (id !== undefined && block !== undefined) this.#blocksInWal.add(id)
     return effects
+  }
+
+  async #saveCandidate(block: WholeBlock): Promise<boolean> {
+    if (this.#signer === undefined || !canOthersFormQuorum(this.#state.n)) return false
+    return this.#dependencies.chain.saveCandidate(block)
   }
 
   /**
@@ -410,13 +422,16 @@ export class HeightRun {
 
   #restoreBlockFromWal(input: Input, bytes: Uint8Array, index: number): void {
     const id = blockIdOfInput(input)
-    const block = decodeWholeBlock(bytes)
-    if (id === undefined || !block.ok || block.value.id !== id) {
-      throw new NodeError('storage-damaged', `journal record ${index} has a block which its input lacks`)
-    }
+    const { chain, logger } = this.#dependencies
+    const isInStore = equalBytes(bytes, IN_STORE)
+    const block = decodeWholeBlock(isInStore ? (chain.candidate() ?? bytes) : bytes)
 
-    this.#blocks.set(id, block.value)
-    this.#blocksInWal.add(id)
+    if (block.ok && block.value.id === id) {
+      this.#blocks.set(id, block.value)
+      this.#blocksInWal.add(id)
+    } else if (isInStore)
+      logger.warn('the database lacks a block of the journal', { height: this.height, blockId: id })
+    else throw new NodeError('storage-damaged', `journal record ${index} has a block which its input lacks`)
   }
 
   #logStep(input: Input['type'] | 'replay', rules: readonly Rule[]): void {

@@ -1,7 +1,7 @@
 /**
  * Defines the records that the runner writes to the WAL. Each record holds one input to the consensus
- * core. The first record about a block also holds the block's bytes, so that a prepared block survives a
- * crash.
+ * core. The first record about a block also holds the block's bytes or `IN_STORE`, so that a prepared block
+ * survives a crash.
  */
 import type { ValueOf } from '@chainsafe/ssz'
 import { BooleanType, ByteListType, ContainerType, OptionalType, UintNumberType } from '@chainsafe/ssz'
@@ -25,6 +25,9 @@ export interface WalRecord {
   readonly input: Input
   readonly block?: Uint8Array | undefined
 }
+
+/** Stands for the bytes of a block that the chain store has as its candidate. */
+export const IN_STORE: Uint8Array = new Uint8Array(0)
 
 /**
  * A marker that `repair/` writes as the first WAL record of a height. It means that this validator must

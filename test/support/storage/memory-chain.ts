@@ -8,6 +8,7 @@ export const SMALL_SIZES: StoreSizes = {
   segmentBytes: 6000,
   smallRecordBytes: 1200,
   waitingBytes: 2500,
+  candidateBytes: 1200,
   recentIds: 8,
 }
 

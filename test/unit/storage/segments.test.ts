@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
+import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { portableFiles } from '../../../node/system/files/portable-files.ts'
 import { BUCKET, buildBucketKey, encodeUint32, keyRangeOfBucket } from '../../../storage/buckets.ts'
@@ -18,6 +19,7 @@ import {
 } from '../../../storage/index.ts'
 import { STORE_SIZES } from '../../../storage/limits.ts'
 import { formatSegmentName, SEGMENT_NAME } from '../../../storage/segment-files.ts'
+import { buildLocationKey } from '../../../storage/segments.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { cutPowerAt, TEARS } from '../../support/storage/cut-chain.ts'
 import { aChainDatabase, createMemorySegments, SMALL_SIZES } from '../../support/storage/memory-chain.ts'
@@ -111,22 +113,52 @@ describe('the segments of a chain', () => {
       for (let at = 0, isCut = true; isCut; at++) {
         const database = aChainDatabase()
         let acknowledged = 0
+        let candidate: Uint8Array | undefined
         isCut = await cutPowerAt(database, at, tear, async (cutting) => {
           const store = await openChainStore(cutting, NETWORK)
           for (; acknowledged < LAST; acknowledged++) {
+            // Of the large blocks, one wins as a candidate, one replaces it, and one has none.
+            const { block } = aHeight(acknowledged + 1, undefined, acknowledged % 9 === 5 ? 'loser' : '')
+            if (acknowledged % 9 !== 8 && (await store.saveCandidate(block))) candidate = block
+            if (acknowledged % 10 === 9 || acknowledged === 11) await store.replaceBlock(3, aHeight(3))
             await store.append(aHeight(acknowledged + 1))
-            if (acknowledged % 10 === 9) await store.replaceBlock(3, aHeight(3))
+            candidate = undefined
           }
         })
 
         // Another block than the one that was cut follows, so bytes of that one must not come back.
         const store = await openChainStore(database, NETWORK)
         assert.ok([acknowledged, acknowledged + 1].includes(store.height()), `cut at ${at}`)
+        if (store.height() > acknowledged) assert.equal(store.candidate(), undefined)
+        else if (candidate !== undefined) assert.deepEqual(store.candidate(), candidate)
         const heights = [...heightsUpTo(store.height()), aHeight(store.height() + 1, 3, 'other')]
         await store.append(heights.at(-1)!)
         await assertHas(await openChainStore(database, NETWORK), heights)
       }
     })
+
+  it('take one candidate for a height, do not write it again, and forget a damaged one', async () => {
+    const database = aChainDatabase()
+    const [first, second] = [aHeight(1, 4), aHeight(2, 4)]
+    const before = await openChainStore(database, NETWORK)
+    const saved: boolean[] = []
+    for (const block of [new Uint8Array(SMALL_SIZES.candidateBytes - 1), first.block, second.block])
+      saved.push(await before.saveCandidate(block))
+    assert.deepEqual(saved, [false, true, false])
+
+    const store = await openChainStore(database, NETWORK)
+    await store.append(first)
+    assert.equal((await database.segments.read(1, 0, 9000)).length, 16 + 1 + first.block.length)
+    const location = Buffer.from((await database.get(buildLocationKey(1)))!).toString('hex')
+    assert.match(location, new RegExp(`^0000000100000000000008a900000000.{8}${toHex(first.certificate)}$`))
+
+    await store.saveCandidate(second.block)
+    await database.segments.append(1, 3000, new Uint8Array(3000))
+    const after = await openChainStore(database, NETWORK)
+    assert.equal(after.candidate(), undefined)
+    await after.append(second)
+    await assertHas(after, [first, second])
+  })
 
   it('are appended to and read at the same time', async () => {
     const store = await growTo(await openChainStore(aChainDatabase(), NETWORK), 3)

@@ -30,7 +30,13 @@ export async function changeRecord(
 }
 
 /** Flips a bit of a signature in a height's certificate. */
-export function flipCertificateBit(database: ChainDatabase, height: number): Promise<void> {
+export async function flipCertificateBit(database: ChainDatabase, height: number): Promise<void> {
+  const key = buildLocationKey(height)
+  const value = await database.get(key)
+  if (value !== undefined && decodeLocation(value)?.certificate !== undefined) {
+    value[value.length - 9]! ^= 1
+    return database.write([{ type: 'put', key, value }])
+  }
   return changeRecord(database, height, (record, { certificateLength }) => {
     record[16 + certificateLength - 9]! ^= 1
   })

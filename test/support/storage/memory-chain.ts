@@ -8,7 +8,7 @@ export const SMALL_SIZES: StoreSizes = {
   segmentBytes: 6000,
   smallRecordBytes: 1200,
   waitingBytes: 2500,
-  candidateBytes: 1200,
+  candidateBytes: 700,
   recentIds: 8,
 }
 

@@ -276,8 +276,14 @@ class DatabaseChainStore implements ChainStore {
     return { block, certificate }
   }
 
-  scanBlocks(): ReturnType<ChainStore['scanBlocks']> {
-    return this.#segments.scan()
+  async *scanBlocks(): ReturnType<ChainStore['scanBlocks']> {
+    let next = 1
+    for await (const { height, isSound } of this.#segments.scan()) {
+      if (height > this.#height) return
+      // These heights have no location.
+      for (; next < height; next++) yield { height: next, isSound: false }
+      yield { height: next++, isSound }
+    }
   }
 
   async replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {

@@ -175,7 +175,7 @@ export interface ChainStore {
   loadBlock(
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
-  /** Yields each height in order, and whether its record still has the CRC with which it was written. */
+  /** Yields each height in order, and whether it still has the record that was written, by its CRC. */
   scanBlocks(): AsyncIterable<{ readonly height: number; readonly isSound: boolean }>
   /** Replaces the block and certificate of a stored height durably, to mend damage. */
   replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>

@@ -133,6 +133,11 @@ describe('a stored database', () => {
           : database.get(key),
       compact: () => assert.fail('a damaged table cannot be compacted'),
     })
+    const scanned = await Array.fromAsync(store.scanBlocks())
+    assert.deepEqual(
+      scanned.flatMap(({ height, isSound }) => (isSound ? [] : [height])),
+      [2, 5],
+    )
     for (const height of [2, 5]) {
       await assert.rejects(store.loadBlock(height), { code: 'damaged' })
       await store.replaceBlock(height, blockAt(height))

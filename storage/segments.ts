@@ -3,7 +3,8 @@
  * would write each block again at every compaction. It holds only each height's location, and the *tail*,
  * which says where the next record goes.
  *
- *     record   = height, 8 | certificate's length, 4 | block's length, 4 | certificate | packed block
+ *     record   = CRC-32 of the rest, 4 | height, 8 | certificate's length, 4 | block's length, 4 |
+ *                certificate | packed block
  *     location = segment, 4 | offset, 4 | record's length, 4 | certificate's length, 4 | CRC-32, 4 | certificate?
  *     tail     = segment, 4 | synced bytes, 4 | end, 4
  *
@@ -17,12 +18,16 @@
  *
  * **A large block is written before the vote.** A validator must keep a block for which it votes. So it stores the
  * block as the height's *candidate*: a record without a certificate. If that block becomes final, the certificate
- * follows its location, and the CRC covers both. Otherwise the record stays unused.
+ * follows its location, whose CRC covers both. Otherwise the record stays unused.
  *
- * **A closed segment never changes**, so backups can share it. A mended block is a new record at the tail, and
- * nothing requires records to be in the order of their heights. To cut an election's ballots out of a segment,
- * append its records anew without them, and delete the file. A certificate signs only the header, so it stays
- * valid, and the first byte of a packed block can name such a shorter form.
+ * **A segment below the tail's is closed, and never changes**, so backups can share it. A mended block is a new
+ * record at the tail. But a home whose database is older than its segments, such as a restored one, writes the
+ * later segments anew. So backups must compare hashes, not names, and a home must not share their files.
+ *
+ * **Ballots can be cut out**, because records need not be in the order of their heights. Append a segment's live
+ * records anew without the ballots, and delete the file. A certificate signs only the header, so it stays valid,
+ * and the first byte of a packed block can name such a shorter form. Ballots also lie beyond the tail, among the
+ * waiting records, and in unused records, which a walk along the records' lengths and CRCs finds.
  *
  * A read does not check the CRC, because its callers verify ids and signatures, and can use the sound part of a
  * damaged block. The CRC lets scrubs and backups find damage without decoding a block.
@@ -45,7 +50,8 @@ import type { HistoryBatch } from './history-digest.ts'
 import { MAX_VALUE_BYTES, SCAN_BYTES, SCAN_ENTRIES, STORE_SIZES } from './limits.ts'
 import type { ChainDatabase, Database } from './types.ts'
 
-const HEADER_BYTES = 16
+const CRC_BYTES = 4
+const HEADER_BYTES = CRC_BYTES + 16
 const LOCATION_BYTES = 20
 const TAIL_KEY = buildBucketKey(BUCKET.tail)
 const CANDIDATE_KEY = buildBucketKey(BUCKET.candidate)
@@ -128,7 +134,9 @@ export class Segments {
       const location = decodeLocation(await this.#database.get(CANDIDATE_KEY))
       if (location === undefined) return undefined
       const record = await this.#readRecord(height, location)
-      return crc32(record) === location.crc ? { location, packed: record.subarray(HEADER_BYTES) } : undefined
+      return computeCrc(record) === location.crc
+        ? { location, packed: record.subarray(HEADER_BYTES) }
+        : undefined
     } catch (error) {
       if (hasErrorCode(error, 'damaged')) return undefined
       throw error
@@ -145,7 +153,7 @@ export class Segments {
     const record =
       this.#findWaiting(location) ?? (await this.#database.segments.read(segment, offset, length))
     const header = encodeHeader(height, certificateLength, length - HEADER_BYTES - certificateLength)
-    if (record.length !== length || !equalBytes(record.subarray(0, HEADER_BYTES), header))
+    if (record.length !== length || !equalBytes(record.subarray(CRC_BYTES, HEADER_BYTES), header))
       throw createDamagedDatabaseError(`the block of height ${height} is missing in segment ${segment}`)
     return record
   }
@@ -191,9 +199,10 @@ export class Segments {
     let offset = start
     const written: (readonly [number, RecordLocation])[] = []
     for (const record of records) {
-      const encoded = encodeRecordInto(bytes.subarray(offset - from), record)
-      const [length, certificateLength] = [encoded.length, record.certificate.length]
-      written.push([record.height, { segment, offset, length, certificateLength, crc: crc32(encoded) }])
+      const [length, certificateLength] = [measureRecord(record), record.certificate.length]
+      const encoded = bytes.subarray(offset - from, offset - from + length)
+      const crc = encodeRecordInto(encoded, record)
+      written.push([record.height, { segment, offset, length, certificateLength, crc }])
       if (mayWait) {
         batch.put(buildWaitingKey(offset), encoded)
         this.#waiting.set(offset, encoded)
@@ -232,7 +241,7 @@ export class Segments {
     }
 
     for await (const [height, location] of iterateLocations(this.#database, 1)) {
-      const recordCrc = crc32(this.#findWaiting(location) ?? (await readAhead(location)))
+      const recordCrc = computeCrc(this.#findWaiting(location) ?? (await readAhead(location)))
       const crc = location.certificate ? crc32(location.certificate, recordCrc) : recordCrc
       yield { height, crc, isSound: crc === location.crc }
     }
@@ -297,11 +306,17 @@ function encodeHeader(height: number, certificateLength: number, blockLength: nu
   return encodeUint32s(Math.floor(height / 2 ** 32), height % 2 ** 32, certificateLength, blockLength)
 }
 
-/** Writes a record at the start of `target`, and returns that part of it. */
-function encodeRecordInto(target: Uint8Array, record: BlockRecord): Uint8Array {
-  const { height, packed, certificate } = record
-  target.set(encodeHeader(height, certificate.length, packed.length))
+function computeCrc(record: Uint8Array): number {
+  return crc32(record.subarray(CRC_BYTES))
+}
+
+/** Fills `target` with a record, and returns its CRC. */
+function encodeRecordInto(target: Uint8Array, { height, packed, certificate }: BlockRecord): number {
+  target.set(encodeHeader(height, certificate.length, packed.length), CRC_BYTES)
   target.set(certificate, HEADER_BYTES)
   target.set(packed, HEADER_BYTES + certificate.length)
-  return target.subarray(0, measureRecord(record))
+
+  const crc = computeCrc(target)
+  target.set(encodeUint32(crc))
+  return crc
 }

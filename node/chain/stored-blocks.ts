@@ -76,20 +76,33 @@ export class StoredBlocks {
     if (damagedEarlier.length > 0) onChange?.(this.listDamagedHeights())
   }
 
-  /** Compares all blocks with their CRCs in the background, and checks each that differs. Never rejects. */
+  /**
+   * Compares all blocks with their CRCs in the background. In each run of blocks that differ, it notes the highest
+   * damaged one, because mending goes on downwards by itself. Never rejects.
+   */
   async scrub(): Promise<void> {
     const { store, clock, logger } = this.#dependencies
     const { signal } = this.#stopping
     try {
       let restedAt = Number.NEGATIVE_INFINITY
+      let [runLength, lastHeight] = [0, 0]
+      const checkRun = async (): Promise<void> => {
+        for (let height = lastHeight; height > lastHeight - runLength; height--)
+          if ((await catchDamagedBlock(this.loadBlock(height))) === undefined) break
+        runLength = 0
+      }
+
       for await (const { height, isSound } of store.scanBlocks()) {
         if (clock.monotonic() - restedAt >= SCRUB_SLICE_MS) {
           await sleep(clock, SCRUB_PAUSE_MS, signal)
           restedAt = clock.monotonic()
         }
         if (signal.aborted) return
-        if (!isSound) await catchDamagedBlock(this.loadBlock(height))
+        if (!isSound) runLength++
+        else if (runLength > 0) await checkRun()
+        lastHeight = height
       }
+      await checkRun()
     } catch (error) {
       if (!signal.aborted) logger.warn('the stored blocks were not checked', { reason: reasonOf(error) })
     }

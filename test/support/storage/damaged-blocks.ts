@@ -38,7 +38,7 @@ export async function flipCertificateBit(database: ChainDatabase, height: number
     return database.write([{ type: 'put', key, value }])
   }
   return changeRecord(database, height, (record, { certificateLength }) => {
-    record[16 + certificateLength - 9]! ^= 1
+    record[20 + certificateLength - 9]! ^= 1
   })
 }
 

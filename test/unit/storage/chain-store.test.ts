@@ -219,7 +219,7 @@ describe('opening a chain store', () => {
       [put(buildBucketKey(BUCKET.lastHeight), new Uint8Array(8).fill(255))],
     ],
     ['the last block is missing', [remove(buildBucketKey(BUCKET.location, encodeUint64(2)))]],
-    ['the last record is missing', [remove(buildBucketKey(BUCKET.waiting, encodeUint32(21)))]],
+    ['the last record is missing', [remove(buildBucketKey(BUCKET.waiting, encodeUint32(25)))]],
     ['the tail is missing', [remove(buildBucketKey(BUCKET.tail))]],
     ['the tail lies before the last block', [put(buildBucketKey(BUCKET.tail), encodeUint32s(1, 0, 21))]],
     ['the tail is far from the synced end', [put(buildBucketKey(BUCKET.tail), encodeUint32s(1, 0, 2 ** 31))]],

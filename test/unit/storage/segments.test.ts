@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
+import { crc32 } from 'node:zlib'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { portableFiles } from '../../../node/system/files/portable-files.ts'
@@ -98,7 +99,7 @@ describe('the segments of a chain', () => {
     }
 
     const large = await measure(1000)
-    assert.deepEqual([large.syncs, large.segmentBytes, large.keys], [2, 16 + 32 + 1 + 500_200, 7])
+    assert.deepEqual([large.syncs, large.segmentBytes, large.keys], [2, 20 + 32 + 1 + 500_200, 7])
     assert.ok(large.batchBytes < 17_000)
     const syncs: number[] = []
     for (let i = 0; i < 20; i++) syncs.push((await measure(15)).syncs)
@@ -148,9 +149,11 @@ describe('the segments of a chain', () => {
 
     const store = await openChainStore(database, NETWORK)
     await store.append(first)
-    assert.equal((await database.segments.read(1, 0, 9000)).length, 16 + 1 + first.block.length)
+    const file = Buffer.from(await database.segments.read(1, 0, 9000))
+    assert.equal(file.length, 20 + 1 + first.block.length)
+    assert.equal(file.readUInt32BE(), crc32(file.subarray(4)))
     const location = Buffer.from((await database.get(buildLocationKey(1)))!).toString('hex')
-    assert.match(location, new RegExp(`^0000000100000000000008a900000000.{8}${toHex(first.certificate)}$`))
+    assert.match(location, new RegExp(`^0000000100000000000008ad00000000.{8}${toHex(first.certificate)}$`))
 
     await store.saveCandidate(second.block)
     await database.segments.append(1, 3000, new Uint8Array(3000))

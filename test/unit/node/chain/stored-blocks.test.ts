@@ -76,7 +76,7 @@ const DAMAGES = {
     changeRecord(
       database,
       height,
-      (record, { certificateLength }) => void record.fill(9, 16 + certificateLength),
+      (record, { certificateLength }) => void record.fill(9, 20 + certificateLength),
     ),
   'the location of another height': async (database, height) =>
     database.write([

@@ -8,14 +8,14 @@ import type { State } from './state.ts'
 import type { Timing } from './types.ts'
 import { votesOf } from './vote-counting.ts'
 
-/** The signs of life of one validator. Only its own signatures and connections count, so no peer can speak for it. */
+/** The signs of life of one validator. No peer's word alone makes it absent. */
 export interface SignOfLife {
   /** Milliseconds since its last signed message arrived. */
   readonly silentMs: number
   /** Whether its last signed message says that it stops. */
   readonly hasLeft: boolean
-  /** Whether we have lost contact with its node, and it has signed nothing since [R25]. */
-  readonly isLost: boolean
+  /** Whether all other validators have lost contact with its node [R25]. */
+  readonly isCutOff: boolean
 }
 
 /**
@@ -27,8 +27,8 @@ export function findAbsentValidators(
   quietMs: number,
   { roundTimeoutMs }: Timing,
 ): readonly number[] {
-  const absent = validators.flatMap(({ silentMs, hasLeft, isLost }, index) =>
-    isLost || hasLeft || silentMs > quietMs + roundTimeoutMs ? [index] : [],
+  const absent = validators.flatMap(({ silentMs, hasLeft, isCutOff }, index) =>
+    isCutOff || hasLeft || silentMs > quietMs + roundTimeoutMs ? [index] : [],
   )
   return validators.length - absent.length >= quorum(validators.length) ? absent : []
 }

@@ -10,7 +10,7 @@
  * - a timer was not started because the node is an observer [R20]
  *
  * Three rules fire outside `step`: [R21] when the node replays its WAL, [R24] when it skips a round, and [R25]
- * when it loses contact with a validator.
+ * when it finds a validator cut off.
  */
 
 export type Rule =

@@ -182,6 +182,10 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     streamsPerPeer: 4,
     idleMs: 20_000,
   }),
+  lost: createAtomicResponseLimits(0, limits.MAX_PEER_NAME_BYTES, {
+    chunks: limits.MAX_LINKS,
+    responseBytes: limits.MAX_LINKS * limits.MAX_PEER_NAME_BYTES,
+  }),
 }
 
 for (const bounds of Object.values(PROTOCOL_LIMITS)) {

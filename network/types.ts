@@ -39,6 +39,7 @@ export type Protocol =
   | 'light'
   | 'diagnostics'
   | 'links'
+  | 'lost'
 /** A peer id in its text form. */
 export type PeerName = string
 

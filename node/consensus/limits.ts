@@ -31,6 +31,13 @@ export const CLOCK_LOOK_MS = 500
 export const ABSENCE_LOOK_MS = 100
 /** Minimum time between a late proposer's answer and the next question [R25]. */
 export const MIN_QUESTION_GAP_MS = 200
+/** How long a validator's last signatures may wait in queues, or take a detour, after it has crashed [R25]. */
+export const LAST_SIGNATURE_LAG_MS = 500
+/**
+ * How long a newly connected validator may be slow because it has just started [R25]. Its answers are timed from then
+ * on, and its silence is judged after as long again.
+ */
+export const NEW_LINK_MS = 10_000
 /** How long a slow answer makes a validator more patient with that proposer [R25]. */
 export const SLOW_ANSWER_MEMORY_MS = 600_000
 /** Maximum number of recent rounds whose durations are remembered [R25]. */

@@ -15,7 +15,6 @@ import {
 } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { listActiveElections, statusOf } from '../../core/ledger/index.ts'
-import type { PeerName } from '../../network/index.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
 import { peerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
@@ -24,14 +23,20 @@ import type { Timer } from '../system/time/clock.ts'
 import { electionsDueAt } from './block-pacing.ts'
 import { EXCUSED_SILENCE_MS } from './idle/limits.ts'
 import type { RestScheduler } from './idle/rest-scheduler.ts'
-import type { LatestVotes } from './latest-votes.ts'
+import type { LastHeard, LatestVotes } from './latest-votes.ts'
 import { ABSENCE_LOOK_MS, MAX_CLOCK_LEAD_MS, MAX_SURPLUS_BALLOTS, MAX_TIMED_ROUNDS } from './limits.ts'
-import { Reachability } from './reachability.ts'
+import { type Contact, Reachability } from './reachability.ts'
 
 export interface PresenceDependencies extends CommonDependencies {
   readonly mempool: Pick<Mempool, 'size' | 'waitingBallotCount' | 'verifyingCount'>
   readonly votes: Pick<LatestVotes, 'lastHeardByValidator'>
   readonly rest: Pick<RestScheduler, 'lastPulseOf' | 'restedMsSince'>
+}
+
+interface Signs extends SignOfLife, Contact {
+  /** The highest height at which the validator has voted or sent a pulse. */
+  readonly height: number
+  readonly vote?: LastHeard | undefined
 }
 
 export class Presence {
@@ -44,6 +49,7 @@ export class Presence {
   /** The last heights that ended in round 0: the time from their beginning here, and their number of transactions. */
   #rounds: readonly { readonly ms: number; readonly transactions: number }[] = []
   #onOverdue = async (): Promise<void> => {}
+  #onCutOff = (): void => {}
   #timer: Timer | undefined
   #isStopped = false
 
@@ -52,7 +58,11 @@ export class Presence {
     this.#dependencies = dependencies
     this.#startedAt = dependencies.clock.monotonic()
     this.#committedAt = [this.#startedAt, this.#startedAt]
-    this.#reachability = new Reachability(dependencies)
+    this.#reachability = new Reachability({
+      ...dependencies,
+      listContacts: () => this.#listSigns(),
+      onCutOff: () => this.#onCutOff(),
+    })
   }
 
   /** `begunAt` is when the block's height began on this node. */
@@ -63,7 +73,7 @@ export class Presence {
     this.#timer = undefined
     if (this.#findOwnIndex() === undefined) return
 
-    this.#reachability.refreshLinks(this.#listPeers())
+    this.#reachability.afterCommit()
     if (round > 0 || begunAt === undefined) return
     const timed = { ms: now - begunAt, transactions: block.transactions.length }
     this.#rounds = [...this.#rounds, timed].slice(-MAX_TIMED_ROUNDS)
@@ -72,6 +82,10 @@ export class Presence {
   /** Sets the listener that is called again and again while a block is overdue, each time after its last call has ended. */
   onOverdue(listener: () => Promise<void>): void {
     this.#onOverdue = listener
+  }
+
+  onCutOff(listener: () => void): void {
+    this.#onCutOff = listener
   }
 
   /** Notes that a height is due. Only the first call for the next height counts. */
@@ -87,10 +101,15 @@ export class Presence {
     const { height, round, n } = state
     if (height <= this.#dependencies.chain.height() || !awaitsProposal(state)) return
 
-    const [peers, proposer] = [this.#listPeers(), proposerOf(height, round, n)]
+    const [signs, proposer, absent] = [this.#listSigns(), proposerOf(height, round, n), this.findAbsent()]
+    // A proposer prepares its own block at once. Its line may then be busy with the transactions that we lack.
+    const { vote } = signs[proposer] ?? {}
+    const hasProposed = vote?.height === height && vote.round === round && vote.kind !== 'roundChange'
+    const mayStall = hasProposed || this.#mayProposerStall()
     this.#reachability.look({
-      proposers: [...peers.slice(proposer), ...peers.slice(0, proposer)],
-      slowestRoundMs: this.#mayProposerStall() ? Infinity : Math.max(...this.#rounds.map(({ ms }) => ms)),
+      proposers: [...signs.slice(proposer), ...signs.slice(0, proposer)],
+      present: signs.filter((_, index) => index !== state.self && !absent.includes(index)),
+      slowestRoundMs: mayStall ? Infinity : Math.max(...this.#rounds.map(({ ms }) => ms)),
       timing: state.timing,
     })
   }
@@ -137,7 +156,8 @@ export class Presence {
    */
   #mayProposerStall(): boolean {
     const { clock, chain, mempool } = this.#dependencies
-    if (this.#rounds.length === 0 || clock.monotonic() - this.#committedAt[0] > EXCUSED_SILENCE_MS) return true
+    if (this.#rounds.length === 0 || clock.monotonic() - this.#committedAt[0] > EXCUSED_SILENCE_MS)
+      return true
 
     const usualBallots = 2 * Math.max(...this.#rounds.map(({ transactions }) => transactions))
     const isCrowd = mempool.size + mempool.verifyingCount > usualBallots + MAX_SURPLUS_BALLOTS
@@ -152,24 +172,32 @@ export class Presence {
     return this.#validatorSets.ownSeatAt(this.#dependencies.chain.height() + 1)?.index
   }
 
-  /** Lists the peer ids that the validators of the next height have published. */
-  #listPeers(): readonly (PeerName | undefined)[] {
-    return this.#validatorSets.currentAmendedGenesis().validators.map(peerOfValidator)
-  }
-
-  #listSigns(): readonly (SignOfLife & { readonly height: number })[] {
+  #listSigns(): readonly Signs[] {
     const { clock, chain, votes, rest } = this.#dependencies
     const next = chain.height() + 1
-    const [self, peers] = [this.#findOwnIndex(), this.#listPeers()]
+    const self = this.#findOwnIndex()
+    const peers = this.#validatorSets.currentAmendedGenesis().validators.map(peerOfValidator)
 
     return this.#validatorSets.at(next).keys.map((key, index) => {
-      if (index === self) return { silentMs: 0, hasLeft: false, isLost: false, height: next }
+      const peer = peers[index]
+      if (index === self)
+        return {
+          peer,
+          signedAt: clock.monotonic(),
+          silentMs: 0,
+          hasLeft: false,
+          isCutOff: false,
+          height: next,
+        }
       const author = toHex(key)
       const [vote, pulse] = [votes.lastHeardByValidator().get(author), rest.lastPulseOf(author)]
       const signedAt = Math.max(this.#startedAt, vote?.at ?? 0, pulse?.at ?? 0)
       return {
+        peer,
+        vote,
+        signedAt,
         silentMs: clock.monotonic() - signedAt,
-        isLost: this.#reachability.isLost(peers[index], signedAt),
+        isCutOff: this.#reachability.isCutOff({ peer, signedAt }),
         // A vote for the height after the pulse's block may be older than the pulse.
         hasLeft: pulse?.isFarewell === true && (vote?.height ?? 0) <= pulse.height + 1,
         height: Math.max(vote?.height ?? 0, pulse?.height ?? 0),

@@ -71,7 +71,9 @@ export class ConsensusRunner {
     })
 
     rest.onWake(() => this.pacer.beginHeightWhenDue())
-    rest.onFarewell(() => void this.#enqueue(async () => this.#skipAbsentProposer()))
+    const onAbsence = (): void => void this.#enqueue(async () => this.#skipAbsentProposer())
+    rest.onFarewell(onAbsence)
+    presence.onCutOff(onAbsence)
     presence.onOverdue(() =>
       this.#enqueue(async () => {
         if (this.#run === undefined || !this.#isAllowed) return

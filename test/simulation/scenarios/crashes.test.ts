@@ -72,16 +72,17 @@ describe('[R25] a network in which a validator', () => {
         assert.deepEqual([network.failedRounds, network.proposers.size], [0, 4])
       })
 
-    it('takes a validator of release 0.10 along', async () => {
-      await open({ older: [1] })
-      await network.castUntilTurn(2)
+    it('does not wait for a validator that is connected again, but does not sign yet', async () => {
+      await open()
       network.kill(2)
-      await castAndSettle(20)
-      assertLongestWait(1200)
+      await castAndSettle(10)
+      network.reconnect(2)
+      await castAndSettle(10)
+      assertLongestWait(500)
     })
 
-    it('waits for one timeout if too few validators know the rule', async () => {
-      await open({ older: [1, 3] })
+    it('waits for one timeout while a running validator has release 0.10', async () => {
+      await open({ older: [1] })
       await network.castUntilTurn(2)
       network.kill(2)
       await castAndSettle(10)
@@ -132,12 +133,31 @@ describe('[R25] a network in which a validator', () => {
       await castAndSettle(1)
     })
 
-    losesNoRound('if its links to two others close, and its messages take a detour', async () => {
+    for (const [circumstance, circumstances, cut, faulty] of [
+      ['its links to two others close', {}, [0, 1], []],
+      ['its last link is to a validator of release 0.10', { older: [3] }, [0, 1], []],
+      ['a link closes, and a faulty validator closes another and lies', {}, [0, 3], [3]],
+      ['it keeps one link of six, and two validators lie', { n: 7 }, [0, 1, 3, 5, 6], [5, 6]],
+    ] as const)
+      losesNoRound(`if it is late, and ${circumstance}`, async () => {
+        await open(circumstances)
+        network.proposalDelaysMs.set(2, 800)
+        await network.castUntilTurn(2)
+        for (const index of faulty) network.slander(index, 2)
+        for (const index of cut) network.cut(index, 2)
+        await castAndSettle(20)
+      })
+
+    losesNoRound('if two sites of two validators lose each other for a second', async () => {
       await open()
-      network.proposalDelaysMs.set(2, 800)
-      await network.castUntilTurn(2, 3)
-      for (const other of [0, 1]) network.cut(other, 2)
-      await castAndSettle(50)
+      await network.castUntilTurn(2)
+      for (const index of [0, 1]) for (const other of [2, 3]) network.cut(index, other)
+      await network.cast(10, GAP_MS)
+      for (const index of [3, 2]) {
+        network.reconnect(index)
+        await network.cast(3, GAP_MS)
+      }
+      await network.settle()
     })
 
     for (const starved of [[2], [0, 1, 2, 3]])

@@ -3,8 +3,10 @@
  * a process can pause, freeze or die. The network records how long ballots wait, and which rounds fail.
  */
 import { proposerOf } from '../../../consensus/index.ts'
+import { utf8 } from '../../../core/base/index.ts'
 import { NetworkError, type Transport } from '../../../network/index.ts'
 import { validatorsForGossip } from '../../../node/chain/validators/validator-peers.ts'
+import { NEW_LINK_MS } from '../../../node/consensus/limits.ts'
 import { type Clock, SILENT, sleep } from '../../../node/index.ts'
 import {
   aDisk,
@@ -25,7 +27,7 @@ export interface Circumstances {
   readonly travelMs?: () => number
   /** How many validators are trustees. Default: 1. */
   readonly trustees?: number
-  /** Validators that learn nothing from their connections, like those of release 0.10. */
+  /** Validators that neither send nor answer the request `lost`, like those of release 0.10. */
   readonly older?: readonly number[]
   /** Validators that are connected only to a sentry of their own. */
   readonly hidden?: readonly number[]
@@ -47,6 +49,8 @@ export class UnevenNetwork {
   /** The work that waits for each paused process, by peer id. Timers go first, as in Node.js. */
   readonly #paused = new Map<string, { readonly timers: (() => void)[]; readonly io: (() => void)[] }>()
   readonly #failed = new Set<number>()
+  /** The victim of each faulty validator. */
+  readonly #victims = new Map<number, number>()
   readonly #castAt = new Map<string, number>()
   #voter = 0
 
@@ -68,6 +72,7 @@ export class UnevenNetwork {
     }
     for (const index of this.#listValidators()) await nodes.start(index, this.#portsOf(index))
     await nodes.runUntil(() => minHeight(nodes) > 0, 20_000, 'the first block')
+    await nodes.run(2 * NEW_LINK_MS)
     this.uuid = (await anOpenElection(nodes, voters, trustees, openMs)).uuid
 
     nodes.running.get(0)!.node.chain.onCommit(({ height, round, block }) => {
@@ -139,12 +144,21 @@ export class UnevenNetwork {
   /** Ends a freeze, or a death. */
   revive(index: number): void {
     this.#failed.delete(index)
-    this.#setLinks(index, 'heal')
+    this.reconnect(index)
     this.#resume(peerOf(index))
+  }
+
+  reconnect(index: number): void {
+    this.#setLinks(index, 'heal')
   }
 
   cut(a: number, b: number): void {
     this.nodes.hub.cut(peerOf(a), peerOf(b))
+  }
+
+  /** Lets a validator tell all that it has lost another one, and withhold its votes in that one's turns. */
+  slander(index: number, victim: number): void {
+    this.#victims.set(index, victim)
   }
 
   #setLinks(index: number, change: 'cut' | 'heal'): void {
@@ -186,7 +200,7 @@ export class UnevenNetwork {
     const inner = this.nodes.hub.transport(self, { now: clock.now, setTimer: clock.setTimer })
     const { isProposal } = validatorsForGossip(this.nodes.genesis.validators)
     const isOlder = this.#circumstances.older?.includes(index) === true
-    const failedPeers = (): readonly string[] => (isOlder ? [...this.#failed].map(peerOf) : [])
+    const victimOf = (): number | undefined => this.#victims.get(index)
     const travelTo = async (peer: string, signal?: AbortSignal): Promise<void> => {
       await sleep(this.nodes.clock, this.#travelMs(), signal)
       const deadline = new AbortController()
@@ -204,10 +218,7 @@ export class UnevenNetwork {
       addresses: () => inner.addresses(),
       start: () => inner.start(),
       stop: () => inner.stop(),
-      peers: () => {
-        const ids = new Set([...inner.peers().map(({ id }) => id), ...failedPeers()])
-        return [...ids].map((id) => ({ id, addresses: [] }))
-      },
+      peers: () => inner.peers(),
       dial: (address, signal) => inner.dial(address, signal),
       subscribe: (topic, handler) =>
         inner.subscribe(topic, async (from, payload) => {
@@ -215,14 +226,24 @@ export class UnevenNetwork {
           return handler(from, payload)
         }),
       publish: async (topic, payload) => {
+        const proposer = proposerOf(this.nodes.height(index) + 1, 0, this.#circumstances.n)
+        if (topic === 'consensus' && victimOf() === proposer) return
         const delayMs = this.proposalDelaysMs.get(index)
         if (delayMs !== undefined && topic === 'consensus' && isProposal(payload)) await sleep(clock, delayMs)
         await this.#awaitRunning(self)
         await inner.publish(topic, payload)
       },
-      handle: (protocol, handler) => inner.handle(protocol, handler),
+      handle: (protocol, handler) => {
+        if (protocol !== 'lost') inner.handle(protocol, handler)
+        else if (!isOlder)
+          inner.handle(protocol, async function* (...request) {
+            const victim = victimOf()
+            yield* victim === undefined ? handler(...request) : [utf8(peerOf(victim))]
+          })
+      },
       request: async function* (peer, protocol, request, signal) {
-        if (failedPeers().includes(peer)) throw new NetworkError('refused', `${peer} seems busy`)
+        if (isOlder && protocol === 'lost')
+          throw new NetworkError('refused', 'not sent', undefined, 'unsupported')
         await travelTo(peer, signal)
         const chunks = await Array.fromAsync(inner.request(peer, protocol, request, signal))
         await travelTo(self, signal)

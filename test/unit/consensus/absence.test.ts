@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert'
 import { computePatienceMs, findAbsentValidators } from '../../../consensus/index.ts'
 
 const TIMING = { roundTimeoutMs: 3000, roundTimeoutStepMs: 1000, roundTimeoutCapMs: 30_000 }
-const HERE = { silentMs: 0, hasLeft: false, isLost: false }
+const HERE = { silentMs: 0, hasLeft: false, isCutOff: false }
 const LEFT = { ...HERE, hasLeft: true }
-const LOST = { ...HERE, isLost: true }
+const LOST = { ...HERE, isCutOff: true }
 
 describe('[R24] a validator is absent', () => {
   it('after a round timeout of silence beyond the time in which it had nothing to sign', () => {
@@ -25,13 +25,13 @@ describe('[R24] a validator is absent', () => {
 })
 
 describe('[R25] a validator', () => {
-  it('is absent once contact is lost, unless the others are no quorum', () => {
+  it('is absent once it is cut off, unless the others are no quorum', () => {
     assert.deepEqual(findAbsentValidators([HERE, HERE, LOST, HERE], 0, TIMING), [2])
     assert.deepEqual(findAbsentValidators([HERE, LEFT, LOST, HERE], 0, TIMING), [])
   })
 
-  it('may take 0.7 s to answer, or three times as long as the slowest round', () => {
-    const patience = [0, 230, 400].map((slowestMs) => computePatienceMs(slowestMs, TIMING))
-    assert.deepEqual(patience, [690, 690, 1200])
+  it('may take 0.75 s to answer, or three times as long as the slowest round', () => {
+    const patience = [0, 250, 400].map((slowestMs) => computePatienceMs(slowestMs, TIMING))
+    assert.deepEqual(patience, [750, 750, 1200])
   })
 })

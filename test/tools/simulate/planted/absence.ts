@@ -73,19 +73,13 @@ export const ABSENCE: readonly PlantedBug[] = [
     seeds: { from: 18, count: 30 },
   },
   {
-    name: 'loss-without-end',
-    rule: 'R25: a new connection or signature ends the loss of contact',
+    name: 'cut-off-without-end',
+    rule: 'R25: a signature ends the verdict that a validator is cut off',
     edits: [
       {
         file: 'node/consensus/reachability.ts',
-        find: 'this.#links.get(peer)?.isOpen) continue',
-        replace: 'this.#links.has(peer)) continue',
-      },
-      { file: 'node/consensus/reachability.ts', find: '      link.doubt = undefined\n', replace: '' },
-      {
-        file: 'node/consensus/reachability.ts',
-        find: ' && signedAt <= doubt.since + ABSENCE_LOOK_MS',
-        replace: '',
+        find: 'return contact.signedAt < (',
+        replace: 'return 0 < (',
       },
     ],
     convictedBy: ['turns'],

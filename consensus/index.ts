@@ -4,8 +4,6 @@
  * README.md.
  */
 export {
-  awaitsProposal,
-  computePatienceMs,
   findAbsentValidators,
   type SignOfLife,
   shouldSkipRound,

@@ -3,32 +3,22 @@
  * signs something at each height: a vote, or a pulse if the others were faster. Between blocks it sends pulses or
  * repeats its votes. A validator that stops cleanly says so in a last pulse.
  *
- * A crash shows sooner in the validator's connections [R25]. A proposal is *overdue* one usual round after this node
- * would have made it. From then until the block is final, the node looks at them again and again (`reachability.ts`).
+ * A crash shows sooner in the validator's connections [R25]. From when this node would have proposed until the block is
+ * final, it looks at them again and again (`reachability.ts`).
  */
-import {
-  awaitsProposal,
-  findAbsentValidators,
-  proposerOf,
-  type SignOfLife,
-  type State,
-} from '../../consensus/index.ts'
+import { findAbsentValidators, type SignOfLife } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
-import { listActiveElections, statusOf } from '../../core/ledger/index.ts'
-import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import { peerOfValidator } from '../chain/validators/validator-peers.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
-import type { Mempool } from '../mempool/mempool.ts'
 import type { Timer } from '../system/time/clock.ts'
-import { electionsDueAt } from './block-pacing.ts'
 import { EXCUSED_SILENCE_MS } from './idle/limits.ts'
 import type { RestScheduler } from './idle/rest-scheduler.ts'
-import type { LastHeard, LatestVotes } from './latest-votes.ts'
-import { ABSENCE_LOOK_MS, MAX_CLOCK_LEAD_MS, MAX_SURPLUS_BALLOTS, MAX_TIMED_ROUNDS } from './limits.ts'
+import type { LatestVotes } from './latest-votes.ts'
+import { ABSENCE_LOOK_MS } from './limits.ts'
 import { type Contact, Reachability } from './reachability.ts'
 
 export interface PresenceDependencies extends CommonDependencies {
-  readonly mempool: Pick<Mempool, 'size' | 'waitingBallotCount' | 'verifyingCount'>
   readonly votes: Pick<LatestVotes, 'lastHeardByValidator'>
   readonly rest: Pick<RestScheduler, 'lastPulseOf' | 'restedMsSince'>
 }
@@ -36,7 +26,6 @@ export interface PresenceDependencies extends CommonDependencies {
 interface Signs extends SignOfLife, Contact {
   /** The highest height at which the validator has voted or sent a pulse. */
   readonly height: number
-  readonly vote?: LastHeard | undefined
 }
 
 export class Presence {
@@ -46,10 +35,7 @@ export class Presence {
   /** When the last two blocks became final, on the monotonic clock. */
   #committedAt: readonly [earlier: number, last: number]
   readonly #reachability: Reachability
-  /** The last heights that ended in round 0: the time from their beginning here, and their number of transactions. */
-  #rounds: readonly { readonly ms: number; readonly transactions: number }[] = []
   #onOverdue = async (): Promise<void> => {}
-  #onCutOff = (): void => {}
   #timer: Timer | undefined
   #isStopped = false
 
@@ -58,25 +44,15 @@ export class Presence {
     this.#dependencies = dependencies
     this.#startedAt = dependencies.clock.monotonic()
     this.#committedAt = [this.#startedAt, this.#startedAt]
-    this.#reachability = new Reachability({
-      ...dependencies,
-      listContacts: () => this.#listSigns(),
-      onCutOff: () => this.#onCutOff(),
-    })
+    this.#reachability = new Reachability({ ...dependencies, listContacts: () => this.#listSigns() })
   }
 
-  /** `begunAt` is when the block's height began on this node. */
-  afterCommit({ round, block }: CommittedBlock, begunAt: number | undefined): void {
+  afterCommit(): void {
     const now = this.#dependencies.clock.monotonic()
     this.#committedAt = [this.#committedAt[1], now]
     this.#timer?.cancel()
     this.#timer = undefined
-    if (this.#findOwnIndex() === undefined) return
-
-    this.#reachability.afterCommit()
-    if (round > 0 || begunAt === undefined) return
-    const timed = { ms: now - begunAt, transactions: block.transactions.length }
-    this.#rounds = [...this.#rounds, timed].slice(-MAX_TIMED_ROUNDS)
+    if (this.#findOwnIndex() !== undefined) this.#reachability.refreshLinks()
   }
 
   /** Sets the listener that is called again and again while a block is overdue, each time after its last call has ended. */
@@ -84,34 +60,16 @@ export class Presence {
     this.#onOverdue = listener
   }
 
-  onCutOff(listener: () => void): void {
-    this.#onCutOff = listener
-  }
-
   /** Notes that a height is due. Only the first call for the next height counts. */
   expectProposal(height: number): void {
     const isNext = height === this.#dependencies.chain.height() + 1
-    if (!isNext || this.#timer !== undefined || this.#findOwnIndex() === undefined) return
-    const durations = this.#rounds.map(({ ms }) => ms).sort((a, b) => a - b)
-    this.#scheduleLook(ABSENCE_LOOK_MS + (durations[durations.length >> 1] ?? 0))
+    if (isNext && this.#timer === undefined && this.#findOwnIndex() !== undefined) this.#scheduleLook()
   }
 
-  /** [R25] Examines the connections to the next proposers, if our round waits for its proposal. */
-  lookForProposer(state: State): void {
-    const { height, round, n } = state
-    if (height <= this.#dependencies.chain.height() || !awaitsProposal(state)) return
-
-    const [signs, proposer, absent] = [this.#listSigns(), proposerOf(height, round, n), this.findAbsent()]
-    // A proposer prepares its own block at once. Its line may then be busy with the transactions that we lack.
-    const { vote } = signs[proposer] ?? {}
-    const hasProposed = vote?.height === height && vote.round === round && vote.kind !== 'roundChange'
-    const mayStall = hasProposed || this.#mayProposerStall()
-    this.#reachability.look({
-      proposers: [...signs.slice(proposer), ...signs.slice(0, proposer)],
-      present: signs.filter((_, index) => index !== state.self && !absent.includes(index)),
-      slowestRoundMs: mayStall ? Infinity : Math.max(...this.#rounds.map(({ ms }) => ms)),
-      timing: state.timing,
-    })
+  /** [R25] Asks the other validators about those that we have lost. Returns whether more are absent now. */
+  inquire(): Promise<boolean> {
+    const excused = [this.#findOwnIndex(), ...this.findAbsent()]
+    return this.#reachability.inquire(this.#listSigns().filter((_, index) => !excused.includes(index)))
   }
 
   stop(): void {
@@ -141,31 +99,13 @@ export class Presence {
     return this.#listSigns().every((last, index) => last.height >= height || absent.includes(index))
   }
 
-  #scheduleLook(afterMs: number): void {
+  #scheduleLook(): void {
     if (this.#isStopped) return
-    const timer = this.#dependencies.clock.setTimer(afterMs, async () => {
+    const timer = this.#dependencies.clock.setTimer(ABSENCE_LOOK_MS, async () => {
       await this.#onOverdue()
-      if (this.#timer === timer) this.#scheduleLook(ABSENCE_LOOK_MS)
+      if (this.#timer === timer) this.#scheduleLook()
     })
     this.#timer = timer
-  }
-
-  /**
-   * Whether recent rounds say nothing about the next block. After a rest, connections may be dead and memory paged
-   * out. Other work than the usual ballots can keep a proposer's main thread busy.
-   */
-  #mayProposerStall(): boolean {
-    const { clock, chain, mempool } = this.#dependencies
-    if (this.#rounds.length === 0 || clock.monotonic() - this.#committedAt[0] > EXCUSED_SILENCE_MS)
-      return true
-
-    const usualBallots = 2 * Math.max(...this.#rounds.map(({ transactions }) => transactions))
-    const isCrowd = mempool.size + mempool.verifyingCount > usualBallots + MAX_SURPLUS_BALLOTS
-    if (isCrowd || mempool.size > mempool.waitingBallotCount) return true
-
-    const state = chain.state()
-    const isCounting = listActiveElections(state).some(({ record }) => statusOf(record) === 'decrypting')
-    return isCounting || electionsDueAt(state) <= clock.now() + MAX_CLOCK_LEAD_MS
   }
 
   #findOwnIndex(): number | undefined {
@@ -194,7 +134,6 @@ export class Presence {
       const signedAt = Math.max(this.#startedAt, vote?.at ?? 0, pulse?.at ?? 0)
       return {
         peer,
-        vote,
         signedAt,
         silentMs: clock.monotonic() - signedAt,
         isCutOff: this.#reachability.isCutOff({ peer, signedAt }),

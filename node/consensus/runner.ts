@@ -71,16 +71,8 @@ export class ConsensusRunner {
     })
 
     rest.onWake(() => this.pacer.beginHeightWhenDue())
-    const onAbsence = (): void => void this.#enqueue(async () => this.#skipAbsentProposer())
-    rest.onFarewell(onAbsence)
-    presence.onCutOff(onAbsence)
-    presence.onOverdue(() =>
-      this.#enqueue(async () => {
-        if (this.#run === undefined || !this.#isAllowed) return
-        presence.lookForProposer(this.#run.state)
-        this.#skipAbsentProposer()
-      }),
-    )
+    rest.onFarewell(() => void this.#enqueue(async () => this.#skipAbsentProposer()))
+    presence.onOverdue(() => this.#enqueue(async () => this.#lookForAbsence()))
     mempool.onAdded((entry) => {
       const { workDueAt } = this.pacer
       if (workDueAt > 0 && mempool.nextBlockNeededAt([entry]) < workDueAt) this.pacer.beginHeightWhenDue()
@@ -102,7 +94,7 @@ export class ConsensusRunner {
   afterCommit(committed: CommittedBlock): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
     this.pacer.afterCommit(committed, run?.begunAt)
-    this.#dependencies.presence.afterCommit(committed, run?.begunAt)
+    this.#dependencies.presence.afterCommit()
     if (run?.hasSigned !== true) this.#dependencies.rest.sendSignOfLife()
     void this.#enqueue(() => this.#enterNextHeight())
   }
@@ -118,6 +110,16 @@ export class ConsensusRunner {
 
   get isVotingAllowed(): boolean {
     return this.#isAllowed
+  }
+
+  /** Skips an absent proposer. The question to the witnesses [R25] holds up no input. */
+  #lookForAbsence(): void {
+    if (!this.#isAllowed) return
+    this.#dependencies.presence.inquire().then(
+      (isCutOff) => isCutOff && this.#enqueue(async () => this.#skipAbsentProposer()),
+      (error: unknown) => this.halt(error),
+    )
+    this.#skipAbsentProposer()
   }
 
   #skipAbsentProposer(): void {

@@ -64,8 +64,8 @@ export const ABSENCE: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/reachability.ts',
-        find: 'link.isOpen = connected.has(peer)',
-        replace: 'if (!connected.has(peer)) this.#links.delete(peer)',
+        find: 'link.closedAt ??= clock.monotonic()',
+        replace: 'this.#links.delete(peer)',
       },
     ],
     convictedBy: ['turns'],
@@ -78,7 +78,7 @@ export const ABSENCE: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/reachability.ts',
-        find: 'return contact.signedAt < (',
+        find: 'return signedAt < (',
         replace: 'return 0 < (',
       },
     ],

@@ -4,29 +4,41 @@
  * read. The figures are the p95 of these waits, and the longest one from the moment of the fault. In both halves,
  * the ballots go to the validators that will not fail.
  *
- * Proxies in this process make the round trip of `far`. A library that is loaded into one daemon slows its `fsync`,
+ * `one-down-longest` prints the longest wait beside that of the release. `failed-rounds` counts the rounds that fail
+ * although all validators run, also beside the release: at a round trip of 150 ms with jitter, and while busy loops
+ * starve the cores.
+ *
+ * Proxies in this process make the round trips. A library that is loaded into one daemon slows its `fsync`,
  * so that case needs GCC.
  */
 import { execFileSync } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { connect, createServer, type Server, type Socket } from 'node:net'
+import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { Worker } from 'node:worker_threads'
 import { type RunningDaemons, startDaemons } from '../../../apps/cli/daemons.ts'
 import type { WindowFigures } from '../../../apps/cli/load/recorder.ts'
 import type { LoadOutcome } from '../../../apps/cli/load/run.ts'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
-import { cast, DESK, PSEPHOS, prepareHome } from './daemons.ts'
+import { sumOf } from '../../../core/base/index.ts'
+import { alternate, type Build, createComparer, programOf, RELEASE } from './builds.ts'
+import { type BenchDaemons, cast, DESK, prepareHome, withDaemons } from './daemons.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
+import { convertForRelease } from './released-layout.ts'
 import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
+import { metricsOf, total } from './validators.ts'
 
 /** Seconds of ballots before the whole network is measured, and between a fault and its measurement. */
 const WARM_UP_S = 10
 /** Seconds of ballots before a fault, so that it finds some of them on their way. */
 const LEAD_S = 1
 const SLOW_DISK = { syncMs: 250, rate: 80 }
+/** The busy loops for each core that starve the daemons. */
+const LOOPS_PER_CORE = 8
 
 /** A running network. Its last validators are the ones that fail. */
 interface Stage {
@@ -101,18 +113,94 @@ export async function run(report: BenchReporter, options: BenchOptions): Promise
   }
 }
 
-/** Returns the figures of the whole network, and those with the fault. */
-async function measure(chosen: Case, rate: number, seconds: number): Promise<readonly Figures[]> {
-  const { validators, failing, roundTripMs, isMeasuredAtOnce, fault } = chosen
-  const ports = await findFreePorts(2 * validators)
-  const [listening, dialled] = [ports.slice(0, validators), roundTripMs ? ports.slice(validators) : ports]
-  const proxies = roundTripMs
-    ? listening.map((port, i) => startProxy(dialled[i]!, port, roundTripMs / 2))
-    : []
+/** Prints `one-down.*.longest` for a kill, a freeze and killed neighbours. */
+export async function runLongest(
+  report: BenchReporter,
+  { rate, seconds, rounds }: BenchOptions,
+): Promise<void> {
+  for (const name of ['killed', 'frozen', 'two-of-seven']) {
+    const results = await alternate(rounds, (build) => measure(CASES[name]!, rate, seconds, build))
+    createComparer(report, `one-down.${name}`, results).figure(
+      'longest',
+      'ms',
+      ([, faulty]) => faulty!.longestMs,
+    )
+  }
+}
+
+/** Prints `failed-rounds.*`. Each figure is a sum over all runs, because rounds fail rarely. */
+export async function runFailedRounds(report: BenchReporter, options: BenchOptions): Promise<void> {
+  for (const name of ['jitter', 'starved'] as const) {
+    const { own, released } = await alternate(options.rounds, (build) => countRounds(name, options, build))
+    const sum = (runs: typeof own, figure: 'failed' | 'blocks'): number => sumOf(runs, (run) => run[figure])
+    report(`failed-rounds.${name}`, sum(own, 'failed'), 'rounds', {
+      note: `in ${sum(own, 'blocks')} blocks; ${RELEASE}: ${sum(released, 'failed')} in ${sum(released, 'blocks')}`,
+    })
+  }
+}
+
+async function countRounds(
+  name: 'jitter' | 'starved',
+  { rate, seconds }: BenchOptions,
+  build: Build,
+): Promise<{ readonly failed: number; readonly blocks: number }> {
+  // Now and then, a packet is lost and sent again.
+  const delayMs = (): number => 50 + 50 * Math.random() + (Math.random() < 0.01 ? 300 : 0)
+  await using lines = await openLines(4, name === 'jitter' ? delayMs : undefined)
+  const readTotals = async (): Promise<readonly [rounds: number, blocks: number]> => {
+    const metrics = await metricsOf([lines.metricsHost])
+    return [
+      total(metrics, 'psephos_consensus_rounds_total'),
+      total(metrics, 'psephos_consensus_blocks_total'),
+    ]
+  }
+
+  const observe = async (daemons: BenchDaemons) => {
+    const { spare } = daemons.network
+    await cast(daemons, { ballots: spare, rate, warmUp: 0, seconds: WARM_UP_S })
+    const before = await readTotals()
+    const length = name === 'starved' ? LOOPS_PER_CORE * availableParallelism() : 0
+    const loops = Array.from({ length }, () => new Worker('for (;;);', { eval: true }))
+    try {
+      await cast(daemons, { ballots: spare.slice(rate * WARM_UP_S), rate, warmUp: 0, seconds })
+    } finally {
+      await Promise.all(loops.map((loop) => loop.terminate()))
+    }
+    const after = await readTotals()
+    const blocks = after[1] - before[1]
+    return { failed: after[0] - before[0] - blocks, blocks }
+  }
+  const plan = { validators: 4, placeOf: lines.placeOf, spare: rate * (WARM_UP_S + seconds) }
+  return await withNetwork(plan, (network) => withDaemons(network, observe, programOf(build)))
+}
+
+/** Finds ports for the validators. With `delayMs`, they are dialled through proxies. The first serves its metrics. */
+async function openLines(validators: number, delayMs?: () => number) {
+  const [metricsPort, ...ports] = await findFreePorts(2 * validators + 1)
+  const [listening, dialled] = [ports.slice(0, validators), delayMs ? ports.slice(validators) : ports]
+  const proxies = delayMs ? listening.map((port, i) => startProxy(dialled[i]!, port, delayMs)) : []
+  const metricsHost = `127.0.0.1:${metricsPort}`
   const placeOf = (node: number) => ({
     address: `/ip4/127.0.0.1/tcp/${dialled[node - 1]}`,
-    settings: { listen: [`/ip4/127.0.0.1/tcp/${listening[node - 1]}`] },
+    settings: {
+      listen: [`/ip4/127.0.0.1/tcp/${listening[node - 1]}`],
+      ...(node === 1 && { httpListen: metricsHost }),
+    },
   })
+  const close = async (): Promise<void> =>
+    void (await Promise.all(proxies.map((proxy) => once(proxy.close(), 'close'))))
+  return { placeOf, metricsHost, [Symbol.asyncDispose]: close }
+}
+
+/** Returns the figures of the whole network, and those with the fault. */
+async function measure(
+  chosen: Case,
+  rate: number,
+  seconds: number,
+  build: Build = 'own',
+): Promise<readonly Figures[]> {
+  const { validators, failing, roundTripMs, isMeasuredAtOnce, fault } = chosen
+  await using lines = await openLines(validators, roundTripMs ? () => roundTripMs / 2 : undefined)
 
   const half = rate * (WARM_UP_S + seconds)
   const castTwice = (network: MadeNetwork, stage: Stage): Promise<readonly Figures[]> => {
@@ -138,22 +226,21 @@ async function measure(chosen: Case, rate: number, seconds: number): Promise<rea
     })
   }
 
-  try {
-    return await withNetwork({ validators, placeOf, spare: 2 * half + rate * LEAD_S }, (network) =>
-      withStage(network, chosen, (stage) => castTwice(network, stage)),
-    )
-  } finally {
-    await Promise.all(proxies.map((proxy) => once(proxy.close(), 'close')))
-  }
+  const plan = { validators, placeOf: lines.placeOf, spare: 2 * half + rate * LEAD_S }
+  return await withNetwork(plan, (network) =>
+    withStage(network, chosen, build, (stage) => castTwice(network, stage)),
+  )
 }
 
 async function withStage<T>(
   network: MadeNetwork,
   { failing, hasSlowDisk }: Case,
+  build: Build,
   use: (stage: Stage) => Promise<T>,
 ): Promise<T> {
   const { nodes, directory } = network
   for (const node of nodes) await prepareHome(network, node)
+  if (build === 'released') for (const { home } of nodes) await convertForRelease(home)
   const switchFile = join(directory, 'slow')
   const slow = hasSlowDisk ? ['env', `LD_PRELOAD=${buildSlowSync(directory, switchFile)}`] : []
 
@@ -163,7 +250,11 @@ async function withStage<T>(
     to?: number,
     prefix: readonly string[] = [],
   ): Promise<RunningDaemons> => {
-    const daemons = await startDaemons({ nodes: nodes.slice(from, to) }, [...prefix, ...PSEPHOS], () => {})
+    const daemons = await startDaemons(
+      { nodes: nodes.slice(from, to) },
+      [...prefix, ...programOf(build)],
+      () => {},
+    )
     started.push(daemons)
     return daemons
   }
@@ -207,10 +298,15 @@ function buildSlowSync(directory: string, switchFile: string): string {
 }
 
 /** Passes the connections of one port on to another, and delays their bytes in each direction. */
-function startProxy(port: number, target: number, delayMs: number): Server {
+function startProxy(port: number, target: number, delayMs: () => number): Server {
   const forward = (from: Socket, to: Socket): void => {
-    from.on('data', (bytes) => setTimeout(() => to.write(bytes), delayMs))
-    from.on('close', () => setTimeout(() => to.destroy(), delayMs))
+    // As in TCP, late bytes hold up those behind them.
+    let passed: Promise<unknown> = Promise.resolve()
+    const pass = (act: () => unknown): void => {
+      passed = Promise.all([passed, sleep(delayMs())]).then(act)
+    }
+    from.on('data', (bytes) => pass(() => to.write(bytes)))
+    from.on('close', () => pass(() => to.destroy()))
     from.on('error', () => {})
   }
   return createServer({ noDelay: true }, (socket) => {

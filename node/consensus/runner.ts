@@ -116,7 +116,7 @@ export class ConsensusRunner {
   #lookForAbsence(): void {
     if (!this.#isAllowed) return
     this.#dependencies.presence.inquire().then(
-      (isCutOff) => isCutOff && this.#enqueue(async () => this.#skipAbsentProposer()),
+      (isCutOff) => (isCutOff ? this.#enqueue(async () => this.#skipAbsentProposer()) : undefined),
       (error: unknown) => this.halt(error),
     )
     this.#skipAbsentProposer()

@@ -128,6 +128,16 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 20, seconds: 15, rounds: 3, validators: 0 },
     load: () => import('./one-down.ts'),
   },
+  'one-down-longest': {
+    what: 'the longest wait from the moment of a kill, a freeze and a kill of neighbours, beside the release',
+    options: { rate: 20, seconds: 1, rounds: 3 },
+    load: async () => ({ run: (await import('./one-down.ts')).runLongest }),
+  },
+  'failed-rounds': {
+    what: 'rounds that fail at a round trip of 150 ms with jitter, and on starved cores, beside the release',
+    options: { rate: 20, seconds: 30, rounds: 3 },
+    load: async () => ({ run: (await import('./one-down.ts')).runFailedRounds }),
+  },
   far: {
     what: 'a lone ballot at 20 and 150 ms, beside three round trips, and after forgotten connections',
     options: { ballots: 13, rounds: 2 },

@@ -25,6 +25,8 @@ import type { LoadOutcome } from '../../../apps/cli/load/run.ts'
 import { findFreePorts } from '../../../apps/cli/ports.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
 import { sumOf } from '../../../core/base/index.ts'
+import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { RELEASED_VERSION } from '../../support/releases/released.ts'
 import { alternate, type Build, createComparer, programOf, RELEASE } from './builds.ts'
 import { type BenchDaemons, cast, DESK, prepareHome, withDaemons } from './daemons.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
@@ -170,8 +172,17 @@ async function countRounds(
     const blocks = after[1] - before[1]
     return { failed: after[0] - before[0] - blocks, blocks }
   }
-  const plan = { validators: 4, placeOf: lines.placeOf, spare: rate * (WARM_UP_S + seconds) }
+  const plan = {
+    validators: 4,
+    protocolVersion: versionOf(build),
+    placeOf: lines.placeOf,
+    spare: rate * (WARM_UP_S + seconds),
+  }
   return await withNetwork(plan, (network) => withDaemons(network, observe, programOf(build)))
+}
+
+function versionOf(build: Build): number {
+  return build === 'own' ? NEWEST_VERSION : RELEASED_VERSION
 }
 
 /** Finds ports for the validators. With `delayMs`, they are dialled through proxies. The first serves its metrics. */
@@ -226,7 +237,12 @@ async function measure(
     })
   }
 
-  const plan = { validators, placeOf: lines.placeOf, spare: 2 * half + rate * LEAD_S }
+  const plan = {
+    validators,
+    protocolVersion: versionOf(build),
+    placeOf: lines.placeOf,
+    spare: 2 * half + rate * LEAD_S,
+  }
   return await withNetwork(plan, (network) =>
     withStage(network, chosen, build, (stage) => castTwice(network, stage)),
   )

@@ -111,13 +111,13 @@ async function untilConnected(hosts: readonly string[]): Promise<void> {
 }
 
 /** Returns the lines of all these daemons' metrics. */
-async function metricsOf(hosts: readonly string[]): Promise<readonly string[]> {
+export async function metricsOf(hosts: readonly string[]): Promise<readonly string[]> {
   const read = async (host: string): Promise<string> =>
     (await fetch(`http://${host}/metrics`, { headers: { connection: 'close' } })).text()
   return (await Promise.all(hosts.map(read))).flatMap((text) => text.split('\n'))
 }
 
-function total(lines: readonly string[], metric: string): number {
+export function total(lines: readonly string[], metric: string): number {
   const found = lines.filter((line) => line.startsWith(metric))
   if (found.length === 0) throw new Error(`the daemons have no metric ${metric}`)
   return sum(found.map((line) => Number(line.slice(line.lastIndexOf(' ')))))

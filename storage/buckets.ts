@@ -5,7 +5,7 @@
  */
 
 import { assert, concat } from '../core/base/index.ts'
-import type { Database } from './types.ts'
+import type { ChainDatabase, Database, DatabaseMaintenance } from './types.ts'
 
 /** The version of the layout below. */
 export const SCHEMA_VERSION = 7
@@ -104,4 +104,13 @@ export function decodeUint64(bytes: Uint8Array): number | undefined {
 export async function loadUint64(database: Database, bucket: KeyBucket): Promise<number | undefined> {
   const stored = await database.get(buildBucketKey(bucket))
   return stored && decodeUint64(stored)
+}
+
+/** Visits the entries of a range in order, by the faster `scan` if the database has it. */
+export async function scanRange(
+  database: ChainDatabase,
+  ...[range, visit]: Parameters<DatabaseMaintenance['scan']>
+): Promise<void> {
+  if (database.scan !== undefined) return database.scan(range, visit)
+  for await (const [key, value] of database.entries(range)) visit(key, value)
 }

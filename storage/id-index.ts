@@ -6,13 +6,14 @@
  * New entries go to the *recent* list, which is stored in chunks in the order of arrival. The first look-up
  * loads it into memory. When the list is full, one batch sorts it into 4,096 *pages* by the ids' first 12 bits.
  * A page's key starts with these bits, so the database keeps all pages with the same bits together, and a
- * look-up reads them as one range. That is 4 kB for each million ids, and memory does not grow with the chain.
+ * look-up reads them as one range. Memory does not grow with the chain, but a look-up reads 4 kB for each million
+ * ids. At 30 million, it takes about as long as reading the block that it finds.
  *
  * Among a billion ids, the chance that some pair shares 8 bytes is 1 in 40. An attacker needs about 2^64 hashes
  * for each id that is to match a given one.
  */
 import { assert, concat } from '../core/base/index.ts'
-import { BUCKET, buildBucketKey, decodeUint32, encodeUint32, keyRangeOfBucket } from './buckets.ts'
+import { BUCKET, buildBucketKey, decodeUint32, encodeUint32, keyRangeOfBucket, scanRange } from './buckets.ts'
 import { createDamagedDatabaseError } from './errors.ts'
 import type { HistoryBatch } from './history-digest.ts'
 import { MIN_CHUNK_IDS, STORE_SIZES } from './limits.ts'
@@ -120,7 +121,7 @@ export class IdIndex {
 
   async #visitStoredPage(page: number, visit: Visit): Promise<void> {
     const range = { from: buildPageKey(page, NO_ENTRIES), to: buildPageKey(page + 1, NO_ENTRIES) }
-    for await (const [, entries] of this.#database.entries(range)) visitAll(entries, visit)
+    await scanRange(this.#database, range, (_, entries) => visitAll(entries, visit))
   }
 
   async #loadLastChunk(): Promise<Chunk> {
@@ -167,8 +168,11 @@ class RecentList {
     const count = this.#count + entries.length / ENTRY_BYTES
     if (count > this.#previous.length) {
       const capacity = 2 ** Math.ceil(Math.log2(count))
-      this.#entries = new Uint8Array(this.#entries.buffer.transfer(capacity * ENTRY_BYTES))
-      this.#previous = new Int32Array(this.#previous.buffer.transfer(capacity * 4))
+      const [longer, previous] = [new Uint8Array(capacity * ENTRY_BYTES), new Int32Array(capacity)]
+      longer.set(this.#entries)
+      previous.set(this.#previous)
+      this.#entries = longer
+      this.#previous = previous
     }
 
     this.#entries.set(entries, this.#count * ENTRY_BYTES)

@@ -262,7 +262,8 @@ export async function* iterateLocations(
 ): AsyncIterable<readonly [height: number, location: RecordLocation]> {
   const { to } = keyRangeOfBucket(BUCKET.location)
   for (let from = buildLocationKey(fromHeight); ;) {
-    const chunk = await Array.fromAsync(database.entries({ from, to, limit: SCAN_ENTRIES }))
+    const chunk: (readonly [Uint8Array, Uint8Array])[] = []
+    for await (const entry of database.entries({ from, to, limit: SCAN_ENTRIES })) chunk.push(entry)
     for (const [key, value] of chunk) {
       const [height, location] = [decodeUint64(key.subarray(1)), decodeLocation(value)]
       if (height !== undefined && location !== undefined) yield [height, location]

@@ -96,11 +96,12 @@ async function aScene() {
   /** The damaged heights that each node has told last. */
   const noted: (readonly number[])[] = [[], []]
 
-  const start = (index: number) => {
+  const start = (index: number, scrubsBlocks = false) => {
     const disk = disks[index]!
     const ports = {
       ...disk,
       lastSigned: heedless(disk.lastSigned),
+      scrubsBlocks,
       damagedBlocks: noted[index]!,
       onDamagedBlocks: (heights: readonly number[]) => void noted.splice(index, 1, heights),
     }
@@ -162,6 +163,20 @@ describe('a damaged block', () => {
     noted[VALIDATOR] = [1, height, head + 1000]
     await start(VALIDATOR)
     assert.deepEqual(noted[VALIDATOR], [height])
+    await network.stopAll()
+  })
+
+  it('is found by the scrub, which notes the top of each run, and all below it are mended', async () => {
+    const { network, databases, height, noted, start, blocks, untilMended } = await aScene()
+    for (const at of [height, height + 1, height + 2]) await eraseRecord(databases[OBSERVER]!, at)
+    await DAMAGES['no entry'](databases[OBSERVER]!, height + 5)
+    await start(OBSERVER, true)
+    await network.runUntil(() => noted[OBSERVER]!.length > 1, 60_000, 'the scrub')
+    assert.deepEqual(noted[OBSERVER], [height + 2, height + 5])
+
+    await start(VALIDATOR)
+    await untilMended(OBSERVER)
+    assert.deepEqual(await blocks(OBSERVER, height, 3), await blocks(VALIDATOR, height, 3))
     await network.stopAll()
   })
 

@@ -37,7 +37,7 @@ export {
 } from './limits.ts'
 export { createMemoryFiles } from './memory-files.ts'
 export type { MigrationProgress } from './migrations.ts'
-export { withSegmentFiles } from './segment-files.ts'
+export { SEGMENT_NAME, withSegmentFiles } from './segment-files.ts'
 export { type DataKind, estimateDiskSizeByKind, measureRecords } from './sizes.ts'
 export type {
   BatchOperation,

@@ -18,6 +18,7 @@ import { dataPaths, readHome } from '../../node/home/home.ts'
 import { loadHomeWithKeys } from '../../node/keys/files/home-keys.ts'
 import { loadKey } from '../../node/keys/files/key-files.ts'
 import { openChainDatabase } from '../../storage/index.ts'
+import { loadSchemaVersion } from '../../storage/migrations.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import { runCommand } from '../support/processes/command-line.ts'
@@ -43,6 +44,16 @@ describe('what the released version wrote', () => {
     assert.equal(exitCode, 0, `${line}: ${stderr}`)
     return JSON.parse(stdout) as T
   }
+
+  it('is a home whose backup stays in the old layout, and restores', async () => {
+    const { height } = await run<{ height: number }>('backup --home ./town/node-1 --out ./nightly')
+    assert.deepEqual(readdirSync(path('nightly', 'data')), ['chain'])
+    await run('restore ./nightly --home ./moved')
+    assert.equal((await run<{ height: number }>('db check --home ./moved')).height, height)
+
+    const database = await openChainDatabase(dataPaths(path('nightly')).database)
+    assert.equal(await loadSchemaVersion(database).finally(database.close), 6)
+  })
 
   it('is a home whose database, journal, last-signed record and keys hold what they held, its election open', async () => {
     const home = path('town', 'node-1')

@@ -2,19 +2,21 @@
  * Upgrades a database of schema version 5 or 6, which has a key for each block, certificate and transaction.
  * A kill at any point is safe, because every step is a batch, and the next start goes on.
  *
- * 1. If the disk has too little room, nothing changes.
+ * 1. If the disk has too little room, or a table with blocks is damaged, nothing changes. The deletions of step 4
+ *    would make LevelDB compact that table, and fail.
  * 2. The index of transactions is copied into pages (`id-index.ts`). The older release ignores them and can
  *    still use the database, so an interrupted copy begins anew.
  * 3. One batch sets the new version, which the older release refuses, and marks the migration as under way.
  * 4. The blocks move into segments, in chunks. Compactions return their space meanwhile, so the disk never
- *    holds the chain twice. A block that cannot be read stays behind, and is then mended like any damaged one.
+ *    holds the chain twice. A height without its block or certificate stays behind, and is mended like any
+ *    damaged one.
  * 5. The old index is deleted, and then the mark.
  *
  * The history's digest loses the term of each old entry as it was read. So damage from before still shows.
  * `test/fixtures` holds a sample database for each schema version.
  */
 
-import { concatAll, hasErrorCode, megabytes } from '../core/base/index.ts'
+import { concatAll, megabytes } from '../core/base/index.ts'
 import { decompressBlock } from './block-compression.ts'
 import {
   BUCKET,
@@ -27,6 +29,7 @@ import {
   keyRangeOfBucket,
   loadUint64,
   SCHEMA_VERSION,
+  scanRange,
 } from './buckets.ts'
 import { createDamagedDatabaseError, StorageError } from './errors.ts'
 import { buildHistoryDigestWrite, HistoryBatch, loadHistoryDigest } from './history-digest.ts'
@@ -56,7 +59,7 @@ export interface MigrationHooks {
 
 /** The progress of a step. It counts heights, or for the two steps on the index the first bytes of ids. */
 export interface MigrationProgress {
-  readonly step: 'index elections' | 'copy index' | 'move blocks' | 'delete old index'
+  readonly step: 'read blocks' | 'index elections' | 'copy index' | 'move blocks' | 'delete old index'
   readonly done: number
   readonly total: number
 }
@@ -83,6 +86,7 @@ export async function migrateDatabaseSchema(
 ): Promise<void> {
   if (version < SCHEMA_VERSION) {
     await requireFreeSpace(database)
+    await requireReadableBlocks(database, height, hooks)
     if (version === OLDEST_SCHEMA) await indexSubjects(database, height, hooks)
 
     const batch = new HistoryBatch()
@@ -93,9 +97,9 @@ export async function migrateDatabaseSchema(
     await writeWithDigest(database, batch)
   }
 
-  const isSound = await moveBlocks(database, height, hooks)
+  await moveBlocks(database, height, hooks)
   await deleteOldIndex(database, hooks)
-  if (isSound) await database.compact?.({ from: Uint8Array.of(BUCKET.oldBlock), to: OLD_INDEX.to })
+  await database.compact?.({ from: Uint8Array.of(BUCKET.oldBlock), to: OLD_INDEX.to })
   await database.write([{ type: 'remove', key: MARK_KEY }])
 }
 
@@ -115,6 +119,21 @@ async function requireFreeSpace(database: ChainDatabase): Promise<void> {
     `converting the database for this release needs ${megabytes(needed)}, and its disk has ` +
       `${megabytes(free)} free: make room. The previous release can still use the database`,
   )
+}
+
+/** Rejects with `damaged` if LevelDB refuses a part of the old blocks or certificates. */
+async function requireReadableBlocks(
+  database: ChainDatabase,
+  total: number,
+  hooks: MigrationHooks,
+): Promise<void> {
+  const range = { from: Uint8Array.of(BUCKET.oldBlock), to: OLD_INDEX.from }
+  let done = 0
+  await scanRange(database, range, (key) => {
+    if (key[0] === BUCKET.oldBlock && ++done % BLOCKS_PER_MIGRATION_CHUNK === 0 && done < total)
+      hooks.onProgress?.({ step: 'read blocks', done, total })
+  })
+  hooks.onProgress?.({ step: 'read blocks', done: total, total })
 }
 
 /** Upgrades to schema version 6. Rejects with `damaged` if a block cannot be read. */
@@ -189,20 +208,12 @@ function convertIndexKey(key: Uint8Array): Uint8Array {
   return entry
 }
 
-/** Moves the blocks that are left. Returns false if a table is damaged, because its compaction would fail. */
-async function moveBlocks(database: ChainDatabase, total: number, hooks: MigrationHooks): Promise<boolean> {
+/** Moves the blocks that are left. */
+async function moveBlocks(database: ChainDatabase, total: number, hooks: MigrationHooks): Promise<void> {
   const segments = await Segments.open(database)
   const { segmentBytes } = database.sizes ?? STORE_SIZES
   let done = await loadUint64(database, BUCKET.moved)
   if (done === undefined) throw createDamagedDatabaseError('the progress of its conversion is not known')
-
-  let isSound = true
-  const readOld = (key: Uint8Array): Promise<Uint8Array | undefined> =>
-    database.get(key).catch((error: unknown) => {
-      if (!hasErrorCode(error, 'damaged')) throw error
-      isSound = false
-      return undefined
-    })
 
   // A resumed migration compacts soon, because the killed one may not have.
   let uncompactedBytes = done === 0 ? 0 : MIGRATION_COMPACTION_BYTES
@@ -216,7 +227,7 @@ async function moveBlocks(database: ChainDatabase, total: number, hooks: Migrati
         buildBucketKey(BUCKET.oldBlock, height),
         buildBucketKey(BUCKET.oldCertificate, height),
       ]
-      const [packed, certificate] = await Promise.all([readOld(blockKey), readOld(certificateKey)])
+      const [packed, certificate] = await Promise.all([database.get(blockKey), database.get(certificateKey)])
       if (packed === undefined || certificate === undefined) continue
 
       records.push({ height: done, packed, certificate })
@@ -233,7 +244,7 @@ async function moveBlocks(database: ChainDatabase, total: number, hooks: Migrati
     hooks.onProgress?.({ step: 'move blocks', done, total })
 
     uncompactedBytes += bytes
-    if (!isSound || uncompactedBytes < MIGRATION_COMPACTION_BYTES) continue
+    if (uncompactedBytes < MIGRATION_COMPACTION_BYTES) continue
     for (const bucket of [BUCKET.oldBlock, BUCKET.oldCertificate])
       await database.compact?.({
         from: Uint8Array.of(bucket),
@@ -241,13 +252,13 @@ async function moveBlocks(database: ChainDatabase, total: number, hooks: Migrati
       })
     uncompactedBytes = 0
   }
-  return isSound
 }
 
 async function deleteOldIndex(database: Database, { onProgress }: MigrationHooks): Promise<void> {
   for (let { from } = OLD_INDEX; ;) {
     const range = { from, to: OLD_INDEX.to, limit: KEYS_PER_MIGRATION_CHUNK }
-    const keys = await Array.fromAsync(database.entries(range), ([key]) => key)
+    const keys: Uint8Array[] = []
+    for await (const [key] of database.entries(range)) keys.push(key)
     const last = keys.at(-1)
     if (last === undefined) return onProgress?.({ step: 'delete old index', done: 256, total: 256 })
 

@@ -10,26 +10,26 @@ import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { PROGRESS_INTERVAL_MS } from './limits.ts'
 
-export type OnMigration = (progress: MigrationProgress) => void
+export type OnMigration = (done: number, total: number, step: MigrationProgress['step']) => void
 
 export function openMigratedStore(
   database: ChainDatabase,
   networkId: Uint8Array,
-  onProgress: OnMigration = () => {},
+  onMigration?: OnMigration,
 ): Promise<ChainStore> {
   return openChainStore(database, networkId, {
     subjectsOf: (block) => {
       const subjects = subjectsOfBlock(block)
       return subjects.ok ? subjects.value : undefined
     },
-    onProgress,
+    onProgress: ({ done, total, step }) => onMigration?.(done, total, step),
   })
 }
 
 /** Returns a listener that logs a migration's progress now and then, and at the end of each step. */
 export function createMigrationLog(clock: Clock, logger: Logger): OnMigration {
   let loggedAt = Number.NEGATIVE_INFINITY
-  return ({ step, done, total }) => {
+  return (done, total, step) => {
     if (done < total && clock.monotonic() - loggedAt < PROGRESS_INTERVAL_MS) return
     loggedAt = clock.monotonic()
     logger.info('the database is brought to the layout of this release', { step, done, total })

@@ -35,7 +35,7 @@ import {
   validatorsRoot,
   type WholeBlock,
 } from '../../core/ledger/index.ts'
-import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
+import type { ChainStore, FinalisedHeight, MigrationProgress } from '../../storage/index.ts'
 import {
   type BlockImportOptions,
   verifyCertifiedBlock,
@@ -46,8 +46,8 @@ import { NodeError } from '../system/error.ts'
 import { MAX_REPORTED_ERRORS } from './limits.ts'
 import type { ComparedHistory } from './verified-history.ts'
 
-/** Is called after each checked block. */
-export type OnHeight = (height: number, total: number) => void
+/** Is called after each checked block. Before that, a migration of the database calls it with its `step`. */
+export type OnHeight = (done: number, total: number, step?: MigrationProgress['step']) => void
 
 /** The result of a check. `faults` describes the first `MAX_REPORTED_ERRORS`, and `count` is the total. */
 export interface CheckedChain {

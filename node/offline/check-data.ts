@@ -105,9 +105,7 @@ export async function checkDatabase(
     const opened = await openChainDatabase(path)
     database = opened
 
-    const store = await openMigratedStore(opened, trust.networkId, ({ step, done, total }) => {
-      if (step === 'move blocks') onHeight?.(done, total)
-    })
+    const store = await openMigratedStore(opened, trust.networkId, onHeight)
     const compare = async (): Promise<ComparedHistory> => {
       const history = await compareHistory(opened, store.height(), since?.digestOffset)
       // A table's damaged index or filter can hide an entry from look-ups, although the hash has read it.

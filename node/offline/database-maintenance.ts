@@ -19,7 +19,7 @@ import {
   openChainDatabase,
   requireWellFormedLevelTables,
 } from '../../storage/index.ts'
-import { openMigratedStore } from '../chain/migration.ts'
+import { type OnMigration, openMigratedStore } from '../chain/migration.ts'
 import { dataPaths, type PublicHome, pathExists } from '../home/home.ts'
 import { NodeError } from '../system/error.ts'
 import { toAdvisedError } from '../system/process/lifetime.ts'
@@ -41,9 +41,9 @@ export interface DatabaseFigures {
 const DAY_MS = 86_400_000
 const GROWTH_DAYS = 30
 
-export function loadDatabaseStats(home: PublicHome): Promise<DatabaseFigures> {
+export function loadDatabaseStats(home: PublicHome, onMigration?: OnMigration): Promise<DatabaseFigures> {
   return withHomeDatabase(home, async (database) => {
-    const store = await openMigratedStore(database, home.networkId)
+    const store = await openMigratedStore(database, home.networkId, onMigration)
     const state = await loadLiveState(home.genesis, home.networkId, (range) => store.stateEntries(range))
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
 
@@ -69,10 +69,11 @@ export function loadDatabaseStats(home: PublicHome): Promise<DatabaseFigures> {
  */
 export async function compactDatabase(
   home: PublicHome,
+  onMigration?: OnMigration,
 ): Promise<{ readonly before: number; readonly after: number }> {
   const before = await measureDatabase(home)
   await withHomeDatabase(home, async (database) => {
-    await openMigratedStore(database, home.networkId)
+    await openMigratedStore(database, home.networkId, onMigration)
     await database.compact()
   })
   return { before, after: await measureDatabase(home) }

@@ -9,7 +9,7 @@ export {
   STOP_THE_OLD,
 } from './advice.ts'
 export { type Backup, backupHome } from './backup.ts'
-export { loadCheckedState } from './check-chain.ts'
+export { loadCheckedState, type OnHeight } from './check-chain.ts'
 export { type DataConditions, describeDataConditions } from './check-data.ts'
 export { inspectHomeFiles } from './check-files.ts'
 export { type CheckedHome, checkHome } from './check-home.ts'

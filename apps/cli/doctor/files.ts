@@ -110,9 +110,11 @@ async function requireSound(
   context: CommandContext,
 ): Promise<void> {
   const progress = throttleProgress(context)
-  const reportProgress = (unit: string) => (done: number, total: number) => {
+  const reportProgress = (unit: string) => (done: number, total: number, step?: string) => {
     context.signal().throwIfAborted()
-    progress(() => `backup: ${done} of ${total} ${unit}`)
+    progress(
+      () => `backup: ${done} of ${total} ${step === undefined ? unit : `(converting its copy: ${step})`}`,
+    )
   }
   await using draft = await mkdtempDisposable(join(tmpdir(), 'psephos-doctor-'))
   const options = { backup, onProgress: reportProgress('bytes'), onHeight: reportProgress('blocks') }

@@ -10,6 +10,7 @@ import {
   inferGuardedHeight,
   isNewHome,
   loadDatabaseStats,
+  type OnHeight,
 } from '../../../node/offline/index.ts'
 import { rethrowAsNodeError } from '../../../node/system/index.ts'
 import { OfficeError, pairs, throttleProgress } from '../../office/base/index.ts'
@@ -61,9 +62,14 @@ function listGuardFaults({ findings, members }: CheckedHome): readonly string[] 
   return isShort ? [`blocks ${database.height + 1} to ${final} are missing`] : []
 }
 
-export function createHeightReporter(context: CommandContext): (height: number, total: number) => void {
+export function createHeightReporter(context: CommandContext): OnHeight {
   const progress = throttleProgress(context)
-  return (height, total) => progress(() => `checked ${height} of ${total} blocks`)
+  return (done, total, step) =>
+    progress(() =>
+      step === undefined
+        ? `checked ${done} of ${total} blocks`
+        : `converting the database for this release: ${step}, ${Math.floor((100 * done) / total)}%`,
+    )
 }
 
 const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
@@ -75,7 +81,7 @@ const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
 }
 
 export async function runDbStat(options: DbOptions, context: CommandContext): Promise<void> {
-  const figures = await loadDatabaseStats(await readHome(options.home))
+  const figures = await loadDatabaseStats(await readHome(options.home), createHeightReporter(context))
   const { bytes, kinds, height, elections, ballots, growth } = figures
   const rows: (readonly [string, string])[] = [
     ['height', String(height)],
@@ -96,7 +102,7 @@ export async function runDbStat(options: DbOptions, context: CommandContext): Pr
 export async function runDbCompact(options: DbOptions, context: CommandContext): Promise<void> {
   const home = await readHome(options.home)
   context.progress('compacting: some seconds a gigabyte')
-  const { before, after } = await compactDatabase(home)
+  const { before, after } = await compactDatabase(home, createHeightReporter(context))
   const freed = Math.max(0, before - after)
   context.say(`${megabytes(freed)} are free again: ${megabytes(before)} before, ${megabytes(after)} now.`)
   context.end({ before, after, freed })

@@ -31,6 +31,7 @@ import {
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { inPipe } from '../layout/layout.ts'
+import { createHeightReporter } from '../operating/db.ts'
 import { loadNewPassphrase, requireOneStdin } from '../passphrase.ts'
 import { sayDeclined } from '../prompter.ts'
 import { sayAdvice } from '../say-advice.ts'
@@ -146,7 +147,9 @@ async function fetchPlan(
 
   // A stopped validator has its own chain, unless the operator names peers. All others ask peers.
   const ownView =
-    database && home.keys.validator && !options.peer ? await loadChainView(database, home) : undefined
+    database && home.keys.validator && !options.peer
+      ? await loadChainView(database, home, createHeightReporter(context))
+      : undefined
   if (ownView) return planForgetting(holder, ownView, wish)
   return withNetwork(options, context, async ({ client }) =>
     planForgetting(holder, await fetchChainView(client, context), wish),

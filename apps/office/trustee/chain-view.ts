@@ -1,7 +1,7 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
 import type { Client, TrustRoot } from '../../../client/index.ts'
 import { type ElectionWithCeremony, electionCeremony, elections } from '../../../core/ledger/index.ts'
-import { loadCheckedState, openMigratedStore } from '../../../node/offline/index.ts'
+import { loadCheckedState, type OnHeight, openMigratedStore } from '../../../node/offline/index.ts'
 import type { ChainDatabase } from '../../../storage/index.ts'
 import { type Reporter, throttleProgress } from '../base/diagnostics/reporter.ts'
 
@@ -17,8 +17,9 @@ export interface ChainView {
 export async function loadChainView(
   database: ChainDatabase,
   trust: TrustRoot,
+  onMigration?: OnHeight,
 ): Promise<ChainView | undefined> {
-  const store = await openMigratedStore(database, trust.networkId)
+  const store = await openMigratedStore(database, trust.networkId, onMigration)
   if (store.height() === 0) return undefined
 
   const state = await loadCheckedState(store, trust)

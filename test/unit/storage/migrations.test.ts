@@ -1,4 +1,7 @@
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
@@ -29,7 +32,6 @@ import {
   type MigrationProgress,
   openChainDatabase,
   openChainStore,
-  StorageError,
 } from '../../../storage/index.ts'
 import { MIGRATION_SLACK_BYTES } from '../../../storage/limits.ts'
 import { loadSchemaVersion, OLDEST_SCHEMA } from '../../../storage/migrations.ts'
@@ -101,6 +103,7 @@ describe('a stored database', () => {
     assert.deepEqual(
       seen.map(({ step, done, total }) => `${step} ${done}/${total}`),
       [
+        'read blocks 12/12',
         'copy index 256/256',
         ...[3, 6, 9, 12].map((done) => `move blocks ${done}/12`),
         `delete old index ${Math.max(...allIds().map((id) => id[0]!))}/256`,
@@ -121,18 +124,39 @@ describe('a stored database', () => {
     await opened(withRoom(MIGRATION_SLACK_BYTES))
   })
 
-  it('keeps a missing or unreadable block as a damaged one, which can be mended', async () => {
+  it('stays with the older release if a table with blocks has a bad sector', () =>
+    inTemporaryDirectory(async (directory) => {
+      const written = await openChainDatabase(directory)
+      await written.write((await readChainContent(await anOldChain(HEIGHT, 6))).entries)
+      const [key, value] = [
+        buildBucketKey(BUCKET.oldBlock, encodeUint64(5)),
+        new Uint8Array(randomBytes(9000)),
+      ]
+      await written.write(
+        [6, 5].map((at) => ({ type: 'put', key: key.with(8, at), value: value.with(0, at) })),
+      )
+      await written.compact()
+      await written.close()
+
+      // The value ends a data block. After 8 bytes of restart points comes the block's kind of compression.
+      const path = join(directory, readdirSync(directory).find((name) => name.endsWith('.ldb'))!)
+      const table = readFileSync(path)
+      table[table.indexOf(value.with(0, 6)) + value.length + 8]! |= 0x80
+      writeFileSync(path, table)
+
+      const database = await openChainDatabase(directory)
+      await assert.rejects(opened(database), { code: 'damaged' })
+      assert.equal(await loadSchemaVersion(database), 6)
+      await database.close()
+    }))
+
+  it('takes a height without its block or certificate for a damaged one, which can be mended', async () => {
     const database = await anOldChain(HEIGHT, 6)
-    await database.write([{ type: 'remove', key: buildBucketKey(BUCKET.oldCertificate, encodeUint64(2)) }])
-    const unreadable = toHex(buildBucketKey(BUCKET.oldBlock, encodeUint64(5)))
-    const store = await opened({
-      ...database,
-      get: (key) =>
-        toHex(key) === unreadable
-          ? Promise.reject(new StorageError('damaged', 'a bad sector'))
-          : database.get(key),
-      compact: () => assert.fail('a damaged table cannot be compacted'),
-    })
+    await database.write([
+      { type: 'remove', key: buildBucketKey(BUCKET.oldCertificate, encodeUint64(2)) },
+      { type: 'remove', key: buildBucketKey(BUCKET.oldBlock, encodeUint64(5)) },
+    ])
+    const store = await opened(database)
     const scanned = await Array.fromAsync(store.scanBlocks())
     assert.deepEqual(
       scanned.flatMap(({ height, isSound }) => (isSound ? [] : [height])),
@@ -142,7 +166,7 @@ describe('a stored database', () => {
       await assert.rejects(store.loadBlock(height), { code: 'damaged' })
       await store.replaceBlock(height, blockAt(height))
     }
-    await assertConverted(database, HEIGHT, 3)
+    await assertConverted(database, HEIGHT, 2)
   })
 
   it('stays as it is where it belongs to another network, or where a block cannot be read', async () => {

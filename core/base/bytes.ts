@@ -39,6 +39,16 @@ export function toHex(bytes: Uint8Array): string {
   return writeWithBuffer?.(bytes, 'hex') ?? bytesToHex(bytes)
 }
 
+/** Converts each `size` bytes to a hexadecimal text. Makes no view of a part, which would be larger than its text. */
+export function splitToHex(bytes: Uint8Array, size: number): string[] {
+  const buffer =
+    typeof Buffer === 'function' ? Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length) : undefined
+  const texts = new Array<string>(bytes.length / size)
+  for (let i = 0, at = 0; i < texts.length; i++, at += size)
+    texts[i] = buffer?.toString('hex', at, at + size) ?? bytesToHex(bytes.subarray(at, at + size))
+  return texts
+}
+
 /**
  * Decodes hexadecimal text, or returns undefined if the text is invalid. Upper-case digits are invalid, so
  * that each value has only one encoding.
@@ -161,12 +171,12 @@ export function concat(...parts: readonly Uint8Array[]): Uint8Array {
  */
 export function concatAll(parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
-  for (const part of parts) length += part.length
+  for (let i = 0; i < parts.length; i++) length += parts[i]!.length
   const joined = new Uint8Array(length)
   let at = 0
-  for (const part of parts) {
-    joined.set(part, at)
-    at += part.length
+  for (let i = 0; i < parts.length; i++) {
+    joined.set(parts[i]!, at)
+    at += parts[i]!.length
   }
   return joined
 }

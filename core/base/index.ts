@@ -15,6 +15,7 @@ export {
   hexDigit,
   jsonOf,
   littleEndian,
+  splitToHex,
   toBase64,
   toBase64Url,
   toBigEndian,
@@ -38,5 +39,6 @@ export * from './same-value.ts'
 export * from './sha256.ts'
 export * from './shell.ts'
 export * from './text.ts'
+export * from './text-buffer.ts'
 export * from './unicode.ts'
 export * from './unknown.ts'

@@ -5,10 +5,8 @@
 
 import type { Message } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
-import { blockId, decodeBlock, decodeHeaderOf, type ReferringBlock } from '../../core/ledger/index.ts'
+import { blockId, decodeHeaderOf, type ReferringBlock } from '../../core/ledger/index.ts'
 import { attachedBlockId } from '../chain/validators/consensus-message.ts'
-
-const ID_BYTES = 32
 
 /**
  * Whether `bytes` begin with the header of the block that the message names. If the message names no block,
@@ -19,11 +17,6 @@ export function isNamedBlockAttached(message: Message, bytes: Uint8Array | undef
   if (bytes === undefined) return id === undefined
   const header = decodeHeaderOf(bytes)
   return header.ok && toHex(blockId(header.value)) === id
-}
-
-export function hasOnlyTransactionIds(bytes: Uint8Array): boolean {
-  const block = decodeBlock(bytes)
-  return block.ok && block.value.transactions.every(({ length }) => length === ID_BYTES)
 }
 
 /**

@@ -16,6 +16,7 @@ import {
   beleniosElection,
   type Decoded,
   decodeReferring,
+  findOnlyIds,
   type ReferringBlock,
   type WholeBlock,
 } from '../../core/ledger/index.ts'
@@ -29,7 +30,7 @@ import type { KeyHolder } from '../keys/key-holder.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { TwinDetector, type TwinDetectorDependencies } from '../safety/twin-detection.ts'
 import type { QueueFill } from '../system/meter.ts'
-import { hasDuplicateTransaction, hasOnlyTransactionIds, isNamedBlockAttached } from './attached-block.ts'
+import { hasDuplicateTransaction, isNamedBlockAttached } from './attached-block.ts'
 import { BlockAssembly } from './block-assembly.ts'
 import type { BlockPacer } from './block-pacing.ts'
 import { EvidenceSubmitter } from './evidence.ts'
@@ -231,7 +232,7 @@ export class ConsensusReactor {
 
     // Ignore a repeated message whose block has whole transactions instead of their ids. Validators send only
     // ids, and forwarding the larger copy would waste the bandwidth and time of honest peers.
-    if (this.#signerLimits.wasForwarded(signed) && !hasOnlyTransactionIds(blockBytes)) return 'ignore'
+    if (this.#signerLimits.wasForwarded(signed) && !findOnlyIds(blockBytes)) return 'ignore'
     const block = decodeReferring(blockBytes)
     if (!block.ok) return 'reject'
     if (hasDuplicateTransaction(message, block.value)) return 'ignore'

@@ -56,7 +56,8 @@ function addRows(
 
   let written: bigint | undefined
   let next = 0
-  for (const row of rows) {
+  for (let i = 0; i < rows.length; i++) {
+    const row = rows[i]!
     const { points, weight } = row
     assert(points.length === bytes, 'a row has a point for each sum')
     memory.write(encoded, points)
@@ -102,8 +103,8 @@ export function computeFromEighths(
   if (count === 0) return { pairs, encodings }
 
   const source = memory.reserve(2 * count * COORDINATES_BYTES)
-  for (const [i, { eighths }] of rows.entries())
-    memory.write(source + i * width * COORDINATES_BYTES, eighths!)
+  for (let i = 0; i < rows.length; i++)
+    memory.write(source + i * width * COORDINATES_BYTES, rows[i]!.eighths!)
   functions.readEighths(pairs, memory.reserve(rows.length), source, rows.length, width / 2, width / 2)
   functions.normalise(pairs, count, memory.reserve(count * sizes.field))
   functions.encode(encodings, pairs, 2 * count)

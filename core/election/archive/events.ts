@@ -5,7 +5,7 @@
  * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON.
  * `EndBallots` and `EndShuffles` have no payload; every other type has one.
  */
-import { assert, fromHex, toHex } from '../../base/index.ts'
+import { assert, fromHex, TextBuffer, toHex } from '../../base/index.ts'
 import { sha256, sha256Hex } from '../../crypto/index.ts'
 import { integerShape, literalShape, objectShape, optional, type Shape } from '../formats/json.ts'
 import { hashShape, naturalShape } from '../formats/json-values.ts'
@@ -112,9 +112,26 @@ export function nextEvent(
 export function headAfterBallots(parent: BoardHead, ids: readonly string[]): BoardHead {
   let hash = toHex(parent.hash)
   let { height } = parent
-  for (const id of ids) hash = sha256Hex(writeEvent(hash, ++height, 'Ballot', id))
+  let length = 0
+  // Each event is written over the one before, which differs only in its parent, its height and its payload.
+  for (let i = 0; i < ids.length; i++) {
+    assert(ids[i]!.length === hash.length, 'an id has 64 digits')
+    height += 1
+    if (i === 0 || height % 10 === 0) length = EVENT.write(writeEvent(hash, height, 'Ballot', ids[i]), 0)
+    else {
+      EVENT.write(hash, PARENT_AT)
+      EVENT.bytes[length - LAST_DIGIT_BEFORE_END]! += 1
+      EVENT.write(ids[i]!, length - PAYLOAD_BEFORE_END)
+    }
+    hash = sha256Hex(EVENT.start(length))
+  }
   return { hash: fromHex(hash)!, height }
 }
+
+const EVENT = /* @__PURE__ */ new TextBuffer(256)
+const PARENT_AT = '{"parent":"'.length
+const PAYLOAD_BEFORE_END = 64 + '"}'.length
+const LAST_DIGIT_BEFORE_END = '0,"type":"Ballot","payload":"'.length + PAYLOAD_BEFORE_END
 
 /**
  * Writes the same text as `eventShape.write`, but faster. Speed matters because a board has an event for each

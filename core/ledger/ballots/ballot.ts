@@ -16,6 +16,7 @@ import {
   verifyReplacement,
 } from '../../election/index.ts'
 import { formatPlace } from '../../election/internal.ts'
+import { PASSED } from '../checks.ts'
 import { MAX_BALLOT_BYTES, MAX_BALLOTS, MAX_TRANSACTION_BYTES } from '../limits.ts'
 import { storeVoterMixnetCiphertexts } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
@@ -40,7 +41,6 @@ import type {
   ApplyResult,
   BlockBallots,
   CheckContext,
-  CheckedBallot,
   KindRules,
   StateContext,
 } from '../transactions/kind.ts'
@@ -111,7 +111,7 @@ function checkBallot(
 
 function checkBoardRoom(ballots: number): Checked {
   return ballots < MAX_BALLOTS
-    ? ok(undefined)
+    ? PASSED
     : refuse('board-full', `the board has ${MAX_BALLOTS} ballots and takes no more`)
 }
 
@@ -200,8 +200,10 @@ export function applyBallots(
   const { roll, record } = election
   assert(roll !== undefined && record.board !== undefined, 'an open election has a roll and a board')
 
-  const lastBallots = new Map<number, CheckedBallot>()
-  for (const cast of ballots) lastBallots.set(cast.rollIndex, cast)
+  const lastBallots =
+    counts.size === ballots.length
+      ? ballots
+      : [...new Map(ballots.map((cast) => [cast.rollIndex, cast])).values()]
 
   const { time } = moment
   const recentCounts = applies('replacements', record) ? undefined : counts
@@ -213,7 +215,8 @@ export function applyBallots(
   const next = storeVoterMixnetCiphertexts(copyWith(election, { recent }), lastBallots, log)
 
   let { voted, votedWeight } = record
-  for (const [rollIndex, { ballot, accelerator }] of lastBallots) {
+  for (let i = 0; i < lastBallots.length; i++) {
+    const { rollIndex, ballot, accelerator } = lastBallots[i]!
     const weight = record.roll?.isWeighted === false ? 1n : voterWeightAt(roll, rollIndex)
     const replaced = findCountingId(election, rollIndex)
     if (replaced === undefined) {

@@ -87,9 +87,14 @@ export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, CodedErro
   return decodeHeader(block.subarray(0, isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES))
 }
 
+/** Returns where the list of transactions begins in an encoded block. */
+export function transactionsOffsetOf(block: Uint8Array): number {
+  return (isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES) + 4
+}
+
 /** Returns a view of one transaction of an encoded block; empty past the end. Does not check the block's form. */
 export function sliceTransaction(block: Uint8Array, index: number): Uint8Array {
-  const list = block.subarray((isVersionedBlock(block) ? VERSIONED_HEADER_BYTES : HEADER_BYTES) + 4)
+  const list = block.subarray(transactionsOffsetOf(block))
   const offsetAt = (at: number): number =>
     list.subarray(at, at + 4).reduceRight((sum, byte) => 256 * sum + byte, 0)
   const startOf = (i: number): number => (4 * i < offsetAt(0) ? offsetAt(4 * i) : list.length)

@@ -84,11 +84,11 @@ export function checkArrangement(
   transactions: readonly Decoded[],
 ): Result<void, BlockRejection> {
   const room = createCapacityTracker(state)
-  for (const [i, current] of transactions.entries()) {
+  for (let i = 0; i < transactions.length; i++) {
+    const current = transactions[i]!
     if (!room.takes(current.transaction, current.bytes))
       return refuse('too-large', `transaction ${i} is one more than a block may hold`)
-    const previous = transactions[i - 1]
-    if (previous !== undefined && !isPairInOrder(previous, current))
+    if (i > 0 && !isPairInOrder(transactions[i - 1]!, current))
       return refuse('wrong-order', `transaction ${i}: ballots come last, strictly ascending by id`)
   }
   return ok(undefined)

@@ -6,15 +6,16 @@
  * Validators sign only the header, which commits to the full transactions. So a compact block cannot be
  * trusted until `resolve` has filled in the transactions and checked them against the header.
  */
-import { assert, type CodedError, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse, splitToHex, toHex } from '../../base/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
-import { EVIDENCE_BODY_BYTES } from '../limits.ts'
+import { EVIDENCE_BODY_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
 import { type Decoded, decodeWithId } from '../transactions/decoded.ts'
 import type { BlockHeader, BlockRejection } from '../types.ts'
-import { blockId, decodeBlock, encodeBlock } from './block.ts'
+import { blockId, decodeBlock, encodeBlock, transactionsOffsetOf } from './block.ts'
 import { type WholeBlock, wholeBlock } from './whole-block.ts'
 
 const ID_BYTES = 32
+const OFFSET_BYTES = 4
 /**
  * Size of the fixed part at the start of a ballot. No ballot is shorter, so every ballot is longer than an
  * id. The other transactions are also longer than an id: evidence has a fixed size, and all the rest contain
@@ -39,13 +40,27 @@ export function encodeReferring({ header, transactions }: WholeBlock): Uint8Arra
   return encodeBlock({ header, transactions: transactions.map(({ hash }) => hash) })
 }
 
+/** Returns the ids of an encoded block that has only ids, one after the other. Does not check the header. */
+export function findOnlyIds(block: Uint8Array): Uint8Array | undefined {
+  const list = block.subarray(transactionsOffsetOf(block))
+  const count = list.length / (OFFSET_BYTES + ID_BYTES)
+  if (!Number.isInteger(count) || count > MAX_BLOCK_TRANSACTIONS) return undefined
+
+  const offsets = new DataView(list.buffer, list.byteOffset, list.length)
+  for (let i = 0; i < count; i++)
+    if (offsets.getUint32(i * OFFSET_BYTES, true) !== count * OFFSET_BYTES + i * ID_BYTES) return undefined
+  return list.subarray(count * OFFSET_BYTES)
+}
+
 /** Decodes a block that was encoded by {@link encodeReferring} or by `encodeBlock`. Never throws. */
 export function decodeReferring(bytes: Uint8Array): Result<ReferringBlock, CodedError<'malformed'>> {
-  const block = decodeBlock(bytes)
+  // The SSZ library would copy each id into an array of its own. So it reads a block of ids as an empty block.
+  const ids = findOnlyIds(bytes)
+  const block = decodeBlock(ids ? bytes.subarray(0, transactionsOffsetOf(bytes)) : bytes)
   if (!block.ok) return block
 
   const { header, transactions } = block.value
-  const items: (Decoded | string)[] = []
+  const items: (Decoded | string)[] = ids ? splitToHex(ids, ID_BYTES) : []
   for (const [index, item] of transactions.entries()) {
     if (item.length === ID_BYTES) {
       items.push(toHex(item))

@@ -16,6 +16,7 @@ import {
 } from '../../base/index.ts'
 import { addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
 import { applyBallots } from '../ballots/ballot.ts'
+import { PASSED } from '../checks.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import { advanceGovernance } from '../governance/governance.ts'
 import { checkTransactionInContext, verifyTransactionInContext } from '../kinds/check.ts'
@@ -126,7 +127,7 @@ function applyTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked 
   const kind = rulesOfKind(transaction.kind)
   if (kind.phases === 'none') {
     workspace.state = kind.apply(workspace.state, transaction, workspace, decoded)
-    return ok(undefined)
+    return PASSED
   }
 
   const election = workspace.find(electionUuidOf(transaction))
@@ -138,7 +139,7 @@ function applyTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked 
   if (!applied.ok) return applied
 
   workspace.touch(applied.value)
-  return ok(undefined)
+  return PASSED
 }
 
 function createTallyChangeCollector(
@@ -250,7 +251,8 @@ export function executeWholeBlock(
   if (!arranged.ok) return arranged
 
   const workspace = openBlockWorkspace(state, header.time, inputs)
-  for (const [i, decoded] of transactions.entries()) {
+  for (let i = 0; i < transactions.length; i++) {
+    const decoded = transactions[i]!
     const executed = executeTransaction(workspace, decoded)
     if (!executed.ok) {
       const { code, detail } = executed.error
@@ -272,12 +274,9 @@ export function executeWholeBlock(
  * must load these ballots before executing the block.
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
-  const needed = new Map<string, Uint8Array>()
   const find = createElectionFinder(state)
-  for (const transaction of transactions) {
-    for (const id of listNeededBallots(transaction, find)) needed.set(toHex(id), id)
-  }
-  return [...needed.values()]
+  const needed = transactions.flatMap((transaction) => listNeededBallots(transaction, find))
+  return [...new Map(needed.map((id) => [toHex(id), id])).values()]
 }
 
 function listNeededBallots(transaction: Transaction, find: FindElection): readonly Uint8Array[] {

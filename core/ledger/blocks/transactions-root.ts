@@ -10,6 +10,7 @@
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { appendTo, assert, splitBytes } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
+import { ROOT_WORDS } from '../trees/list-nodes.ts'
 import { buildListBranch, buildListFromValues } from '../trees/list-tree.ts'
 import { encodeSszLengthChunk, hashLevel, hashPair, isProvedInList, ROOT_BYTES } from '../trees/merkle.ts'
 
@@ -48,64 +49,62 @@ export function isTransactionProved(
   return isProvedInList(root, LIST_DEPTH, index, computeTransactionRoots([transaction]), branch)
 }
 
+/** Reusable space for the rows of leaves. New memory for each block would cost a page fault every 4 kB. */
+const NODES = /* @__PURE__ */ new Uint8Array(MAX_TRANSACTION_BYTES)
+const WORDS = /* @__PURE__ */ new Int32Array(NODES.buffer)
+
 /**
  * Computes the root of each transaction. Transactions of equal length, such as the ballots of one election,
  * are hashed together.
  */
 function computeTransactionRoots(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
-  for (const [index, { length }] of transactions.entries()) {
-    appendTo(byLength, length, index)
-  }
+  for (let index = 0; index < transactions.length; index++)
+    appendTo(byLength, transactions[index]!.length, index)
 
-  const roots = new Uint8Array(transactions.length * ROOT_BYTES)
+  const roots = new Int32Array(transactions.length * ROOT_WORDS)
   for (const [length, indexes] of byLength) {
-    const rows = hashEqualLengthTransactions(
-      indexes.map((index) => transactions[index]!),
-      length,
-    )
-    for (const [row, index] of indexes.entries())
-      roots.set(rows.subarray(row * ROOT_BYTES, (row + 1) * ROOT_BYTES), index * ROOT_BYTES)
+    assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')
+    // Zeros fill a row up to an even number of leaves.
+    const width = 2 * Math.max(1, Math.ceil(length / (2 * ROOT_BYTES)))
+    const atOnce = Math.floor(NODES.length / (width * ROOT_BYTES))
+
+    for (let first = 0; first < indexes.length; first += atOnce) {
+      const rows = Math.min(atOnce, indexes.length - first)
+      NODES.fill(0, 0, rows * width * ROOT_BYTES)
+      for (let row = 0; row < rows; row++)
+        NODES.set(transactions[indexes[first + row]!]!, row * width * ROOT_BYTES)
+      hashRows(rows, width, length)
+      for (let row = 0; row < rows; row++)
+        for (let i = 0; i < ROOT_WORDS; i++)
+          roots[indexes[first + row]! * ROOT_WORDS + i] = WORDS[row * ROOT_WORDS + i]!
+    }
   }
-  return roots
+  return new Uint8Array(roots.buffer)
 }
 
 /**
- * Computes the roots of transactions that all have the same length. Each transaction starts as a row of
- * Merkle leaves. Each pass moves one level up the tree, and overwrites every row with its parent nodes.
+ * Replaces each row of leaves in `NODES` by the root of its transaction, which has `length` bytes. Each pass
+ * moves one level up. A row with an odd number of nodes first gets zeros, or at the top the length.
  */
-function hashEqualLengthTransactions(transactions: readonly Uint8Array[], length: number): Uint8Array {
-  assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')
-
-  const rows = transactions.length
-  let width = Math.max(1, Math.ceil(length / ROOT_BYTES))
-  const nodes = new Uint8Array(rows * (width + (width % 2)) * ROOT_BYTES)
-  for (const [row, transaction] of transactions.entries()) nodes.set(transaction, row * width * ROOT_BYTES)
-
-  /**
-   * Replaces the nodes in each row by their parents. If a row has an odd number of nodes, `neighbour` is
-   * appended first.
-   */
-  const hashRows = (neighbour: Uint8Array): void => {
-    if (width % 2 === 1) appendToRows(nodes, rows, width, neighbour)
+function hashRows(rows: number, leaves: number, length: number): void {
+  for (let level = 0, width = leaves; level <= TRANSACTION_DEPTH; level++) {
+    if (width % 2 === 1)
+      appendToRows(rows, width, level < TRANSACTION_DEPTH ? zeroHash(level) : encodeSszLengthChunk(length))
     width = Math.ceil(width / 2)
     const parentBytes = rows * width * ROOT_BYTES
-    hashInto(nodes.subarray(0, 2 * parentBytes), nodes.subarray(0, parentBytes))
+    hashInto(NODES.subarray(0, 2 * parentBytes), NODES.subarray(0, parentBytes))
   }
-
-  for (let level = 0; level < TRANSACTION_DEPTH; level++) hashRows(zeroHash(level))
-  hashRows(encodeSszLengthChunk(length))
-  return nodes.subarray(0, rows * ROOT_BYTES)
 }
 
 /** Copies 32-bit words in a loop, which is faster than a copy method for so few bytes. */
-function appendToRows(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
-  const words = new Uint32Array(nodes.buffer)
-  const appended = new Uint32Array(node.slice().buffer)
-  const rowWords = width * appended.length
+function appendToRows(rows: number, width: number, node: Uint8Array): void {
+  const rowWords = width * ROOT_WORDS
+  const last = rows * (rowWords + ROOT_WORDS) - ROOT_WORDS
+  NODES.set(node, 4 * last)
   for (let row = rows - 1; row >= 0; row--) {
-    const to = row * (rowWords + appended.length)
-    for (let i = rowWords - 1; i >= 0; i--) words[to + i] = words[row * rowWords + i]!
-    for (let i = 0; i < appended.length; i++) words[to + rowWords + i] = appended[i]!
+    const to = row * (rowWords + ROOT_WORDS)
+    for (let i = rowWords - 1; i >= 0; i--) WORDS[to + i] = WORDS[row * rowWords + i]!
+    for (let i = 0; i < ROOT_WORDS; i++) WORDS[to + rowWords + i] = WORDS[last + i]!
   }
 }

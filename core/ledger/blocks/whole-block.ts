@@ -2,7 +2,7 @@
  * Defines a *whole block*: a block with its decoded transactions, which are known to match the header. {@link
  * wholeBlock} checks the match, so that later code need not check it again.
  */
-import { equalBytes, memoize, ok, type Result, refuse, sumOf, toHex } from '../../base/index.ts'
+import { equalBytes, memoize, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS } from '../limits.ts'
 import { type Decoded, decodeWithId, type FindBelenios } from '../transactions/decoded.ts'
 import type { Block, BlockHeader, BlockRejection } from '../types.ts'
@@ -30,7 +30,7 @@ export function wholeBlock(
   const encoded = transactions.map(({ bytes }) => bytes)
   // Check the size before hashing, because a short message can repeat the id of one large transaction
   // thousands of times.
-  const contentBytes = sumOf(encoded, ({ length }) => length)
+  const contentBytes = encoded.reduce((sum, { length }) => sum + length, 0)
   if (contentBytes > MAX_BLOCK_BYTES) return refuseLargeBlock(contentBytes)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
     return refuse('wrong-transactions-root', 'it has not the transactions of its header')

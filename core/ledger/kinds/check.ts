@@ -3,7 +3,8 @@
  * registrar, phase, and the kind's own. Signatures and proofs are verified afterwards (T09).
  */
 
-import { ok, refuse, toHex } from '../../base/index.ts'
+import { refuse, toHex } from '../../base/index.ts'
+import { PASSED } from '../checks.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import { applies } from '../protocol-version.ts'
 import { registrarSeatOf } from '../record/registrars.ts'
@@ -12,7 +13,7 @@ import { predictElectionPhaseAt } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
 import { createElectionFinder, nextBlockRulesOf } from '../state/state.ts'
 import type { CheckContext, ElectionKind, StateContext } from '../transactions/kind.ts'
-import { checkInElection, checkKeyNotRemoved, isRecordOnlyKind } from '../transactions/kind.ts'
+import { checkKeyNotRemoved, isRecordOnlyKind, refuseUnknownElection } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { isAuthoredTransaction, needsLongerTransactionEncoding } from '../transactions/transaction-ssz.ts'
@@ -44,8 +45,15 @@ export function checkTransactionInContext(transaction: Transaction, context: Che
 
   const rules = rulesOfKind(transaction.kind)
   if (rules.phases === 'none') return rules.check(context.state, transaction, context)
-  return checkInElection(electionUuidOf(transaction), context, (election) =>
-    checkTransactionAgainstElection(rules, addSafeguardsIfMissing(election, context), transaction, context),
+
+  const uuid = electionUuidOf(transaction)
+  const election = context.find(uuid)
+  if (election === undefined) return refuseUnknownElection(uuid)
+  return checkTransactionAgainstElection(
+    rules,
+    addSafeguardsIfMissing(election, context),
+    transaction,
+    context,
   )
 }
 
@@ -54,7 +62,7 @@ function checkVersionAllowsTransaction(transaction: Transaction, context: CheckC
   if (context.versionRules?.takes(kind) !== true)
     return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
 
-  if (applies('longerForms', context) || !needsLongerTransactionEncoding(transaction)) return ok(undefined)
+  if (applies('longerForms', context) || !needsLongerTransactionEncoding(transaction)) return PASSED
   return refuse(
     'wrong-version',
     'companions, details of paper totals, steps and proofs of factors need protocol version 4',
@@ -101,7 +109,7 @@ function checkAuthorInOffice(transaction: Transaction, { state }: CheckContext):
   if ('registrar' in transaction) return checkKeyNotRemoved(state, 'registrar', transaction.registrar)
   if ('administrator' in transaction)
     return checkKeyNotRemoved(state, 'administrator', transaction.administrator)
-  return 'attempt' in transaction ? checkKeyNotRemoved(state, 'trustee', transaction.trustee) : ok(undefined)
+  return 'attempt' in transaction ? checkKeyNotRemoved(state, 'trustee', transaction.trustee) : PASSED
 }
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */
@@ -119,5 +127,5 @@ export function verifyTransactionInContext(transaction: Transaction, context: St
 }
 
 function verifyAuthorIfAny({ networkId }: State, transaction: Transaction): Checked {
-  return isAuthoredTransaction(transaction) ? verifyAuthor(networkId, transaction) : ok(undefined)
+  return isAuthoredTransaction(transaction) ? verifyAuthor(networkId, transaction) : PASSED
 }

@@ -58,14 +58,14 @@ export function maxMixedVoters(record: Pick<ElectionRecord, 'draft' | 'safeguard
  */
 export function storeVoterMixnetCiphertexts(
   election: ElectionState,
-  cast: ReadonlyMap<number, { readonly ballot: AnyBallot }>,
+  cast: readonly { readonly rollIndex: number; readonly ballot: AnyBallot }[],
   log: ChangeLog,
 ): ElectionState {
   if (election.record.mixing === undefined) return election
 
   const added: (readonly [number, Uint8Array])[] = []
   const hashes: (readonly [number, Uint8Array])[] = []
-  for (const [rollIndex, { ballot }] of cast) {
+  for (const { rollIndex, ballot } of cast) {
     const bytes = concatAll(
       ballot.answers.flatMap((answer) =>
         isNumbersAnswer(answer) ? [answer.choices.alpha, answer.choices.beta] : [],

@@ -126,8 +126,8 @@ export const BOARD_ENTRY_BYTES: number = 32 + 4
 
 export function packBoardEntries(ids: readonly Uint8Array[], rollIndexes: readonly number[]): Uint8Array {
   const bytes = new Uint8Array(ids.length * BOARD_ENTRY_BYTES)
-  for (const [i, id] of ids.entries()) {
-    bytes.set(id, i * BOARD_ENTRY_BYTES)
+  for (let i = 0; i < ids.length; i++) {
+    bytes.set(ids[i]!, i * BOARD_ENTRY_BYTES)
     // A `DataView` would make V8 move a short array off its heap, which is slow.
     for (let fromEnd = 1; fromEnd <= 4; fromEnd++)
       bytes[(i + 1) * BOARD_ENTRY_BYTES - fromEnd] = (rollIndexes[i] ?? 0) >>> (8 * fromEnd - 8)

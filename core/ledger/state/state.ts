@@ -293,9 +293,9 @@ export function requireElectionLists(state: State, uuid: string): ElectionState 
 }
 
 /** Returns a function that finds the elections of this state. */
-export function createElectionFinder(state: State): FindElection {
-  return (uuid) => findElectionEntry(state, uuid)
-}
+export const createElectionFinder: (state: State) => FindElection = /* @__PURE__ */ memoize(
+  (state) => (uuid) => findElectionEntry(state, uuid),
+)
 
 /** Stores the new version of an election, or appends a new election. Its roots must be up to date. */
 export function withElection(

@@ -15,29 +15,24 @@
 import { assert, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import {
-  type BucketEntry,
-  copyBucketIdsInto,
-  countIdBucketEntries,
+  BUCKET_TAG,
+  countBucketIds,
   EMPTY_BUCKET,
-  encodeIdBucketEntry,
+  encodeBucket,
   findInBucket,
   type IdBucket,
+  idByteInBucket,
   listBucketIds,
-  splitBucket,
-  withIdBucketEntry,
+  MAX_BUCKET_IDS,
+  sliceBucket,
+  withBucketIds,
 } from './id-bucket.ts'
 import { isWellFormedBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 const WIDTH = 16
 const ALL_CHILDREN: number = 2 ** WIDTH - 1
 const NIBBLES = 64
-const BUCKET_TAG: Uint8Array = utf8('psephos/id-bucket/1')
 const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
-/**
- * Buffer for hashing a bucket. All buckets share it, because allocating a new buffer would take longer than
- * the hash.
- */
-const BUCKET_BUFFER: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
 
 /** An inner node of the trie. The id's next four bits select one of its sixteen children. */
 interface Branch {
@@ -80,7 +75,6 @@ export interface AbsenceProof {
 
 /** Maximum number of siblings in a proof, for the deepest possible trie. */
 export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
-export const MAX_BUCKET_IDS: number = WIDTH - 1
 
 function nibbleAt(id: Uint8Array, level: number): number {
   return nibbleOfByte(id[level >> 1]!, level)
@@ -113,43 +107,37 @@ export function withIdInTrie(trie: IdTrie, id: Uint8Array, position: number): Id
  */
 export function withIdsInTrie(trie: IdTrie, ids: readonly Uint8Array[], first: number): IdTrie {
   if (ids.length === 0) return trie
-  const entries = ids.map((id, i) => encodeIdBucketEntry(id, first + i))
-  return { node: insertIntoNode(trie.node, 0, entries) }
+  assert(first >= 0 && first + ids.length <= 2 ** 32, 'a position has four bytes')
+  return { node: insertIntoNode(trie.node, 0, ids, 0, ids.length, first) }
 }
 
 /**
- * Returns a new version of `node` that also contains `entries`. `level` is the node's depth below the root.
- * Consecutive entries for the same child are added together.
+ * Returns a new version of `node` that also contains the ids from index `from` to just before `to`. `level` is
+ * the node's depth below the root. Consecutive ids for the same child are added together.
  */
 function insertIntoNode(
   node: TrieNode | undefined,
   level: number,
-  entries: readonly BucketEntry[],
+  ids: readonly Uint8Array[],
+  from: number,
+  to: number,
+  first: number,
 ): TrieNode {
   let branch = node ?? EMPTY_BUCKET
-  let entriesBelow = entries
   if (isBucket(branch)) {
-    if (countIdBucketEntries(branch) + entries.length <= MAX_BUCKET_IDS)
-      return entries.reduce(withIdBucketEntry, branch)
-    entriesBelow = splitBucket(branch).concat(entries)
-    branch = {
-      children: new Array(WIDTH).fill(undefined),
-      hasBranches: false,
-      content: undefined,
-      stale: 0,
-      isShared: false,
-    }
+    if (countBucketIds(branch) + to - from <= MAX_BUCKET_IDS)
+      return withBucketIds(branch, ids, from, to, first)
+    branch = splitBucket(branch, level)
   }
   assert(level < NIBBLES, 'two ids differ somewhere')
 
-  const slotOfEntry = (i: number): number => nibbleOfByte(entriesBelow[i]!.charCodeAt(level >> 1), level)
   const children = branch.children.slice()
   let { stale, hasBranches } = branch
-  for (let from = 0, to = 0; from < entriesBelow.length; from = to) {
-    const slot = slotOfEntry(from)
-    do to += 1
-    while (to < entriesBelow.length && slotOfEntry(to) === slot)
-    children[slot] = insertIntoNode(children[slot], level + 1, entriesBelow.slice(from, to))
+  for (let start = from, end = from; start < to; start = end) {
+    const slot = nibbleAt(ids[start]!, level)
+    do end += 1
+    while (end < to && nibbleAt(ids[end]!, level) === slot)
+    children[slot] = insertIntoNode(children[slot], level + 1, ids, start, end, first)
     hasBranches ||= !isBucket(children[slot])
     stale |= 1 << slot
   }
@@ -168,6 +156,18 @@ function insertIntoNode(
   return { children, hasBranches, content, stale, isShared }
 }
 
+/** Returns a branch with the ids of a bucket at this level. */
+function splitBucket(bucket: IdBucket, level: number): Branch {
+  const slotAt = (place: number): number => nibbleOfByte(idByteInBucket(bucket, place, level >> 1), level)
+  const children = new Array(WIDTH).fill(undefined)
+  for (let from = 0, to = 0, count = countBucketIds(bucket); from < count; from = to) {
+    do to += 1
+    while (to < count && slotAt(to) === slotAt(from))
+    children[slotAt(from)] = sliceBucket(bucket, from, to)
+  }
+  return { children, hasBranches: false, content: undefined, stale: ALL_CHILDREN, isShared: false }
+}
+
 export function trieRoot(trie: IdTrie): Uint8Array {
   trie.root ??= hashTrieNode(trie.node)
   return trie.root
@@ -179,9 +179,7 @@ function hashTrieNode(node: TrieNode | undefined): Uint8Array {
 
 /** Returns the bytes to hash for a node. A bucket's bytes are valid only until the next call. */
 function encodeTrieNode(node: TrieNode): Uint8Array {
-  return isBucket(node)
-    ? BUCKET_BUFFER.subarray(0, copyBucketIdsInto(node, BUCKET_BUFFER, BUCKET_TAG.length))
-    : refreshBranchChildHashes(node)
+  return isBucket(node) ? encodeBucket(node) : refreshBranchChildHashes(node)
 }
 
 function refreshBranchChildHashes(branch: Branch): Uint8Array {
@@ -240,7 +238,7 @@ export function computeAbsenceRoot(
   if (!areHashes(siblings, siblings.length) || !areHashes(bucket, bucket.length)) return undefined
   if (bucket.length > MAX_BUCKET_IDS || bucket.some((other) => equalBytes(other, id))) return undefined
 
-  let hash = bucket.length === 0 ? ZERO_ROOT : sha256(concat(BUCKET_TAG, ...bucket))
+  let hash = bucket.length === 0 ? ZERO_ROOT : sha256(concat(utf8(BUCKET_TAG), ...bucket))
   for (let level = levels - 1; level >= 0; level--) {
     const levelSiblings = siblings.slice(level * (WIDTH - 1), (level + 1) * (WIDTH - 1))
     hash = sha256(concat(BRANCH_TAG, ...levelSiblings.toSpliced(nibbleAt(id, level), 0, hash)))

@@ -8,14 +8,12 @@ import { ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
  */
 export const PAGE_DEPTH = 5
 const PAGE_SLOTS: number = 2 ** PAGE_DEPTH
-/** The bit mask of all slots in a page. */
-const ALL_SLOTS = -1
-/** Maximum number of values in a packed page. Each change copies such a page. */
-const MAX_PACKED: number = PAGE_SLOTS / 2
 /** Buffer for hashing many nodes in one call, which lets the hash library use SIMD instructions. */
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
 export const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
 export const ROOT_WORDS: number = ROOT_BYTES / 4
+/** Number of words at the start of a page that hold one byte for each slot: the place of its value. */
+const PLACES_WORDS: number = PAGE_SLOTS / 4
 /** Space in which a value's bytes become words. */
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_WORDS: Int32Array = new Int32Array(VALUE.buffer)
@@ -63,91 +61,82 @@ class NodeWithRoot {
 }
 
 /**
- * A page of up to 32 list values. A page with few values is *packed*: it stores only those. So a list with a
- * slot for each voter takes memory mainly for the voters who have voted.
+ * A page of up to 32 list values. It stores only the values that are set, in the order of their arrival, and has
+ * room for up to twice as many. So a list with a slot for each voter takes memory mainly for those who have voted.
  *
- * Any other page has room for all values. If a change only fills empty slots, the new version of such a page
- * shares its bytes with the previous version. Most changes are of that kind: a list grows, or a voter casts a
- * first ballot. Sharing is safe because a filled slot is never overwritten, and each version knows which
- * slots are filled in that version.
+ * If a change only fills empty slots and there is room, the new version of a page shares its bytes with the
+ * previous version. Most changes are of that kind: a list grows, or a voter casts a first ballot. Sharing is safe
+ * because a filled slot is never overwritten, and each version knows which slots are filled in that version.
  */
 export class ListPage extends NodeWithRoot {
-  /** The bytes of the values, as words, because copying words is faster than making a view of each value. */
+  /** The places and then the values, as words, because copying words is faster than making a view of each value. */
   readonly #words: Int32Array
-  /**
-   * One bit for each slot that is filled in this version. All other slots are treated as zeros, whatever
-   * the bytes contain.
-   */
+  /** One bit for each slot that is filled in this version. All other slots are zeros, whatever the words contain. */
   readonly #filled: number
-  /** Whether a later version of this page shares the bytes, and so might have filled more slots in them. */
+  /** Whether a later version of this page shares the words, and so has taken the free room. */
   #isHandedOn = false
 
-  /** `filled` is a bit mask of the slots that have a value. The caller must set these values. */
-  constructor(filled: number, shared?: Int32Array) {
+  /** Makes a new page, or the next version of one. The caller must then set the values in the bit mask `slots`. */
+  constructor(slots: number, previous?: ListPage) {
     super()
-    const count = countBits(filled)
-    this.#words = shared ?? new Int32Array(ROOT_WORDS * (count <= MAX_PACKED ? count : PAGE_SLOTS))
-    this.#filled = filled
-  }
+    const before = previous === undefined ? 0 : previous.#filled
+    this.#filled = before | slots
+    const count = countBits(this.#filled)
+    const canShare =
+      previous !== undefined &&
+      !previous.#isHandedOn &&
+      (before & slots) === 0 &&
+      PLACES_WORDS + count * ROOT_WORDS <= previous.#words.length
 
-  /** `slots` is a bit mask of the values that the caller will then set. */
-  createNextVersion(slots: number): ListPage {
-    const canShare = !this.#isPacked() && !this.#isHandedOn && (this.#filled & slots) === 0
-    this.#isHandedOn ||= canShare
-    if (canShare) return new ListPage(this.#filled | slots, this.#words)
+    if (canShare) {
+      previous.#isHandedOn = true
+      this.#words = previous.#words
+    } else {
+      const room = count === 1 ? 1 : Math.max(4, 2 ** (32 - Math.clz32(count - 1)))
+      this.#words = new Int32Array(PLACES_WORDS + room * ROOT_WORDS)
+      if (previous !== undefined) this.#words.set(previous.#words)
+    }
 
-    const page = new ListPage(this.#filled | slots)
-    this.#copyValuesInto(page.#words, 0, page.#isPacked() ? page.#filled : ALL_SLOTS)
-    return page
+    let place = countBits(before)
+    for (let rest = slots & ~before; rest !== 0; rest &= rest - 1) this.#setPlace(lowestBitOf(rest), place++)
   }
 
   /** Sets a value. Call this only on a page that was just made with this slot. */
   set(slot: number, value: Uint8Array): void {
     assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
     VALUE.set(value)
-    this.#words.set(VALUE_WORDS, this.#wordOffsetOfSlot(slot))
+    const to = this.#wordOffsetOfSlot(slot)
+    for (let i = 0; i < ROOT_WORDS; i++) this.#words[to + i] = VALUE_WORDS[i]!
   }
 
   view(slot: number): Uint8Array {
-    if (!this.#isSlotFilled(slot)) return ZERO_ROOT
+    if (((this.#filled >>> slot) & 1) === 0) return ZERO_ROOT
     return new Uint8Array(this.#words.buffer, 4 * this.#wordOffsetOfSlot(slot), ROOT_BYTES)
   }
 
   /** Copies the values of the first `count` slots to `HASHED`. `slot` is an offset in units of 32 bytes. */
   writeValues(slot: number, count: number): void {
-    const offset = slot * ROOT_WORDS
-    if (count === PAGE_SLOTS && !this.#isPacked() && !this.#isHandedOn) {
-      HASHED_WORDS.set(this.#words, offset)
-      return
-    }
-
-    HASHED_WORDS.fill(0, offset, offset + count * ROOT_WORDS)
-    this.#copyValuesInto(HASHED_WORDS, offset, ALL_SLOTS)
-  }
-
-  /** Copies all values to the word `offset` of `target`, which has room for the slots set in `layout`. */
-  #copyValuesInto(target: Int32Array, offset: number, layout: number): void {
     const words = this.#words
-    const isPacked = this.#isPacked()
-    for (let slot = 0, from = 0, to = offset; slot < PAGE_SLOTS; slot++) {
-      const isFilled = this.#isSlotFilled(slot)
-      if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) target[to + i] = words[from + i]!
-      if (isFilled || !isPacked) from += ROOT_WORDS
-      if (((layout >>> slot) & 1) === 1) to += ROOT_WORDS
+    HASHED_WORDS.fill(0, slot * ROOT_WORDS, (slot + count) * ROOT_WORDS)
+    for (let rest = this.#filled; rest !== 0; rest &= rest - 1) {
+      const from = this.#wordOffsetOfSlot(lowestBitOf(rest))
+      const to = (slot + lowestBitOf(rest)) * ROOT_WORDS
+      for (let i = 0; i < ROOT_WORDS; i++) HASHED_WORDS[to + i] = words[from + i]!
     }
   }
 
-  #isSlotFilled(slot: number): boolean {
-    return ((this.#filled >>> slot) & 1) === 1
-  }
-
-  #isPacked(): boolean {
-    return this.#words.length < PAGE_SLOTS * ROOT_WORDS
+  #setPlace(slot: number, place: number): void {
+    const shift = 8 * (slot & 3)
+    this.#words[slot >> 2] = (this.#words[slot >> 2]! & ~(255 << shift)) | (place << shift)
   }
 
   #wordOffsetOfSlot(slot: number): number {
-    return ROOT_WORDS * (this.#isPacked() ? countBits(this.#filled & ~(-1 << slot)) : slot)
+    return PLACES_WORDS + ROOT_WORDS * ((this.#words[slot >> 2]! >>> (8 * (slot & 3))) & 255)
   }
+}
+
+function lowestBitOf(mask: number): number {
+  return 31 - Math.clz32(mask & -mask)
 }
 
 export function countBits(mask: number): number {

@@ -151,7 +151,7 @@ function updateSubtree(
   if (level <= PAGE_DEPTH) {
     let slots = 0
     for (let i = from; i < to; i++) slots |= 1 << pageSlotOfIndex(level, changes[i]![0])
-    const page = (tree as ListPage | undefined)?.createNextVersion(slots) ?? new ListPage(slots)
+    const page = new ListPage(slots, tree as ListPage | undefined)
     for (let i = from; i < to; i++) page.set(pageSlotOfIndex(level, changes[i]![0]), changes[i]![1])
     return page
   }

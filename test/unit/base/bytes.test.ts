@@ -7,9 +7,21 @@ import {
   equalBytes,
   fromBase64,
   fromHex,
+  splitToHex,
+  TextBuffer,
   toBase64,
   toHex,
 } from '../../../core/base/index.ts'
+
+function withoutBuffer<T>(run: () => T): T {
+  const original = Object.getOwnPropertyDescriptor(globalThis, 'Buffer')!
+  Reflect.deleteProperty(globalThis, 'Buffer')
+  try {
+    return run()
+  } finally {
+    Object.defineProperty(globalThis, 'Buffer', original)
+  }
+}
 
 describe('texts of bytes', () => {
   const samples = Array.from({ length: 70 }, (_, length) =>
@@ -23,6 +35,24 @@ describe('texts of bytes', () => {
       assert.deepEqual(fromHex(toHex(bytes)), bytes)
       assert.deepEqual(fromBase64(toBase64(bytes)), bytes)
       assert.deepEqual(readBase64(toBase64(bytes)), bytes)
+    }
+  })
+
+  it('have one character or two digits for each byte, with and without Buffer', () => {
+    const bytes = Uint8Array.from({ length: 256 }, (_, byte) => byte)
+    const text = String.fromCharCode(...bytes)
+    const create = (): readonly [TextBuffer, readonly string[]] => [
+      new TextBuffer(257),
+      splitToHex(bytes.subarray(250), 2),
+    ]
+
+    for (const [buffer, digits] of [create(), withoutBuffer(create)]) {
+      assert.deepEqual(digits, ['fafb', 'fcfd', 'feff'])
+      assert.equal(buffer.write(text, 1), 257)
+      assert.deepEqual(buffer.start(257), concat(Uint8Array.of(0), bytes))
+      assert.equal(buffer.read(2, 257), text.slice(1))
+      assert.throws(() => buffer.write(text, 2), /fits its buffer/)
+      assert.throws(() => buffer.start(258), RangeError)
     }
   })
 

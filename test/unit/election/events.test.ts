@@ -1,6 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
-import { hasPayload, nextEvent } from '../../../core/election/archive/events.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
+import {
+  hasPayload,
+  headAfterBallots,
+  nextEvent,
+  payloadHash,
+} from '../../../core/election/archive/events.ts'
 import { followingEvent, parseEvent } from '../../../core/election/archive/read-events.ts'
 import type { EventType } from '../../../core/election/types.ts'
 
@@ -15,6 +20,18 @@ const TYPES: readonly EventType[] = [
 ]
 
 describe('the events of a board', () => {
+  it('end in the same head if many ballots are added at once, also where the height gains a digit', () => {
+    const ids = Array.from({ length: 25 }, (_, i) => payloadHash(`ballot ${i}`))
+    for (const height of [999_990, 987, 95, 9, 0]) {
+      const parent = { hash: payloadHash('parent'), height }
+      assert.deepEqual(
+        headAfterBallots(parent, ids.map(toHex)),
+        ids.reduce((head, id) => nextEvent(head, 'Ballot', id).head, parent),
+      )
+      assert.throws(() => headAfterBallots(parent, ['ab']), /64 digits/)
+    }
+  })
+
   it('are written in the canonical form that is read', () => {
     let head: ReturnType<typeof nextEvent>['head'] | undefined
     for (const type of TYPES) {

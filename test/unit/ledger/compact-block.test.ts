@@ -1,10 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { unwrap } from '../../../core/base/index.ts'
+import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
+  decodeBlock,
   decodeReferring,
   decodeTransaction,
   encodeBlock,
   encodeReferring,
+  MAX_BLOCK_TRANSACTIONS,
   missingFrom,
   resolve,
 } from '../../../core/ledger/index.ts'
@@ -35,6 +37,25 @@ describe('a block by reference', () => {
     assert.deepEqual(unwrap(resolve(unwrap(decodeReferring(mixed)), known)), whole)
     const nothing = (): undefined => undefined
     assert.deepEqual(unwrap(resolve(unwrap(decodeReferring(whole.bytes)), nothing)), whole)
+  })
+
+  it('is read as the SSZ library reads it, whichever byte is changed or cut off', () => {
+    const { whole } = aBlockOfBallots(3)
+    const encode = (count: number): Uint8Array =>
+      encodeBlock({ header: whole.header, transactions: new Array(count).fill(whole.transactions[0]!.hash) })
+    const bytes = encodeReferring(whole)
+    const inputs = [0, MAX_BLOCK_TRANSACTIONS, MAX_BLOCK_TRANSACTIONS + 1].map(encode)
+    for (const [at, byte] of bytes.entries())
+      inputs.push(bytes.slice(0, at), bytes.with(at, byte + 1), bytes.with(at, byte - 4))
+
+    for (const input of inputs) {
+      const [block, referring] = [decodeBlock(input), decodeReferring(input)]
+      const hasOnlyIds = block.ok && block.value.transactions.every(({ length }) => length === 32)
+      assert.deepEqual(
+        referring.ok && [referring.value.header, referring.value.items],
+        hasOnlyIds && [block.value.header, block.value.transactions.map(toHex)],
+      )
+    }
   })
 
   it('says once what is missing', () => {

@@ -176,14 +176,15 @@ describe("the root of a block's transactions", () => {
   const LIST = new ListCompositeType(new ByteListType(MAX_TRANSACTION_BYTES), MAX_BLOCK_TRANSACTIONS)
   const bytes = (length: number): Uint8Array => Uint8Array.from({ length }, (_, i) => (7 * i + length) % 256)
   const isSszRoot = (lengths: readonly number[]): void => {
-    const transactions = lengths.map(bytes)
+    const transactions = lengths.map((length, i) => bytes(length).fill(i, 0, 1))
     assert.equal(toHex(transactionsRoot(transactions)), toHex(LIST.hashTreeRoot(transactions)))
   }
 
   it('is the SSZ root of their list, whatever their number and lengths', () => {
     isSszRoot([])
-    for (const length of [0, 1, 31, 32, 33, 64, 65, 491, 1023, 1025, MAX_TRANSACTION_BYTES])
+    for (const length of [MAX_TRANSACTION_BYTES, 1025, 1023, 491, 65, 64, 33, 32, 31, 1, 0])
       isSszRoot([length])
+    isSszRoot(Array.from({ length: 9 }, (_, i) => (i === 4 ? 65 : MAX_TRANSACTION_BYTES / 4 + 1)))
     isSszRoot([0, 491, 32, 4000, 1, 491])
     isSszRoot(Array.from({ length: 33 }, (_, i) => 16 * i))
     isSszRoot(Array.from({ length: MAX_BLOCK_TRANSACTIONS }, (_, i) => i % 3))

@@ -73,7 +73,10 @@ describe('single signing', () => {
   })
 
   it('takes the same statement twice', () => {
-    acquits('single-signing', [...speaks(prepare(A, 0)), ...speaks(prepare(A, 0))])
+    acquits(
+      'single-signing',
+      [0, 0, 1, 0].flatMap((round) => speaks(prepare(A, round))),
+    )
   })
 
   it('convicts a slot that goes back, in round or in step', () => {

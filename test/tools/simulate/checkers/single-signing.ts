@@ -1,9 +1,9 @@
 /**
  * Single signing: a correct validator signs one statement a kind, height and round, across all its lives, and
- * its slots never go back. What it sends it has signed. It signs for a height only when it has the one before
- * and not that one, and nothing while it is down or in the moment in which it starts, when it cannot have
- * heard yet where the others are. An observer signs nothing, nor does a validator where it has no seat yet,
- * or no more.
+ * its slots go back only to repeat a statement. What it sends it has signed. It signs for a height only when
+ * it has the one before and not that one, and nothing while it is down or in the moment in which it starts,
+ * when it cannot have heard yet where the others are. An observer signs nothing, nor does a validator where it
+ * has no seat yet, or no more.
  */
 import type { CreateSimulationChecker } from '../types.ts'
 import { Sets } from './sets.ts'
@@ -65,10 +65,10 @@ export const singleSigning: CreateSimulationChecker = (facts, convict) => {
     if (signer.head !== undefined && !isAtHand(said.height, signer, atMs))
       convict(`${seat} signs a ${describeStatement(said)} and its head is ${signer.head}`)
     const slot = slotOf(said)
-    if (signer.last !== undefined && compareSlots(slot, signer.last) < 0)
-      convict(`${seat} goes back: it signs a ${describeStatement(said)} after slot ${signer.last.join('/')}`)
-    else signer.last = slot
     const before = signer.slots.get(slot.join('/'))
+    if (signer.last === undefined || compareSlots(slot, signer.last) >= 0) signer.last = slot
+    else if (before === undefined)
+      convict(`${seat} goes back: it signs a ${describeStatement(said)} after slot ${signer.last.join('/')}`)
     if (before !== undefined && !isSame(before, said))
       convict(
         `${seat} signs twice for one slot: a ${describeStatement(before)} and a ${describeStatement(said)}`,

@@ -1,7 +1,14 @@
 /** Bugs in what a validator remembers: before it speaks, across crashes, while it catches up. */
-import type { PlantedBug } from './types.ts'
+import type { Edit, PlantedBug } from './types.ts'
 
 const FIRST = { from: 1, count: 30 }
+
+/** A validator that has forgotten its commit would otherwise take itself for a twin, and stop. */
+const UNSUSPECTING: Edit = {
+  file: 'node/consensus/runner.ts',
+  find: '(state.prepared?.round ?? -1) < round',
+  replace: 'round < 0',
+}
 
 export const MEMORY: readonly PlantedBug[] = [
   {
@@ -76,6 +83,7 @@ export const MEMORY: readonly PlantedBug[] = [
         find: '!equalBytes(wanted.hash, allowed))',
         replace: '!equalBytes(allowed, allowed))',
       },
+      UNSUSPECTING,
     ],
     convictedBy: ['single-signing'],
     profile: 'crashes',
@@ -90,6 +98,7 @@ export const MEMORY: readonly PlantedBug[] = [
         find: 'run.replayWal(wal.records())',
         replace: 'run.replayWal(wal.records().slice(0, 0))',
       },
+      UNSUSPECTING,
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'crashes',
@@ -106,6 +115,7 @@ export const MEMORY: readonly PlantedBug[] = [
         replace: `    if (frame.type === 'torn' || (frame.type === 'intact' && frame.end === bytes.length)) break
 `,
       },
+      UNSUSPECTING,
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'crashes',

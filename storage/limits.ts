@@ -32,8 +32,8 @@ export const STORE_SIZES: StoreSizes = {
   segmentBytes: 16 * 1024 * 1024,
   // A second sync would write at least a page of the file, and one of the file system's journal.
   smallRecordBytes: 8 * 1024,
-  // A candidate costs one more batch, and so some pages.
-  candidateBytes: 32 * 1024,
+  // A candidate costs one more batch, and delays the vote by two syncs.
+  candidateBytes: 128 * 1024,
   // A start reads these records.
   waitingBytes: 128 * 1024,
   // The list then takes 5 MB of memory, and each page gets 1 kB.

@@ -370,14 +370,14 @@ export class Chain {
 
   /**
    * Stores a proposed block as the candidate of its height (`ChainStore.saveCandidate`), and returns whether it did.
-   * A candidate takes its space for ever. So at least half of it must be distinct, verified ballots, which the chain
-   * needs room for anyway.
+   * A candidate takes its space for ever. So at least half of it must be distinct ballots of our mempool, for
+   * which the chain needs room anyway.
    */
   async saveCandidate({ header, transactions, bytes }: WholeBlock): Promise<boolean> {
-    const verifiedBytes = sumOf(transactions, ({ transaction, id, bytes }) =>
-      transaction.kind === 'ballot' && this.isTransactionVerified(id) ? bytes.length : 0,
+    const waitingBytes = sumOf(transactions, ({ id, bytes }) =>
+      this.#isVerifiedElsewhere(id) ? bytes.length : 0,
     )
-    if (2 * verifiedBytes < bytes.length || !checkArrangement(this.#state, transactions).ok) return false
+    if (2 * waitingBytes < bytes.length || !checkArrangement(this.#state, transactions).ok) return false
 
     return this.#commits.runExclusive(
       async () =>

@@ -66,10 +66,11 @@ describe('a validator', () => {
 
 describe('a large block that all validators have prepared', () => {
   /** Stops all validators before they hear a commit. Returns the databases from before the block too. */
-  async function stopWhenPrepared(n: number) {
+  async function stopWhenPrepared(n: number, spreadsBallots = true) {
     let losesCommits = false
     const commits = new Set<string>()
     const network = aNodeNetwork(n, SILENT, ({ from, topic, payload }) => {
+      if (losesCommits && topic !== 'consensus' && !spreadsBallots) return undefined
       if (!losesCommits || topic !== 'consensus' || readEnvelope(payload).vote.said.kind !== 'commit')
         return 0
       commits.add(from)
@@ -78,8 +79,8 @@ describe('a large block that all validators have prepared', () => {
     const indexes = network.disks.map((_, index) => index)
     for (const index of indexes) await network.start(index)
     const { uuid } = await anOpenElection(network, 4, n, 600_000)
-    await network.run(0)
 
+    await network.runUntil(() => (minHeight(network) + 1) % n === 0, 60_000, 'the turn of validator 0')
     const height = network.height(0) + 1
     const older = await Promise.all(network.disks.map(({ database }) => copyChainDatabase(database)))
     losesCommits = true
@@ -106,6 +107,16 @@ describe('a large block that all validators have prepared', () => {
     const { network, blockSizes, expectFinal } = await stopWhenPrepared(4)
     assert.deepEqual(blockSizes, [[0], [0], [0], [0]])
     for (const index of [0, 1, 2]) await network.start(index)
+    await expectFinal()
+  })
+
+  it('takes no space in the store of a validator whose mempool lacks its ballots', async () => {
+    const { network, blockSizes, expectFinal } = await stopWhenPrepared(4, false)
+    assert.deepEqual(
+      blockSizes.map(([size]) => size === 0),
+      [true, false, false, false],
+    )
+    for (const index of [1, 2, 3]) await network.start(index)
     await expectFinal()
   })
 

@@ -46,7 +46,6 @@ export interface AdapterDependencies {
   /** The number of open files that peers may use. */
   readonly socketShare: number
   isResting(): boolean
-  isBusy(): boolean
 }
 
 export type Adapters = NodePorts &
@@ -56,14 +55,14 @@ export type Adapters = NodePorts &
 
 /** Opens the adapters, and registers on the stack each one that must be closed. */
 export async function openAdapters(home: UnlockedHome, dependencies: AdapterDependencies): Promise<Adapters> {
-  const { logger, stack, peers, metrics, isResting, isBusy } = dependencies
+  const { logger, stack, peers, metrics, isResting } = dependencies
   const clock = systemClock
   const storage = await openStorage(home, dependencies)
   const { transport, answer } = withHttpResponder(await createTransport(home, dependencies))
 
   const { verifierThreads: threads } = applyDefaultSettings(home.settings)
   const meter = metrics?.meter ?? NO_METER
-  const verifier = createVerifierPool({ threads, logger, onFailure: stack.fail, meter, isBusy })
+  const verifier = createVerifierPool({ threads, logger, onFailure: stack.fail, meter })
   stack.own('the verifier', verifier)
   const machine = stack.own(
     'the machine monitor',

@@ -110,7 +110,6 @@ async function startParts(options: DaemonOptions, stack: PartStack): Promise<Omi
     metrics,
     socketShare: shares.peers,
     isResting: () => node?.isResting() === true,
-    isBusy: () => node?.isBusy() === true,
   })
 
   const { clock } = ports
@@ -248,7 +247,7 @@ function followChain(
   node.chain.onCommit(({ state, block }) => {
     followValidators(state)
     sizeHeapForBlock(block.transactions.length)
-    web?.afterCommit(node.isBusy())
+    web?.afterCommit()
   })
 }
 

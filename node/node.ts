@@ -128,8 +128,6 @@ export interface NodePorts extends KeyPorts {
 export interface RunningNode extends MonitoredNode {
   /** Whether the node expects no block for now, even if it hears no quorum. */
   isResting(): boolean
-  /** Whether the node's processors need rare blocks, and batches of ballots (`consensus/block-pacing.ts`). */
-  isBusy(): boolean
   /** Whether verified blocks show that the node is behind. */
   readonly isProvenBehind: () => boolean
   /** Returns the light block at a height that the chain has reached. */
@@ -162,7 +160,6 @@ export async function startNode(
     diagnostics,
     vitals,
     isResting: () => parts.rest.isResting,
-    isBusy: () => parts.consensus.pacer.isBusy,
     isProvenBehind: () => parts.sync.isProvenBehind,
     chain: parts.chain,
     mempool: parts.mempool,

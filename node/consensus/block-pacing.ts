@@ -9,13 +9,17 @@
  *
  * - The *longest interval* grows with the size of the last blocks, and so is the same on all validators. After
  *   it, each of them begins the height and starts the timer of its round.
- * - The *own interval* is never longer. It grows with the rate of ballots, from `blockIntervalMs` for a few voters
- *   towards `CROWD_INTERVAL_MS`. The proposer begins after it, and the others begin with its proposal [R3]. If the
- *   proposer is absent, they all begin after it, and skip its round [R24].
+ * - The *own interval* is never longer. The proposer begins after it, and the others begin with its proposal [R3].
+ *   If the proposer is absent, they all begin after it, and skip its round [R24].
  *
- * Neither depends on the machine, so a faster machine or cheaper code saves processor time, and makes no more
- * blocks. A fast quorum could leave a slow validator behind, so a proposer begins early only while all validators
- * keep up.
+ * A voter waits about half an interval for the next block, and twice the time of an agreement for gossip and votes.
+ * The own interval is the longer of two times, so that more blocks are made only if voters notice them:
+ *
+ * - The *crowd's interval* follows only the rate of ballots (`computeCrowdIntervalMs`). So a faster machine or
+ *   cheaper code saves processor time, and makes no more blocks.
+ * - `AGREEMENTS_PER_INTERVAL` times the usual agreement. It applies to slow machines, many validators and long distances.
+ *
+ * A fast quorum could leave a slow validator behind, so a proposer begins early only while all validators keep up.
  */
 import { type State as HeightState, proposerOf } from '../../consensus/index.ts'
 import { memoize, sumOf } from '../../core/base/index.ts'
@@ -34,16 +38,16 @@ import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import { nextBlockTime } from '../mempool/admission.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import {
+  AGREEMENTS_PER_INTERVAL,
   BATCH_LEAD_MS,
   BLOCK_INTERVAL_BALLOT_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
   CALM_BALLOTS,
   COMMIT_PAUSE_MS,
-  CROWD_BALLOTS,
-  CROWD_INTERVAL_MS,
+  CROWD_INTERVAL,
   FULL_BLOCK_SHARE,
-  GOSSIP_LEAD_MS,
+  MAX_BATCH_LEAD_MS,
   RECENT_BALLOTS_MS,
 } from './limits.ts'
 
@@ -64,8 +68,8 @@ export interface BlockPacerDependencies {
     expectProposal(height: number): void
   }
   readonly onWork: (height: number) => void
-  /** Called when transactions must leave this node to reach the next proposer in time. */
-  readonly onBlockNear: () => void
+  /** Returns when the present height began on this node, on the monotonic clock. Undefined if it has not begun. */
+  readonly begunAt: () => number | undefined
 }
 
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
@@ -77,6 +81,8 @@ export const electionsDueAt: (state: State) => number = memoize((state: State): 
 
 interface RecentBlock {
   readonly ballots: number
+  /** The time from the start of its height to its commit. Undefined if a round failed, or this node took no part. */
+  readonly agreementMs: number | undefined
   /** When the block became final, on the monotonic clock. */
   readonly at: number
 }
@@ -89,17 +95,16 @@ export class BlockPacer {
   #proposer = { index: 0, isSelf: false }
   #workDueAt = 0
   #timer: Timer | undefined
-  #leadTimer: Timer | undefined
   #longestIntervalMs: number
   #ownIntervalMs: number
+  /** How long after the start of a height ballots must leave for the next block. 0 unless a crowd is voting. */
+  #holdMs = 0
   #recentBlocks: readonly RecentBlock[] = []
   /**
    * When the last height began on this node, on the monotonic clock. Undefined if the node did not take part
    * in that height.
    */
   #lastBegunAt: number | undefined
-  /** When the present height began, on the monotonic clock; 0 if it has not begun. */
-  #begunAt = 0
 
   /** `parameters` returns the parameters of the next block. */
   constructor(
@@ -115,9 +120,8 @@ export class BlockPacer {
    * Sets the intervals before the next height. `begunAt` is when the committed block's height began on this
    * node. The intervals count from then, so they include the time spent agreeing on that block.
    */
-  afterCommit({ block }: Pick<CommittedBlock, 'block'>, begunAt?: number): void {
+  afterCommit({ block, round }: Pick<CommittedBlock, 'block' | 'round'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
-    this.#begunAt = 0
 
     // After a full block, use the shortest interval, because waiting could not make the next block any
     // larger.
@@ -125,27 +129,30 @@ export class BlockPacer {
     const transactions = isFull ? [] : block.transactions
     const ballots = transactions.filter(({ transaction }) => transaction.kind === 'ballot').length
 
-    const { clock, onBlockNear } = this.#dependencies
-    const now = clock.monotonic()
+    const now = this.#dependencies.clock.monotonic()
+    const agreementMs = round === 0 && begunAt !== undefined ? now - begunAt : undefined
     this.#recentBlocks = [
       ...this.#recentBlocks.filter(({ at }) => at > now - RECENT_BALLOTS_MS),
-      { ballots, at: now },
+      { ballots, agreementMs, at: now },
     ]
     const recentBallots = isFull ? 0 : sumOf(this.#recentBlocks, (recent) => recent.ballots)
     const parameters = this.#parameters()
     this.#longestIntervalMs = computeBlockIntervalMs(transactions.length, parameters, recentBallots)
 
-    const crowdMs = Math.floor((CROWD_INTERVAL_MS * recentBallots) / (recentBallots + CROWD_BALLOTS))
-    this.#ownIntervalMs = Math.min(this.#longestIntervalMs, Math.max(parameters.blockIntervalMs, crowdMs))
+    const crowdMs = computeCrowdIntervalMs((1000 * recentBallots) / RECENT_BALLOTS_MS)
+    const usualMs = findUsualAgreementMs(this.#recentBlocks)
+    const wantedMs = Math.max(
+      parameters.blockIntervalMs,
+      crowdMs,
+      Math.ceil(AGREEMENTS_PER_INTERVAL * usualMs),
+    )
+    this.#ownIntervalMs = Math.min(this.#longestIntervalMs, wantedMs)
 
-    this.#leadTimer?.cancel()
-    const nearMs = (begunAt ?? now) + this.#ownIntervalMs - GOSSIP_LEAD_MS - now
-    if (crowdMs > 2 * GOSSIP_LEAD_MS) this.#leadTimer = clock.setTimer(Math.max(0, nearMs), onBlockNear)
-  }
-
-  /** Whether so many ballots come that blocks are rare. The node then also handles ballots in batches. */
-  get isBusy(): boolean {
-    return this.#ownIntervalMs > Math.max(this.#parameters().blockIntervalMs, 2 * BATCH_LEAD_MS)
+    // An agreement has two steps of votes, and gossip has one. A small crowd would not fill a batch.
+    const leadMs = Math.min(BATCH_LEAD_MS + Math.ceil(usualMs / 2), MAX_BATCH_LEAD_MS)
+    const isCrowd =
+      crowdMs > parameters.blockIntervalMs && this.#ownIntervalMs > 2 * parameters.blockIntervalMs
+    this.#holdMs = isCrowd ? this.#ownIntervalMs - leadMs : 0
   }
 
   setAwaitedHeight({ height, n, self }: Pick<HeightState, 'height' | 'n' | 'self'>): void {
@@ -204,31 +211,43 @@ export class BlockPacer {
 
     const height = this.#awaitedHeight
     this.#awaitedHeight = 0
-    this.#begunAt = clock.monotonic()
     onWork(height)
   }
 
   /**
    * Returns how long a ballot can wait, and still reach the block that it would reach now. That is 0 unless
-   * the node is busy, and also before a closing and on a node that did not vote.
+   * a crowd is voting, and also before a closing and on a node that did not vote.
    */
   computeHarmlessDelayMs(): number {
-    const { clock, chain } = this.#dependencies
+    const { clock, chain, begunAt } = this.#dependencies
+    if (this.#holdMs <= 0 || this.#lastBegunAt === undefined) return 0
+
     const blockTime = Math.max(clock.now(), chain.state().head.time)
     const isTurnNear =
       electionsDueAt(chain.state()) - blockTime <= BLOCK_INTERVAL_MAX_MS + this.#ownIntervalMs
-    if (isTurnNear || !this.isBusy || this.#lastBegunAt === undefined) return 0
+    if (isTurnNear) return 0
 
-    // Once a height has begun, its block is built, and the ballot can only reach the one after it.
-    const begunAt = Math.max(this.#lastBegunAt, this.#begunAt)
-    return Math.max(0, begunAt + this.#ownIntervalMs - BATCH_LEAD_MS - clock.monotonic())
+    // Once a height has begun, its block is built. A ballot that is too late for the next one waits for a further one.
+    const delayMs = (begunAt() ?? this.#lastBegunAt) + this.#holdMs - clock.monotonic()
+    return delayMs >= 0 ? delayMs : Math.max(0, delayMs + this.#ownIntervalMs)
   }
 
   stop(): void {
     this.#awaitedHeight = 0
     this.#timer?.cancel()
-    this.#leadTimer?.cancel()
   }
+}
+
+/** Returns the interval between blocks for this many ballots a second. */
+function computeCrowdIntervalMs(rate: number): number {
+  const { steepMs, unnoticedMs, gentleMs } = CROWD_INTERVAL
+  return Math.floor(Math.min(steepMs * rate, unnoticedMs) + gentleMs * rate)
+}
+
+/** Returns the lower median, so that a minority of slow proposers does not change it. 0 if none is known. */
+function findUsualAgreementMs(blocks: readonly RecentBlock[]): number {
+  const times = blocks.flatMap(({ agreementMs }) => agreementMs ?? []).sort((a, b) => a - b)
+  return times[Math.ceil(times.length / 2) - 1] ?? 0
 }
 
 /**

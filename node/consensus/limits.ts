@@ -32,15 +32,16 @@ export const ABSENCE_LOOK_MS = 100
 /** How long a validator's last signatures may wait in queues, or take a detour, after it has crashed [R25]. */
 export const LAST_SIGNATURE_LAG_MS = 500
 /**
- * The interval between blocks that a growing crowd approaches. Rarer blocks would save under 2% of a core, but
- * delay a receipt beyond a second.
+ * How the interval between blocks grows with each ballot a second. It grows by `steepMs` up to `unnoticedMs`, at
+ * which a receipt still comes within 0.4 seconds. It also grows by `gentleMs`, because ballots leave ever less
+ * processor time for the fixed cost of blocks. So it is 140 ms at 30 a second, 280 at 100, 500 at 1,300 and 710 at 2,500.
  */
-export const CROWD_INTERVAL_MS = 500
+export const CROWD_INTERVAL = { steepMs: 4.5, unnoticedMs: 260, gentleMs: 0.18 } as const
 /**
- * The number of ballots in `RECENT_BALLOTS_MS` at which the interval is half of `CROWD_INTERVAL_MS`. So it is 100 ms
- * up to 20 ballots a second, 140 ms at 30, 280 ms at 100, and 440 ms at 600.
+ * Minimum interval between blocks under load, as a multiple of the time that an agreement takes. Blocks without a
+ * pause would cost a quarter more, and shorten a voter's wait by less than a tenth.
  */
-export const CROWD_BALLOTS = 240
+export const AGREEMENTS_PER_INTERVAL = 1.25
 /**
  * Milliseconds added to the longest interval between blocks, for each transaction in the last block.
  * Processing one transaction takes about this long when four nodes share two CPU cores.
@@ -56,10 +57,10 @@ export const RECENT_BALLOTS_MS = 3000
 export const CALM_BALLOTS = 6
 /** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
 export const BLOCK_INTERVAL_MAX_MS = 1000
-/** How long before a height a node verifies the ballots that it has held. */
-export const BATCH_LEAD_MS = 200
-/** How long before a height a node gossips the ballots that wait for their batch, if blocks are rare. */
-export const GOSSIP_LEAD_MS = 100
+/** How long a node and the next proposer need to verify a small batch of ballots, beside the time of its journey. */
+export const BATCH_LEAD_MS = 15
+/** Maximum time by which held ballots leave before their block: enough for a journey between continents. */
+export const MAX_BATCH_LEAD_MS = 200
 /**
  * A block counts as full once it reaches this fraction of the maximum block size. The remaining space would
  * hold fewer than ten ordinary ballots.

@@ -54,6 +54,7 @@ export interface ConsensusReactorDependencies
   readonly rest: RestScheduler
   readonly sync: BlockSync
   readonly transport: Transport
+  readonly ownTransactions: { gossipPendingBatch(): void }
   readonly tryRecoverFrom: TwinDetectorDependencies['tryRecoverFrom']
 }
 
@@ -355,7 +356,7 @@ export class ConsensusReactor {
   }
 
   /** Tells how busy the node is, and how long a ballot may wait for its batch. */
-  get pacer(): Pick<BlockPacer, 'isBusy' | 'computeHarmlessDelayMs'> {
+  get pacer(): Pick<BlockPacer, 'computeHarmlessDelayMs'> {
     return this.#runner.pacer
   }
 

@@ -29,7 +29,6 @@ export interface ConsensusRunnerDependencies
   readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake' | 'onFarewell' | 'sendSignOfLife'>
   readonly presence: Presence
-  readonly ownTransactions: { gossipPendingBatch(): void }
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
@@ -67,7 +66,7 @@ export class ConsensusRunner {
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
       presence,
       onWork: (height) => this.#signalBlockIsDue(height),
-      onBlockNear: () => dependencies.ownTransactions.gossipPendingBatch(),
+      begunAt: () => this.#run?.begunAt,
     })
 
     rest.onWake(() => this.pacer.beginHeightWhenDue())

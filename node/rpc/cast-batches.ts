@@ -9,24 +9,29 @@ import { MAX_HELD_CASTS } from './limits.ts'
 export interface CastBatchDependencies {
   readonly chain: Pick<CommonDependencies['chain'], 'onCommit'>
   readonly clock: CommonDependencies['clock']
+  readonly ownTransactions: { gossipPendingBatch(): void }
   /** Returns how long a ballot can wait, and still reach the block that it would reach now. */
   readonly slackMs: () => number
 }
 
-/** Returns a function that resolves when the caller's ballot should enter the mempool. */
-export function createBallotBatchWaiter({
+/** Calls `submit` when its ballot should enter the mempool, and returns the result. */
+export type JoinBatch = <T>(submit: () => Promise<T>) => Promise<T>
+
+export function createCastBatcher({
   chain,
   clock,
+  ownTransactions,
   slackMs,
-}: CastBatchDependencies): () => Promise<void> {
-  const held: (() => void)[] = []
+}: CastBatchDependencies): JoinBatch {
+  const held: (() => Promise<unknown>)[] = []
   let timer: Timer | undefined
   let releaseAt = Number.POSITIVE_INFINITY
 
   const releaseBatch = (): void => {
     timer?.cancel()
     releaseAt = Number.POSITIVE_INFINITY
-    for (const resolve of held.splice(0)) resolve()
+    const submissions = held.splice(0).map((release) => release())
+    void Promise.allSettled(submissions).then(() => ownTransactions.gossipPendingBatch())
   }
 
   // A release only moves forward, so that no ballot waits for two batches.
@@ -47,9 +52,16 @@ export function createBallotBatchWaiter({
     if (held.length > 0) clock.setTimer(0, scheduleRelease)
   })
 
-  return () =>
-    new Promise((resolve) => {
-      held.push(resolve)
+  return (submit) => {
+    if (held.length === 0 && slackMs() === 0) return submit()
+
+    return new Promise((resolve) => {
+      held.push(() => {
+        const submission = submit()
+        resolve(submission)
+        return submission
+      })
       scheduleRelease()
     })
+  }
 }

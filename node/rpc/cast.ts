@@ -20,28 +20,28 @@ import type { CommonDependencies } from '../chain/chain.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { Timer } from '../system/time/clock.ts'
-import { createBallotBatchWaiter } from './cast-batches.ts'
+import { type CastBatchDependencies, createCastBatcher } from './cast-batches.ts'
 import { encodeWithCertifiedHead, requireWellFormed } from './election-queries.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
-export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
+export interface CastDependencies
+  extends Pick<CommonDependencies, 'chain' | 'clock'>,
+    Omit<CastBatchDependencies, 'chain' | 'clock'> {
   readonly mempool: Pick<Mempool, 'findWaiting' | 'nextBlockNeededAt'>
   readonly submissions: Pick<SubmissionQueue, 'submit'>
-  readonly slackMs: () => number
 }
 
 export function createCastHandler(dependencies: CastDependencies): RequestHandler {
   const { chain, clock, mempool, submissions } = dependencies
   const waitUntil = createConditionWaiter(dependencies)
-  const waitForBatch = createBallotBatchWaiter(dependencies)
+  const joinBatch = createCastBatcher(dependencies)
 
   return async function* (from, request, signal, host = from) {
     const cast = requireWellFormed(decodeCastRequest(request))
     const { uuid, ballotId, credential } = cast
     const deadline = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
 
-    await waitForBatch()
-    const outcomes = await submissions.submit([cast], from, signal)
+    const outcomes = await joinBatch(() => submissions.submit([cast], from, signal))
 
     const id = toHex(computeWrappedTransactionId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>

@@ -39,7 +39,7 @@ import type { Safety } from '../safety/safety.ts'
 import type { Witnesses } from '../safety/witnesses.ts'
 import type { EnvelopeHandler } from '../trustee/envelopes.ts'
 import { createArchiveHandler } from './archive.ts'
-import { createCastHandler } from './cast.ts'
+import { type CastDependencies, createCastHandler } from './cast.ts'
 import { buildVoterProofChunks, requireWellFormed, serveElectionQueries } from './election-queries.ts'
 import { serveEventProofs } from './event-proofs.ts'
 import { streamLeftOutBallots } from './left-out.ts'
@@ -56,6 +56,7 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly blocks: StoredBlocks
   readonly ballots: BoardArchive
   readonly mempool: Mempool
+  readonly ownTransactions: CastDependencies['ownTransactions']
   readonly consensus: ConsensusReactor
   readonly keyHolder: Pick<KeyHolder, 'signHeight'>
   readonly validatorSets: ValidatorSets

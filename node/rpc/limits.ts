@@ -14,7 +14,7 @@ export const MAX_CACHED_ELECTION_PROOFS = 8
 /** How often the node checks whether a response to `cast` has waited long enough, if no block comes. */
 export const CAST_LOOK_MS = 250
 /** Maximum number of ballots that wait for one batch. More could not all reach the proposer in time. */
-export const MAX_HELD_CASTS = 24
+export const MAX_HELD_CASTS = 64
 /** Maximum number of held answers that the node proves without a pause: about ten milliseconds of work. */
 export const PROOFS_AT_ONCE = 64
 /** How long other answers to `watch` wait if many telephones get their proofs. */

@@ -165,9 +165,9 @@ export class RunningWeb {
     this.#sendValidators()
   }
 
-  /** Ends the responses that all clients share. Call it after each block, with `RunningNode.isBusy`. */
-  afterCommit(isBusy: boolean): void {
-    this.#server?.send({ kind: 'block', isBusy })
+  /** Ends the responses that all clients share. Call it after each block. */
+  afterCommit(): void {
+    this.#server?.send({ kind: 'block' })
   }
 
   /** Closes the ports (`../system/http/server-closer.ts`), and resolves when the process has ended. */

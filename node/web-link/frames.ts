@@ -12,8 +12,9 @@ export class FrameWriter<T> {
   readonly #frames: { readonly json: string; readonly body: readonly Uint8Array[] }[] = []
   #bytes = 0
   #isFlushScheduled = false
-  /** Runs for `GATHER_MS` after a batch with a message that could wait. */
-  #throttleTimer: NodeJS.Timeout | undefined
+  /** The earliest time at which messages that can wait cross again, by `performance.now()`. */
+  #nextBatchAt = 0
+  #gatherTimer: NodeJS.Timeout | undefined
 
   constructor(write: (batch: Uint8Array) => void) {
     this.#write = write
@@ -33,19 +34,25 @@ export class FrameWriter<T> {
 
   /** Like `send`, but if such messages keep coming, they cross only every `GATHER_MS`. */
   sendWithBatchDelay(message: T, body: readonly Uint8Array[] = []): void {
-    if (this.#throttleTimer !== undefined) return void this.#addToBatch(message, body)
+    const waitMs = this.#nextBatchAt - performance.now()
+    if (waitMs <= 0) {
+      this.#nextBatchAt = performance.now() + GATHER_MS
+      return void this.send(message, body)
+    }
 
-    this.send(message, body)
-    this.#throttleTimer = setTimeout(() => {
-      if (this.#frames.length === 0) this.#throttleTimer = undefined
-      else this.#throttleTimer?.refresh()
+    this.#addToBatch(message, body)
+    if (this.#isFlushScheduled) return
+    this.#gatherTimer ??= setTimeout(() => {
+      this.#nextBatchAt = performance.now() + GATHER_MS
       this.flush()
-    }, GATHER_MS)
+    }, Math.ceil(waitMs))
   }
 
   /** Writes the batch now. */
   flush(): void {
     this.#isFlushScheduled = false
+    clearTimeout(this.#gatherTimer)
+    this.#gatherTimer = undefined
     if (this.#frames.length === 0) return
 
     const batch = Buffer.allocUnsafe(this.#bytes)

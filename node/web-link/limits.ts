@@ -17,7 +17,7 @@ export const READING_MS = 300_000
 /** Maximum bytes of requests that the node has not answered yet. */
 export const MAX_HELD_BYTES: number = 64 * MIB
 /** How long voters' queries are gathered before they cross to the node, if they keep coming. */
-export const GATHER_MS = 80
+export const GATHER_MS = 20
 /** Maximum length of a text in a log line or a report. */
 export const MAX_TEXT_LENGTH = 1000
 
@@ -30,7 +30,8 @@ export const MAX_TEXT_LENGTH = 1000
  * - `voters` is for `voter`. It has more slots, because these queries cross to the node in batches.
  * - `boards` is for queries about ballots, which wait for the disk if their election has ended. It has more
  *   slots than the node lets wait (`../chain/limits.ts`), so live elections keep some.
- * - `ballots` has many slots, because a ballot keeps its slot until it is final.
+ * - `ballots` has many slots, because a ballot keeps its slot until it is final. They limit a node's ballots a second to
+ *   their number divided by a voter's wait.
  * - `envelopes` is for return codes, which wait for the trustee's thread (`../trustee/envelopes.ts`).
  * - `watch` is for clients that wait for a change. A client that finds no slot asks again and again instead.
  * - `events` is for the proofs from which clients derive events.
@@ -49,7 +50,7 @@ export const RPC_QUEUES = {
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   voters: { atOnce: 256, atOncePerHost: 192, waiting: 4096, waitingPerHost: 2048 },
   boards: { atOnce: 56, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
-  ballots: { atOnce: 1024, atOncePerHost: 768, waiting: 4096, waitingPerHost: 2048 },
+  ballots: { atOnce: 2048, atOncePerHost: 1536, waiting: 4096, waitingPerHost: 2048 },
   envelopes: { atOnce: 256, atOncePerHost: 32, waiting: 4096, waitingPerHost: 2048 },
   watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },
   events: { atOnce: 2, atOncePerHost: 1, waiting: 2048, waitingPerHost: 256 },

@@ -135,7 +135,7 @@ export type ToServer =
   /** The operator's own certificate and its key, in PEM. */
   | { readonly kind: 'certificate'; readonly cert: string; readonly key: string }
   /** A further block is final. */
-  | { readonly kind: 'block'; readonly isBusy: boolean }
+  | { readonly kind: 'block' }
   /** The response to a `BrokerRequest`, in the body. */
   | { readonly kind: 'brokered'; readonly error?: { readonly message: string; readonly code: unknown } }
   | { readonly kind: 'ping' }

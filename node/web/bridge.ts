@@ -33,17 +33,16 @@ export interface BridgeCall {
   readonly cancel: () => void
 }
 
-/** The queries of which a crowd makes one for each voter, beside the ballot. */
-const BATCHED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'watch'])
+/** The queries of which a crowd makes one for each voter. */
+const BATCHED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
 const CANCELLED = new NetworkError('aborted', 'the client has left')
 
 /** Gets the next piece of a response, or undefined if the query is cancelled. */
 type PieceReceiver = (piece: Piece | undefined) => void
 
-/** Creates the server's end of the bridge. A ballot waits for a batch only if the node is busy. */
+/** Creates the server's end of the bridge. */
 export function createBridgeClient(
   outbox: Pick<FrameWriter<BridgeRequest>, 'send' | 'sendWithBatchDelay'>,
-  isNodeBusy: () => boolean = () => true,
 ): BridgeClient {
   /** The receiver of each running query. */
   const receivers = new Map<number, PieceReceiver>()
@@ -54,8 +53,7 @@ export function createBridgeClient(
     assert(request.length <= PROTOCOL_LIMITS[protocol].requestBytes, 'a request is within its limit')
     const id = nextId++
     const message: BridgeRequest = { kind: 'ask', id, protocol, from }
-    const mayWait = protocol === 'cast' ? isNodeBusy() : BATCHED_PROTOCOLS.has(protocol)
-    if (mayWait) outbox.sendWithBatchDelay(message, [request])
+    if (BATCHED_PROTOCOLS.has(protocol)) outbox.sendWithBatchDelay(message, [request])
     else outbox.send(message, [request])
     return id
   }

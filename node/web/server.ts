@@ -48,12 +48,11 @@ export class WebServer {
   #route: CallHandler | undefined
   #buildRouter: (() => CallHandler) | undefined
   #port = 0
-  #isNodeBusy = false
   #reportedCpu = { user: 0, system: 0 }
 
   constructor(link: NodeLink) {
     this.#link = link
-    this.#bridge = createBridgeClient(link.writer, () => this.#isNodeBusy)
+    this.#bridge = createBridgeClient(link.writer)
     this.#rpc = new WebRpc(this.#bridge)
     this.#opener = new PortOpener({ clock: systemClock, log: link.log })
   }
@@ -100,7 +99,6 @@ export class WebServer {
         this.#route = this.#buildRouter?.()
         return
       case 'block':
-        this.#isNodeBusy = message.isBusy
         this.#rpc.clearSharedResponses()
         this.#events?.afterBlock()
     }

@@ -27,9 +27,6 @@ export const VERIFIER_BATCH_MS = 20
  * in about 10 ms.
  */
 export const ACCELERATED_BATCH_BYTES: number = 320 * KIB
-/** How long a small batch waits for more ballots if another small batch came within `CROWD_GAP_MS`. */
-export const VERIFIER_GATHER_MS = 60
-export const CROWD_GAP_MS = 100
 /** Maximum number of ballots in a small batch. Most of the cost of such a batch is fixed. */
 export const FEW_BALLOTS = 32
 /** Maximum number of ballots in one batch. Larger batches are no faster per ballot. */

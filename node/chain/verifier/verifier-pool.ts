@@ -25,7 +25,6 @@ import { startThread } from '../../system/threads/start-thread.ts'
 import { VerifierElectionCache } from './election-cache.ts'
 import {
   ACCELERATED_BATCH_BYTES,
-  CROWD_GAP_MS,
   FEW_BALLOTS,
   MAX_BALLOT_TRIES,
   MAX_OVERTAKING_BATCHES,
@@ -33,7 +32,6 @@ import {
   MAX_VERIFIER_BATCH,
   MAX_VERIFIER_JOBS,
   VERIFIER_BATCH_MS,
-  VERIFIER_GATHER_MS,
   WORKER_BATCHES,
   WORKER_YOUNG_MIB,
 } from './limits.ts'
@@ -44,8 +42,6 @@ export interface VerifierPoolOptions {
   readonly threads: number
   readonly logger: Logger
   readonly onFailure: (error: unknown) => void
-  /** Whether small batches should wait for more ballots. By default, they do. */
-  readonly isBusy?: () => boolean
   readonly maxJobs?: number
   readonly meter?: Meter
   /** Replaces the program that the threads run. Only for tests. */
@@ -129,8 +125,7 @@ class VerifierPool implements BallotVerifier {
   /** Number of consecutive batches that have overtaken the ballots in the `background` queue. */
   #overtaken = 0
   /** When a call last had few ballots, and the timer that runs while such ballots are gathered. */
-  #lastSmallCallAt = Number.NEGATIVE_INFINITY
-  #gatherTimer: NodeJS.Timeout | undefined
+  #dispatch: NodeJS.Immediate | undefined
   #isStopped = false
 
   constructor(options: VerifierPoolOptions) {
@@ -167,7 +162,7 @@ class VerifierPool implements BallotVerifier {
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    clearTimeout(this.#gatherTimer)
+    clearImmediate(this.#dispatch)
 
     const threads = [...this.#threads]
     this.#threads.clear()
@@ -192,24 +187,13 @@ class VerifierPool implements BallotVerifier {
     for (const [index, job] of jobs.entries()) this.#enqueueBallot(job, urgency, now, call, index)
 
     const areFew = urgency === 'normal' && this.#queues.normal.length <= FEW_BALLOTS
-    if (areFew) this.#gatherSmallBatch(now)
-    else this.#dispatchBatches()
-  }
+    if (!areFew) return void this.#dispatchBatches()
 
-  /** Separate voters come a few at a time. If they keep coming, a busy node waits for a cheaper batch. */
-  #gatherSmallBatch(now: number): void {
-    const isCrowd = now - this.#lastSmallCallAt < CROWD_GAP_MS && this.#options.isBusy?.() !== false
-    this.#lastSmallCallAt = now
-    if (!isCrowd) {
-      // The ballots that `cast-batches.ts` has held arrive one by one in this turn of the event loop.
-      setImmediate(() => this.#dispatchBatches())
-      return
-    }
-
-    this.#gatherTimer ??= setTimeout(() => {
-      this.#gatherTimer = undefined
+    // The ballots that `cast-batches.ts` has held arrive one by one in this turn of the event loop.
+    this.#dispatch ??= setImmediate(() => {
+      this.#dispatch = undefined
       this.#dispatchBatches()
-    }, VERIFIER_GATHER_MS)
+    })
   }
 
   #enqueueBallot(

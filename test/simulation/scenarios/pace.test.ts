@@ -1,13 +1,19 @@
 /** The pace of blocks while ballots keep coming, among whole nodes. */
 import { strict as assert } from 'node:assert'
+import { ballotId } from '../../../core/election/index.ts'
+import { encodeTransaction } from '../../../core/ledger/index.ts'
+import { encodeCastRequest, type HttpResponder, withHttpResponder } from '../../../network/index.ts'
 import { MAX_HEIGHTS_AHEAD } from '../../../node/consensus/limits.ts'
 import { SILENT, sleep } from '../../../node/index.ts'
+import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
+import { named } from '../../support/ledger/replacements.ts'
 import {
   aNodeNetwork,
   anOpenElection,
-  castThrough,
+  electionAt,
   minHeight,
   type NodeNetwork,
+  nameOf,
 } from '../../support/node/node-network.ts'
 
 /** The first ballots only bring the network to its pace. */
@@ -19,12 +25,16 @@ interface Load {
   readonly rate: number
   /** How long each node takes to store a block. */
   readonly writeMs?: readonly number[]
+  /** How long a message travels. */
+  readonly travelMs?: number
 }
 
 interface Pace {
   readonly intervalMs: number
-  /** The time from casting a ballot until it is final. */
+  /** The time from casting a ballot until its receipt. */
   readonly p95Ms: number
+  /** The messages with ballots that a node has sent, for each block. */
+  readonly batches: number
   /** The most blocks that a node lagged. */
   readonly lag: number
 }
@@ -38,60 +48,86 @@ describe('a network in which ballots keep coming', () => {
   })
 
   /** Checks that each block takes one round. */
-  async function castSteadily({ rate, writeMs = [0, 0, 0, 0] }: Load): Promise<Pace> {
-    network = aNodeNetwork(writeMs.length, SILENT, () => 5)
+  async function castSteadily({ rate, writeMs = [0, 0, 0, 0], travelMs = 5 }: Load): Promise<Pace> {
+    network = aNodeNetwork(writeMs.length, SILENT, () => travelMs)
     const { clock } = network
-    let isVoting = false
+    const responders: HttpResponder[] = []
+    let [start, batches] = [Number.POSITIVE_INFINITY, 0]
+    const isMeasured = (): boolean =>
+      clock.now() >= start + LEAD_MS && clock.now() < start + LEAD_MS + MEASURED_MS
     for (const [index, { database }] of network.disks.entries()) {
       const write: typeof database.write = async (batch) => {
-        if (isVoting && writeMs[index]! > 0) await sleep(clock, writeMs[index]!)
+        if (clock.now() >= start && writeMs[index]! > 0) await sleep(clock, writeMs[index]!)
         await database.write(batch)
       }
-      await network.start(index, { database: { ...database, write } })
+      const { transport, answer } = withHttpResponder(network.hub.transport(nameOf(index)))
+      const publish = transport.publish.bind(transport)
+      transport.publish = (topic, ...rest) => {
+        if (topic === 'transactions' && isMeasured()) batches++
+        return publish(topic, ...rest)
+      }
+      responders.push(answer)
+      await network.start(index, { transport, database: { ...database, write } })
     }
     await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
     const ballots = (rate * (LEAD_MS + MEASURED_MS)) / 1000
     const { uuid } = await anOpenElection(network, ballots, 1)
 
-    const [castAt, waits, blockTimes] = [new Map<string, number>(), [] as number[], [] as number[]]
-    const [rounds, start] = [new Set<number>(), clock.now()]
-    network.running.get(0)!.node.chain.onCommit(({ round, block }) => {
+    const [rounds, waits, blockTimes] = [new Set<number>(), [] as number[], [] as number[]]
+    network.running.get(0)!.node.chain.onCommit(({ round }) => {
       rounds.add(round)
-      const measured = block.transactions.flatMap(({ id }) => castAt.get(id) ?? [])
-      waits.push(...measured.map((at) => clock.now() - at))
-      if (measured.length > 0) blockTimes.push(clock.now())
+      if (isMeasured()) blockTimes.push(clock.now())
     })
+    const vote = async (voter: number): Promise<void> => {
+      const ballot = aBallot(electionAt(network, 0, uuid), voter, [[1, 0]])
+      const bytes = encodeTransaction(named(network.running.get(0)!.node.chain.state(), cast(ballot)))
+      const { credential } = ballot
+      const request = encodeCastRequest({
+        bytes,
+        uuid,
+        credential,
+        ballotId: ballotId(ballot),
+        waitMs: 10_000,
+      })
+      const [castAt, counts] = [clock.now(), isMeasured()]
+      const answer = responders[voter % responders.length]!
+      const chunks = await Array.fromAsync(
+        answer('cast', `voter ${voter}`, request, new AbortController().signal),
+      )
+      if (chunks.length === 2 && counts) waits.push(clock.now() - castAt)
+    }
 
     let lag = 0
-    isVoting = true
+    start = clock.now()
     for (let voter = 0; voter < ballots; voter++) {
       await network.run(start + Math.round((1000 * voter) / rate) - clock.now())
-      const id = await castThrough(network, voter % writeMs.length, uuid, voter, [[1, 0]])
-      if (clock.now() >= start + LEAD_MS) castAt.set(id, clock.now())
+      void vote(voter)
       lag = Math.max(lag, network.height(0) - minHeight(network))
     }
-    await network.runUntil(() => waits.length === castAt.size, 5000, 'all ballots')
+    await network.runUntil(() => waits.length === (rate * MEASURED_MS) / 1000, 10_000, 'all receipts')
     assert.deepEqual([...rounds], [0])
 
-    const intervalMs = Math.round((blockTimes.at(-1)! - blockTimes[0]!) / (blockTimes.length - 1))
-    return { intervalMs, p95Ms: waits.toSorted((a, b) => a - b)[Math.floor(0.95 * waits.length)]!, lag }
+    return {
+      intervalMs: Math.round((blockTimes.at(-1)! - blockTimes[0]!) / (blockTimes.length - 1)),
+      p95Ms: waits.toSorted((a, b) => a - b)[Math.floor(0.95 * waits.length)]!,
+      batches: batches / writeMs.length / blockTimes.length,
+      lag,
+    }
   }
 
-  for (const [rate, expectedMs, maxWaitMs] of [
-    [5, 200, 30],
-    [30, 140, 170],
-    [100, 280, 400],
+  for (const [load, circumstances, expectedMs, maxWaitMs] of [
+    [{ rate: 5 }, '', 200, 30],
+    [{ rate: 30 }, '', 145, 190],
+    [{ rate: 100 }, '', 285, 330],
+    [{ rate: 30, writeMs: [80, 80, 80, 80] }, ' on slow disks', 300, 750],
+    [{ rate: 30, travelMs: 75 }, ' and a round trip of 150 ms', 265, 580],
   ] as const)
-    it(`makes a block every ${expectedMs} ms at ${rate} ballots a second`, async () => {
-      const { intervalMs, p95Ms } = await castSteadily({ rate })
+    it(`makes a block every ${expectedMs} ms at ${load.rate} ballots a second${circumstances}`, async () => {
+      const { intervalMs, p95Ms, batches } = await castSteadily(load)
       assert.ok(Math.abs(intervalMs - expectedMs) <= 10, `a block every ${intervalMs} ms`)
       assert.ok(p95Ms <= maxWaitMs, `a wait of ${p95Ms} ms`)
+      assert.ok(batches < 2, `${batches} batches for each node and block`)
     })
-
-  it('makes as many blocks on slower machines', async () => {
-    const { intervalMs } = await castSteadily({ rate: 30, writeMs: [60, 60, 60, 60] })
-    assert.ok(Math.abs(intervalMs - 140) <= 10, `a block every ${intervalMs} ms`)
-  })
 
   it('does not leave a validator with a slow disk behind', async () => {
     const { lag } = await castSteadily({ rate: 7, writeMs: [0, 0, 0, 0, 0, 0, 700] })

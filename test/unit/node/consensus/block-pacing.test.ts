@@ -35,7 +35,7 @@ async function aPace(): Promise<Paced> {
     idleMs: () => on.genesis.parameters.heartbeatMs,
     presence: { findAbsent: () => [], haveAllReached: () => true, expectProposal: () => {} },
     onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.lastCommittedAt()]),
-    onBlockNear: () => {},
+    begunAt: () => undefined,
   })
   on.chain.onCommit((committed) => pace.afterCommit(committed))
   return { on, pace, works, waiting }
@@ -89,7 +89,7 @@ describe('the pace of blocks', () => {
       const begunAt = on.clock.monotonic()
       await on.clock.advance(tookMs)
       await on.extend([])
-      pace.afterCommit({ block: aBlockOf(200, 100_000) }, begunAt)
+      pace.afterCommit({ block: aBlockOf(200, 100_000), round: 0 }, begunAt)
       pace.setAwaitedHeight(aHeight(2))
       await on.clock.advance(waitMs - 1)
       assert.deepEqual(works, [])
@@ -107,7 +107,7 @@ describe('the pace of blocks', () => {
       const { on, pace, works, waiting } = await aPace()
       waiting.isThere = true
       await on.extend([])
-      pace.afterCommit({ block: aBlockOf(2000, bytes) })
+      pace.afterCommit({ block: aBlockOf(2000, bytes), round: 0 })
       pace.setAwaitedHeight(aHeight(2))
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[2, waitMs]])
@@ -147,8 +147,8 @@ describe('the pace of blocks', () => {
 
   it('holds no ballot back if an election is about to close', async () => {
     for (const [leftMs, heldMs] of [
-      [1400, 0],
-      [4000, 446 - BATCH_LEAD_MS],
+      [1300, 0],
+      [4000, 380 - BATCH_LEAD_MS],
     ] as const) {
       const { on, pace, works, waiting } = await aPace()
       const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 9000 })
@@ -158,11 +158,34 @@ describe('the pace of blocks', () => {
       await on.extend([], draft.closesAt - leftMs)
       waiting.isThere = true
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
-      pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
+      pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions }, round: 0 }, on.clock.monotonic())
       pace.setAwaitedHeight(aHeight(4))
       assert.equal(pace.computeHarmlessDelayMs(), heldMs)
       await on.clock.advance(BLOCK_INTERVAL_MAX_MS)
       assert.deepEqual(works, [[4, BLOCK_INTERVAL_MAX_MS]])
+    }
+  })
+
+  it('follows the rate of ballots and the usual agreement, but no failed round or single slow proposer', async () => {
+    for (const [rate, agreementsMs, round, expectedMs] of [
+      [10, [20, 20, 20], 0, 100],
+      [30, [20, 20, 20], 0, 140],
+      [100, [20, 20, 20], 0, 278],
+      [1300, [200, 200, 200], 0, 494],
+      [2500, [200, 200, 200], 0, 710],
+      [30, [20, 300, 300], 0, 375],
+      [30, [20, 900, 20], 0, 140],
+      [30, [900, 900, 20], 1, 140],
+      [30, [900, 900, 900], 0, BLOCK_INTERVAL_MAX_MS],
+    ] as const) {
+      const { on, pace, works, waiting } = await aPace()
+      waiting.isThere = true
+      await on.extend([])
+      const block = { ...aBlockOf(0, 1), transactions: Array(rate).fill({ transaction: { kind: 'ballot' } }) }
+      for (const ms of agreementsMs) pace.afterCommit({ block, round }, on.clock.monotonic() - ms)
+      pace.setAwaitedHeight({ height: 2, n: 1, self: 0 })
+      await on.clock.advance(BLOCK_INTERVAL_MAX_MS)
+      assert.deepEqual(works, [[2, expectedMs - agreementsMs[2]]], `${rate} a second, ${agreementsMs} ms`)
     }
   })
 
@@ -203,7 +226,7 @@ describe('the pace of blocks', () => {
     const block = { ...aBlockOf(0, 1), transactions: Array(1).fill({ transaction: { kind: 'ballot' } }) }
     const waitAfterBallot = async (): Promise<number> => {
       await on.extend([])
-      pace.afterCommit({ block })
+      pace.afterCommit({ block, round: 0 })
       const before = works.length
       pace.setAwaitedHeight(aHeight(on.chain.height() + 1))
       while (works.length === before) await on.clock.advance(1)

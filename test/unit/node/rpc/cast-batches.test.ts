@@ -1,17 +1,28 @@
 import { strict as assert } from 'node:assert'
-import { createBallotBatchWaiter } from '../../../../node/rpc/cast-batches.ts'
+import { createCastBatcher } from '../../../../node/rpc/cast-batches.ts'
 import { MAX_HELD_CASTS } from '../../../../node/rpc/limits.ts'
+import { sleep } from '../../../../node/system/index.ts'
 import { aNodeChain } from '../../../support/node/node-chain.ts'
 
 async function aScene() {
   const on = await aNodeChain()
-  const scene = { on, slackMs: 800, released: 0, cast: () => void nextBatch().then(() => scene.released++) }
-  const nextBatch: () => Promise<void> = createBallotBatchWaiter({ ...on, slackMs: () => scene.slackMs })
+  const scene = {
+    on,
+    slackMs: 800,
+    released: 0,
+    /** The number of verified ballots at each gossip. */
+    gossiped: [] as number[],
+    cast: (): void => void joinBatch(() => submit()),
+  }
+  let verified = 0
+  const submit = (): Promise<number> => sleep(on.clock, ++scene.released).then(() => ++verified)
+  const ownTransactions = { gossipPendingBatch: (): void => void scene.gossiped.push(verified) }
+  const joinBatch = createCastBatcher({ ...on, ownTransactions, slackMs: (): number => scene.slackMs })
   return scene
 }
 
 describe('a batch of casts', () => {
-  it('leaves when its first ballot can wait no longer', async () => {
+  it('leaves when its first ballot can wait no longer, and is gossiped once all are verified', async () => {
     const scene = await aScene()
     scene.cast()
     await scene.on.clock.advance(799)
@@ -19,6 +30,8 @@ describe('a batch of casts', () => {
     assert.equal(scene.released, 0)
     await scene.on.clock.advance(1)
     assert.equal(scene.released, 2)
+    await scene.on.clock.advance(2)
+    assert.deepEqual(scene.gossiped, [2])
   })
 
   it('leaves at once when it is full', async () => {

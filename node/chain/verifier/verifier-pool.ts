@@ -5,7 +5,10 @@
  * finishes quickly and urgent ballots never wait long. Ballots with accelerators (extra data that speeds up
  * verification) are cheap to verify only in large batches, so their batches may be larger.
  *
- * If several callers ask for the same waiting ballot, it is verified once, at the highest urgency requested.
+ * A proposal and gossip often bring the same ballots at about the same time. So an urgent call joins the
+ * ballots that already wait and moves them forward, and later calls join the urgent ballots. Other ballots need
+ * no index, because the mempool drops duplicates.
+ *
  * A thread that dies is replaced. Its ballots are verified again, each in a batch of its own, because one of
  * them might have killed the thread. A ballot whose verification repeatedly kills its thread gets the answer
  * `busy`. If threads keep dying without returning any result, the node assumes that the machine is faulty and
@@ -15,7 +18,7 @@
  * code.
  */
 import type { Worker } from 'node:worker_threads'
-import { appendTo, assert, concatAll, equalBytes, ok, toHex } from '../../../core/base/index.ts'
+import { assert, equalBytes, ok, toHex } from '../../../core/base/index.ts'
 import type { AnyElection, BallotOutcome, BallotReplacement } from '../../../core/election/index.ts'
 import { NodeError } from '../../system/error.ts'
 import type { Logger } from '../../system/log/logger.ts'
@@ -52,36 +55,23 @@ type BallotResult = BallotOutcome | 'busy'
 
 /** A call to `verify` that is waiting for its results. */
 interface Call {
+  readonly urgency: VerificationPriority
+  /** When the call was made, by the monotonic clock. */
+  readonly madeAt: number
   readonly outcomes: BallotOutcome[]
   missingCount: number
   isBusy: boolean
   readonly resolve: (outcomes: readonly BallotOutcome[] | 'busy') => void
 }
 
-/**
- * One request for a ballot's result: the call to `verify`, and the ballot's index in that call. `earlier`
- * links to the previous request for the same ballot.
- */
-interface Caller {
-  readonly call: Call
-  readonly index: number
-  readonly earlier: Caller | undefined
-  /**
-   * Whether the accelerator that this call passed is the one that the thread checks. Two calls can pass
-   * different accelerators for the same ballot.
-   */
-  readonly isAcceleratorChecked: boolean
-}
-
-/** A ballot that is queued or being verified. */
+/** A ballot that is queued or being verified for a call, in which it has this index. */
 interface PendingBallot {
   readonly job: BallotJob
-  urgency: VerificationPriority
-  isOnThread: boolean
+  readonly call: Call
+  readonly index: number
   tries: number
-  lastCaller: Caller
-  /** When the ballot's verification was first requested, by the monotonic clock. */
-  readonly requestedAt: number
+  /** The same ballot in another call, which waits for this one's result. Only urgent work is joined. */
+  joined: PendingBallot | undefined
 }
 
 interface Thread {
@@ -92,6 +82,8 @@ interface Thread {
   readonly batches: Map<number, readonly PendingBallot[]>
   /** When the thread began its current batch, by the monotonic clock. */
   batchStartedAt: number
+  /** The buffers that came back with results. The next batches reuse them. */
+  readonly spareBuffers: ArrayBuffer[]
 }
 
 const VALID: BallotOutcome = { verdict: ok(undefined), accelerator: 'right' }
@@ -109,13 +101,13 @@ class VerifierPool implements BallotVerifier {
   readonly #meter: Meter
   readonly #threads = new Set<Thread>()
   /** The waiting ballots by urgency, in order of arrival. */
-  readonly #queues: Readonly<Record<VerificationPriority, PendingBallot[]>> = {
+  readonly #queues: Record<VerificationPriority, PendingBallot[]> = {
     urgent: [],
     normal: [],
     background: [],
   }
-  /** The ballots that are queued or being verified, by id. */
-  readonly #pending = new Map<string, PendingBallot>()
+  /** The ballots that are queued or being verified for an urgent call, by id. */
+  readonly #urgent = new Map<string, PendingBallot>()
   readonly #roomWaiters: (() => void)[] = []
   #nextBatchNumber = 0
   /** Average time to verify one ballot, in milliseconds. The initial value is a guess. */
@@ -124,7 +116,6 @@ class VerifierPool implements BallotVerifier {
   #deaths = 0
   /** Number of consecutive batches that have overtaken the ballots in the `background` queue. */
   #overtaken = 0
-  /** When a call last had few ballots, and the timer that runs while such ballots are gathered. */
   #dispatch: NodeJS.Immediate | undefined
   #isStopped = false
 
@@ -146,13 +137,24 @@ class VerifierPool implements BallotVerifier {
     if (jobs.length === 0) return Promise.resolve([])
 
     // One promise for the whole call, because a promise for each ballot would cost several objects.
-    return new Promise((resolve) =>
-      this.#enqueueAll(jobs, urgency, { outcomes: [], missingCount: jobs.length, isBusy: false, resolve }),
+    const { promise, resolve } = Promise.withResolvers<readonly BallotOutcome[] | 'busy'>()
+    const madeAt = performance.now()
+    const outcomes = Array<BallotOutcome>(jobs.length)
+    const call: Call = { urgency, madeAt, outcomes, missingCount: jobs.length, isBusy: false, resolve }
+    const ballots = jobs.map(
+      (job, index): PendingBallot => ({ job, call, index, tries: 0, joined: undefined }),
     )
+    if (urgency === 'urgent') this.#enqueueUrgent(ballots)
+    else this.#queues[urgency].push(...ballots.filter((ballot) => !this.#joinUrgent(ballot)))
+
+    const areFew = urgency === 'normal' && this.#queues.normal.length <= FEW_BALLOTS
+    if (areFew) this.#dispatchAfterTurn()
+    else this.#dispatchBatches()
+    return promise
   }
 
   countPending(): number {
-    return [...this.#pending.values()].filter(({ urgency }) => urgency !== 'background').length
+    return this.#listPending().filter((ballot) => urgencyOf(ballot) !== 'background').length
   }
 
   waitForRoom(): Promise<void> {
@@ -164,13 +166,13 @@ class VerifierPool implements BallotVerifier {
     this.#isStopped = true
     clearImmediate(this.#dispatch)
 
+    const pending = this.#listPending()
     const threads = [...this.#threads]
     this.#threads.clear()
+    for (const urgency of URGENCIES) this.#queues[urgency] = []
     await Promise.all(threads.map(({ worker }) => worker.terminate()))
 
-    for (const queue of Object.values(this.#queues)) queue.length = 0
-    for (const ballot of this.#pending.values()) deliverBallotResult(ballot, 'busy')
-    this.#pending.clear()
+    for (const ballot of pending) this.#deliverResult(ballot, 'busy')
     this.#wakeRoomWaiters()
   }
 
@@ -182,49 +184,52 @@ class VerifierPool implements BallotVerifier {
     if (this.#hasRoom()) for (const wake of this.#roomWaiters.splice(0)) wake()
   }
 
-  #enqueueAll(jobs: readonly BallotJob[], urgency: VerificationPriority, call: Call): void {
-    const now = performance.now()
-    for (const [index, job] of jobs.entries()) this.#enqueueBallot(job, urgency, now, call, index)
+  /** Lists the ballots that are being verified or queued. */
+  #listPending(): readonly PendingBallot[] {
+    const batches = [...this.#threads].flatMap(({ batches }) => [...batches.values()])
+    return ([] as PendingBallot[]).concat(...batches, ...Object.values(this.#queues))
+  }
 
-    const areFew = urgency === 'normal' && this.#queues.normal.length <= FEW_BALLOTS
-    if (!areFew) return void this.#dispatchBatches()
+  /** Lets a ballot wait for the result of an equal urgent ballot. Returns false if there is none. */
+  #joinUrgent(ballot: PendingBallot): boolean {
+    const urgent = this.#urgent.get(ballot.job.id)
+    if (urgent === undefined || !hasSameAccelerator(urgent, ballot)) return false
 
-    // The ballots that `cast-batches.ts` has held arrive one by one in this turn of the event loop.
+    ballot.joined = urgent.joined
+    urgent.joined = ballot
+    return true
+  }
+
+  #enqueueUrgent(ballots: readonly PendingBallot[]): void {
+    const added = new Set<PendingBallot>()
+    for (const ballot of ballots) {
+      if (this.#joinUrgent(ballot)) continue
+      this.#urgent.set(ballot.job.id, ballot)
+      added.add(ballot)
+    }
+
+    for (const earlier of this.#listPending()) {
+      const ballot = this.#urgent.get(earlier.job.id)
+      if (ballot === undefined || earlier.joined !== undefined) continue
+      if (!hasSameAccelerator(earlier, ballot) || !added.delete(ballot)) continue
+      earlier.joined = ballot
+      this.#urgent.set(earlier.job.id, earlier)
+    }
+
+    const queues = this.#queues
+    for (const urgency of ['normal', 'background'] as const) {
+      queues.urgent = queues.urgent.concat(queues[urgency].filter(({ joined }) => joined !== undefined))
+      queues[urgency] = queues[urgency].filter(({ joined }) => joined === undefined)
+    }
+    queues.urgent = queues.urgent.concat([...added])
+  }
+
+  /** Waits for more ballots, because those that `cast-batches.ts` has held arrive one by one in this turn. */
+  #dispatchAfterTurn(): void {
     this.#dispatch ??= setImmediate(() => {
       this.#dispatch = undefined
       this.#dispatchBatches()
     })
-  }
-
-  #enqueueBallot(
-    job: BallotJob,
-    urgency: VerificationPriority,
-    requestedAt: number,
-    call: Call,
-    index: number,
-  ): void {
-    const known = this.#pending.get(job.id)
-    const isAcceleratorChecked =
-      known === undefined ||
-      equalBytes(known.job.accelerator ?? NO_ACCELERATOR, job.accelerator ?? NO_ACCELERATOR)
-    const lastCaller: Caller = { call, index, earlier: known?.lastCaller, isAcceleratorChecked }
-
-    if (known === undefined) {
-      const ballot: PendingBallot = { job, urgency, isOnThread: false, tries: 0, lastCaller, requestedAt }
-      this.#pending.set(job.id, ballot)
-      this.#queues[urgency].push(ballot)
-      return
-    }
-
-    known.lastCaller = lastCaller
-    const isMoreUrgent = URGENCIES.indexOf(urgency) < URGENCIES.indexOf(known.urgency)
-    if (!isMoreUrgent) return
-
-    if (!known.isOnThread) {
-      const queue = this.#queues[known.urgency]
-      this.#queues[urgency].push(...queue.splice(queue.indexOf(known), 1))
-    }
-    known.urgency = urgency
   }
 
   /**
@@ -238,7 +243,10 @@ class VerifierPool implements BallotVerifier {
 
       const ballots = this.#takeNextBatch(thread.batches.size > 0)
       if (ballots.length === 0) break
-      this.#sendBatch(thread, groupBallotsByElection(ballots))
+      this.#sendBatch(
+        thread,
+        Map.groupBy(ballots, ({ job }) => job.election),
+      )
     }
 
     this.#wakeRoomWaiters()
@@ -261,9 +269,7 @@ class VerifierPool implements BallotVerifier {
     if (urgency === 'background' || this.#queues.background.length === 0) this.#overtaken = 0
     else this.#overtaken++
 
-    const ballots = queue.splice(0, count)
-    for (const ballot of ballots) ballot.isOnThread = true
-    return ballots
+    return queue.splice(0, count)
   }
 
   #sendBatch(thread: Thread, groups: ReadonlyMap<AnyElection, readonly PendingBallot[]>): void {
@@ -276,32 +282,11 @@ class VerifierPool implements BallotVerifier {
     })
 
     const ballots = ([] as PendingBallot[]).concat(...groups.values())
-    const parts: Uint8Array[] = []
-    for (const { job } of ballots) parts.push(job.encoded, job.accelerator ?? NO_ACCELERATOR)
-    const bytes = concatAll(parts)
-    const lengths = parts.map(({ length }) => length)
-
-    const replacements = new Map<number, BallotReplacement>()
-    const limited = new Map<number, LimitJob>()
-    for (const [index, { job }] of ballots.entries()) {
-      if (job.replacement) replacements.set(index, job.replacement)
-      if (job.limited) limited.set(index, job.limited)
-    }
-
-    const wantsAccelerator = ballots.map(({ job }) => job.wantsAccelerator === true)
-    const batch: VerifierBatch = {
-      number,
-      elections,
-      bytes,
-      lengths,
-      wantsAccelerator,
-      replacements,
-      limited,
-    }
+    const batch: VerifierBatch = { number, elections, ...packBallots(ballots, thread.spareBuffers.pop()) }
 
     if (thread.batches.size === 0) thread.batchStartedAt = performance.now()
     thread.batches.set(number, ballots)
-    thread.worker.postMessage(batch, [bytes.buffer as ArrayBuffer])
+    thread.worker.postMessage(batch, [batch.bytes.buffer])
   }
 
   #startThread(): void {
@@ -313,6 +298,7 @@ class VerifierPool implements BallotVerifier {
       elections: new VerifierElectionCache(),
       batches: new Map(),
       batchStartedAt: 0,
+      spareBuffers: [],
     }
     this.#threads.add(thread)
 
@@ -321,21 +307,19 @@ class VerifierPool implements BallotVerifier {
     worker.on('exit', (code) => this.#replaceThread(thread, `it ended with code ${code}`))
   }
 
-  #receiveResults(thread: Thread, { number, outcomes }: BatchResults): void {
+  #receiveResults(thread: Thread, { number, isUsual, unusual, buffer }: BatchResults): void {
     const ballots = thread.batches.get(number)
     if (ballots === undefined) return
 
-    assert(ballots.length === outcomes.length, 'a verdict comes for each ballot')
+    assert(ballots.length === isUsual.length, 'a verdict comes for each ballot')
     thread.batches.delete(number)
     this.#deaths = 0
     this.#recordBatchTime(thread, ballots)
+    if (buffer.byteLength <= ACCELERATED_BATCH_BYTES) thread.spareBuffers.push(buffer)
 
-    for (const [index, ballot] of ballots.entries()) {
-      this.#pending.delete(ballot.job.id)
-      const outcome = outcomes[index] ?? 'busy'
-      deliverBallotResult(ballot, outcome === true ? VALID : outcome)
-    }
-
+    ballots.forEach((ballot, index) => {
+      this.#deliverResult(ballot, isUsual[index] === 1 ? VALID : (unusual.get(index) ?? 'busy'))
+    })
     this.#dispatchBatches()
   }
 
@@ -347,8 +331,8 @@ class VerifierPool implements BallotVerifier {
 
     const [first] = ballots
     assert(first !== undefined, 'a batch has a ballot')
-    const waitedMs = thread.batchStartedAt - first.requestedAt
-    this.#meter.recordVerifiedBatch({ ballots: ballots.length, urgency: first.urgency, waitedMs, tookMs })
+    const waitedMs = thread.batchStartedAt - first.call.madeAt
+    this.#meter.recordVerifiedBatch({ ballots: ballots.length, urgency: urgencyOf(first), waitedMs, tookMs })
     thread.batchStartedAt = now
   }
 
@@ -374,31 +358,37 @@ class VerifierPool implements BallotVerifier {
   #requeueBallots(urgency: VerificationPriority, ballots: readonly PendingBallot[]): void {
     const toRetry: PendingBallot[] = []
     for (const ballot of ballots) {
-      if (ballot.urgency !== urgency) continue
+      if (urgencyOf(ballot) !== urgency) continue
 
       ballot.tries++
-      ballot.isOnThread = false
-      if (ballot.tries < MAX_BALLOT_TRIES) {
-        toRetry.push(ballot)
-      } else {
-        this.#pending.delete(ballot.job.id)
-        deliverBallotResult(ballot, 'busy')
-      }
+      if (ballot.tries < MAX_BALLOT_TRIES) toRetry.push(ballot)
+      else this.#deliverResult(ballot, 'busy')
     }
     this.#queues[urgency].unshift(...toRetry)
   }
+
+  /** Gives a ballot's result to all calls that asked for it. */
+  #deliverResult(verified: PendingBallot, result: BallotResult): void {
+    if (this.#urgent.get(verified.job.id) === verified) this.#urgent.delete(verified.job.id)
+
+    for (let ballot: PendingBallot | undefined = verified; ballot !== undefined; ballot = ballot.joined) {
+      const { call, index } = ballot
+      if (result === 'busy') call.isBusy = true
+      else call.outcomes[index] = result
+
+      call.missingCount--
+      if (call.missingCount === 0) call.resolve(call.isBusy ? 'busy' : call.outcomes)
+    }
+  }
 }
 
-/** Gives a ballot's result to all calls that asked for it. */
-function deliverBallotResult(ballot: PendingBallot, result: BallotResult): void {
-  for (let caller: Caller | undefined = ballot.lastCaller; caller !== undefined; caller = caller.earlier) {
-    const { call, index, isAcceleratorChecked } = caller
-    if (result === 'busy') call.isBusy = true
-    else call.outcomes[index] = isAcceleratorChecked ? result : { ...result, accelerator: 'none' }
+function urgencyOf({ call, joined }: PendingBallot): VerificationPriority {
+  return joined === undefined ? call.urgency : 'urgent'
+}
 
-    call.missingCount--
-    if (call.missingCount === 0) call.resolve(call.isBusy ? 'busy' : call.outcomes)
-  }
+/** Whether two copies of a ballot can share a result, which also says whether the accelerator is right. */
+function hasSameAccelerator({ job }: PendingBallot, other: PendingBallot): boolean {
+  return equalBytes(job.accelerator ?? NO_ACCELERATOR, other.job.accelerator ?? NO_ACCELERATOR)
 }
 
 /**
@@ -413,7 +403,8 @@ function chooseBatchSize(
 ): { readonly count: number; readonly isFull: boolean } {
   let acceleratedBytes = 0
   let ballotBytes = 0
-  for (const [count, { job, tries }] of queue.entries()) {
+  for (let count = 0; count < queue.length; count++) {
+    const { job, tries } = queue[count]!
     if (tries > 0) return { count: Math.max(1, count), isFull: true }
 
     acceleratedBytes += job.encoded.length + (job.accelerator?.length ?? Number.POSITIVE_INFINITY)
@@ -424,13 +415,31 @@ function chooseBatchSize(
   return { count: queue.length, isFull: queue.length === MAX_VERIFIER_BATCH }
 }
 
-/** Groups ballots by election, because a batch names each election only once. */
-function groupBallotsByElection(
+/** Writes ballots in the form in which a thread gets them. Uses the spare buffer if they fit into it. */
+function packBallots(
   ballots: readonly PendingBallot[],
-): ReadonlyMap<AnyElection, readonly PendingBallot[]> {
-  const groups = new Map<AnyElection, PendingBallot[]>()
-  for (const ballot of ballots) {
-    appendTo(groups, ballot.job.election, ballot)
+  spare: ArrayBuffer | undefined,
+): Omit<VerifierBatch, 'number' | 'elections'> {
+  const size = ballots.reduce((sum, { job }) => sum + job.encoded.length + (job.accelerator?.length ?? 0), 0)
+  const buffer = spare !== undefined && spare.byteLength >= size ? spare : new ArrayBuffer(size)
+  const bytes = new Uint8Array(buffer, 0, size)
+  const lengths = new Uint32Array(2 * ballots.length)
+  const wantingAccelerator = new Set<number>()
+  const replacements = new Map<number, BallotReplacement>()
+  const limited = new Map<number, LimitJob>()
+
+  for (let index = 0, at = 0; index < ballots.length; index++) {
+    const { job } = ballots[index]!
+    const { encoded, accelerator = NO_ACCELERATOR } = job
+    bytes.set(encoded, at)
+    bytes.set(accelerator, at + encoded.length)
+    at += encoded.length + accelerator.length
+    lengths[2 * index] = encoded.length
+    lengths[2 * index + 1] = accelerator.length
+
+    if (job.wantsAccelerator === true && accelerator.length === 0) wantingAccelerator.add(index)
+    if (job.replacement) replacements.set(index, job.replacement)
+    if (job.limited) limited.set(index, job.limited)
   }
-  return groups
+  return { bytes, lengths, wantingAccelerator, replacements, limited }
 }

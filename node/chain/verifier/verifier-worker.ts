@@ -45,14 +45,11 @@ export interface VerifierBatch {
   /**
    * The encoded ballots, each followed by its accelerator (extra data that speeds up verification), if any.
    */
-  readonly bytes: Uint8Array
+  readonly bytes: Uint8Array<ArrayBuffer>
   /** Two entries for each ballot: the ballot's length, then its accelerator's length (0 if absent). */
-  readonly lengths: readonly number[]
-  /**
-   * For each ballot, whether the thread should compute an accelerator, so that other nodes can verify the
-   * ballot faster.
-   */
-  readonly wantsAccelerator: readonly boolean[]
+  readonly lengths: Uint32Array
+  /** The indexes of the ballots whose accelerators the thread should compute for other nodes. */
+  readonly wantingAccelerator: ReadonlySet<number>
   /** The replacements of those ballots that have one, by the ballot's index. */
   readonly replacements: ReadonlyMap<number, BallotReplacement>
   /** The limit proofs, likewise. */
@@ -62,8 +59,12 @@ export interface VerifierBatch {
 /** The results for a batch. */
 export interface BatchResults {
   readonly number: number
-  /** An entry for each ballot. `true` stands for the usual outcome: a valid ballot with a right accelerator. */
-  readonly outcomes: readonly (BallotOutcome | true)[]
+  /** A byte for each ballot: 1 if the ballot is valid and its accelerator is right. */
+  readonly isUsual: Uint8Array
+  /** The outcomes of the other ballots, by index. */
+  readonly unusual: ReadonlyMap<number, BallotOutcome>
+  /** The buffer of the batch's `bytes`, for another batch. */
+  readonly buffer: ArrayBuffer
 }
 
 /** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
@@ -73,7 +74,7 @@ const TOOLS = { withBatch: arithmetic().withBatch, random: systemRandom }
 const electionCache = new VerifierElectionCache<AnyElection>()
 
 parentPort?.on('message', (batch: VerifierBatch) => {
-  parentPort?.postMessage(verifyBallotBatch(batch))
+  parentPort?.postMessage(verifyBallotBatch(batch), [batch.bytes.buffer])
 })
 
 function getOrParseElection({ hash, json }: BatchElection): AnyElection {
@@ -109,36 +110,36 @@ function verifyBallotBatch(batch: VerifierBatch): BatchResults {
       outcomes[index] = { ...outcomes[index]!, verdict: verdicts[i]! }
   }
 
-  return {
-    number: batch.number,
-    outcomes: outcomes.map((outcome) => (outcome.verdict.ok && outcome.accelerator === 'right') || outcome),
-  }
+  const isUsual = new Uint8Array(outcomes.length)
+  const unusual = new Map<number, BallotOutcome>()
+  outcomes.forEach((outcome, index) => {
+    if (outcome.verdict.ok && outcome.accelerator === 'right') isUsual[index] = 1
+    else unusual.set(index, outcome)
+  })
+  return { number: batch.number, isUsual, unusual, buffer: batch.bytes.buffer }
 }
 
 type AnySentBallot = Omit<SentBallot, 'election'> & { readonly election: AnyElection }
 
 function unpackBallots(batch: VerifierBatch): readonly AnySentBallot[] {
   const { bytes, lengths } = batch
-  const elections = batch.elections.flatMap((listed) =>
-    Array<AnyElection>(listed.ballots).fill(getOrParseElection(listed)),
-  )
+  let at = 0
+  const take = (length: number | undefined): Uint8Array => {
+    assert(length !== undefined, 'a ballot has two lengths')
+    at += length
+    return bytes.subarray(at - length, at)
+  }
 
   const ballots: AnySentBallot[] = []
-  let start = 0
-  for (let index = 0; 2 * index < lengths.length; index++) {
-    const election = elections[index]
-    const ballotLength = lengths[2 * index]
-    const acceleratorLength = lengths[2 * index + 1]
-    assert(election !== undefined, 'a ballot has an election')
-    assert(ballotLength !== undefined && acceleratorLength !== undefined, 'a ballot has two lengths')
-
-    const ballotEnd = start + ballotLength
-    const end = ballotEnd + acceleratorLength
-    const encoded = bytes.subarray(start, ballotEnd)
-    const wantsAccelerator = batch.wantsAccelerator[index] === true
-    if (acceleratorLength === 0) ballots.push({ election, encoded, wantsAccelerator })
-    else ballots.push({ election, encoded, wantsAccelerator, accelerator: bytes.subarray(ballotEnd, end) })
-    start = end
+  for (const listed of batch.elections) {
+    const election = getOrParseElection(listed)
+    const end = ballots.length + listed.ballots
+    for (let index = ballots.length; index < end; index++) {
+      const encoded = take(lengths[2 * index])
+      const accelerator = take(lengths[2 * index + 1])
+      if (accelerator.length > 0) ballots.push({ election, encoded, accelerator })
+      else ballots.push({ election, encoded, wantsAccelerator: batch.wantingAccelerator.has(index) })
+    }
   }
   return ballots
 }
@@ -148,22 +149,19 @@ function unpackBallots(batch: VerifierBatch): readonly AnySentBallot[] {
  * verified exactly, in one call for each election, because the kernel checks two proofs at a time.
  */
 function verifyBallots(ballots: readonly AnySentBallot[]): BallotOutcome[] {
-  const outcomes = new Map<AnySentBallot | undefined, BallotOutcome>()
+  const accelerated = verifySentBallots(ballots.filter(canBeAccelerated), TOOLS)
 
-  const accelerable = ballots.filter(canBeAccelerated)
-  for (const [i, outcome] of verifySentBallots(accelerable, TOOLS).entries())
-    outcomes.set(accelerable[i], outcome)
-
+  const exact = new Map<AnySentBallot | undefined, BallotOutcome>()
   const others = ballots.filter((ballot) => !canBeAccelerated(ballot))
-  for (const election of new Set(others.map((ballot) => ballot.election))) {
-    const electionBallots = others.filter((ballot) => ballot.election === election)
-    const decoded = electionBallots.map(({ encoded }) => unwrap(decodeAnyBallot(encoded)))
+  for (const [election, group] of Map.groupBy(others, (ballot) => ballot.election)) {
+    const decoded = group.map(({ encoded }) => unwrap(decodeAnyBallot(encoded)))
     for (const [i, verdict] of verifyAnyBallots(election, decoded).entries())
-      outcomes.set(electionBallots[i], { verdict, accelerator: 'none' })
+      exact.set(group[i], { verdict, accelerator: 'none' })
   }
 
+  let next = 0
   return ballots.map((ballot) => {
-    const outcome = outcomes.get(ballot)
+    const outcome = canBeAccelerated(ballot) ? accelerated[next++] : exact.get(ballot)
     assert(outcome !== undefined, 'each ballot has an outcome')
     return outcome
   })

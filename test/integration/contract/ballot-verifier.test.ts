@@ -1,7 +1,7 @@
 /** Both verifiers of ballots, and what only threads can do. */
 
 import { strict as assert } from 'node:assert'
-import { AssertionFailure } from '../../../core/base/index.ts'
+import { AssertionFailure, sumOf } from '../../../core/base/index.ts'
 import { type Election, encodeAnyBallot } from '../../../core/election/index.ts'
 import { MAX_OVERTAKING_BATCHES, MAX_THREAD_DEATHS } from '../../../node/chain/verifier/limits.ts'
 import type { BallotJob } from '../../../node/chain/verifier/verifier.ts'
@@ -68,6 +68,31 @@ describe('threads that verify ballots', () => {
     assert.equal(pool.countPending(), 6)
     await Promise.all([...normal, urgent])
     assert.ok(order.indexOf('urgent') < order.length - 2, 'the ones before it were overtaken')
+    await pool.stop()
+  })
+
+  it('share a result between a proposal and gossip in either order, unless the accelerators differ', async () => {
+    const sizes: number[] = []
+    const meter: Meter = { ...NO_METER, recordVerifiedBatch: ({ ballots }) => void sizes.push(ballots) }
+    const pool = createVerifierPool({ threads: 1, logger, onFailure, meter })
+    const election = anElectionNamed('shared')
+    const [a, b, c] = accelerated(jobsOf(election, ballotsOf(election, 3)))
+    const forged = { ...jobsOf(election, [spoiled(c!.ballot)])[0]!, accelerator: c!.accelerator }
+    const [gossip, proposal] = [
+      [a!, forged, { ...b!, accelerator: c!.accelerator }],
+      [forged, b!, a!, a!],
+    ]
+    const describe = async (jobs: BallotJob[]): Promise<string> => {
+      const outcomes = await pool.verify(jobs, jobs === gossip ? 'normal' : 'urgent')
+      assert.ok(outcomes !== 'busy')
+      return outcomes.map(({ verdict, accelerator }) => `${verdict.ok} ${accelerator}`).join()
+    }
+    const expected = ['true right,false wrong,true wrong', 'false wrong,true right,true right,true right']
+
+    assert.deepEqual(await Promise.all([gossip!, proposal!].map(describe)), expected)
+    assert.equal(sumOf(sizes), 4)
+    assert.deepEqual(await Promise.all([proposal!, gossip!].map(describe)), expected.toReversed())
+    assert.equal(sumOf(sizes), 8)
     await pool.stop()
   })
 

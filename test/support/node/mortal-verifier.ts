@@ -34,10 +34,17 @@ parentPort?.on('message', async (batch: VerifierBatch) => {
     process.exit(1)
   const election = parseElection(json)
   assert(election.ok, 'the pool sends elections')
-  const outcomes = verifyBallots(election.value, ballots).map((verdict) => ({
-    verdict,
-    accelerator: 'none' as const,
-  }))
-  const verdicts: BatchResults = { number: batch.number, outcomes }
+  const unusual = new Map(
+    verifyBallots(election.value, ballots).map((verdict, i) => [
+      i,
+      { verdict, accelerator: 'none' as const },
+    ]),
+  )
+  const verdicts: BatchResults = {
+    number: batch.number,
+    isUsual: new Uint8Array(ballots.length),
+    unusual,
+    buffer: batch.bytes.buffer,
+  }
   parentPort?.postMessage(verdicts)
 })

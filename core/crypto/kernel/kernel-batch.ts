@@ -105,7 +105,8 @@ function openRecords(
   const mark = memory.mark()
   const flags = memory.reserve(count)
   const sent = memory.reserve(count * points * COORDINATES_BYTES)
-  for (const [index, { bytes, eighths }] of records.entries()) {
+  for (let index = 0; index < count; index++) {
+    const { bytes, eighths } = records[index]!
     assert(bytes.length === recordBytes, 'a record has the length of its plan')
     assert(
       eighths.length === points * COORDINATES_BYTES,
@@ -202,8 +203,8 @@ function weighGroup(
   const weights = memory.put(drawWeights(random, signatures + count * equations.length))
   const wide = memory.reserve(ranges * WIDE_BYTES)
 
-  for (const [index, isIncluded] of isFaithful.entries()) {
-    if (!isIncluded) continue
+  for (let index = 0; index < count; index++) {
+    if (!isFaithful[index]) continue
     functions.weighRecord(
       places.program,
       places.records + index * recordBytes,
@@ -286,7 +287,8 @@ function vanishes(
   let chosenPairs = 0
   const write = groups.map(({ from, places, program, isFaithful }, index) => {
     const groupSelected = selected.subarray(from, from + isFaithful.length)
-    for (const [i, isIncluded] of groupSelected.entries()) {
+    for (let i = 0; i < groupSelected.length; i++) {
+      const isIncluded = groupSelected[i]!
       assert(isIncluded === 0 || isFaithful[i] === true, 'only faithful records are added up')
       chosenPairs += isIncluded * program.sentPairs
     }

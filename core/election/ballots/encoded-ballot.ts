@@ -6,10 +6,10 @@
  * Most properties are getters on the class, so a spread copy (`{ ...ballot }`) lacks them. Only a node's
  * internal code uses this class.
  */
-import { concatAll, equalBytes, fromUtf8, unwrap } from '../../base/index.ts'
+import { concatAll, fromUtf8, unwrap } from '../../base/index.ts'
 import { arithmetic, type BatchProof, COORDINATES_BYTES, ORDER, POINT_BYTES } from '../../crypto/index.ts'
-import { type BallotPlan, ballotPlan, isRecord } from '../batch-verification/batch-plan.ts'
-import { CREDENTIAL_AT, decodeBallot, uuidBytesOf } from '../formats/ballot-ssz.ts'
+import { type BallotPlan, ballotPlan, isPart, isRecord } from '../batch-verification/batch-plan.ts'
+import { CREDENTIAL_AT, decodeBallot, UUID_AT, uuidLengthAt } from '../formats/ballot-ssz.ts'
 import { type AnyBallot, type AnyElection, isHomomorphic } from '../question-types.ts'
 import type { Ballot, Election } from '../types.ts'
 
@@ -50,13 +50,12 @@ export class EncodedBallot implements Ballot {
     at: number,
     electionBy: (uuid: string) => AnyElection | undefined,
   ): EncodedBallot | undefined {
-    const encoded = bytes.subarray(at)
-    const uuid = readUuid(encoded)
+    const uuid = readUuid(bytes, at)
     const election = uuid === undefined ? undefined : electionBy(uuid)
     if (election === undefined || !isHomomorphic(election)) return undefined
 
     const plan = ballotPlan(election)
-    return isRecord(plan, encoded) && areClearlyReduced(plan, encoded)
+    return isRecord(plan, bytes, at) && areClearlyReduced(plan, bytes, at)
       ? new EncodedBallot(election, bytes, at)
       : undefined
   }
@@ -110,15 +109,20 @@ export class EncodedBallot implements Ballot {
     return points
   }
 
+  /** Whether an accelerator has the right length for this ballot. */
+  fitsAccelerator(accelerator: Uint8Array): boolean {
+    return accelerator.length === ballotPlan(this.#election).points * COORDINATES_BYTES
+  }
+
   /**
    * Returns the accelerator's entries for the points of {@link choicePoints}, without checking them. An entry
    * is a point divided by 8 (`core/election/batch-verification/accelerator.ts`). Returns undefined if the
    * accelerator has the wrong length.
    */
   choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
-    const { choices, points } = ballotPlan(this.#election)
-    if (accelerator.length !== points * COORDINATES_BYTES) return undefined
+    if (!this.fitsAccelerator(accelerator)) return undefined
 
+    const { choices } = ballotPlan(this.#election)
     const first = choices[0]!.place
     const last = choices.at(-1)!.place
     const areNeighbours = last - first === 2 * (choices.length - 1)
@@ -162,17 +166,23 @@ function sliceEighths(accelerator: Uint8Array, from: number, to: number): Uint8A
  */
 let lastUuid: { readonly bytes: Uint8Array; readonly uuid: string | undefined } | undefined
 
-function readUuid(encoded: Uint8Array): string | undefined {
-  const bytes = uuidBytesOf(encoded)
-  if (bytes === undefined) return undefined
+function readUuid(bytes: Uint8Array, at: number): string | undefined {
+  const from = at + UUID_AT
+  const length = uuidLengthAt(bytes, at)
+  if (length <= 0 || from + length > bytes.length) return undefined
 
-  if (lastUuid === undefined || !equalBytes(lastUuid.bytes, bytes))
-    lastUuid = { bytes: new Uint8Array(bytes), uuid: fromUtf8(bytes) }
+  if (lastUuid?.bytes.length !== length || !isPart(lastUuid.bytes, bytes, from)) {
+    const uuid = new Uint8Array(bytes.subarray(from, from + length))
+    lastUuid = { bytes: uuid, uuid: fromUtf8(uuid) }
+  }
   return lastUuid.uuid
 }
 
-function areClearlyReduced({ signature, equations }: BallotPlan, encoded: Uint8Array): boolean {
-  const isLow = ({ challenge, response }: BatchProof): boolean =>
-    encoded[challenge + TOP_AT]! < ORDER_TOP && encoded[response + TOP_AT]! < ORDER_TOP
-  return isLow(signature) && equations.every(isLow)
+function areClearlyReduced({ signature, equations }: BallotPlan, bytes: Uint8Array, at: number): boolean {
+  for (let i = 0; i < equations.length; i++) if (!isClearlyReduced(equations[i]!, bytes, at)) return false
+  return isClearlyReduced(signature, bytes, at)
+}
+
+function isClearlyReduced({ challenge, response }: BatchProof, bytes: Uint8Array, at: number): boolean {
+  return bytes[at + challenge + TOP_AT]! < ORDER_TOP && bytes[at + response + TOP_AT]! < ORDER_TOP
 }

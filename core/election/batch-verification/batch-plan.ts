@@ -202,15 +202,18 @@ export const ballotPlan: (election: Election) => BallotPlan = /* @__PURE__ */ me
 )
 
 /**
- * Whether `bytes` has the length and the fixed parts of a ballot for this election. Does not check the points
- * and scalars.
+ * Whether `bytes`, from offset `from` on, has the length and the fixed parts of a ballot for this election.
+ * Does not check the points and scalars.
  */
-export function isRecord({ recordBytes, fixed }: BallotPlan, bytes: Uint8Array): boolean {
-  return bytes.length === recordBytes && fixed.every((part) => isPart(part.bytes, bytes, part.at))
+export function isRecord({ recordBytes, fixed }: BallotPlan, bytes: Uint8Array, from = 0): boolean {
+  if (bytes.length - from !== recordBytes) return false
+  for (let i = 0; i < fixed.length; i++)
+    if (!isPart(fixed[i]!.bytes, bytes, from + fixed[i]!.at)) return false
+  return true
 }
 
 /** Whether `bytes` contains `part` at offset `at`. A plain loop is faster here than `every` or `subarray`. */
-function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
+export function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
   for (let i = 0; i < part.length; i++) if (bytes[at + i] !== part[i]) return false
   return true
 }

@@ -8,7 +8,7 @@
  * If a ballot passes the batch check, `verifyBallot` would accept it. A ballot that fails the batch check may
  * still be valid; only `verifyBallot` decides that.
  */
-import { assert, getOrInsert, ok, type Result } from '../../base/index.ts'
+import { assert, ok, type Result } from '../../base/index.ts'
 import {
   type BatchGroup,
   type BatchRecord,
@@ -59,6 +59,8 @@ export interface BatchTools {
   readonly random: Random
 }
 
+const RIGHT: BallotOutcome = { verdict: { ok: true, value: undefined }, accelerator: 'right' }
+
 /**
  * Verifies many ballots, with the same results as `verifyBallot`. Ballots with a correct accelerator are
  * verified faster.
@@ -74,6 +76,8 @@ export function verifySentBallots(
   let next = 0
   return sent.map(({ accelerator }, index): BallotOutcome => {
     const isMade = received[index]!.accelerator === undefined && accelerator !== undefined
+    if (results[index] === 'right' && !isMade) return RIGHT
+
     const validation = results[index] === 'right' ? ok(undefined) : exact[next++]!
     // `unknown` means that the accelerator passed every other check, but the search for invalid ballots
     // stopped before it could decide on this ballot's equations. Such an accelerator is right if the ballot
@@ -128,12 +132,13 @@ export function verifyAccelerated(
 ): readonly BisectionResult[] {
   const outcomes: BisectionResult[] = sent.map(() => 'wrong')
   for (const groups of formBatches(sent)) {
-    const indexes = groups.flatMap(({ records }) => records.map(({ index }) => index))
+    const candidates = ([] as Candidate[]).concat(...groups.map(({ records }) => records))
     withBatch(groups, random, (batch) => {
-      const faithful = [...indexes.keys()].filter((number) => batch.isFaithful[number] === true)
+      const faithful = candidates.map((_, number) => number).filter((number) => batch.isFaithful[number])
       // The random weights are drawn here, after all contents of the batch are fixed.
-      const results = findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
-      for (const [i, number] of faithful.entries()) outcomes[indexes[number]!] = results[i]!
+      findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES).forEach((result, i) => {
+        outcomes[candidates[faithful[i]!]!.index] = result
+      })
     })
   }
   return outcomes
@@ -187,17 +192,14 @@ function formBatches(sent: readonly SentBallot[]): readonly (readonly Candidates
 
 function groupCandidates(sent: readonly SentBallot[]): Iterable<Candidates> {
   const byElection = new Map<Election, Candidates>()
-  for (const [index, { election, encoded, accelerator }] of sent.entries()) {
+  for (let index = 0; index < sent.length; index++) {
+    const { election, encoded, accelerator } = sent[index]!
     if (accelerator === undefined) continue
     const plan = ballotPlan(election)
     if (accelerator.length !== plan.points * COORDINATES_BYTES || !isRecord(plan, encoded)) continue
 
-    const candidates = getOrInsert(byElection, election, () => ({
-      plan,
-      key: election.publicKey,
-      records: [],
-    }))
-    candidates.records.push({ index, bytes: encoded, eighths: accelerator })
+    if (!byElection.has(election)) byElection.set(election, { plan, key: election.publicKey, records: [] })
+    byElection.get(election)!.records.push({ index, bytes: encoded, eighths: accelerator })
   }
   return byElection.values()
 }

@@ -40,6 +40,7 @@ const FIXED_ANSWER_BYTES = 12
  * election's hash and the credential.
  */
 const ANSWERS_OFFSET_AT = 68
+export const UUID_AT: number = FIXED_BYTES
 export const CREDENTIAL_AT: number = 4 + POINT_BYTES
 
 /** Encodes a ballot. Each individual proof and blank proof must have exactly two branches. */
@@ -125,14 +126,10 @@ export function decodeBallot(bytes: Uint8Array): Result<Ballot, CodedError<'ball
   return ok(withSignature(ballot, () => ({ signature: readProof(view, signatureAt) })))
 }
 
-/**
- * Returns the bytes of an encoded ballot's uuid, without decoding the ballot; undefined if the uuid's end
- * offset is impossible.
- */
-export function uuidBytesOf(bytes: Uint8Array): Uint8Array | undefined {
+/** Returns the length of the uuid of the ballot that starts at offset `at`. It is meaningless if the ballot is malformed. */
+export function uuidLengthAt(bytes: Uint8Array, at: number): number {
   // Reading the offset's lowest byte is enough, because the offset is below 256 even with the longest uuid.
-  const end = bytes[ANSWERS_OFFSET_AT] ?? 0
-  return end > FIXED_BYTES && end <= bytes.length ? bytes.subarray(FIXED_BYTES, end) : undefined
+  return (bytes[at + ANSWERS_OFFSET_AT] ?? 0) - UUID_AT
 }
 
 const withSignature = lazyProperties<Pick<Ballot, 'signature'>>('signature')

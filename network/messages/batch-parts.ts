@@ -1,10 +1,11 @@
 /**
- * Reads a batch of transactions without the SSZ library, which would encode the batch again to check that it
- * is canonical. Speed matters here, because every ballot arrives in a batch.
+ * Reads and writes a batch of transactions without the SSZ library, which makes several objects of each, and
+ * encodes a decoded batch again to check that it is canonical. Every ballot travels in a batch.
  *
  * A batch is a list of offsets, followed by the entries. Each entry consists of two offsets, then the
  * transaction, then its accelerator.
  */
+import { assert } from '../../core/base/index.ts'
 import * as limits from '../limits.ts'
 
 /**
@@ -19,6 +20,38 @@ export interface OfferedTransaction {
 
 const OFFSET_BYTES = 4
 const RECORD_HEAD_BYTES: number = 2 * OFFSET_BYTES
+const NO_ACCELERATOR: Uint8Array = new Uint8Array()
+
+/** Encodes a batch, which must be within all limits. */
+export function joinTransactionsIntoBatch(transactions: readonly OfferedTransaction[]): Uint8Array {
+  const count = transactions.length
+  const length = transactions.reduce(
+    (sum, { bytes, accelerator }) => sum + bytes.length + (accelerator?.length ?? 0),
+    count * (OFFSET_BYTES + RECORD_HEAD_BYTES),
+  )
+  assert(
+    count <= limits.MAX_BATCH_TRANSACTIONS && length <= limits.MAX_BATCH_BYTES,
+    'a batch is within its limits',
+  )
+
+  const message = new Uint8Array(length)
+  const view = new DataView(message.buffer)
+  for (let i = 0, from = count * OFFSET_BYTES; i < count; i++) {
+    const { bytes, accelerator = NO_ACCELERATOR } = transactions[i]!
+    assert(
+      bytes.length <= limits.MAX_TRANSACTION_BYTES && accelerator.length <= limits.MAX_ACCELERATOR_BYTES,
+      'a transaction and its accelerator are within their limits',
+    )
+    const acceleratorAt = RECORD_HEAD_BYTES + bytes.length
+    view.setUint32(i * OFFSET_BYTES, from, true)
+    view.setUint32(from, RECORD_HEAD_BYTES, true)
+    view.setUint32(from + OFFSET_BYTES, acceleratorAt, true)
+    message.set(bytes, from + RECORD_HEAD_BYTES)
+    message.set(accelerator, from + acceleratorAt)
+    from += acceleratorAt + accelerator.length
+  }
+  return message
+}
 
 /**
  * Returns the transactions of a batch as views into `message`, or undefined if the batch is empty or

@@ -5,7 +5,11 @@
 import { memoize, ok, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type OfferedTransaction, splitBatchIntoTransactions } from './batch-parts.ts'
+import {
+  joinTransactionsIntoBatch,
+  type OfferedTransaction,
+  splitBatchIntoTransactions,
+} from './batch-parts.ts'
 import { defineMessageCodec, type MessageCodec } from './codec.ts'
 
 export type { OfferedTransaction }
@@ -34,7 +38,7 @@ export const BATCH: MessageCodec<readonly OfferedTransaction[]> = defineMessageC
   },
   limits.MAX_BATCH_BYTES,
 )
-export const encodeTransactionBatch: ssz.SszEncode<readonly OfferedTransaction[]> = BATCH.encode
+export const encodeTransactionBatch: ssz.SszEncode<readonly OfferedTransaction[]> = joinTransactionsIntoBatch
 export const decodeTransactionBatch: ssz.SszDecode<readonly OfferedTransaction[]> = (bytes) => {
   const parts = splitBatchIntoTransactions(bytes)
   return parts === undefined ? BATCH.decode(bytes) : ok(parts)

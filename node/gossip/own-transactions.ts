@@ -91,7 +91,8 @@ export class OwnTransactions {
     return { queue: 'gossip batch', length: this.#batch.length, limit: MAX_GOSSIP_BATCH_TRANSACTIONS }
   }
 
-  #addToBatch({ id, bytes, accelerator }: MempoolEntry, isRepeated: boolean): void {
+  #addToBatch(entry: MempoolEntry, isRepeated: boolean): void {
+    const { id, bytes, accelerator } = entry
     const { clock } = this.#dependencies
     const now = clock.monotonic()
     const before = isRepeated ? this.#sent.get(id) : undefined
@@ -102,7 +103,7 @@ export class OwnTransactions {
     const size = bytes.length + (accelerator?.length ?? 0)
     if (this.#batchBytes + size > MAX_GOSSIP_BATCH_BYTES) this.gossipPendingBatch()
     this.#hasResent ||= isRepeated
-    this.#batch.push({ bytes, accelerator })
+    this.#batch.push(entry)
     this.#batchBytes += size
 
     if (this.#batch.length >= MAX_GOSSIP_BATCH_TRANSACTIONS) {
@@ -142,12 +143,12 @@ export class OwnTransactions {
 
     let settled = 0
     let newestSettledAt = Number.NEGATIVE_INFINITY
-    for (const [id, { firstAt }] of this.#sent) {
-      if (mempool.findWaiting(id) !== undefined) continue
+    this.#sent.forEach(({ firstAt }, id) => {
+      if (mempool.findWaiting(id) !== undefined) return
       this.#sent.delete(id)
       settled++
       newestSettledAt = Math.max(newestSettledAt, firstAt)
-    }
+    })
 
     const max = Math.max(MIN_REPUBLISHED_TRANSACTIONS, Math.floor(settled / SETTLED_PER_REPUBLISHED))
     const due: MempoolEntry[] = []
@@ -173,6 +174,8 @@ function makeResentBatchDistinct(
   batch: readonly OfferedTransaction[],
   copies: number,
 ): readonly OfferedTransaction[] {
+  if (copies === 0) return batch
+
   const smallest = batch.reduce((least, next) => (next.bytes.length < least.bytes.length ? next : least))
   const { bytes } = smallest
   const room = Math.floor(MAX_GOSSIP_BATCH_BYTES / bytes.length)

@@ -66,7 +66,7 @@ export function selectFittingAccelerator(
 ): Uint8Array | undefined {
   if (accelerator === undefined || transaction.kind !== 'ballot') return undefined
   const { ballot } = transaction
-  return ballot instanceof EncodedBallot && ballot.choiceEighths(accelerator) ? accelerator : undefined
+  return ballot instanceof EncodedBallot && ballot.fitsAccelerator(accelerator) ? accelerator : undefined
 }
 
 /**
@@ -80,7 +80,8 @@ export function canShareBytes(entries: readonly MempoolEntry[]): boolean {
   if (first?.kind !== 'ballot') return false
 
   let usedBytes = 0
-  for (const { transaction, bytes, accelerator } of entries) {
+  for (let i = 0; i < entries.length; i++) {
+    const { transaction, bytes, accelerator } = entries[i]!
     if (transaction.kind !== 'ballot' || transaction.ballot.uuid !== first.ballot.uuid) return false
     usedBytes += bytes.length + (selectFittingAccelerator(transaction, accelerator)?.length ?? 0)
   }

@@ -70,12 +70,16 @@ export async function awaitMempoolOutcomes(
   prechecks: readonly PrecheckResult[],
   chain: Pick<Chain, 'isTransactionFinal'>,
 ): Promise<readonly MempoolOutcome[]> {
-  await Promise.all(new Set(prechecks.map((precheck) => heldTransactionOfPrecheck(precheck)?.settled)))
-  const outcomes = prechecks.map(mempoolOutcomeOfPrecheck)
+  const waits = new Set<Promise<void> | undefined>()
+  for (let i = 0; i < prechecks.length; i++) waits.add(heldTransactionOfPrecheck(prechecks[i]!)?.settled)
+  await Promise.all(waits)
 
-  for (const [i, { code, detail, unlessFinal }] of outcomes.entries())
+  const outcomes = prechecks.map(mempoolOutcomeOfPrecheck)
+  for (let i = 0; i < outcomes.length; i++) {
+    const { code, detail, unlessFinal } = outcomes[i]!
     if (unlessFinal !== undefined)
       outcomes[i] = (await chain.isTransactionFinal(unlessFinal)) ? ON_BOARD : { code, detail }
+  }
   return outcomes
 }
 

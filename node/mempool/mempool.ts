@@ -9,8 +9,10 @@
  * waits in `transaction-store.ts`. `onAdded` tells `../consensus/runner.ts` that a block is due. The proposer
  * takes the transaction with `selectBlockTransactions`, and `afterCommit` removes it once `../chain/chain.ts`
  * has stored the block.
+ *
+ * Loops over a batch use an index, because V8 often allocates an object for each step of `for … of`.
  */
-import { assert, groupBy, LruMap } from '../../core/base/index.ts'
+import { addTo, assert, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
 import { attachId, beleniosElection, decodeLazily } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
@@ -246,8 +248,9 @@ export class Mempool {
     // Count the outcomes on a separate promise, so that the metrics neither delay the caller nor hide a
     // failure from it.
     const countOutcomes = (settled: readonly MempoolOutcome[]): void => {
-      for (const [code, { length }] of groupBy(settled, ({ code }) => code))
-        this.#dependencies.meter.countOfferedTransactions(code, length)
+      const counts = new Map<MempoolOutcome['code'], number>()
+      for (let i = 0; i < settled.length; i++) addTo(counts, settled[i]!.code)
+      for (const [code, count] of counts) this.#dependencies.meter.countOfferedTransactions(code, count)
     }
     outcomes.then(countOutcomes, () => undefined)
     return outcomes
@@ -267,7 +270,8 @@ export class Mempool {
     const toVerify: HeldTransaction[] = []
     let malformedCount = 0
     try {
-      for (const offered of transactions) {
+      for (let i = 0; i < transactions.length; i++) {
+        const offered = transactions[i]!
         if (malformedCount >= MAX_MALFORMED) {
           prechecks.push(UNREAD)
           continue
@@ -294,7 +298,7 @@ export class Mempool {
       const settled = done
         .then((results) => this.#admitVerifiedBatch(entries, results, from))
         .finally(() => this.#store.endVerification(entries, from))
-      for (const held of entries) held.settled = settled
+      for (let i = 0; i < entries.length; i++) entries[i]!.settled = settled
     }
 
     return awaitMempoolOutcomes(prechecks, this.#chain)
@@ -399,10 +403,10 @@ export class Mempool {
       batch.every(({ entry }) => !this.#space.slots.hasEarlierBallot(entry.slot)) &&
       canShareBytes(batch.map(({ entry }) => entry))
 
-    for (const [i, held] of batch.entries()) {
-      const result = results[i]
-      assert(result !== undefined, 'each transaction has a result')
-      held.outcome = this.#admitOrRefuseVerified(held, result, from, keepsMessageBuffer)
+    assert(results.length === batch.length, 'each transaction has a result')
+    for (let i = 0; i < batch.length; i++) {
+      const held = batch[i]!
+      held.outcome = this.#admitOrRefuseVerified(held, results[i]!, from, keepsMessageBuffer)
     }
   }
 

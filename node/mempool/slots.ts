@@ -50,7 +50,8 @@ export class MempoolSlots {
       this.#minute = minute
     }
 
-    for (const voter of voters) {
+    for (let i = 0; i < voters.length; i++) {
+      const voter = voters[i]!
       const word = Math.floor(voter / 32)
       this.#voters.set(word, (this.#voters.get(word) ?? 0) | (1 << (voter % 32)))
     }

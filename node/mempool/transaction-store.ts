@@ -92,7 +92,8 @@ export class MempoolStore {
 
   /** Ends the verification of these transactions, and forgets those that were not admitted to the mempool. */
   endVerification(batch: readonly HeldTransaction[], from: TransactionSender): void {
-    for (const held of batch) {
+    for (let i = 0; i < batch.length; i++) {
+      const held = batch[i]!
       held.isVerifying = false
       this.space.unverified.adjust(from, held.minimumGroup, held.entry.bytes.length, -1)
       if (held.link === undefined) this.#held.delete(held.entry.id)
@@ -177,7 +178,7 @@ export class MempoolStore {
     held.copy = undefined
     held.link = this.space.add(entry)
 
-    for (const listener of this.#addedListeners) listener(entry)
+    for (let i = 0; i < this.#addedListeners.length; i++) this.#addedListeners[i]!(entry)
     if (held.isAdopted) for (const listener of this.#adoptedListeners) listener(entry)
   }
 
@@ -185,13 +186,13 @@ export class MempoolStore {
     // Count a rejected transaction as its party's turn (`shares.ts`). Otherwise the party could stay first in
     // the queue by sending invalid transactions.
     this.space.shares.requeueServedShares(new Set(rejected.keys()))
-    for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
+    for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(this.#held.get(id))
   }
 
-  #remove(id: string): void {
-    const held = this.#held.get(id)
+  #remove(held: HeldTransaction | undefined): void {
     if (held?.link === undefined) return
 
+    const { id } = held.entry
     this.space.remove(held.link)
     held.link = undefined
     this.#early.delete(id)
@@ -209,7 +210,7 @@ export class MempoolStore {
       const admission = this.recheckAdmission(held)
       this.#early.delete(entry.id)
       if (admission === EARLY && this.#canDefer(entry)) this.deferToNextMinute(entry)
-      else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)
+      else if (admission === EARLY || admission.code !== 'accepted') this.#remove(held)
     }
   }
 
@@ -219,30 +220,33 @@ export class MempoolStore {
    */
   afterCommit({ block: { transactions }, state }: CommittedBlock): void {
     const { shares, slots } = this.space
-    const { blockShares, otherIds, voters } = this.#findSharesAndVoters(transactions, state)
+    const held = transactions.map(({ id }) => this.#held.get(id))
+    const { blockShares, otherIds, voters } = this.#findSharesAndVoters(transactions, held, state)
 
     shares.requeueServedShares(otherIds, blockShares)
-    for (const { id } of transactions) this.#remove(id)
+    for (let i = 0; i < held.length; i++) this.#remove(held[i])
 
     slots.recordRecentVoters(voters, state.head.time)
-    for (const voter of voters) if (slots.waitingIn(voter).length > 0) this.#recheckVoterBallots(voter)
+    for (const voter of voters.filter((voter) => slots.waitingIn(voter).length > 0))
+      this.#recheckVoterBallots(voter)
 
     const possiblyInvalid = shares.listPossiblyInvalid((uuid) =>
       mayStillAcceptBallots(electionRecord(state, uuid)),
     )
     for (const entry of this.#rechecks.selectDue(possiblyInvalid))
       if (entry.transaction.kind === 'ballot' || this.checkAdmission(entry).code !== 'accepted')
-        this.#remove(entry.id)
+        this.#remove(this.#held.get(entry.id))
   }
 
   /**
    * Finds a block's voters, and the shares (`shares.ts`) that had a turn in it: the share of its first
    * transaction (`block-candidates.ts`), and the shares of all its ballots. Every ballot counts, because a
    * block sorts ballots by id, which hides the order in which the proposer chose them. `otherIds` has the
-   * transactions that are no ballots.
+   * transactions that are no ballots. `held` has the mempool's record of each transaction, if any.
    */
   #findSharesAndVoters(
     transactions: readonly Decoded[],
+    held: readonly (HeldTransaction | undefined)[],
     state: State,
   ): {
     blockShares: ReadonlyMap<string, Transaction>
@@ -254,11 +258,12 @@ export class MempoolStore {
     const otherIds = new Set<string>()
     const voters: number[] = []
 
-    for (const [i, { id, transaction }] of transactions.entries()) {
+    for (let i = 0; i < transactions.length; i++) {
+      const { id, transaction } = transactions[i]!
       if (transaction.kind !== 'ballot') otherIds.add(id)
       if (i > 0 && transaction.kind !== 'ballot') continue
 
-      const entry = this.#held.get(id)?.link?.value
+      const entry = held[i]?.link?.value
       const voter = entry?.slot ?? mempoolSlotOf(transaction, state)
       if (typeof voter === 'number') voters.push(voter)
 

@@ -1,5 +1,4 @@
 /** Counts the transactions and bytes that each party has in the mempool, and the totals over all parties. */
-import { getOrInsert } from '../../core/base/index.ts'
 
 /** A number of transactions and their total size in bytes. */
 export interface SpaceUsed {
@@ -27,7 +26,8 @@ export class MempoolUsage<Party> {
 
   /** Adds a transaction to a party's usage (`change` is 1) or removes it (-1). */
   adjust(party: Party, size: number, change: 1 | -1): void {
-    const used = getOrInsert(this.#byParty, party, () => ({ count: 0, bytes: 0 }))
+    const used = this.#byParty.get(party) ?? { count: 0, bytes: 0 }
+    if (used.count === 0) this.#byParty.set(party, used)
 
     used.count += change
     used.bytes += change * size

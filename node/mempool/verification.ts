@@ -12,7 +12,7 @@ import {
 import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonDependencies } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../chain/verifier/limits.ts'
-import { type BallotJob, type BallotVerifier, createBallotVerifyJob } from '../chain/verifier/verifier.ts'
+import { type BallotVerifier, createBallotVerifyJob } from '../chain/verifier/verifier.ts'
 import { nextBlockTime } from './admission.ts'
 import type { MempoolEntry, MempoolOutcome } from './entry.ts'
 import type { HeldTransaction } from './held-transaction.ts'
@@ -69,11 +69,12 @@ export function verifyMempoolEntries<T extends Pick<HeldTransaction, 'entry' | '
   const known: T[] = []
   const ballots: T[] = []
   const others: T[] = []
-  for (const held of unverified) {
+  for (let i = 0; i < unverified.length; i++) {
+    const held = unverified[i]!
     const { transaction, id, accelerator } = held.entry
     // Gossip forwards an accelerator with its ballot, so the accelerator must be checked even if the ballot
     // is known to be valid.
-    const isKnown = chain.isTransactionVerified(id) && accelerator === undefined
+    const isKnown = accelerator === undefined && chain.isTransactionVerified(id)
     if (isKnown && !REPEATABLE.has(transaction.kind)) known.push(held)
     else if (transaction.kind === 'ballot') ballots.push(held)
     else others.push(held)
@@ -147,14 +148,13 @@ async function verifyBallots(
   { chain, verifier }: VerificationDependencies,
 ): Promise<readonly TransactionVerification[]> {
   const state = chain.state()
-  const jobs: BallotJob[] = []
-  for (const entry of entries) {
+  const jobs = entries.map((entry) => {
     // Ask for an accelerator if this node is the first to gossip the ballot, so that other nodes can verify
     // the ballot faster.
     const job = createBallotVerifyJob(state, entry, entry.accelerator, entry.isOurs)
     assert(job !== undefined, 'the mempool has checked that the election is open')
-    jobs.push(job)
-  }
+    return job
+  })
 
   let outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy' && usesMinimum) {

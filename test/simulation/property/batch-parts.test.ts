@@ -1,13 +1,27 @@
-/** The fast reader of batches against the SSZ library, which defines their format. */
+/** The fast reader and writer of batches against the SSZ library, which defines their format. */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { splitBatchIntoTransactions } from '../../../network/messages/batch-parts.ts'
+import {
+  joinTransactionsIntoBatch,
+  splitBatchIntoTransactions,
+} from '../../../network/messages/batch-parts.ts'
 import { BATCH } from '../../../network/messages/transactions.ts'
 
 const BYTES = fc.uint8Array({ maxLength: 12 })
 const BATCHES = fc.array(fc.record({ bytes: BYTES, accelerator: BYTES }), { minLength: 1, maxLength: 4 })
 /** Small values are offsets that nearly fit. */
 const CHANGES = fc.array(fc.tuple(fc.nat(), fc.oneof(fc.nat(40), fc.nat(255))), { maxLength: 2 })
+
+describe('the fast writer of batches', () => {
+  it('writes the same bytes as the library, also without accelerators or transactions', () => {
+    const offered = fc.record({ bytes: BYTES, accelerator: BYTES }, { requiredKeys: ['bytes'] })
+    fc.assert(
+      fc.property(fc.array(offered, { maxLength: 4 }), (batch) => {
+        assert.deepEqual(joinTransactionsIntoBatch(batch), BATCH.encode(batch))
+      }),
+    )
+  })
+})
 
 describe('the fast reader of batches', () => {
   it('reads exactly the batches that the library reads, with the same parts', async () => {

@@ -14,15 +14,17 @@ import {
 } from '../../../storage/buckets.ts'
 import { HistoryBatch } from '../../../storage/history-digest.ts'
 import { ENTRY_BYTES } from '../../../storage/id-index.ts'
-import { loadLastHeight, openChainDatabase } from '../../../storage/index.ts'
+import { loadLastHeight, openChainDatabase, readLastSigned, readWal } from '../../../storage/index.ts'
 import { loadSchemaVersion } from '../../../storage/migrations.ts'
 import { SEGMENT_NAME } from '../../../storage/segment-files.ts'
 import { Segments } from '../../../storage/segments.ts'
+import { RELEASED_DIRECTORY } from '../../support/releases/released.ts'
 
 const RELEASED_SCHEMA = 6
 const BATCH_OPERATIONS = 1000
 
 export async function convertForRelease(home: string): Promise<void> {
+  await convertGuards(home)
   const path = dataPaths(home).database
   if (!existsSync(path)) return
   const database = await openChainDatabase(path)
@@ -62,6 +64,15 @@ export async function convertForRelease(home: string): Promise<void> {
   await database.write(batch.operations)
   await database.compact()
   for (const name of await readdir(path)) if (SEGMENT_NAME.test(name)) await rm(join(path, name))
+}
+
+/** Writes the WAL and the last-signed record again, with the release's own code. */
+async function convertGuards(home: string): Promise<void> {
+  const { journal, lastSigned } = dataPaths(home)
+  const [wal, signed] = [await readWal(journal), await readLastSigned(lastSigned)]
+  const load = (name: string) => import(join(RELEASED_DIRECTORY, 'storage', name))
+  if (wal) await (await load('wal.ts')).saveWal(journal, wal.height, wal.records)
+  if (signed) await (await load('last-signed.ts')).saveLastSigned(lastSigned, signed.recorded)
 }
 
 /** Migrates a home's chain, so that no measured start has to. */

@@ -26,7 +26,9 @@ export function isNamedBlockAttached(message: Message, bytes: Uint8Array | undef
  */
 export function hasDuplicateTransaction(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false
-  return new Set(items.map(idOfItem)).size < items.length
+  // The ballots are sorted already, so sorting is several times as fast as a `Set`.
+  const ids = items.map(idOfItem).sort()
+  return ids.some((id, i) => i > 0 && id === ids[i - 1])
 }
 
 /** Returns the id of a transaction that a block contains or refers to. */

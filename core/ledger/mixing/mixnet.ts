@@ -64,7 +64,6 @@ export function storeVoterMixnetCiphertexts(
   if (election.record.mixing === undefined) return election
 
   const added: (readonly [number, Uint8Array])[] = []
-  const hashes: (readonly [number, Uint8Array])[] = []
   for (const { rollIndex, ballot } of cast) {
     const bytes = concatAll(
       ballot.answers.flatMap((answer) =>
@@ -72,11 +71,11 @@ export function storeVoterMixnetCiphertexts(
       ),
     )
     added.push([rollIndex, bytes])
-    hashes.push([rollIndex, sha256(bytes)])
   }
 
   log.put(encodeCiphertextsDbKey(election.index, election.ballots.length), packVoterCiphertexts(added))
-  hashes.sort(([a], [b]) => a - b)
+  const sorted = added.toSorted(([a], [b]) => a - b)
+  const hashes = { indexes: sorted.map(([index]) => index), values: sorted.map(([, bytes]) => sha256(bytes)) }
   const numbers = withVoterCiphertexts(election.numbers, added)
   return { ...election, numbers, numbersHashes: withListValues(election.numbersHashes, hashes) }
 }

@@ -311,8 +311,11 @@ export function withElection(
 
 /** Like {@link withElection}, for existing elections in ascending order. It copies their roots' tree once. */
 export function withChangedElections(state: State, changed: readonly ElectionEntry[]): State {
-  const roots = changed.map(({ index, record }) => [index, hashElectionRecordCached(record)] as const)
-  const records = withListValues(state.inside.records, roots)
+  const roots = changed.map(({ record }) => hashElectionRecordCached(record))
+  const records = withListValues(state.inside.records, {
+    indexes: changed.map(({ index }) => index),
+    values: roots,
+  })
   return copyWith(state, {
     inside: copyWith(changed.reduce(indexElection, state.inside), { records }),
   })

@@ -38,8 +38,11 @@ export interface ListTree {
   root: Uint8Array | undefined
 }
 
-/** Pairs of an index and its new value, ascending by index. */
-export type ListChanges = readonly (readonly [index: number, value: Uint8Array])[]
+/** Different indexes in ascending order, and their new values. */
+export interface ListChanges {
+  readonly indexes: readonly number[]
+  readonly values: readonly Uint8Array[]
+}
 
 /** Makes a list of `length` zeros with room for 2^depth values. */
 export function createZeroMerkleList(depth: number, length = 0): ListTree {
@@ -71,8 +74,8 @@ export function buildListFromGetter(
       return left === undefined && right === undefined ? undefined : new ListBranch(left, right)
     }
 
-    const values = collectListValues(start, Math.min(length, start + 2 ** level), getValue)
-    return updateSubtree(undefined, level, values, 0, values.length)
+    const changes = collectListValues(start, Math.min(length, start + 2 ** level), getValue)
+    return updateSubtree(undefined, level, changes, 0, changes.indexes.length)
   }
   return { depth, length, tree: buildSubtree(computeListTreeHeight({ depth, length }), 0), root: undefined }
 }
@@ -117,23 +120,20 @@ function isRightChild(index: number, level: number): boolean {
 }
 
 export function withListValue(list: ListTree, index: number, value: Uint8Array): ListTree {
-  return withListValues(list, [[index, value]])
+  return withListValues(list, { indexes: [index], values: [value] })
 }
 
-/**
- * Replaces the values at several indexes, which must be different and ascending. A node above several changed
- * values is copied only once.
- */
+/** Replaces the values at several indexes. A node above several changed values is copied only once. */
 export function withListValues(list: ListTree, changes: ListChanges): ListTree {
-  const [first, last] = [changes[0], changes.at(-1)]
+  const [first, last] = [changes.indexes[0], changes.indexes.at(-1)]
   if (first === undefined || last === undefined) return list
-  assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
+  assert(first >= 0 && last < list.length, 'an index lies inside its list')
 
   const { depth, length, tree } = list
   return {
     depth,
     length,
-    tree: updateSubtree(tree, computeListTreeHeight(list), changes, 0, changes.length),
+    tree: updateSubtree(tree, computeListTreeHeight(list), changes, 0, changes.indexes.length),
     root: undefined,
   }
 }
@@ -147,12 +147,13 @@ function updateSubtree(
   to: number,
 ): ListSubtree {
   if (from === to) return tree
+  const { indexes, values } = changes
 
   if (level <= PAGE_DEPTH) {
     let slots = 0
-    for (let i = from; i < to; i++) slots |= 1 << pageSlotOfIndex(level, changes[i]![0])
+    for (let i = from; i < to; i++) slots |= 1 << pageSlotOfIndex(level, indexes[i]!)
     const page = new ListPage(slots, tree as ListPage | undefined)
-    for (let i = from; i < to; i++) page.set(pageSlotOfIndex(level, changes[i]![0]), changes[i]![1])
+    for (let i = from; i < to; i++) page.set(pageSlotOfIndex(level, indexes[i]!), values[i]!)
     return page
   }
 
@@ -160,7 +161,7 @@ function updateSubtree(
   let split = from
   for (let end = to; split < end;) {
     const middle = (split + end) >>> 1
-    if (isRightChild(changes[middle]![0], level - 1)) end = middle
+    if (isRightChild(indexes[middle]!, level - 1)) end = middle
     else split = middle + 1
   }
   return new ListBranch(
@@ -191,7 +192,7 @@ export function withListValuesFrom(list: ListTree, first: number, values: readon
 
   return withListValues(
     { depth, length, tree, root: undefined },
-    values.map((value, i) => [first + i, value]),
+    { indexes: values.map((_, i) => first + i), values },
   )
 }
 
@@ -265,12 +266,15 @@ function hashListLevel(nodes: readonly (ListPage | ListBranch)[], level: number)
     return
   }
 
-  const unhashedChildren: (ListPage | ListBranch)[] = []
-  for (const { left, right } of nodes as readonly ListBranch[]) {
-    if (left !== undefined && !left.hasRoot) unhashedChildren.push(left)
-    if (right !== undefined && !right.hasRoot) unhashedChildren.push(right)
+  const unhashedChildren = new Array<ListPage | ListBranch>(2 * nodes.length)
+  let count = 0
+  for (let i = 0; i < nodes.length; i++) {
+    const { left, right } = nodes[i] as ListBranch
+    if (left !== undefined && !left.hasRoot) unhashedChildren[count++] = left
+    if (right !== undefined && !right.hasRoot) unhashedChildren[count++] = right
   }
-  if (unhashedChildren.length > 0) hashListLevel(unhashedChildren, level - 1)
+  unhashedChildren.length = count
+  if (count > 0) hashListLevel(unhashedChildren, level - 1)
 
   computeNodeRoots(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
     writeSubtreeRoot(left, level - 1, slot)
@@ -343,10 +347,13 @@ export function collectListValues(
   to: number,
   getValue: (index: number) => Uint8Array | undefined,
 ): ListChanges {
-  const values: [number, Uint8Array][] = []
+  const indexes: number[] = []
+  const values: Uint8Array[] = []
   for (let index = from; index < to; index++) {
     const value = getValue(index)
-    if (value !== undefined) values.push([index, value])
+    if (value === undefined) continue
+    indexes.push(index)
+    values.push(value)
   }
-  return values
+  return { indexes, values }
 }

@@ -46,10 +46,7 @@ describe('a list that is changed at many places at once', () => {
           const [list, plain] = versions.at(-1 - (back % versions.length))!
           if (isAsked) computeMerkleListRoot(list)
           const places = at.filter((place) => place < plain.length).sort((a, b) => a - b)
-          const changed = withListValues(
-            list,
-            places.map((place) => [place, value(byte)]),
-          )
+          const changed = withListValues(list, { indexes: places, values: places.map(() => value(byte)) })
           const longer = more.slice(0, 2 ** DEPTH - plain.length)
           const next = withListValuesFrom(changed, plain.length, longer.map(value))
           versions.push([

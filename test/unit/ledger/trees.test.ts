@@ -89,9 +89,9 @@ describe('a list tree', () => {
     const all = Array.from({ length }, () => new Uint8Array(32) as Uint8Array)
     let list = createZeroMerkleList(depth, length)
     for (const step of [29, 997]) {
-      const changes = values(Math.floor(length / step)).map((one, i) => [i * step, one] as const)
-      for (const [index, one] of changes) all[index] = one
-      list = withListValues(list, changes)
+      const changed = values(Math.floor(length / step))
+      for (const [i, one] of changed.entries()) all[i * step] = one
+      list = withListValues(list, { indexes: changed.map((_, i) => i * step), values: changed })
       assert.equal(
         toHex(computeMerkleListRoot(list)),
         toHex(new ListCompositeType(BYTES32, 2 ** depth).hashTreeRoot(all)),

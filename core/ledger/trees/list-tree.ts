@@ -1,26 +1,18 @@
 /**
- * An immutable SSZ list of 32-byte values. The values are packed into pages of 32, and the pages are the
- * leaves of a binary tree. A new version copies at most the changed pages and the paths to them, and shares
- * the rest. Pages and subtrees that contain only zeros take no memory. Each root is computed once, when it is
- * first needed.
+ * An immutable SSZ list of 32-byte values. The values are kept in pages (`list-page.ts`), and the pages are the
+ * leaves of a binary tree. A new version has new paths to the changed pages, and shares the rest. Pages and
+ * subtrees that contain only zeros take no memory. Each root is computed once, when it is first needed.
  *
  * The tree is only as high as the list's length needs. The levels above it, up to the list's depth, pair its
  * root with zeros. They are hashed, but not kept.
  *
- * A long list takes about 60 bytes per value (`npm run bench -- storage`). A tree with a node for each value
+ * A long list takes about 50 bytes per value (`npm run bench -- storage`). A tree with a node for each value
  * would take 190 bytes per value.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert, groupBy } from '../../base/index.ts'
-import {
-  HASHED,
-  HASHED_WORDS,
-  ListBranch,
-  ListPage,
-  type ListSubtree,
-  PAGE_DEPTH,
-  ROOT_WORDS,
-} from './list-nodes.ts'
+import { copyHashedNode, HASHED, HASHED_WORDS, hashTrees, NodeWithRoot, ROOT_WORDS } from './list-nodes.ts'
+import { GROUP_DEPTH, type ListChanges, ListPage, PAGE_DEPTH } from './list-page.ts'
 import { encodeSszLengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
@@ -38,11 +30,19 @@ export interface ListTree {
   root: Uint8Array | undefined
 }
 
-/** Different indexes in ascending order, and their new values. */
-export interface ListChanges {
-  readonly indexes: readonly number[]
-  readonly values: readonly Uint8Array[]
+class ListBranch extends NodeWithRoot {
+  readonly left: ListSubtree
+  readonly right: ListSubtree
+
+  constructor(left: ListSubtree, right: ListSubtree) {
+    super()
+    this.left = left
+    this.right = right
+  }
 }
+
+/** A subtree; undefined if all its values are zero. */
+type ListSubtree = ListPage | ListBranch | undefined
 
 /** Makes a list of `length` zeros with room for 2^depth values. */
 export function createZeroMerkleList(depth: number, length = 0): ListTree {
@@ -50,9 +50,9 @@ export function createZeroMerkleList(depth: number, length = 0): ListTree {
   return { depth, length, tree: undefined, root: undefined }
 }
 
-/** Returns the level of the top of a list's tree: the lowest that has room for a page and for all values. */
+/** Returns the level of the top of a list's tree: the lowest that has room for a group and for all values. */
 function computeListTreeHeight({ depth, length }: Pick<ListTree, 'depth' | 'length'>): number {
-  return Math.min(depth, Math.max(PAGE_DEPTH, 32 - Math.clz32(Math.max(0, length - 1))))
+  return Math.min(depth, Math.max(GROUP_DEPTH, 32 - Math.clz32(Math.max(0, length - 1))))
 }
 
 /**
@@ -93,7 +93,7 @@ export function copyListValueAt(list: ListTree, index: number): Uint8Array {
  * it either, because it keeps its whole page in memory.
  */
 export function viewListValueAt(list: ListTree, index: number): Uint8Array {
-  return findListPage(list, index)?.view(pageSlotOfIndex(PAGE_DEPTH, index)) ?? ZERO_ROOT
+  return findListPage(list, index)?.view(index) ?? ZERO_ROOT
 }
 
 function findListPage(list: ListTree, index: number): ListPage | undefined {
@@ -104,11 +104,6 @@ function findListPage(list: ListTree, index: number): ListPage | undefined {
   while (level > PAGE_DEPTH && tree !== undefined)
     tree = selectChildTowardsIndex(tree as ListBranch, index, --level)
   return tree as ListPage | undefined
-}
-
-/** Returns the offset of a list index within its page. The page holds 2^level values. */
-function pageSlotOfIndex(level: number, index: number): number {
-  return index & ((1 << level) - 1)
 }
 
 function selectChildTowardsIndex(branch: ListBranch, index: number, level: number): ListSubtree {
@@ -147,21 +142,14 @@ function updateSubtree(
   to: number,
 ): ListSubtree {
   if (from === to) return tree
-  const { indexes, values } = changes
 
-  if (level <= PAGE_DEPTH) {
-    let slots = 0
-    for (let i = from; i < to; i++) slots |= 1 << pageSlotOfIndex(level, indexes[i]!)
-    const page = new ListPage(slots, tree as ListPage | undefined)
-    for (let i = from; i < to; i++) page.set(pageSlotOfIndex(level, indexes[i]!), values[i]!)
-    return page
-  }
+  if (level <= PAGE_DEPTH) return new ListPage(tree as ListPage | undefined, level, changes, from, to)
 
   const branch = tree as ListBranch | undefined
   let split = from
   for (let end = to; split < end;) {
     const middle = (split + end) >>> 1
-    if (isRightChild(indexes[middle]!, level - 1)) end = middle
+    if (isRightChild(changes.indexes[middle]!, level - 1)) end = middle
     else split = middle + 1
   }
   return new ListBranch(
@@ -182,13 +170,14 @@ export function withListValuesFrom(list: ListTree, first: number, values: readon
   assert(first <= list.length && length <= 2 ** list.depth, 'a list is not longer than its limit')
 
   const { depth } = list
+  const height = computeListTreeHeight({ depth, length })
   let { tree } = list
-  for (
-    let level = computeListTreeHeight(list);
-    tree !== undefined && level < computeListTreeHeight({ depth, length });
-    level++
-  )
-    tree = new ListBranch(tree, undefined)
+  // A list's only page first grows to its full size, and then gets branches above it.
+  for (let level = computeListTreeHeight(list); tree !== undefined && level < height; level++)
+    tree =
+      level < PAGE_DEPTH
+        ? new ListPage(tree as ListPage, level + 1, { indexes: [], values: [] }, 0, 0)
+        : new ListBranch(tree, undefined)
 
   return withListValues(
     { depth, length, tree, root: undefined },
@@ -245,10 +234,6 @@ function interleaveSibling(count: number, sibling: Uint8Array): void {
     }
 }
 
-function copyHashedNode(slot: number): Uint8Array {
-  return HASHED.slice(slot * ROOT_BYTES, (slot + 1) * ROOT_BYTES)
-}
-
 /** Returns a copy of a subtree's root, and computes that root if it is missing. */
 function hashSubtree(tree: ListSubtree, level: number): Uint8Array {
   if (tree === undefined) return zeroHash(level).slice()
@@ -262,45 +247,28 @@ function hashSubtree(tree: ListSubtree, level: number): Uint8Array {
  */
 function hashListLevel(nodes: readonly (ListPage | ListBranch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    computeNodeRoots(nodes as readonly ListPage[], level, (page, slot) => page.writeValues(slot, 1 << level))
+    ListPage.hashAll(nodes as readonly ListPage[], level)
     return
   }
 
-  const unhashedChildren = new Array<ListPage | ListBranch>(2 * nodes.length)
-  let count = 0
-  for (let i = 0; i < nodes.length; i++) {
-    const { left, right } = nodes[i] as ListBranch
-    if (left !== undefined && !left.hasRoot) unhashedChildren[count++] = left
-    if (right !== undefined && !right.hasRoot) unhashedChildren[count++] = right
+  const unhashedChildren: (ListPage | ListBranch)[] = []
+  for (const { left, right } of nodes as readonly ListBranch[]) {
+    if (left !== undefined && !left.hasRoot) unhashedChildren.push(left)
+    if (right !== undefined && !right.hasRoot) unhashedChildren.push(right)
   }
-  unhashedChildren.length = count
-  if (count > 0) hashListLevel(unhashedChildren, level - 1)
+  if (unhashedChildren.length > 0) hashListLevel(unhashedChildren, level - 1)
 
-  computeNodeRoots(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
+  const writeChildren = (i: number, slot: number): void => {
+    const { left, right } = nodes[i] as ListBranch
     writeSubtreeRoot(left, level - 1, slot)
     writeSubtreeRoot(right, level - 1, slot + 1)
-  })
+  }
+  hashTrees(nodes.length, 1, writeChildren, (i, slot) => nodes[i]!.readRoot(slot))
 }
 
 function writeSubtreeRoot(tree: ListSubtree, level: number, slot: number): void {
   if (tree === undefined) HASHED.set(zeroHash(level), slot * ROOT_BYTES)
   else tree.writeRoot(slot)
-}
-
-/** Computes each node's root from its 2^levels leaves, which `writeLeaves` copies to `slot` in `HASHED`. */
-function computeNodeRoots<N extends ListPage | ListBranch>(
-  nodes: readonly N[],
-  levels: number,
-  writeLeaves: (node: N, slot: number) => void,
-): void {
-  const width = ROOT_BYTES << levels
-  for (let first = 0; first < nodes.length; first += HASHED.length / width) {
-    const count = Math.min(HASHED.length / width, nodes.length - first)
-    for (let i = 0; i < count; i++) writeLeaves(nodes[first + i]!, i << levels)
-    for (let bytes = count * width; bytes > count * ROOT_BYTES; bytes /= 2)
-      hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
-    for (let i = 0; i < count; i++) nodes[first + i]!.readRoot(i)
-  }
 }
 
 /**
@@ -321,24 +289,10 @@ export function buildListBranch(list: ListTree, index: number): readonly Uint8Ar
     tree = branch && selectChildTowardsIndex(branch, index, level)
   }
 
-  const page = tree as ListPage | undefined
-  return [
-    ...buildPageBranch(page, pageSlotOfIndex(level, index), level),
-    ...upperSiblings.reverse(),
-    encodeSszLengthChunk(list.length),
-  ]
-}
-
-function buildPageBranch(page: ListPage | undefined, slot: number, level: number): readonly Uint8Array[] {
-  if (page === undefined) HASHED.fill(0, 0, ROOT_BYTES << level)
-  else page.writeValues(0, 1 << level)
-
-  const siblings: Uint8Array[] = []
-  for (let index = slot, bytes = ROOT_BYTES << level; siblings.length < level; index >>= 1, bytes /= 2) {
-    siblings.push(copyHashedNode(index ^ 1))
-    if (siblings.length < level) hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
-  }
-  return siblings
+  const lowerSiblings =
+    (tree as ListPage | undefined)?.buildBranch(index) ??
+    Array.from({ length: level }, (_, i) => hashSubtree(undefined, i))
+  return [...lowerSiblings, ...upperSiblings.reverse(), encodeSszLengthChunk(list.length)]
 }
 
 /** Returns the values from index `from` to just before `to`, without those that are undefined. */

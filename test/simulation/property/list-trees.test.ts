@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import * as fc from 'fast-check'
-import { toHex } from '../../../core/base/index.ts'
+import { concatAll, toHex } from '../../../core/base/index.ts'
 import {
   buildVoterIndexes,
   NO_VOTERS,
@@ -13,53 +13,66 @@ import {
   withVoterIndexesAppended,
 } from '../../../core/ledger/state/voter-indexes.ts'
 import {
+  buildListBranch,
   computeMerkleListRoot,
+  computeMerkleListRoots,
   createZeroMerkleList,
   type ListTree,
   withListValues,
   withListValuesFrom,
 } from '../../../core/ledger/trees/list-tree.ts'
+import { isProvedInList } from '../../../core/ledger/trees/merkle.ts'
 import { iterateValues } from '../../support/ledger/whole-state.ts'
 
 /** Four pages. */
-const DEPTH = 7
+const DEPTH = 12
 const LIST = new ListCompositeType(new ByteVectorType(32), 2 ** DEPTH)
-const value = (byte: number): Uint8Array => new Uint8Array(32).fill(byte)
+const VALUES = Array.from({ length: 256 }, (_, byte) => new Uint8Array(32).fill(byte))
 
-/** Bytes that stand for values, put at places of a list of any length, modulo it, or behind its end. */
+/** A byte stands for a value. It is put at indexes of a list, modulo its length, and others are appended. */
 const EDIT = fc.record({
-  at: fc.uniqueArray(fc.nat(2 ** DEPTH - 1), { maxLength: 20 }),
-  more: fc.array(fc.integer({ min: 1, max: 255 }), { maxLength: 40 }),
-  byte: fc.integer({ min: 1, max: 255 }),
+  at: fc.array(fc.oneof(fc.nat(9), fc.nat(2 ** DEPTH - 1)), { maxLength: 200, size: 'max' }),
+  more: fc.oneof(fc.nat(9), fc.nat(1100)),
+  byte: fc.nat(255),
   /** How many versions before the last one is changed, as when a round fails. */
   back: fc.nat(2),
+  /** The versions whose roots are asked for together afterwards. */
+  asked: fc.array(fc.nat(), { maxLength: 3 }),
 })
 
 describe('a list that is changed at many places at once', () => {
-  it('has the values and the root of a plain one, and so has every older or competing version', async () => {
-    await fc.assert(
-      fc.property(fc.nat(60), fc.array(EDIT, { maxLength: 8 }), fc.boolean(), (length, edits, isAsked) => {
-        const versions: [ListTree, readonly number[]][] = [
-          [createZeroMerkleList(DEPTH, length), new Array<number>(length).fill(0)],
+  it('has the values, root and proofs of a plain one, and so has every older or competing version', () => {
+    const lengths = fc.oneof(fc.nat(9), fc.nat(2 ** DEPTH))
+    fc.assert(
+      fc.property(lengths, fc.array(EDIT, { maxLength: 10, size: 'max' }), (length, edits) => {
+        const versions: [ListTree, readonly Uint8Array[]][] = [
+          [createZeroMerkleList(DEPTH, length), new Array(length).fill(VALUES[0])],
         ]
-        for (const { at, more, byte, back } of edits) {
+        for (const { at, more, byte, back, asked } of edits) {
           const [list, plain] = versions.at(-1 - (back % versions.length))!
-          if (isAsked) computeMerkleListRoot(list)
-          const places = at.filter((place) => place < plain.length).sort((a, b) => a - b)
-          const changed = withListValues(list, { indexes: places, values: places.map(() => value(byte)) })
-          const longer = more.slice(0, 2 ** DEPTH - plain.length)
-          const next = withListValuesFrom(changed, plain.length, longer.map(value))
+          const places = new Set(plain.length === 0 ? [] : at.map((index) => index % plain.length))
+          const indexes = [...places].sort((a, b) => a - b)
+          const valueAt = (index: number): Uint8Array => VALUES[(byte + index) % 256]!
+          const changed = withListValues(list, { indexes, values: indexes.map(valueAt) })
+          const longer = Array.from({ length: Math.min(more, 2 ** DEPTH - plain.length) }, (_, i) =>
+            valueAt(i),
+          )
           versions.push([
-            next,
-            [...plain.map((old, place) => (places.includes(place) ? byte : old)), ...longer],
+            withListValuesFrom(changed, plain.length, longer),
+            [...plain.map((old, index) => (places.has(index) ? valueAt(index) : old)), ...longer],
           ])
+          computeMerkleListRoots(asked.map((number) => versions[number % versions.length]![0]))
         }
-        for (const [list, plain] of versions) {
-          assert.deepEqual([...iterateValues(list)], plain.map(value))
-          assert.equal(toHex(computeMerkleListRoot(list)), toHex(LIST.hashTreeRoot(plain.map(value))))
+
+        for (const [list, plain] of versions.toReversed()) {
+          const root = LIST.hashTreeRoot([...plain])
+          assert.deepEqual(concatAll([...iterateValues(list)]), concatAll(plain))
+          assert.equal(toHex(computeMerkleListRoot(list)), toHex(root))
+          for (let index = plain.length - 1; index >= 0; index -= 333)
+            assert.ok(isProvedInList(root, DEPTH, index, plain[index]!, buildListBranch(list, index)))
         }
       }),
-      { numRuns: 200 },
+      { numRuns: 100 },
     )
   })
 })

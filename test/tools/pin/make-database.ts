@@ -15,7 +15,7 @@ import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { SMALL_SIZES } from '../../support/storage/memory-chain.ts'
 import { aTalliedElection, storeBlocks } from '../../support/storage/stored-chain.ts'
 
-/** With these sizes, the sample has closed segments, waiting records, pages and recent ids. */
+/** With these sizes, the sample has closed segments, waiting records, former candidates, pages and recent ids. */
 const sizes = SMALL_SIZES
 const genesis = aGenesis({ protocolVersion: 1 })
 const file = join(import.meta.dirname, '../../fixtures', `schema-${SCHEMA_VERSION}.tar.gz`)
@@ -25,6 +25,11 @@ await inTemporaryDirectory(async (directory) => {
     { ...(await openChainDatabase(join(directory, 'chain'))), sizes },
     chain.networkId,
   )
+  const append = store.append.bind(store)
+  store.append = async (finalised) => {
+    if (finalised.height % 2 === 0) await store.saveCandidate(finalised.block)
+    await append(finalised)
+  }
   await storeBlocks(store, genesis, chain.networkId, chain.blocks)
   await store.close()
   await writeFile(join(directory, 'genesis.json'), genesisFile(genesis))

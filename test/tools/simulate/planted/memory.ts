@@ -161,7 +161,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['ballots', 'agreement', 'liveness'],
     profile: 'disks',
-    seeds: { from: 5, count: 30 },
+    seeds: { from: 5, count: 90 },
   },
   {
     name: 'segment-not-awaited',

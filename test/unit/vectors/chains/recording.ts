@@ -5,11 +5,16 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
+import { concat, toBigEndian, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import type { AnyBallot } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
-import { encodeElectionRecordDbKey, encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
+import {
+  encodeCiphertextsDbKey,
+  encodeElectionRecordDbKey,
+  encodeTurnoutDbKey,
+  unpackVoterCiphertexts,
+} from '../../../../core/ledger/state/image.ts'
 import { elementAt } from '../../../../core/ledger/trees/vector.ts'
 import { buildBlock } from '../../../support/ledger/plain-transactions.ts'
 import { pointsOf } from '../../../support/ledger/points.ts'
@@ -122,8 +127,17 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
   }
 }
 
-/** The recordings are from releases that stored the whole record in place of its turnout. */
+/**
+ * The recordings are from releases that stored the whole record in place of its turnout, and each voter's
+ * ciphertexts under a key of their own.
+ */
 function asReleased(change: ledger.Change, { inside }: ledger.State): readonly ledger.Change[] {
+  if (change.key[0] === encodeCiphertextsDbKey(0, 0)[0] && change.value !== undefined)
+    return unpackVoterCiphertexts(change.value)!.map(([rollIndex, value]) => ({
+      key: concat(utf8('n'), change.key.subarray(1, 5), toBigEndian(BigInt(rollIndex), 4)),
+      value,
+    }))
+
   const index = change.key.subarray(1, 5).reduce((sum, byte) => 256 * sum + byte, 0)
   if (toHex(change.key) !== toHex(encodeTurnoutDbKey(index))) return [change]
   const { companion: _, ...stored } = elementAt(inside.elections, index).record

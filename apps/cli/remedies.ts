@@ -150,6 +150,12 @@ const REMEDIES: Readonly<Record<Remedy, string | ((values: Values) => string)>> 
   'despite-register': 'If you know why this one differs, add --despite-register',
   'give-register': 'Give it with --register FILE',
   'give-own-list': 'Check them with your own list: --voters FILE',
+  'settle-paper': 'Say whether these ballots still count: --earlier-paper count, or --earlier-paper void',
+  'give-both-registers':
+    'Add --old-register FILE and --voters FILE. After an exchange, --old-register and --register are your registers of tickets',
+  'name-paper-voters':
+    'Add --paper-list FILE with the names of all paper voters. If nobody has the names, these ballots cannot count: ' +
+    'sign the roll with --earlier-paper void, and let all paper voters vote again',
   'give-paper-list':
     'Add --paper-list FILE with all who did, including the lines that you deleted for `roll strike`, or add --paper-list none',
   'name-station': 'add --station NAME',

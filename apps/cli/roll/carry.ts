@@ -1,8 +1,14 @@
-import { CARRY, planCarry } from '../../office/acts/index.ts'
+import { CARRY, type CarryFiles, noteCarried, planCarry } from '../../office/acts/index.ts'
 import { runAct, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { openPaperList, type PaperListOptions } from './earlier-paper.ts'
+import { openPaperFile } from './strike.ts'
+
+export interface PaperListOptions {
+  /** The path of the list of paper voters from before the correction, or `none`. */
+  readonly paperList?: string
+  readonly voters?: string | undefined
+}
 
 interface Options extends OfficeKeyOptions, PaperListOptions {
   readonly register: string
@@ -16,11 +22,22 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
     const { original, voters, absent } = plan.carried
     const common = { election: uuid, voters: voters.length, absent } as const
     if (voters.length === 0) {
+      if (plan.carried.settled > 0) await noteCarried(session, uuid, plan.carried)
       warnOfProblems(context, plan)
-      context.say(`No voter of the copy was struck off in ${original.record.draft.uuid}.`)
+      context.say(`No voter of the copy was struck off in ${original.draft.uuid}.`)
       return context.end({ ...common, done: false })
     }
 
     context.end({ ...common, done: true, ...(await runAct(CARRY, plan, session, context)).json })
   })
+}
+
+export async function openPaperList(
+  uuid: string,
+  { paperList }: PaperListOptions,
+  context: CommandContext,
+): Promise<CarryFiles['paperList']> {
+  return paperList === undefined || paperList === 'none'
+    ? paperList
+    : openPaperFile(uuid, paperList, {}, context)
 }

@@ -253,8 +253,12 @@ function defineCarry(roll: Command): void {
     .subcommand('carry', 'strike off in a corrected copy the voters who were struck off in its original')
     .networkWithKey("a registrar's private key")
     .argument('<uuid>', 'the corrected copy')
-    .requiredOption('--register <file>', 'your register of the copy')
-    .requiredOption('--old-register <file>', 'your register of the original')
+    .requiredOption('--register <file>', "your register of the copy, or of its exchange's tickets")
+    .requiredOption('--old-register <file>', "your register of the original, or of its exchange's tickets")
+    .option(
+      '--other-registers <file...>',
+      'the registers of further exchanges, unless their folders are beside these',
+    )
     .option('--paper-list <file>', PAPER_LIST)
     .option('--voters <file>', 'your list of voters')
     .signs()

@@ -13,10 +13,12 @@ import {
   type DisclosureOptions,
   englishLines,
   planRolls,
+  planSettledRolls,
   ROLL,
   type RollInput,
   type RollPlan,
   rollStatusOf,
+  type SettledRollPlan,
   subjectOf,
   viewSubject,
 } from '../../office/acts/index.ts'
@@ -37,7 +39,7 @@ import { sayMeetingStep } from '../meeting/setup.ts'
 import { yesAdvice } from '../prompter.ts'
 import { comparisonText, reportPapers, rollJson } from '../series/registrar.ts'
 import { confirmAllotment, confirmListInUse, type VoterListOption } from '../voters.ts'
-import { type EarlierPaperOptions, settleEarlierPaper } from './earlier-paper.ts'
+import { openPaperList, type PaperListOptions } from './carry.ts'
 import { returnKeyAdvice } from './return-key.ts'
 
 export async function runCheck(
@@ -60,7 +62,9 @@ export async function runCheck(
 
   const content = mayNamePapers(election) ? undefined : await readRoll(file)
   await withNetwork(options, context, async ({ client }) => {
-    const plan = await planFile(client, election, file, { ...options, content }, context)
+    const plan = await planFile(client, election, options, context, (input) =>
+      planRolls(client, election, file, { ...input, content }, context),
+    )
     const genesis = await client.genesis()
     const { parts, details } = viewSubject(subjectOf(plan), { genesis })
     context.show(...adviseFiles(plan, context), ...englishLines([parts, details]))
@@ -115,29 +119,32 @@ export const runPublish: typeof runSign = (id, file, options, context) =>
 export async function runSign(
   id: string,
   file: string,
-  options: RollOptions & OfficeKeyOptions & EarlierPaperOptions & DisclosureOptions,
+  options: SignOptions,
   context: CommandContext,
 ): Promise<void> {
   keepHeapSmall()
   const content = mayNamePapers(id) ? undefined : await readRoll(file)
   await withOffice('registrar', options, context, async (session) => {
     const signer = { key: options.key, signingKey: session.key }
-    const plan = await planFile(
-      session.client,
-      id,
-      file,
-      { ...options, registrar: session.key.publicKey, signer, content },
-      context,
+    const ask = async (fact: string) =>
+      (await context.confirms([fact], 'Do these ballots still count?')) ? 'count' : 'void'
+    const plan = await planFile(session.client, id, options, context, async (input) =>
+      planSettledRolls(session, id, file, {
+        ...input,
+        registrar: session.key.publicKey,
+        signer,
+        content,
+        earlierPaper: options.earlierPaper ?? (context.ask && ask),
+        paperList: await openPaperList(id, options, context),
+        voters: options.voters,
+      }),
     )
     if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!)
 
-    const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
     const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
     const sign: typeof ROLL.sign = async (approved) => {
       await confirmProblems(plan, isAccepted, context)
-      const signed = await ROLL.sign(approved, session)
-      await settle?.(approved)
-      return signed
+      return ROLL.sign(approved, session)
     }
     const asking = {
       isRoutine: true,
@@ -145,11 +152,33 @@ export async function runSign(
       accepting: options,
       input: adviseFiles(plan, context),
     }
-    const { outcome: rolls } = await runAct({ view: ROLL.view, sign }, plan, session, context, asking)
+    const { outcome } = await runAct({ view: ROLL.view, sign }, plan, session, context, asking)
+    const { rolls, strikes } = outcome
+    if (strikes) context.say('', ...strikes)
+    else adviseCarry(plan, options, context)
 
     if (isPaperGroup(plan.group)) reportPapers(id, { ...plan, rolls }, context)
     else reportRoll(rolls[0]!, context)
   })
+}
+
+/** Gives the command that signs the strikes of the earlier paper voters later. */
+function adviseCarry(
+  { earlier, elections }: SettledRollPlan,
+  options: SignOptions,
+  context: CommandContext,
+): void {
+  if (typeof earlier !== 'object' || earlier.voters.length === 0) return
+
+  const { oldRegister, paperList, voters, otherRegisters = [], register = [] } = options
+  const files = ['--register', earlier.register, '--old-register', oldRegister!]
+  const others = [...otherRegisters, ...register.slice(1)]
+  if (others.length > 0) files.push('--other-registers', ...others)
+  if (paperList) files.push('--paper-list', paperList, ...(voters ? ['--voters', voters] : []))
+  context.say(
+    'The copy takes strikes once it has its roll and its key. Then sign those of the earlier paper voters:',
+    shell`  psephos roll carry ${elections[0]!} ${files} ${context.given.key} ${context.given.network}`,
+  )
 }
 
 /** Fails if a person signs a reserve without its register. A script may keep it elsewhere, and is warned. */
@@ -199,6 +228,10 @@ function reportRoll(checked: CheckedRoll, context: CommandContext): void {
 }
 
 type RollOptions = RollInput & VoterListOption
+type SignOptions = RollOptions &
+  OfficeKeyOptions &
+  PaperListOptions &
+  DisclosureOptions & { readonly earlierPaper?: 'count' | 'void' }
 
 /** The problems that need an answer of their own. Those about absent voters are moot once a roll is accepted. */
 const GRAVE = [
@@ -213,18 +246,18 @@ const GRAVE = [
 const ABSENT = ['without-ticket', 'omitted']
 
 /** Plans the rolls, after the registrar has confirmed the list. The doubts about the list were printed with it. */
-async function planFile(
+async function planFile<P extends RollPlan>(
   client: Client,
   id: string,
-  file: string,
   options: RollOptions,
   context: CommandContext,
-): Promise<RollPlan> {
+  makePlan: (input: RollInput) => Promise<P>,
+): Promise<P> {
   const group = await fetchCodeGroup(client, id)
   const series = isPaperGroup(group) ? group.series : undefined
   const list = await confirmListInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
-  const plan = await planRolls(client, id, file, { ...options, list, notesPath: true }, context)
+  const plan = await makePlan({ ...options, list, notesPath: true })
   return { ...plan, problems: plan.problems.filter(({ code }) => !['voters', 'papers'].includes(code)) }
 }
 

@@ -185,6 +185,17 @@ export interface RollFiles {
   readonly oldRegister?: string
 }
 
+/** What a registrar decides with the signature under a roll. */
+export interface RollOptions extends Pick<RequestOptions, 'acceptDisclosure'>, Pick<StrikeFiles, 'voters'> {
+  /**
+   * Whether the paper ballots of a copy's original still count. If there can be any, the plan fails without it.
+   * With `count`, `sign` also signs the strikes of their voters, or warns that `planCarry` must do so later.
+   */
+  readonly earlierPaper?: 'count' | 'void'
+  /** As in `planCarry`. */
+  readonly paperVoters?: readonly VoterRecord[]
+}
+
 /** The fields that the command of the same act prints with `--json`. */
 export type Report = Readonly<Record<string, unknown>>
 
@@ -329,7 +340,7 @@ export interface Registrar {
     id: string,
     files: RollFiles,
     voters: readonly VoterRecord[],
-    options?: Pick<RequestOptions, 'acceptDisclosure'>,
+    options?: RollOptions,
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
    * Plans to sign a roll that another registrar has published, like `psephos roll sign`. Take `voters` from
@@ -339,7 +350,7 @@ export interface Registrar {
     id: string,
     files: RollFiles,
     voters: readonly VoterRecord[],
-    options?: Pick<RequestOptions, 'acceptDisclosure'>,
+    options?: RollOptions,
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
    * Plans a change of plans, like `psephos change`. A new request needs a reason. If all voting has ended,

@@ -21,6 +21,7 @@ export type {
   RequestPlan,
   RequestStatus,
   RollFiles,
+  RollOptions,
   StrikeFiles,
   View,
   ViewPart,

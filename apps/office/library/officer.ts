@@ -132,6 +132,9 @@ const REMEDIES: Readonly<Partial<Record<Remedy, string>>> = {
   'identify-names': 'Name former voters in "same". If all other names are other people, give "areOthersNew".',
   // Paper
   'give-register': 'Give it as "registers".',
+  'settle-paper': 'Say in "earlierPaper" whether these ballots still count: "count" or "void".',
+  'give-both-registers': 'Give your register of the original as "oldRegister".',
+  'name-paper-voters': 'Give the names of all paper voters as "paperVoters", or void their ballots.',
   'give-paper-list': 'Give all who did as "paperVoters", which may be empty.',
   // Requests
   'release-instead': 'To do that, use planRelease.',

@@ -4,7 +4,7 @@ import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
 import { requireNameless } from '../acts/code-change/named-voter.ts'
 import { planCountedTotals, TOTALS } from '../acts/paper/paper-count.ts'
-import { CARRY, planCarry } from '../acts/strike/carried-strikes.ts'
+import { CARRY, type CarryFiles, planCarry } from '../acts/strike/carried-strikes.ts'
 import type { ListedVoters, PaperFile } from '../acts/strike/list-strikes.ts'
 import { findListedVoters, planListStrikes, withDoubts } from '../acts/strike/list-strikes.ts'
 import { planStrikeRetraction, STRIKE, STRIKE_RETRACTION } from '../acts/strike/strike.ts'
@@ -32,6 +32,11 @@ function toPaperFile(id: string, voters: unknown): PaperFile {
     return { voters: findPaperVoters(id, list, known, options) }
   }
   return { path: list.path, findVoters }
+}
+
+/** Converts the list of all who voted on paper before a correction. */
+export function toPaperList(id: string, voters: readonly unknown[] | undefined): CarryFiles['paperList'] {
+  return voters && (voters.length > 0 ? toPaperFile(id, voters) : 'none')
 }
 
 export function createPaperPlanners(
@@ -73,7 +78,7 @@ export function createPaperPlanners(
     },
     planCarry: async (uuid, files) => {
       const { paperVoters, ...paths } = checkArgument('files', CARRY_FILES, files)
-      const paperList = paperVoters && (paperVoters.length > 0 ? toPaperFile(uuid, paperVoters) : 'none')
+      const paperList = toPaperList(uuid, paperVoters)
       return offerAct(officer, CARRY, {
         plan: (session) => planCarry(session, checkId(uuid), { ...paths, paperList }),
       })

@@ -13,7 +13,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { electionName } from '../acts/requests/requests.ts'
-import { fetchSignedRolls, planRolls } from '../acts/roll/roll-signing.ts'
+import { fetchSettledRolls, planSettledRolls } from '../acts/roll/earlier-paper.ts'
 import { describeSigned, ROLL } from '../acts/roll/view.ts'
 import { warn } from '../base/diagnostics/message.ts'
 import { usageError } from '../base/error.ts'
@@ -41,6 +41,7 @@ import type { Registrar } from './api.ts'
 import { checkArgument, checkId, checkOptions, FLAG, OPTIONAL_TEXT, TEXT, TEXTS } from './arguments.ts'
 import { fillAtomically, finishFilling, loadEarlierCodes, requireUnrevoked } from './codes.ts'
 import { type Officer, offerAct } from './officer.ts'
+import { toPaperList } from './paper.ts'
 import { buildVoterList } from './voters.ts'
 
 const MAKING = z.strictObject({ voters: z.unknown(), out: TEXT.min(1), page: OPTIONAL_TEXT })
@@ -53,7 +54,12 @@ const COPYING = MAKING.omit({ page: true }).extend({
 const ABSENT = z.undefined().optional()
 const REGISTERS = z.strictObject({ roll: TEXT, register: ABSENT, oldRegister: ABSENT })
 const FILES = REGISTERS.extend({ register: TEXT, oldRegister: OPTIONAL_TEXT })
-const ACCEPTING = z.strictObject({ acceptDisclosure: FLAG })
+const SIGNING = z.strictObject({
+  acceptDisclosure: FLAG,
+  earlierPaper: z.enum(['count', 'void']).optional(),
+  paperVoters: z.array(z.unknown()).optional(),
+  voters: OPTIONAL_TEXT,
+})
 
 /** Returns `makeCodes` of a registrar. */
 export function createCodeMaker(officer: Officer): Registrar['makeCodes'] {
@@ -172,17 +178,26 @@ async function fetchObstacleToCodes(
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function createRollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters, options = {}) => {
-    const accepting = checkOptions(ACCEPTING, options)
+    const { earlierPaper, paperVoters, voters: ownList, ...accepting } = checkOptions(SIGNING, options)
     const { roll, register, oldRegister } = mayNamePapers(checkId(id))
       ? checkArgument('files', REGISTERS, files)
       : checkArgument('files', FILES, files)
     const list = buildVoterList(voters)
 
+    const sign: typeof ROLL.sign = async (plan, session) => {
+      const signed = await ROLL.sign(plan, session)
+      if (typeof plan.earlier === 'object' && plan.earlier.voters.length > 0 && !signed.strikes)
+        session.reporter.warn(
+          'Once the copy has its roll and its key, sign the earlier strikes with planCarry.',
+        )
+      return signed
+    }
     return offerAct(
       officer,
-      ROLL,
+      { ...ROLL, sign },
       {
-        plan: async ({ client, key, reporter }) => {
+        plan: async (session) => {
+          const { key } = session
           const input = {
             registrar: key.publicKey,
             signer: { key: officer.keyFile, signingKey: key },
@@ -192,11 +207,14 @@ export function createRollPlanner(officer: Officer, publishes: boolean): Registr
             publishes,
             isRepeatable: true,
             notesPath: true,
+            earlierPaper,
+            paperList: toPaperList(id, paperVoters),
+            voters: ownList,
           }
-          return planRolls(client, id, roll, input, reporter)
+          return planSettledRolls(session, id, roll, input)
         },
         earlier: async (plan, session) => {
-          const signed = await fetchSignedRolls(plan, session)
+          const signed = await fetchSettledRolls(plan, session)
           return signed && { outcome: describeSigned(signed) }
         },
       },

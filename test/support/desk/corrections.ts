@@ -27,6 +27,8 @@ export async function makeCodes(
   const files =
     election === scene.id ? [made('registers.zip')] : [made('roll.json'), '--register', made('register.csv')]
   const voters = await scene.save('own.csv', list)
+  // Only the desk decides on earlier paper voters in these scenes.
+  files.push('--earlier-paper', 'void')
   succeeded(await scene.as('registrar 2', 'roll', 'sign', election, ...files, '--voters', voters))
 }
 

@@ -8,7 +8,7 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: [],
+  office: ['RollOptions'],
   client: ['BallotRange', 'BudgetBallot', 'DecidedProject', 'EqualSharesRule', 'ProjectCategory'],
   'client (browser)': ['BallotRange', 'BudgetBallot', 'DecidedProject', 'EqualSharesRule', 'ProjectCategory'],
 }

@@ -74,7 +74,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/verdict/lots.ts openTieOf': 'nothing: it finds a tie that is open',
   'client/verdict/lots.ts openTies': 'nothing: it finds the ties that are open',
   'apps/cli/roll/strike.ts openPaperFile': 'readVoterList, readEnrolments, readHolders',
-  'apps/cli/roll/earlier-paper.ts openPaperList': 'readVoterList, readEnrolments, readHolders',
+  'apps/cli/roll/carry.ts openPaperList': 'readVoterList, readEnrolments, readHolders',
   'apps/office/importing/voters/open-columns.ts openColumns':
     'nothing: it finds the columns whose meaning is open',
   'apps/office/importing/voters/open-columns.ts openColumnWarning': 'nothing: it words a doubt',

@@ -13,31 +13,45 @@ import { fetchMissedRevocations, type MissedRevocation, tracerOf } from '../../.
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { folderOf } from '../desk.ts'
+import { findAcceptedRegisters } from '../enrolment/registers.ts'
 import { unlessFailed } from '../failures.ts'
-import type { DeskElection } from '../load-election.ts'
+import { type DeskElection, loadElection } from '../load-election.ts'
 import { hasUuid, originalsIn, recordsOf } from '../members.ts'
 import { loadChangedRegister, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
 import { loadPaperPeople } from './people.ts'
 
+/** Returns this desk's register of an election, or else its registers of the election's tickets. */
+async function findRegisters(
+  desk: Desk,
+  home: DeskElection,
+  record: ElectionRecord,
+): Promise<readonly string[]> {
+  const register = await registerFor(home, record)
+  if (register !== undefined) return [register]
+  const election = await loadElection(desk, record.draft.uuid)
+  return election?.snapshot.exchanges?.length ? [...(await findAcceptedRegisters(election)).values()] : []
+}
+
 /** Finds the people who are struck off in a copy's original only; undefined without both registers. */
 async function compareWithOriginal(
-  { network }: Desk,
+  desk: Desk,
   home: DeskElection,
   copy: ElectionRecord,
 ): Promise<CarryComparison<KnownVoter> | undefined> {
   const [original] = originalsIn(home, copy)
   if (original === undefined) return undefined
-  const register = await registerFor(home, copy)
-  const oldRegister = await registerFor(home, original)
+  const [register, ...others] = await findRegisters(desk, home, copy)
+  const [oldRegister, ...oldOthers] = await findRegisters(desk, home, original)
   if (register === undefined || oldRegister === undefined) return undefined
 
-  const client = await network!.client()
+  const client = await desk.network!.client()
   // A voter who showed a code from a telephone can be in no register.
   const carried = await unlessFailed(
     fetchCarriedStrikes(client, copy, {
       register,
       oldRegister,
+      otherRegisters: [...others, ...oldOthers],
       registerOf: (other) => registerFor(home, other),
     }),
     'register-unfit',
@@ -48,7 +62,7 @@ async function compareWithOriginal(
   const lacking = await fetchUncarried(client, copy, carried.voters)
   const people = collect(lacking, ({ person }) => find(person))
   return {
-    found: carried.voters.length + carried.restored - lacking.length + people.length,
+    found: carried.voters.length + carried.settled - lacking.length + people.length,
     uncarried: people,
   }
 }

@@ -51,7 +51,8 @@ export async function showRollSigning(
   if (!subject.isShownWhole) return { title, body: await drawSubject(request, election) }
 
   const copy = ownRecord(election)
-  const onPaper = copy && exchanges.length === 0 ? earlierPaperVoters(copy, lineage) : 0
+  const onPaper =
+    copy && (exchanges.length === 0 || source.kind === 'exchanges') ? earlierPaperVoters(copy, lineage) : 0
   const carry = form?.text('carry') ?? ''
   const fields = { election: uuid, ...place.fields }
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no')

@@ -1,7 +1,8 @@
 /**
  * Remembers what a registrar has decided about the paper voters of a copy's original, so that a release can
- * check them by person without a register. `KEY.carried` has a line for each copy: its uuid, and the public
- * credentials that must be struck off in it. The strikes make these credentials public in any case.
+ * check them by person without a register. `KEY.carried` has a line for each copy: its uuid, the public credentials
+ * or tickets that must be struck off in it, and a dash for each voter who needs no strike. The strikes make these keys
+ * public in any case. A line with only the uuid says that the earlier ballots are void.
  */
 
 import { type Client, readOriginals, reconciliationOf } from '../../../../client/index.ts'
@@ -19,7 +20,11 @@ import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
+import { fetchRollExchanges } from '../strike/strike-keys.ts'
 import { earlierPaperVoters } from './release.ts'
+
+/** Ends the line of a copy in which the earlier ballots count. Releases up to 0.10 did not write it. */
+export const COUNTS = 'count'
 
 interface Carried {
   readonly credential: Uint8Array
@@ -60,13 +65,15 @@ export async function saveNote(
   })
 }
 
-/** Notes the voters whose paper ballots count in a copy: none if they are void. */
-export function noteCarried(
+/** Notes the voters whose paper ballots count in a copy. */
+export async function noteCarried(
   session: SigningSession,
   uuid: string,
-  voters: readonly Carried[],
+  earlier: { readonly voters: readonly Carried[]; readonly settled: number } | 'void',
 ): Promise<void> {
-  return saveNote(session, 'carried', [uuid, ...voters.map(({ credential }) => toHex(credential))])
+  if (earlier === 'void') return saveNote(session, 'carried', [uuid])
+  const keys = earlier.voters.map(({ credential }) => toHex(credential))
+  await saveNote(session, 'carried', [uuid, ...keys, ...Array<string>(earlier.settled).fill('-'), COUNTS])
 }
 
 /** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */
@@ -77,11 +84,12 @@ export async function fetchUncarried<V extends Carried>(
 ): Promise<readonly V[]> {
   if (voters.length === 0) return []
 
+  const kind = (await fetchRollExchanges(client, copy)).length > 0 ? 'tickets' : 'credentials'
   const settled = [await struckKeys(client, copy.draft.uuid), await takenBackKeys(client, copy)]
   return voters.filter(
     ({ credential }) =>
       currentCredential(copy, credential) &&
-      !settled.some(({ credentials }) => credentials.has(toHex(firstCredential(copy, credential)))),
+      !settled.some((keys) => keys[kind].has(toHex(firstCredential(copy, credential)))),
   )
 }
 
@@ -107,6 +115,6 @@ export async function checkCarried<V>(
   const originals = recordsIn(await readOriginals(client, copy))
   const original = originals.at(-1)!
   if (compared.found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
-  if (earlierPaperVoters(original, originals) === 0) return []
+  if (earlierPaperVoters(original, originals, true) === 0) return []
   return (await checkCarried(client, original, compare))?.length === 0 ? [] : undefined
 }

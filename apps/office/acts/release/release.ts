@@ -216,22 +216,21 @@ export function planRevocation(
 }
 
 /** Returns the most voters that one original of a copy has struck off; 0 if the copy takes no paper. */
-export function earlierPaperVoters(copy: WithCompanion, originals: readonly ElectionRecord[]): number {
+export function earlierPaperVoters(
+  copy: WithCompanion,
+  originals: readonly ElectionRecord[],
+  withHalfSigned = false,
+): number {
   const original = originals.find(({ draft }) => draft.uuid === companionOf(copy).corrects)
   if (original === undefined || provisionsOf(copy).paper === false) return 0
-  return Math.max(reconciliationOf(original).struckOff, earlierPaperVoters(original, originals))
+  const { struckOff, halfSigned } = reconciliationOf(original)
+  const voters = struckOff + (withHalfSigned ? halfSigned : 0)
+  return Math.max(voters, earlierPaperVoters(original, originals, withHalfSigned))
 }
 
 /** Gives a plan of requests the problems, warnings and view of a release. */
 export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePlan {
-  const {
-    group = [],
-    originals = [],
-    uncarried,
-    mayHaveMissed,
-    unremovable = [],
-    registerWarnings = [],
-  } = options
+  const { group = [], mayHaveMissed, unremovable = [], registerWarnings = [] } = options
   const records = recordsIn(plan.requests)
   if (records.length === 0) return plan
   if (records.every(hasCountBegun)) return { ...plan, view: viewOpening }
@@ -242,12 +241,7 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
     ...group.filter(awaitsTotals).map(missingTotalsProblem),
     ...unremovable.map(countingBallotProblem),
   ]
-  const warnings: Problem[] = records
-    .filter((record) => !uncarried?.has(record.draft.uuid) && earlierPaperVoters(record, originals) > 0)
-    .map(({ draft }) => ({
-      code: 'copy-unchecked',
-      message: say.ending.uncompared({ name: draft.name }),
-    }))
+  const warnings: Problem[] = []
   if (mayHaveMissed)
     warnings.push({
       code: 'revocations-unchecked',
@@ -330,6 +324,12 @@ function findUnfinishedWork(
       field: [uuid, count],
       message: say.ending.strikes({ name, count }),
     },
+    !uncarried?.has(uuid) &&
+      earlierPaperVoters(record, originals, true) > 0 && {
+        code: 'copy-unchecked',
+        field: [uuid],
+        message: say.ending.uncompared({ name }),
+      },
     missing > 0 && {
       code: 'strikes-uncarried',
       field: [uuid, missing],

@@ -19,9 +19,11 @@ import { custodyProblems } from '../draft/custody.ts'
 import { areDifferencesPlain, viewDifferences } from '../draft/differences.ts'
 import { type PublishedTerms, viewBackground, viewDoubts, viewPowers } from '../draft/terms.ts'
 import type { ActPlan } from '../plan.ts'
+import { listVoters } from '../strike/strike.ts'
 import { type Act, joinTexts, type Part, type Text, type View, type Viewer } from '../view.ts'
+import { type SettledRollPlan, type SettledRolls, signSettledRolls } from './earlier-paper.ts'
 import type { RollComparison } from './roll-list.ts'
-import { type CheckedRoll, type RollPlan, signRolls } from './roll-signing.ts'
+import type { CheckedRoll, RollPlan } from './roll-signing.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 
 /** What a roll follows from. A front end can add the digests of its files. */
@@ -65,14 +67,21 @@ export interface SourcePlan
   readonly isCarried?: boolean | undefined
 }
 
-export const ROLL: Act<RollPlan, readonly CheckedRoll[], { readonly isAccepted: boolean }> = {
+export const ROLL: Act<SettledRollPlan, SettledRolls, { readonly isAccepted: boolean }> = {
   view(plan, viewer) {
     const { record, roll } = plan.rolls.at(-1)!
     const source = planSource(subjectOf(plan), { kind: 'file', ...describeRoll(plan.all, plan.rolls) }, [])
-    return viewRoll({ ...source, signers: rollStatusOf(record, roll)?.signers }, viewer)
+    const { earlier } = plan
+    const signers = rollStatusOf(record, roll)?.signers
+    const view = viewRoll({ ...source, signers, isCarried: earlier && earlier !== 'void' }, viewer)
+    if (typeof earlier !== 'object' || earlier.voters.length === 0) return view
+
+    const { length: count } = earlier.voters
+    const tickets = plan.rolls[0]!.isExchanged && say.strike.tickets({ count })
+    return { ...view, parts: [view.parts, say.strike.action({ count }), listVoters(earlier.voters), tickets] }
   },
-  sign: signRolls,
-  report: (signed) => ({ lines: [], json: describeSigned(signed) }),
+  sign: signSettledRolls,
+  report: ({ rolls, strikes = [] }) => ({ lines: strikes, json: describeSigned(rolls) }),
 }
 
 export function describeSigned(signed: readonly CheckedRoll[]): { readonly isAccepted: boolean } {

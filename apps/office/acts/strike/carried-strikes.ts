@@ -1,13 +1,14 @@
-/** Finds the voters of a corrected copy who were struck off in its original. Their credentials differ. */
+/** Finds the voters of a corrected copy who were struck off in its original. Their keys differ. */
 
 import { dirname, join } from 'node:path'
-import { allRecords, type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
+import { allRecords, type Client, readOriginals } from '../../../../client/index.ts'
 import { indexBy, toHex, unique } from '../../../../core/base/index.ts'
 import {
   draftedAt,
   type ElectionRecord,
   isCorrectedElectionCopy,
   provisionsOf,
+  undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../base/diagnostics/problem.ts'
 import { Refusal } from '../../base/diagnostics/refusal.ts'
@@ -17,13 +18,12 @@ import type { ListedPerson } from '../../importing/voters/directory.ts'
 import { fetchPapersAround } from '../../network/queries/papers.ts'
 import { recordsIn } from '../../network/queries/records.ts'
 import type { SigningSession } from '../../network/session.ts'
-import { singleRegister } from '../../register/codes/changes/added.ts'
 import { loadEndedRegister, type OldFiles } from '../../register/codes/changes/copy.ts'
 import { labelOf, quotedNames } from '../../register/codes/compare.ts'
 import { registersIn } from '../../register/codes/forget.ts'
 import type { TracedPerson } from '../../register/codes/history.ts'
 import { type RegisterEntry, readRegisterFile } from '../../register/codes/register.ts'
-import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
+import type { RegisteredPaper } from '../../register/rolls/series/people.ts'
 import { firstKey, struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
 import { noteCarried } from '../release/carried-notes.ts'
@@ -33,6 +33,7 @@ import type { Act } from '../view.ts'
 import type { PaperFile } from './list-strikes.ts'
 import type { StrikeOutcome } from './send.ts'
 import { listVoters, planStrikes, STRIKE, type StrikePlan, signStrikes } from './strike.ts'
+import { fetchRollExchanges, loadStrikeKeys, type StrikeKeys } from './strike-keys.ts'
 
 export interface CarriedVoter extends PaperVoter {
   /** The voter's line in the copy, with any former names. */
@@ -40,20 +41,26 @@ export interface CarriedVoter extends PaperVoter {
 }
 
 export interface CarriedStrikes {
-  readonly original: CertifiedElection
-  /** The struck-off voters, with their credentials in the copy. */
+  readonly original: ElectionRecord
+  /** The struck-off voters, with their credentials or tickets in the copy. */
   readonly voters: readonly CarriedVoter[]
   /** The names of struck-off voters who are missing from the copy. */
   readonly absent: readonly string[]
-  /** How many more are left out, because their strikes were taken back after the original had ended. */
-  readonly restored: number
+  /** How many struck-off voters are known to need no strike: it was taken back since, or the copy lacks them. */
+  readonly settled: number
   /** The voters who have enrolled only for the copy, unless a list says who of them voted on paper. */
   readonly newcomers: readonly RegisterEntry[]
+  /** How many voters showed a code from an exchange, which names nobody, unless a list has the names. */
+  readonly nameless: number
+  /** The registers that were read. */
+  readonly registers: readonly RegisteredPaper[]
 }
 
 export interface CarryFiles extends OldFiles {
-  /** The register of the copy. */
+  /** The register of the copy, or of one of its exchanges. */
   readonly register: string
+  /** The number of voters on the copy's roll, if that is not accepted yet. */
+  readonly rollSize?: number
   /** The list of all who voted on paper before the correction. */
   readonly paperList?: PaperFile | 'none' | undefined
   /** The path of the registrar's own list of voters. */
@@ -65,23 +72,31 @@ async function loadAnyOriginalRegister(
   client: Client,
   copy: ElectionRecord,
   files: OldFiles,
-): Promise<VoterRegister> {
+): Promise<StrikeKeys> {
+  const load = async (later: ElectionRecord): Promise<StrikeKeys> => {
+    const record = (await readOriginals(client, later)).at(-1)?.record
+    // This fails unless there is an original, and the register fits its roll.
+    if (!record || (await fetchRollExchanges(client, record)).length === 0)
+      await loadEndedRegister(client, later, files)
+    return loadStrikeKeys(client, record!, files.oldRegister, files.otherRegisters)
+  }
+
   const originals = recordsIn(await readOriginals(client, copy))
   for (const earlier of originals.filter(isCorrectedElectionCopy).reverse()) {
-    const register = await loadEndedRegister(client, earlier, files).catch(ignoring('register-unfit'))
+    const register = await load(earlier).catch(ignoring('register-unfit'))
     if (register) return register
   }
-  return loadEndedRegister(client, copy, files)
+  return load(copy)
 }
 
 /** An ended election keeps a wrong strike. Finds whose was taken back since, in a copy or on another ballot paper. */
 async function fetchRestoredPeople(
   client: Client,
   copy: ElectionRecord,
-  former: VoterRegister,
+  former: StrikeKeys,
   files: OldFiles & { readonly register: string },
 ): Promise<ReadonlySet<ListedPerson | undefined>> {
-  const ended = former.elections[0]!.record
+  const ended = former.record
   const since = ended.course?.cancelledAt ?? draftedAt(ended)
   const papers = await fetchPapersAround(client, ended)
   const others = papers ? allRecords(papers) : recordsIn(await readOriginals(client, copy))
@@ -96,12 +111,16 @@ async function fetchRestoredPeople(
       record === copy
         ? files.register
         : ((await files.registerOf?.(record)) ?? (await registersIn(folder))[0])
-    const register = path === undefined ? undefined : await loadVoterRegister(singleRegister(record, path))
-    const struck = (await struckKeys(client, uuid)).credentials
-    for (const key of (await takenBackKeys(client, record, later)).credentials) {
+    const register =
+      path === undefined ? undefined : await loadStrikeKeys(client, record, path, files.otherRegisters)
+    const struck = await struckKeys(client, uuid)
+    const takenBack = await takenBackKeys(client, record, later)
+    for (const key of [...takenBack.credentials, ...takenBack.tickets]) {
       const first = firstKey(record, key)
-      if (struck.has(first)) continue
-      const person = register?.elections[0]?.owners.get(first)
+      if (struck.credentials.has(first) || struck.tickets.has(first)) continue
+      // A code from an exchange has no owner, so its strike is never carried over.
+      if (register?.kind === 'tickets' && !takenBack.tickets.has(key)) continue
+      const person = register?.owners.get(first)
       if (person === undefined)
         throw new OfficeError(
           'register-unfit',
@@ -121,16 +140,18 @@ export async function fetchCarriedStrikes(
   files: CarryFiles,
 ): Promise<CarriedStrikes> {
   const former = await loadAnyOriginalRegister(client, copy, files)
-  const { record, owners } = former.elections[0]!
+  const { record, owners, kind } = former
   const { uuid } = record.draft
-  const present = await loadVoterRegister(singleRegister(copy, files.register))
+  const present = await loadStrikeKeys(client, copy, files.register, files.otherRegisters, files.rollSize)
 
-  const firsts = unique([...(await client.struckOff(uuid))].map((key) => firstKey(record, key)))
+  const struck = await struckKeys(client, uuid)
+  const firsts = unique([...struck[kind]].map((key) => firstKey(record, key)))
 
   const { paperList } = files
+  const paths = present.registers.map(({ register }) => register)
   const found =
     typeof paperList === 'object' &&
-    (await paperList.findVoters([files.register], { voters: files.voters, skipsAbsent: true }))
+    (await paperList.findVoters(paths, { voters: files.voters, skipsAbsent: true }))
   const takenBack =
     firsts.length > 0 || found ? await fetchRestoredPeople(client, copy, former, files) : new Set()
 
@@ -154,20 +175,39 @@ export async function fetchCarriedStrikes(
   const restored = firsts.length - voters.length - absent.length
 
   // A list adds the voters who had no strike yet. A strike that was taken back must not return.
-  const settled = new Set([...firsts, ...(await takenBackKeys(client, record)).credentials])
+  const decided = new Set([...firsts, ...(await takenBackKeys(client, record))[kind]])
   for (const listed of found ? found.voters : []) {
-    const person = present.elections[0]!.owners.get(toHex(listed.credential))
+    const person = present.owners.get(toHex(listed.credential))
     const credential = person && present.currentCode(person)
     if (person === undefined || credential === undefined) continue
 
     const earlier = former.find(person)
-    if (earlier && (takenBack.has(earlier) || settled.has(toHex(earlier.credentialOf())))) continue
+    if (earlier && (takenBack.has(earlier) || decided.has(toHex(earlier.credentialOf())))) continue
     voters.push({ name: labelOf(person), credential, person })
   }
 
-  const isComplete = paperList !== undefined || (await readRegisterFile('', files.oldRegister)).hasSeal
-  const newcomers = isComplete ? [] : present.people.filter((person) => !former.find(person))
-  return { original: await client.election(uuid), voters, absent, restored, newcomers }
+  // A seal says that a register has all voters. Only that of a copy's codes also says who was renamed.
+  const isTraced =
+    kind === 'credentials' && present.kind === kind && (await readRegisterFile('', files.oldRegister)).hasSeal
+  const strangers = present.people.filter((person) => !former.find(person))
+  // A stranger can be an absent voter with another name.
+  const areAbsent = Boolean(found) || strangers.length === 0
+  return {
+    original: record,
+    voters,
+    absent,
+    settled: restored + (areAbsent ? absent.length : 0),
+    newcomers: isTraced || paperList !== undefined ? [] : strangers,
+    nameless: kind === 'tickets' && !found ? await countStruckCodes(client, uuid, struck.credentials) : 0,
+    registers: [...former.registers, ...present.registers],
+  }
+}
+
+/** Counts the struck-off credentials that registrars have named. The others came out of opened tickets. */
+async function countStruckCodes(client: Client, uuid: string, struck: ReadonlySet<string>): Promise<number> {
+  const { acts } = await client.records(uuid)
+  const named = acts.flatMap((act) => (act.by?.office === 'registrar' ? (act.struck ?? []) : []))
+  return struck.intersection(new Set(named)).size
 }
 
 /** Whether people can have voted on paper before a correction: a draft announces paper, or a registrar has used it. */
@@ -178,16 +218,29 @@ export async function hadPaperVoting(client: Client, copy: ElectionRecord): Prom
 
   const papers = await fetchPapersAround(client, originals.at(-1)!)
   const records = [...originals, ...(papers ? allRecords(papers) : [])]
-  return records.some((record) => provisionsOf(record).paper || record.paper)
+  return records.some((record) => provisionsOf(record).paper || record.paper || record.tickets)
 }
 
-/** Like {@link fetchCarriedStrikes}, but fails if a paper voter can be missing, who had not enrolled for the original. */
+/** Like {@link fetchCarriedStrikes}, but fails if the registers can have missed a paper voter. */
 export async function fetchAllCarried(
   client: Client,
   copy: ElectionRecord,
   files: CarryFiles,
 ): Promise<CarriedStrikes> {
   const carried = await fetchCarriedStrikes(client, copy, files)
+  if (carried.nameless > 0)
+    throw new Refusal(
+      'usage',
+      `nothing was signed. Paper voters who showed a code instead of a name: ${carried.nameless}. They could vote again in the copy.`,
+      'name-paper-voters',
+    )
+  const halfSigned = undecidedStrikes(carried.original)
+  if (halfSigned > 0 && files.paperList === undefined)
+    throw new Refusal(
+      'usage',
+      `nothing was signed. Strikes that lacked signatures in the original: ${halfSigned}. Their voters may have voted on paper.`,
+      'give-paper-list',
+    )
   if (carried.newcomers.length === 0 || !(await hadPaperVoting(client, copy))) return carried
   throw new Refusal(
     'usage',
@@ -208,10 +261,7 @@ export async function planCarry(
   const { client, reporter } = session
   const read = await client.election(uuid)
   const carried = await fetchAllCarried(client, read.record, files)
-  const doubts = await checkOwnRegisters(session, [
-    { read: carried.original, register: files.oldRegister },
-    { read, register: files.register },
-  ])
+  const doubts = await checkOwnRegisters(session, carried.registers)
   const plan = await planStrikes(client, [{ read }], carried.voters, reporter)
   return { ...plan, carried, problems: [...plan.problems, ...doubts], warnings: listAbsent(carried) }
 }
@@ -230,12 +280,12 @@ export const CARRY: Act<CarryPlan, readonly StrikeOutcome[]> = {
   view: (plan, viewer) => ({
     ...STRIKE.view(plan, viewer),
     parts: [
-      `They voted on paper in ${electionName(plan.carried.original.record)}. Sign only if those ballots stay valid. They can then not vote again.`,
+      `They voted on paper in ${electionName(plan.carried.original)}. Sign only if those ballots stay valid. They can then not vote again.`,
       listVoters(plan.voters),
     ],
   }),
   sign: async (plan, session) => {
-    await noteCarried(session, plan.elections[0]!, plan.carried.voters)
+    await noteCarried(session, plan.elections[0]!, plan.carried)
     return signStrikes(plan, session)
   },
 }

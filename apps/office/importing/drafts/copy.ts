@@ -65,12 +65,13 @@ export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
 }
 
 /**
- * Whether a revoked code could vote on an election's copy, so that its count must wait for the check of a release.
- * The other ballot papers of a vote can still revoke a code after the copy is drafted.
+ * Whether a revoked code or a paper voter could vote on an election's copy, so that its count must wait for the
+ * check of a release. The other ballot papers of a vote can still revoke a code after the copy is drafted.
  */
 export function mustCopyAwaitRelease(original: ElectionRecord): boolean {
   const { series, corrects } = companionOf(original)
   if (series?.kind === 'papers' || (corrects !== undefined && provisionsOf(original).release)) return true
+  if (original.paper || original.tickets) return true
   return madeChanges(original).some(({ request }) => 'credential' in request.change)
 }
 

@@ -47,7 +47,8 @@ async function signRoll(scene: PapersScene, election: string, list: string, orig
   await browser.send('codes', { election, carry: 'yes', passphrase })
   const files = [fileOf(scene, election, 'roll.json'), '--voters', await scene.save('own.csv', list)]
   if (election !== scene.id) files.push('--register', fileOf(scene, election))
-  if (original) files.push('--old-register', fileOf(scene, original), '--earlier-paper', 'count')
+  if (original)
+    files.push('--old-register', fileOf(scene, original), '--earlier-paper', 'count', '--paper-list', 'none')
   else if (election !== scene.id) files.push('--earlier-paper', 'void')
   succeeded(await scene.as('registrar 2', 'roll', 'sign', election, ...files))
 }

@@ -67,8 +67,16 @@ describe('changes that are made at once', () => {
   it('keep the decision about the paper voters of each copy', () =>
     inTemporaryDirectory(async (directory) => {
       const session = { keyFile: join(directory, 'key') } as SigningSession
-      await Promise.all(WARDS.map((ward) => noteCarried(session, ward, [{ credential: Uint8Array.of(7) }])))
-      assert.deepEqual(linesOf(`${session.keyFile}.carried`), ['East 07', 'North 07', 'South 07'])
+      await Promise.all(
+        WARDS.map((ward) =>
+          noteCarried(session, ward, { voters: [{ credential: Uint8Array.of(7) }], settled: 1 }),
+        ),
+      )
+      assert.deepEqual(linesOf(`${session.keyFile}.carried`), [
+        'East 07 - count',
+        'North 07 - count',
+        'South 07 - count',
+      ])
     }))
 
   it('keep each comparison of exchanges', () =>

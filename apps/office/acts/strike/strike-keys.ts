@@ -1,0 +1,99 @@
+/**
+ * Says by which key a registrar strikes off each person of one election: by a credential or, if the roll comes
+ * from exchanges, by a ticket. The registers of tickets link nobody to a credential.
+ */
+
+import { dirname, join, resolve } from 'node:path'
+import type { CertifiedElection, Client } from '../../../../client/index.ts'
+import { flatMapAsync, indexBy, toHex, unique } from '../../../../core/base/index.ts'
+import { type ElectionRecord, hasResult } from '../../../../core/ledger/index.ts'
+import { Refusal } from '../../base/diagnostics/refusal.ts'
+import type { ListedPerson } from '../../importing/voters/directory.ts'
+import { fetchExchanges, recordsRead } from '../../network/queries/records.ts'
+import { singleRegister } from '../../register/codes/changes/added.ts'
+import { tracerOf } from '../../register/codes/compare.ts'
+import { canBeExchanged, heldExchanges } from '../../register/codes/fixed-registers.ts'
+import { findExisting } from '../../register/codes/forget.ts'
+import { type RegisterEntry, readRegisterFile } from '../../register/codes/register.ts'
+import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
+import type { RegisteredPaper } from '../../register/rolls/series/people.ts'
+import type { StruckKeys } from '../../register/turnout/double-votes.ts'
+
+export interface StrikeKeys extends Pick<VoterRegister, 'people' | 'find' | 'currentCode'> {
+  readonly record: ElectionRecord
+  readonly kind: keyof StruckKeys
+  /** The people, by their first keys in hexadecimal. */
+  readonly owners: ReadonlyMap<string, ListedPerson>
+  /** The files that were read, each with its election or exchange. */
+  readonly registers: readonly RegisteredPaper[]
+}
+
+/** The names of a register of tickets in the folder of an exchange. */
+const TICKET_REGISTERS = ['register.csv', 'register.xlsx', 'reserve-register.csv']
+
+/** Returns the exchanges from which an election's roll comes; none if a register has its credentials. */
+export async function fetchRollExchanges(
+  client: Client,
+  { draft, roll }: ElectionRecord,
+  rollSize: number = roll?.voters ?? 0,
+): Promise<readonly CertifiedElection[]> {
+  const exchanges = await fetchExchanges(client, draft.uuid)
+  const held = heldExchanges(exchanges).filter(hasResult)
+  if (!canBeExchanged(held, rollSize)) return []
+  return exchanges.flatMap(({ read }) => (held.includes(read.record) ? [read] : []))
+}
+
+/**
+ * Loads an election's register. After exchanges, `path` is the register of one of them. The others are among
+ * `others`, or in the folders beside that of `path`. Fails with `register-unfit` unless they have all tickets.
+ */
+export async function loadStrikeKeys(
+  client: Client,
+  record: ElectionRecord,
+  path: string,
+  others: readonly string[] = [],
+  rollSize?: number,
+): Promise<StrikeKeys> {
+  const { uuid } = record.draft
+  const exchanges = await fetchRollExchanges(client, record, rollSize)
+  if (exchanges.length === 0) {
+    const { people, find, currentCode, elections } = await loadVoterRegister(singleRegister(record, path))
+    const registers = [{ read: await client.election(uuid), register: path }]
+    return { record, kind: 'credentials', people, find, currentCode, owners: elections[0]!.owners, registers }
+  }
+
+  const beside = await flatMapAsync(recordsRead(await fetchExchanges(client, uuid)), ({ draft }) =>
+    findExisting(join(dirname(dirname(resolve(path))), draft.uuid), TICKET_REGISTERS),
+  )
+  const files = unique([path, ...others, ...beside])
+  const registers: RegisteredPaper[] = []
+  let people: readonly RegisterEntry[] = []
+  for (const read of exchanges) {
+    const { draft, roll } = read.record
+    const lines = new Map<string, RegisterEntry>()
+    for (const register of files) {
+      if (lines.size >= roll!.voters) break
+      const own = (await readRegisterFile(draft.uuid, register)).people
+      if (!own[0] || !(await client.voter(draft.uuid, own[0].credentialOf())).isOnRoll) continue
+      for (const line of own) lines.set(toHex(line.credentialOf()), line)
+      registers.push({ read, register })
+    }
+    // A missing line would look like a voter who has not enrolled.
+    if (lines.size !== roll!.voters)
+      throw new Refusal(
+        'register-unfit',
+        `${uuid} needs the register of the ${roll!.voters} tickets of its exchange ${draft.uuid}, ` +
+          `but ${path} and the folders beside it have ${lines.size}.`,
+        'give-other-register',
+        { election: draft.uuid },
+      )
+    people = [...people, ...lines.values()]
+  }
+  if (!registers.some(({ register }) => register === path))
+    throw new Refusal('register-unfit', `${path} is not the register of an exchange of ${uuid}; give one`)
+
+  const find = tracerOf(people)
+  const owners = indexBy(people, (person) => toHex(person.credentialOf()))
+  const currentCode: StrikeKeys['currentCode'] = (person) => find(person)?.credentialOf()
+  return { record, kind: 'tickets', people, find, currentCode, owners, registers }
+}

@@ -1,0 +1,355 @@
+/** A voter who voted on paper before a correction counts once, at every door, and also behind an exchange. */
+
+import { strict as assert } from 'node:assert'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import type { Plan } from '../../../apps/office/library/api.ts'
+import { isoTime, toHex, unwrap } from '../../../core/base/index.ts'
+import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import { groupOf } from '../../../core/election/internal.ts'
+import {
+  checkTransaction,
+  type ElectionDraft,
+  provisionsOf,
+  undecidedStrikes,
+} from '../../../core/ledger/index.ts'
+import { type PapersScene, succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
+import { PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { withFrontEnds } from '../../support/doors/scene.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
+import { castInExchange, decryptExchange, groupedExchanges } from '../../support/ledger/exchanges.ts'
+import {
+  aBallot,
+  aDraft,
+  aPreparation,
+  aRoll,
+  aStrike,
+  beleniosOf,
+  cast,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+  secretOf,
+  seededRandom,
+} from '../../support/ledger/ledger-builders.ts'
+import { ELECTION as COPY, openTickets, TWO_OF_THREE } from '../../support/ledger/ticket-builders.ts'
+
+const PEOPLE = ['Ada', 'Ben', 'Cy', 'Di', 'Eve', 'Fay', 'Gus', 'Hal']
+const ORIGINAL = '22222222222222'
+const REGISTRARS = ['registrar 1', 'registrar 2']
+
+/** Returns the number of the test voter whose secret is a person's credential. That of the ticket is 100 less. */
+function numberOf(uuid: string, name: string): number {
+  return PEOPLE.indexOf(name) + (uuid === COPY ? 300 : 100)
+}
+
+/** An election whose two exchanges have ended. Its roll is not signed. */
+interface Exchanged {
+  readonly draft: ElectionDraft
+  readonly roll: string
+  /** The registers of tickets, in the folders that `enrolment roll` makes. */
+  readonly registers: readonly string[]
+}
+
+async function exchange(scene: PapersScene, uuid: string, people: readonly string[]): Promise<Exchanged> {
+  const { chain, folder } = scene
+  const { time } = chain.state.head
+  const opensAt = time + (uuid === COPY ? 180_000 : 20_000)
+  const fields = {
+    ...TWO_OF_THREE,
+    uuid,
+    registrars: REGISTRARS.map(keyOf),
+    opensAt,
+    closesAt: opensAt + 50_000,
+  }
+  const draft = uuid === COPY ? aDraftWith({ corrects: ORIGINAL }, fields) : aDraft(fields)
+  const first = { opensAt: time + 3000, closesAt: time + 6000 }
+  const sizes = [{ weight: 1n, groups: 2 }]
+  const exchanges = groupedExchanges(draft, { sizes, first })
+  for (const one of [...exchanges, draft]) {
+    const prepared = aPreparation(chain.networkId, one, aRoll(1))
+    for (const transactions of [[prepared.draft], prepared.keys]) extend(chain, transactions)
+  }
+
+  const voters = people.map((name) => {
+    const number = numberOf(uuid, name)
+    return { name, ticket: secretOf(number - 100), credential: secretOf(number) }
+  })
+  const groups = exchanges.map((_, i) =>
+    voters.filter(({ ticket }) => groupOf(publicCredential(ticket), 2) === i),
+  )
+  for (const [i, one] of exchanges.entries()) {
+    const roll = groups[i]!.map(({ ticket }) => ({ credential: publicCredential(ticket), weight: 1n }))
+    const { chunks, signatures } = aPreparation(chain.networkId, one, roll)
+    extend(chain, [...chunks, ...signatures])
+  }
+  extend(chain, [], first.opensAt)
+  for (const [i, one] of exchanges.entries()) castInExchange(chain, one, groups[i]!)
+  extend(chain, [], first.closesAt)
+  for (const one of exchanges) decryptExchange(chain, one)
+
+  const registers = exchanges.map((one, i) => {
+    const lines = groups[i]!.map(
+      ({ name, ticket }) => `${name},${toHex(publicCredential(ticket))},${name}@x.example`,
+    )
+    const path = join(dirname(folder), uuid, one.uuid, 'register.csv')
+    const hash = toHex(recordOf(chain, one.uuid).roll!.hash)
+    for (const file of [path, join(folder, 'elections', uuid, `register-${hash}.csv`)]) {
+      mkdirSync(dirname(file), { recursive: true })
+      writeFileSync(file, ['name,credential,email', ...lines].join('\n'))
+    }
+    return path
+  })
+  const out = join(dirname(folder), uuid, 'roll')
+  succeeded(await scene.as('', 'roll', 'exchange', uuid, '--out', out))
+  return { draft, registers, roll: join(out, 'roll.json') }
+}
+
+async function strikeOff(
+  scene: PapersScene,
+  { draft, registers }: Exchanged,
+  name: string,
+  signers: readonly string[] = REGISTRARS,
+): Promise<void> {
+  const list = await scene.save('paper.csv', `name,email\n${name},${name}@x.example\n`)
+  for (const registrar of signers)
+    succeeded(
+      await scene.as(registrar, 'roll', 'strike', draft.uuid, list, '--register', ...registers, '--yes'),
+    )
+}
+
+interface CorrectedScene extends PapersScene {
+  readonly original: Exchanged
+  readonly copy: Exchanged
+  /** The options that name a register of each election. */
+  readonly files: readonly string[]
+  /** Signs the copy's roll by command. */
+  sign(registrar: 1 | 2, ...options: readonly string[]): ReturnType<PapersScene['as']>
+}
+
+interface Story {
+  readonly before?: readonly string[]
+  readonly after?: readonly string[]
+  /** Whether Ada shows a code from her phone instead of her name. */
+  readonly showsCode?: boolean
+  /** The registrars who sign her strike before the cancellation. */
+  readonly signers?: readonly string[]
+}
+
+/** Ada votes on paper. Then the election is cancelled, and people enrol for its copy. No draft announces paper. */
+function afterCorrection(
+  use: (scene: CorrectedScene) => Promise<void>,
+  { before = PEOPLE, after = PEOPLE, showsCode, signers }: Story = {},
+): Promise<void> {
+  return withPapers(async (scene) => {
+    const { as, chain } = scene
+    const original = await exchange(scene, ORIGINAL, before)
+    succeeded(await as('registrar 1', 'roll', 'publish', ORIGINAL, original.roll))
+    succeeded(await as('registrar 2', 'roll', 'sign', ORIGINAL, original.roll))
+    extend(chain, [], original.draft.opensAt)
+    if (!showsCode) await strikeOff(scene, original, 'Ada', signers)
+    else
+      for (const name of REGISTRARS)
+        extend(chain, [aStrike(chain, ORIGINAL, name, [numberOf(ORIGINAL, 'Ada')])])
+    agreeOn(chain, ORIGINAL, CANCEL)
+
+    const copy = await exchange(scene, COPY, after)
+    await use({
+      ...scene,
+      original,
+      copy,
+      files: ['--register', copy.registers[0]!, '--old-register', original.registers[0]!],
+      sign: (registrar, ...options) =>
+        as(
+          `registrar ${registrar}`,
+          'roll',
+          registrar === 1 ? 'publish' : 'sign',
+          COPY,
+          copy.roll,
+          ...options,
+        ),
+    })
+  })
+}
+
+/** Ben votes on paper in the copy, and these people online. Returns the number of online ballots that count. */
+async function countOnline(scene: CorrectedScene, ...names: readonly string[]): Promise<number> {
+  const { chain, copy } = scene
+  extend(chain, [], copy.draft.opensAt)
+  extend(
+    chain,
+    names.map((name) => cast(aBallot(beleniosOf(chain, COPY), numberOf(COPY, name)))),
+  )
+  await strikeOff(scene, copy, 'Ben')
+  closeElection(chain, COPY)
+  openTickets(chain)
+  return recordOf(chain, COPY).voted
+}
+
+/** Answers `count` as both registrars. The first one signs the strikes once the copy has its roll. */
+async function carry({ sign, as, files }: CorrectedScene, ...more: readonly string[]): Promise<void> {
+  for (const one of [1, 2] as const) succeeded(await sign(one, '--earlier-paper', 'count', ...files, ...more))
+  succeeded(await as('registrar 1', 'roll', 'carry', COPY, ...files, ...more, '--yes'))
+}
+
+describe('a paper voter of an election with an exchange', () => {
+  it('counts once in its copy, also after slips of the clerk', () =>
+    afterCorrection(async (scene) => {
+      const { sign, files, copy, original } = scene
+      const refusal = async (...options: string[]) => (await sign(1, ...options)).stderr
+      const counting = ['--earlier-paper', 'count']
+      assert.match(await refusal(), /usage.*--earlier-paper/s)
+      assert.match(await refusal(...counting), /usage.*--old-register/s)
+      const swapped = ['--register', original.registers[0]!, '--old-register', copy.registers[0]!]
+      assert.match(await refusal(...counting, ...swapped), /register-unfit/)
+
+      // The second group's register is elsewhere, and one line of it is lost.
+      const whole = readFileSync(copy.registers[1]!, 'utf8')
+      writeFileSync(copy.registers[1]!, whole.replace(/\n.*$/, ''))
+      assert.match(await refusal(...counting, ...files), /register-unfit.*--other-registers/s)
+      await carry(scene, '--other-registers', await scene.save('other.csv', whole))
+      writeFileSync(copy.registers[1]!, whole)
+      assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 3)
+    }))
+
+  it('counts once if the desk signs, which has never ticked her off', () =>
+    afterCorrection(async (scene) => {
+      const { as, copy, files, chain } = scene
+      succeeded(
+        await as('registrar 2', 'roll', 'publish', COPY, copy.roll, '--earlier-paper', 'count', ...files),
+      )
+      const browser = await scene.restart()
+      assert.match((await browser.open(`exchanged?election=${COPY}`)).text, /name="carry"/)
+      await browser.send('exchanged', { election: COPY, carry: 'yes', passphrase })
+      assert.equal(undecidedStrikes(recordOf(chain, COPY)), 1)
+      succeeded(await as('registrar 2', 'roll', 'carry', COPY, ...files, '--yes'))
+      assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 3)
+    }))
+
+  it('counts once if she enrols only for the copy', () =>
+    afterCorrection(
+      async (scene) => {
+        const { stderr } = await scene.sign(1, '--earlier-paper', 'count', ...scene.files)
+        assert.match(stderr, /usage.*Hal.*--paper-list/s)
+        await carry(scene, '--paper-list', await scene.save('all.csv', 'name\nAda\nHal\n'))
+        assert.equal(await countOnline(scene, 'Ada', 'Hal', 'Cy', 'Di', 'Eve'), 3)
+      },
+      { before: PEOPLE.slice(0, -1) },
+    ))
+
+  it('counts once if the cancellation has cut off her strike', () =>
+    afterCorrection(
+      async (scene) => {
+        const { stderr } = await scene.sign(1, '--earlier-paper', 'count', ...scene.files)
+        assert.match(stderr, /usage.*--paper-list/s)
+        await carry(scene, '--paper-list', await scene.save('all.csv', 'name\nAda\n'))
+        assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 3)
+      },
+      { signers: ['registrar 1'] },
+    ))
+
+  it('needs a list of names if she showed a code', () =>
+    afterCorrection(
+      async (scene) => {
+        for (const list of [[], ['--paper-list', 'none']]) {
+          const { stderr } = await scene.sign(1, '--earlier-paper', 'count', ...scene.files, ...list)
+          assert.match(stderr, /usage.*--paper-list.*--earlier-paper void/s)
+        }
+        await carry(scene, '--paper-list', await scene.save('all.csv', 'name\nAda\n'))
+        assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 3)
+      },
+      { showsCode: true },
+    ))
+
+  it('votes again if her paper ballot is void', () =>
+    afterCorrection(async (scene) => {
+      for (const one of [1, 2] as const) succeeded(await scene.sign(one, '--earlier-paper', 'void'))
+      assert.equal(await countOnline(scene, 'Ada', 'Cy', 'Di', 'Eve'), 4)
+    }))
+
+  it('does not hold up the release if she stays away from the copy', () =>
+    afterCorrection(
+      async (scene) => {
+        await carry(scene)
+        extend(scene.chain, [], scene.copy.draft.opensAt)
+        extend(scene.chain, [cast(aBallot(beleniosOf(scene.chain, COPY), numberOf(COPY, 'Cy')))])
+        closeElection(scene.chain, COPY)
+        await withFrontEnds(scene, async ({ registrar }) => {
+          assert.deepEqual((await registrar.planRelease(COPY)).problems, [])
+          rmSync(join(dirname(scene.folder), 'registrar 2.key.carried'))
+          const codes = (await registrar.planRelease(COPY)).problems.map(({ code }) => code)
+          assert.deepEqual(codes, ['strikes-unfinished', 'copy-unchecked'])
+        })
+      },
+      { after: PEOPLE.slice(1) },
+    ))
+})
+
+describe('a paper voter of an election with letters', () => {
+  it("counts once if programs sign the copy's roll", () =>
+    withSpares(async (scene) => {
+      const { as, path, chain, uuid } = scene
+      const strikeIn = async (id: string, folder: string, name: string): Promise<void> => {
+        const files = [
+          await scene.save('paper.csv', `${name}\n`),
+          '--register',
+          path(`${folder}/register.csv`),
+        ]
+        for (const registrar of REGISTRARS)
+          succeeded(await as(registrar, 'roll', 'strike', id, ...files, '--yes'))
+      }
+      await scene.publish('registrar 1')
+      await scene.save('register.csv', readFileSync(path('codes/register.csv')))
+      succeeded(await scene.cosign(path('codes/roll.json')))
+      scene.open()
+      await strikeIn(uuid, 'codes', 'Ada')
+      const copy = await scene.correct({ opensAt: isoTime(Date.now() + 250_000) })
+      extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+      assert.equal(provisionsOf(recordOf(chain, copy)).release, true)
+
+      const voters = LIST.trim()
+        .split('\n')
+        .slice(1)
+        .map((line) => line.split(','))
+        .map(([name = '', id = '', weight]) => ({ name, id, weight: Number(weight) }))
+      const agree = (plan: Plan<unknown>) => plan.sign({ accept: plan.problems.map(({ code }) => code) })
+      const counting = { earlierPaper: 'count' } as const
+      await withFrontEnds(
+        scene,
+        async ({ registrar: first, warnings }) => {
+          const { files } = await first.copyCodes(copy, { voters, from: path('codes'), out: path('copy') })
+          await assert.rejects(first.planRoll(copy, files, voters), {
+            code: 'usage',
+            message: /earlierPaper/,
+          })
+          await agree(await first.planRoll(copy, files, voters, counting))
+          assert.match(warnings.join(), /planCarry/)
+          await withFrontEnds(scene, async ({ registrar }) => {
+            const plan = await registrar.planRollSignature(copy, files, voters, counting)
+            assert.match(plan.text, /Ada \(11\)/)
+            await agree(plan)
+          })
+          assert.equal(undecidedStrikes(recordOf(chain, copy)), 1)
+          await agree(
+            await first.planCarry(copy, { register: files.register!, oldRegister: files.oldRegister! }),
+          )
+        },
+        'registrar 1',
+      )
+
+      await strikeIn(copy, 'copy', 'Ben')
+      extend(chain, [], recordOf(chain, copy).draft.opensAt)
+      const [ada = '', , cy = ''] = codesIn(path('copy/credentials.csv'))
+      for (const code of [ada, cy]) {
+        const secret = credentialSecret(copy, code)
+        const ballot = cast(
+          unwrap(createBallot(beleniosOf(chain, copy), secret, [[1, 0]], seededRandom(code))),
+        )
+        if (checkTransaction(chain.state, ballot, chain.state.head.time).ok) extend(chain, [ballot])
+      }
+      assert.equal(recordOf(chain, copy).voted, 1)
+    }))
+})

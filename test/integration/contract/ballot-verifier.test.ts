@@ -202,6 +202,10 @@ describe('threads that verify ballots', () => {
         ...Array<string>(6).fill('false none'),
       ],
     )
+
+    // A smaller batch reuses a buffer that still holds those ballots.
+    const again = await pool.verify([jobs[7]!, jobs[1]!, jobs[3]!, jobs[9]!], 'normal')
+    assert.deepEqual(again !== 'busy' && again.map(({ verdict }) => verdict.ok), [false, true, true, false])
     await pool.stop()
   })
 

@@ -2,7 +2,7 @@ import { assert } from './assert.ts'
 
 /**
  * Reusable bytes that take and give texts with one character for each byte (Latin-1). Node.js copies such a text
- * in one call, which is several times as fast as a loop over its characters.
+ * with one call of `Buffer`, which is faster than the loop that browsers run.
  */
 export class TextBuffer {
   readonly bytes: Uint8Array

@@ -85,6 +85,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
   'core/base/iso-time.ts': ['Date'],
   'core/base/sha256.ts': ['process', 'Buffer'],
   'core/base/ssz/lists.ts': ['Buffer', 'globalThis'],
+  'core/base/text-buffer.ts': ['Buffer'],
   'core/crypto/kernel/wide-kernel.ts': ['process'],
   'core/crypto/openssl.ts': ['process', 'Buffer'],
 }

@@ -116,8 +116,8 @@ export type Input =
 /**
  * An action that `step` asks the node to carry out. The node must carry out effects in the order given.
  *
- * For safety, the node must write all inputs so far durably to its WAL before it carries out a `sign` or
- * `finalise`. That includes the input that caused the effect.
+ * For safety, the node must write all inputs so far durably to its WAL before it carries out a `sign`. That
+ * includes the input that caused the effect, unless that is our own proposal.
  */
 export type Effect =
   /**

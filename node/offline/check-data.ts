@@ -42,7 +42,7 @@ export type WalCondition =
   | { readonly is: 'sound'; readonly height: number; readonly implies: SignedSlot | undefined }
   | { readonly is: 'full'; readonly height: number }
   | { readonly is: 'missing' }
-  /** `height` is the height in the WAL's header, or undefined if the header is damaged, too. */
+  /** `height` is known only if all checksums fit. */
   | { readonly is: 'damaged'; readonly what: string; readonly height: number | undefined }
 
 export type LastSignedCondition =

@@ -66,8 +66,8 @@ export const MAX_MEMPOOL_EVIDENCE = 1
  */
 export const MAX_REFUSED_IDS = 8192
 /**
- * Maximum number of transactions per second from one peer. It is four times the highest measured load of the
- * whole network, because one peer may forward all of that load.
+ * Maximum number of transactions per second from one peer. One peer, such as a sentry, may forward all ballots.
+ * At this rate, a million voters take about four minutes.
  */
 export const PEER_TRANSACTIONS_PER_SECOND = 4000
 /** Maximum burst of transactions from one peer, for example after a delay: a few seconds at the full rate. */

@@ -87,7 +87,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['single-signing'],
     profile: 'crashes',
-    seeds: { from: 46, count: 100 },
+    seeds: { from: 54, count: 100 },
   },
   {
     name: 'journal-not-replayed',
@@ -119,7 +119,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'crashes',
-    seeds: { from: 23, count: 30 },
+    seeds: { from: 66, count: 60 },
   },
   {
     name: 'torn-end-is-damage',
